@@ -26,14 +26,18 @@ public record EntryDigest(long keyHash, long digest) {
    * The digest of a key and its siblings (murmur3, Appleby 2011). It is the same on every machine.
    */
   public static EntryDigest of(Key key, Siblings siblings) {
-    long keyHash = hash(key);
+    return new EntryDigest(hash(key), ABSENT).with(siblings);
+  }
+
+  /** The digest of the same key with other siblings. */
+  public EntryDigest with(Siblings siblings) {
     if (siblings.isEmpty()) return new EntryDigest(keyHash, ABSENT);
     Hasher hasher = Hashing.murmur3_128().newHasher().putLong(keyHash);
     for (Version version : siblings.versions()) {
       hasher.putLong(version.dot().writerId()).putLong(version.dot().counter());
     }
-    long digest = hasher.hash().asLong();
-    return new EntryDigest(keyHash, digest == ABSENT ? 1 : digest);
+    long hash = hasher.hash().asLong();
+    return new EntryDigest(keyHash, hash == ABSENT ? 1 : hash);
   }
 
   private static long hash(Key key) {

@@ -14,9 +14,14 @@ import java.util.Optional;
  *
  * @param changes the record, its index entry and its entries by time, as far as they differ
  * @param leafChanges the changed leaves of the hash trees
+ * @param timeEntries the entries by time that the new record has
  * @param tombstones the change in the number of records that contain only tombstones: 1, 0 or -1
  */
-record RecordUpdate(List<EntryChange> changes, List<LeafChange> leafChanges, int tombstones) {
+record RecordUpdate(
+    List<EntryChange> changes,
+    List<LeafChange> leafChanges,
+    List<TimeIndexKey> timeEntries,
+    int tombstones) {
 
   /**
    * A change of a leaf.
@@ -29,6 +34,7 @@ record RecordUpdate(List<EntryChange> changes, List<LeafChange> leafChanges, int
   RecordUpdate {
     changes = List.copyOf(changes);
     leafChanges = List.copyOf(leafChanges);
+    timeEntries = List.copyOf(timeEntries);
   }
 
   /**
@@ -37,7 +43,7 @@ record RecordUpdate(List<EntryChange> changes, List<LeafChange> leafChanges, int
    */
   static RecordUpdate of(int partition, Key key, LocalRecord before, LocalRecord after) {
     EntryDigest from = EntryDigest.of(key, before.siblings());
-    EntryDigest to = EntryDigest.of(key, after.siblings());
+    EntryDigest to = from.with(after.siblings());
     List<EntryChange> changes = new ArrayList<>();
     changes.add(record(new StoredKey(partition, key), after));
     List<LeafChange> leafChanges = new ArrayList<>();
@@ -54,26 +60,22 @@ record RecordUpdate(List<EntryChange> changes, List<LeafChange> leafChanges, int
       leafChanges.add(
           new LeafChange(here.replicas(), leaf, stays ? from.digest() ^ to.digest() : to.digest()));
     }
-    replace(
-        TimeIndexKey.ofExpiry(partition, key, before),
-        TimeIndexKey.ofExpiry(partition, key, after),
-        changes);
-    return new RecordUpdate(
-        changes, leafChanges, tombstones(partition, key, before, after, changes));
+    Optional<TimeIndexKey> expiry = TimeIndexKey.ofExpiry(partition, key, after);
+    replace(TimeIndexKey.ofExpiry(partition, key, before), expiry, changes);
+    Optional<TimeIndexKey> oldTombstone = TimeIndexKey.ofTombstone(partition, key, before);
+    Optional<TimeIndexKey> tombstone = TimeIndexKey.ofTombstone(partition, key, after);
+    replace(oldTombstone, tombstone, changes);
+    List<TimeIndexKey> timeEntries = new ArrayList<>();
+    expiry.ifPresent(timeEntries::add);
+    tombstone.ifPresent(timeEntries::add);
+    int tombstones = (tombstone.isPresent() ? 1 : 0) - (oldTombstone.isPresent() ? 1 : 0);
+    return new RecordUpdate(changes, leafChanges, timeEntries, tombstones);
   }
 
   private static EntryChange record(StoredKey key, LocalRecord after) {
     return after.siblings().isEmpty()
         ? new EntryChange.Delete(key.toBytes())
         : new ChecksummedValue(after.expectedBytes(), after::writeTo).under(key.toBytes());
-  }
-
-  private static int tombstones(
-      int partition, Key key, LocalRecord before, LocalRecord after, List<EntryChange> changes) {
-    Optional<TimeIndexKey> from = TimeIndexKey.ofTombstone(partition, key, before);
-    Optional<TimeIndexKey> to = TimeIndexKey.ofTombstone(partition, key, after);
-    replace(from, to, changes);
-    return (to.isPresent() ? 1 : 0) - (from.isPresent() ? 1 : 0);
   }
 
   private static void replace(

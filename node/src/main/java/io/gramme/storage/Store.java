@@ -62,6 +62,7 @@ public final class Store {
   private final DamageReporter damage;
   private final PartitionEntries entries;
   private final PartitionTrees trees;
+  private final TimeIndexes times;
   private boolean tombstonesCounted;
   private long tombstones;
 
@@ -71,6 +72,7 @@ public final class Store {
     this.damage = damage;
     this.entries = new PartitionEntries(partition, writer);
     this.trees = new PartitionTrees(entries, validity);
+    this.times = new TimeIndexes(partition, writer);
   }
 
   /**
@@ -117,6 +119,7 @@ public final class Store {
     if (!writer.submit(changes, durability, listener)) return;
     if (areTreesValid) trees.flip(update.leafChanges());
     tombstones += update.tombstones();
+    update.timeEntries().forEach(times::added);
   }
 
   /**
@@ -213,20 +216,7 @@ public final class Store {
 
   private List<TimeIndexKey> earliest(EntryKind kind, long millis, int limit) {
     ensureValid();
-    List<TimeIndexKey> earliest = new ArrayList<>();
-    if (limit < 1) return earliest;
-    return reading(
-        () -> {
-          writer.scan(
-              TimeIndexKey.firstOf(kind, partition, 0),
-              TimeIndexKey.firstOf(kind, partition, millis),
-              (key, value) -> {
-                ChecksummedValue.read(key, value);
-                earliest.add(PartitionEntries.decodedTimeIndexKey(kind, key));
-                return earliest.size() < limit;
-              });
-          return earliest;
-        });
+    return reading(() -> times.earliest(kind, millis, limit));
   }
 
   /**
@@ -236,7 +226,7 @@ public final class Store {
    * @return the number of corrected entries
    */
   public synchronized int recount() {
-    tombstonesCounted = false;
+    clearSummaries();
     return reading(trees::count);
   }
 
@@ -254,14 +244,20 @@ public final class Store {
    */
   public synchronized ScrubResult scrub(Optional<Blob> after, int limit) {
     if (limit < 1) throw new IllegalArgumentException("limit is " + limit + ", must be at least 1");
-    tombstonesCounted = false;
+    clearSummaries();
     return reading(() -> new ScrubPass(entries, trees, damage).slice(after, limit));
+  }
+
+  /** Corrections and failed writes change entries without {@link #put}. */
+  private void clearSummaries() {
+    tombstonesCounted = false;
+    times.clear();
   }
 
   private void ensureValid() {
     boolean counted = !reading(trees::areValid);
     if (!counted) return;
-    tombstonesCounted = false;
+    clearSummaries();
     reading(trees::ensureValid);
   }
 

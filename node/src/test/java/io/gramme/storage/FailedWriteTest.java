@@ -1,6 +1,7 @@
 package io.gramme.storage;
 
 import static io.gramme.storage.Cart.deleted;
+import static io.gramme.storage.Cart.expiring;
 import static io.gramme.storage.Cart.holding;
 import static io.gramme.storage.Cart.key;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,6 +57,33 @@ class FailedWriteTest {
     broken.goOn();
     assertThat(taken.await()).isEqualTo(Answer.STORED);
     Audit.check(directory, PARTITION);
+  }
+
+  @Test
+  void scansForExpiredValuesOnlyWhenOneCanBeDue() {
+    Store store = open(data, StorageSettings.DEFAULTS.queue()).store(PARTITION);
+    put(store, key(1), expiring(5_000, 3)).await();
+    assertThat(store.expiringBefore(2_000, 9)).isEmpty();
+    int scans = broken.scans().size();
+    assertThat(store.expiringBefore(6_000, 9)).isEmpty();
+    assertThat(broken.scans()).hasSize(scans);
+    put(store, key(2), expiring(3_000, 3)).await();
+    assertThat(store.expiringBefore(4_001, 9)).containsExactly(key(2));
+    assertThat(store.expiringBefore(6_001, 9)).containsExactly(key(2), key(1));
+  }
+
+  @Test
+  void findsExpiredValueWhoseReplacementFailed() {
+    DataDirectory directory = open(data, StorageSettings.DEFAULTS.queue());
+    Store store = directory.store(PARTITION);
+    put(store, key(1), expiring(1, 3)).await();
+    Answer replaced = stalled(store, key(1), holding(2));
+    assertThat(store.expiringBefore(Long.MAX_VALUE, 9)).isEmpty();
+    broken.next(Next.FAILS);
+    broken.goOn();
+    assertThat(replaced.await()).isNotEqualTo(Answer.STORED);
+    awaitAdmission(directory);
+    assertThat(store.expiringBefore(Long.MAX_VALUE, 9)).containsExactly(key(1));
   }
 
   @Test
