@@ -83,6 +83,36 @@ public abstract class EngineContract {
     return bytes;
   }
 
+  /** The writes fill many buffers, each with several changes of a key. */
+  @Example
+  void keepsLatestChangeOfEachKeyInTables() {
+    TreeMap<Blob, Blob> model = new TreeMap<>();
+    SplittableRandom random = new SplittableRandom(7);
+    try (Scratch scratch = Scratch.create();
+        Engine engine = open(scratch.path())) {
+      for (int i = 0; i < 20_000; i++) {
+        Blob key = Blob.utf8("key " + random.nextInt(1 + random.nextInt(2_000)));
+        Blob value = Blob.utf8(("value " + i).repeat(1 + i % 9));
+        boolean isDelete = random.nextInt(5) == 0;
+        if (isDelete) model.remove(key);
+        else model.put(key, value);
+        engine.write(
+            List.of(
+                isDelete
+                    ? new EntryChange.Delete(key.bytes())
+                    : new EntryChange.Put(key.bytes(), value.bytes())),
+            false);
+      }
+      for (int i = 0; i < 2_000; i++) {
+        Blob key = Blob.utf8("key " + i);
+        assertThat(engine.get(key.bytes()).map(Blob::wrap))
+            .isEqualTo(Optional.ofNullable(model.get(key)));
+      }
+      assertThat(keys(engine, Blob.EMPTY, Blob.utf8("z")))
+          .containsExactlyElementsOf(model.keySet());
+    }
+  }
+
   @Example
   void scansStateOfItsStart() {
     try (Scratch scratch = Scratch.create();
