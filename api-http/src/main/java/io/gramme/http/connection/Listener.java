@@ -1,7 +1,9 @@
 package io.gramme.http.connection;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,22 +14,17 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.io.Tcp;
-import org.apache.pekko.pattern.Patterns;
-import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.SystemMaterializer;
 import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
 import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
 import org.apache.pekko.stream.javadsl.BidiFlow;
 import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.stream.scaladsl.TcpAttributes;
 import org.apache.pekko.util.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,13 +34,9 @@ public final class Listener {
 
   private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
 
-  /** The stage sends more bytes only after the socket has accepted all earlier ones. */
-  private static final Attributes WRITE_AT_ONCE = TcpAttributes.tcpWriteBufferSize(1);
-
   /** A TLS handshake begins with this byte, and no HTTP request does. */
   private static final byte HANDSHAKE = 0x16;
 
-  private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration CHECK_EVERY = Duration.ofMillis(500);
 
   private final ActorSystem<?> system;
@@ -78,17 +71,16 @@ public final class Listener {
   /** Starts to listen. The stage fails if the address is in use. */
   public CompletionStage<Binding> bind(String host, int port) {
     ExtendedActorSystem classic = (ExtendedActorSystem) Adapter.toClassic(system);
-    // Pekko's manager responds after it has created the actor that StreamStarter needs.
-    return Patterns.ask(Tcp.get(classic).manager(), new Identify(host), START_TIMEOUT)
-        .thenApply(started -> open(classic, new InetSocketAddress(host, port)));
+    return Sockets.of(classic, settings.library().getSocketOptions())
+        .thenApplyAsync(sockets -> open(classic, sockets, new InetSocketAddress(host, port)));
   }
 
-  private Binding open(ExtendedActorSystem classic, InetSocketAddress address) {
+  private Binding open(ExtendedActorSystem classic, Sockets sockets, InetSocketAddress address) {
     ActorRef streams =
         classic.systemActorOf(
             Props.create(
                 StreamStarter.class,
-                () -> new StreamStarter(this::serve, settings.library().getSocketOptions())),
+                () -> new StreamStarter((channel, first) -> serve(channel, first, sockets))),
             "http-streams-" + UUID.randomUUID());
     try {
       Acceptor acceptor = new Acceptor(address, settings, responder, format, streams);
@@ -113,11 +105,12 @@ public final class Listener {
             system.executionContext());
   }
 
-  private void serve(
-      InetSocketAddress client, ByteString first, Flow<ByteString, ByteString, NotUsed> bytes) {
+  private void serve(SocketChannel channel, ByteString first, Sockets sockets) {
+    InetAddress client = channel.socket().getInetAddress();
     try {
-      run(client, first, bytes);
+      run(client, first, Flow.fromGraph(new SocketStage(channel, sockets)));
     } catch (RuntimeException e) {
+      NewConnection.close(channel);
       // The listener continues with the next connection. A node that stops starts no streams.
       if (CoordinatedShutdown.get(system).getShutdownReason().isPresent()) return;
       LOG.warn("Connection of client {} closed: the server could not start its stream", client, e);
@@ -125,8 +118,8 @@ public final class Listener {
   }
 
   private void run(
-      InetSocketAddress client, ByteString first, Flow<ByteString, ByteString, NotUsed> bytes) {
-    Connection connection = new Connection(connections, client.getAddress());
+      InetAddress client, ByteString first, Flow<ByteString, ByteString, NotUsed> bytes) {
+    Connection connection = new Connection(connections, client);
     PendingRequests requests = new PendingRequests(connection, responder);
     boolean isTls = tls.isPresent() && first.head() == HANDSHAKE;
     ByteString plain = isTls ? ByteString.emptyByteString() : first;
@@ -138,7 +131,6 @@ public final class Listener {
         .atop(BidiFlow.fromGraph(stage))
         .join(isTls ? decrypted(connection, first, bytes) : bytes)
         .join(responses)
-        .addAttributes(WRITE_AT_ONCE)
         .run(SystemMaterializer.get(system).materializer());
   }
 

@@ -121,6 +121,11 @@ final class NewConnection {
   }
 
   void close() {
+    close(channel);
+  }
+
+  /** Closes a channel that no stream has used. */
+  static void close(SocketChannel channel) {
     try {
       channel.close();
     } catch (IOException e) {
