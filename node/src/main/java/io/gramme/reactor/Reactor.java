@@ -1,9 +1,11 @@
 package io.gramme.reactor;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -17,29 +19,27 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>One thread at a time holds the {@link SocketPoller}. The thread blocks in it while there are
  * no tasks. While there are tasks, it polls without blocking. Tasks start in the order of their
- * arrival and must not block.
+ * arrival and must not block, except in {@link #runReplaceably}.
  */
 public final class Reactor extends AbstractExecutorService {
 
-  /**
-   * Polls sockets in steps. Each step may block in a selector. An interrupt of its thread ends the
-   * step at once.
-   */
+  /** Polls all sockets. */
   public interface SocketPoller {
 
-    /** The number of steps that poll all sockets once. */
-    int steps();
+    /** Precedes each {@link #poll}. It must not block, and it may add tasks. */
+    void prepare();
 
     /**
-     * Performs one step. At its end it returns the poller to the reactor: {@link Reactor#watch}.
+     * May block in a selector, until the thread is interrupted. At its end it returns the poller to
+     * the reactor: {@link Reactor#watch}.
      */
-    void step();
+    void poll();
   }
 
   /** The number of tasks that a thread runs before it polls the sockets. */
   private static final int MAX_TASKS_PER_TURN = 64;
 
-  private static final ThreadLocal<Reactor> CURRENT = new ThreadLocal<>();
+  private static final ThreadLocal<Worker> CURRENT = new ThreadLocal<>();
 
   private final ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicReference<SocketPoller> poller = new AtomicReference<>();
@@ -47,6 +47,10 @@ public final class Reactor extends AbstractExecutorService {
   /** The threads that block. A thread that removes another from this deque also wakes it, once. */
   private final ConcurrentLinkedDeque<Worker> asleep = new ConcurrentLinkedDeque<>();
 
+  /** The threads, without those that were replaced. */
+  private final List<Worker> workers = new CopyOnWriteArrayList<>();
+
+  private final ThreadFactory threads;
   private final CountDownLatch running;
   private volatile boolean isShutDown;
 
@@ -58,18 +62,20 @@ public final class Reactor extends AbstractExecutorService {
   public Reactor(int size, ThreadFactory threads) {
     if (size < 1) throw new IllegalArgumentException(size + " threads");
     running = new CountDownLatch(size);
-    for (int i = 0; i < size; i++) new Worker(threads).thread.start();
+    this.threads = threads;
+    for (int i = 0; i < size; i++) startWorker();
   }
 
-  /**
-   * The reactor of the calling thread.
-   *
-   * @throws IllegalStateException if the thread belongs to no reactor
-   */
-  static Reactor current() {
-    Reactor current = CURRENT.get();
-    if (current != null) return current;
-    throw new IllegalStateException(Thread.currentThread() + " is not a thread of a reactor");
+  private void startWorker() {
+    Worker worker = new Worker();
+    worker.thread.start();
+    workers.add(worker);
+  }
+
+  /** The reactor of the calling thread; empty if it belongs to none. */
+  static Optional<Reactor> current() {
+    Worker worker = CURRENT.get();
+    return worker == null ? Optional.empty() : Optional.of(worker.reactor());
   }
 
   @Override
@@ -77,13 +83,49 @@ public final class Reactor extends AbstractExecutorService {
     if (isShutDown) throw new RejectedExecutionException("this reactor was shut down");
     tasks.add(task);
     // A thread of this reactor runs the task next, or wakes another thread when it takes a task.
-    if (CURRENT.get() != this) wakeOne();
+    if (!isOwnThread()) wakeOne();
   }
 
-  /** Gives the socket poller to the reactor. There is one poller, which returns after each step. */
+  /** Gives the socket poller to the reactor. There is one poller, which returns after each poll. */
   void watch(SocketPoller poller) {
     this.poller.set(poller);
-    if (CURRENT.get() != this) wakeOne();
+    if (!isOwnThread()) wakeOne();
+  }
+
+  /** A replaced thread is not one of them, because it takes no further task. */
+  private boolean isOwnThread() {
+    Worker worker = CURRENT.get();
+    return worker != null && worker.reactor() == this && worker.use.get() != Use.REPLACED;
+  }
+
+  /**
+   * Runs a part of the current task that may block. Meanwhile {@link #replaceBlocked} can replace
+   * the thread, which then ends after its task. The caller must be a thread of a reactor.
+   */
+  static void runReplaceably(Runnable part) {
+    AtomicReference<Use> use = CURRENT.get().use;
+    use.set(Use.BEGUN);
+    try {
+      part.run();
+    } finally {
+      use.updateAndGet(now -> now == Use.REPLACED ? now : Use.NONE);
+    }
+  }
+
+  /**
+   * Replaces each thread that has stayed in one call of {@link #runReplaceably} since the previous
+   * call of this method. Only one thread calls it.
+   *
+   * @param before runs before a new thread starts
+   */
+  void replaceBlocked(Runnable before) {
+    for (Worker worker : workers) {
+      if (worker.use.compareAndSet(Use.BEGUN, Use.NOTICED)) continue;
+      if (!worker.use.compareAndSet(Use.NOTICED, Use.REPLACED)) continue;
+      workers.remove(worker);
+      before.run();
+      startWorker();
+    }
   }
 
   private void wakeOne() {
@@ -120,22 +162,33 @@ public final class Reactor extends AbstractExecutorService {
     return running.await(timeout, unit);
   }
 
+  /** The state of a thread in {@link #runReplaceably}. */
+  private enum Use {
+    NONE,
+    BEGUN,
+    NOTICED,
+    REPLACED
+  }
+
   private final class Worker implements Runnable {
 
-    private final Thread thread;
+    private final Thread thread = threads.newThread(this);
+    private final AtomicReference<Use> use = new AtomicReference<>(Use.NONE);
 
     /** Whether the thread that removed this worker from {@code asleep} has finished waking it. */
     private volatile boolean isWoken;
 
-    Worker(ThreadFactory threads) {
-      thread = threads.newThread(this);
+    Reactor reactor() {
+      return Reactor.this;
     }
 
     @Override
     public void run() {
-      CURRENT.set(Reactor.this);
+      CURRENT.set(this);
       while (!isShutDown || !tasks.isEmpty()) {
         work();
+        // The new thread counts in place of this one.
+        if (use.get() == Use.REPLACED) return;
         SocketPoller current = poller.getAndSet(null);
         if (current != null) poll(current);
         else if (tasks.isEmpty()) block(LockSupport::park);
@@ -155,7 +208,7 @@ public final class Reactor extends AbstractExecutorService {
     }
 
     private void work() {
-      for (int done = 0; done < MAX_TASKS_PER_TURN; done++) {
+      for (int done = 0; done < MAX_TASKS_PER_TURN && use.get() != Use.REPLACED; done++) {
         Runnable task = tasks.poll();
         if (task == null) return;
         if (!tasks.isEmpty() && !asleep.isEmpty()) wakeOne();
@@ -173,11 +226,8 @@ public final class Reactor extends AbstractExecutorService {
     }
 
     private void poll(SocketPoller current) {
-      SocketPoller next = current;
-      for (int left = current.steps(); next != null && left > 0; left--) {
-        block(next::step);
-        next = left > 1 ? poller.getAndSet(null) : null;
-      }
+      perform(current::prepare);
+      block(current::poll);
     }
 
     /**

@@ -11,6 +11,7 @@ import io.gramme.model.Durability;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.model.Payload;
+import io.gramme.reactor.ShortCommand;
 import io.gramme.wire.WireMessage;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -76,7 +77,7 @@ public interface VnodeProtocol {
       long digestAboveBytes,
       long deadlineMillis,
       ActorRef<Reply> replyTo)
-      implements Command, WireMessage {
+      implements Command, WireMessage, ShortCommand {
 
     /** Values of any size are returned. */
     public static final long NO_DIGEST = Long.MAX_VALUE;
@@ -133,7 +134,7 @@ public interface VnodeProtocol {
       Durability durability,
       long deadlineMillis,
       ActorRef<Reply> replyTo)
-      implements Command {
+      implements Command, ShortCommand {
 
     /** A write that every fence accepts. */
     public CreateVersion(
@@ -178,7 +179,7 @@ public interface VnodeProtocol {
       Durability durability,
       long deadlineMillis,
       ActorRef<Reply> replyTo)
-      implements Command, WireMessage {
+      implements Command, WireMessage, ShortCommand {
 
     /** A merge for background work. */
     public Merge(

@@ -152,12 +152,10 @@ class ReactorTest {
     }
 
     @Override
-    public int steps() {
-      return 1;
-    }
+    public void prepare() {}
 
     @Override
-    public void step() {
+    public void poll() {
       if (isAlwaysReady) selector.wakeup();
       try {
         selector.select(
