@@ -153,6 +153,13 @@ public record Siblings(List<Version> versions) {
     return bytes;
   }
 
+  /** The size that {@link #writeTo} does not exceed, with metadata and version vectors. */
+  public long maxEncodedBytes() {
+    long bytes = Long.BYTES;
+    for (Version version : versions) bytes += version.maxEncodedBytes();
+    return bytes;
+  }
+
   public boolean isEmpty() {
     return versions.isEmpty();
   }

@@ -31,6 +31,10 @@ import java.util.OptionalLong;
  */
 public record Version(Dot dot, HybridTime time, VersionVector past, Payload payload) {
 
+  private static final int MAX_BYTES_BESIDE_CONTENT = 64;
+  private static final int MAX_VECTOR_ENTRY_BYTES = 26;
+  private static final int MAX_LENGTH_BYTES = 5;
+
   private static final int VALUE = 0;
   private static final int TOMBSTONE = 1;
   private static final int EXPIRING_AT = 2;
@@ -105,6 +109,22 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
     out.writeLong(dot.writerId()).writeVarLong(dot.counter()).writeLong(time.packed());
     past.writeTo(out);
     writePayload(payload, out);
+  }
+
+  /** The size that {@link #writeTo} does not exceed. */
+  long maxEncodedBytes() {
+    long bytes = MAX_BYTES_BESIDE_CONTENT + (long) past.size() * MAX_VECTOR_ENTRY_BYTES;
+    if (payload instanceof DataTypeState content) return bytes + content.state().size();
+    if (payload instanceof DataTypeUpdate update) return bytes + update.operation().size();
+    if (!(payload instanceof Value value)) return bytes;
+    for (Attribute attribute : value.attributes())
+      bytes += maxEncodedBytes(attribute.name()) + maxEncodedBytes(attribute.text());
+    return bytes + maxEncodedBytes(value.contentType()) + value.data().size();
+  }
+
+  /** A character has up to three bytes in UTF-8. */
+  private static long maxEncodedBytes(String text) {
+    return MAX_LENGTH_BYTES + 3L * text.length();
   }
 
   /** Writes only the payload, for forwarded writes. */

@@ -2,6 +2,7 @@ package io.gramme.codec;
 
 import io.gramme.model.Blob;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -38,16 +39,24 @@ public final class ByteReader {
 
   public long readLong() {
     need(8);
-    long value = 0;
-    for (int i = 0; i < 8; i++) value = value << 8 | in.get() & 0xFF;
-    return value;
+    long value = in.getLong();
+    return in.order() == ByteOrder.BIG_ENDIAN ? value : Long.reverseBytes(value);
   }
 
   public int readInt() {
     need(4);
-    int value = 0;
-    for (int i = 0; i < 4; i++) value = value << 8 | in.get() & 0xFF;
-    return value;
+    int value = in.getInt();
+    return in.order() == ByteOrder.BIG_ENDIAN ? value : Integer.reverseBytes(value);
+  }
+
+  /** A reader of the bytes that {@link ByteWriter#writeSection} wrote. This one skips them. */
+  public ByteReader readSection() {
+    int length = readInt();
+    if (length < 0) throw new MalformedBytesException("invalid length " + length);
+    need(length);
+    ByteBuffer section = in.slice(in.position(), length);
+    in.position(in.position() + length);
+    return new ByteReader(section);
   }
 
   public long readVarLong() {

@@ -2,6 +2,7 @@ package io.gramme.codec;
 
 import io.gramme.model.Blob;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -48,14 +49,26 @@ public final class ByteWriter {
   /** Writes eight bytes, the most significant first. */
   public ByteWriter writeLong(long value) {
     reserve(8);
-    for (int shift = 56; shift >= 0; shift -= 8) out.put((byte) (value >>> shift));
+    out.putLong(out.order() == ByteOrder.BIG_ENDIAN ? value : Long.reverseBytes(value));
     return this;
   }
 
   /** Writes four bytes, the most significant first. */
   public ByteWriter writeInt(int value) {
     reserve(4);
-    for (int shift = 24; shift >= 0; shift -= 8) out.put((byte) (value >>> shift));
+    out.putInt(bigEndian(value));
+    return this;
+  }
+
+  private int bigEndian(int value) {
+    return out.order() == ByteOrder.BIG_ENDIAN ? value : Integer.reverseBytes(value);
+  }
+
+  /** Writes the length of what {@code content} writes to this writer, and then that. */
+  public ByteWriter writeSection(Runnable content) {
+    int start = writeInt(0).out.position();
+    content.run();
+    out.putInt(start - Integer.BYTES, bigEndian(out.position() - start));
     return this;
   }
 

@@ -7,6 +7,7 @@ import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
+import io.gramme.vnode.BatchProtocol;
 import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
@@ -52,6 +53,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
           ChangeLimits,
           CoordinationProtocol.ForwardedWrite,
           ReplicaReplied,
+          ReplicasReplied,
           ForwardAnswered,
           RequestEnded,
           ActorStopped {}
@@ -118,6 +120,8 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
       implements Command {}
 
   private record ReplicaReplied(VnodeProtocol.Reply reply) implements Command {}
+
+  private record ReplicasReplied(BatchProtocol.ReplyBatch batch) implements Command {}
 
   private record ForwardAnswered(CoordinationProtocol.WriteAnswered answer) implements Command {}
 
@@ -200,6 +204,8 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
     budget = new PeerByteBudget(dependencies.bytesToPeersLimit(), dependencies.wallMillis());
     adaptiveTimeout = new AdaptiveTimeout(dependencies.timeout(), System::nanoTime);
     replies = context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new);
+    // All adapters of an actor have the same ref, so batches for "replies" arrive here.
+    context.messageAdapter(BatchProtocol.ReplyBatch.class, ReplicasReplied::new);
     forwardAnswers =
         context.messageAdapter(CoordinationProtocol.WriteAnswered.class, ForwardAnswered::new);
     router = router(Peers.NONE);
@@ -222,6 +228,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
         .onMessage(ReplicaReplied.class, this::onReplicaReplied)
+        .onMessage(ReplicasReplied.class, this::onReplicasReplied)
         .onMessage(RequestEnded.class, this::onRequestEnded)
         .onMessage(Read.class, this::onRead)
         .onMessage(Write.class, this::onWrite)
@@ -239,13 +246,22 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
   }
 
   private Behavior<Command> onReplicaReplied(ReplicaReplied message) {
-    long request = message.reply().request();
-    budget.release(message.reply().from(), request);
-    var read = reads.get(request);
-    if (read != null) read.deliver(new ReadCoordinator.Replied(message.reply()));
-    var write = writes.get(request);
-    if (write != null) write.deliver(new WriteCoordinator.Replied(message.reply()));
+    deliver(message.reply());
     return this;
+  }
+
+  private Behavior<Command> onReplicasReplied(ReplicasReplied message) {
+    message.batch().replies().forEach(this::deliver);
+    return this;
+  }
+
+  private void deliver(VnodeProtocol.Reply reply) {
+    long request = reply.request();
+    budget.release(reply.from(), request);
+    var read = reads.get(request);
+    if (read != null) read.deliver(new ReadCoordinator.Replied(reply));
+    var write = writes.get(request);
+    if (write != null) write.deliver(new WriteCoordinator.Replied(reply));
   }
 
   private Behavior<Command> onRequestEnded(RequestEnded message) {
@@ -443,7 +459,9 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
     Map<NodeId, ActorRef<CoordinationProtocol.ForwardedWrite>> coordinators = new HashMap<>();
     ActorSystem<?> system = getContext().getSystem();
     for (Peers.Peer peer : peers.byId().values()) {
-      vnodes.put(peer.id(), PeerMonitor.ref(peer, Vnodes.PATH, system));
+      ActorRef<VnodeProtocol.Command> ref = PeerMonitor.ref(peer, Vnodes.PATH, system);
+      vnodes.put(
+          peer.id(), peer.acceptsBatches() ? BatchProtocol.batchingCommands(ref, system) : ref);
       hints.put(peer.id(), PeerMonitor.ref(peer, HintBuffers.PATH, system));
       coordinators.put(peer.id(), PeerMonitor.ref(peer, PATH, system));
     }

@@ -12,18 +12,19 @@ import java.util.Optional;
  * @param disk the format of the data directory, for operators only
  * @param access the format of users, grants and security levels; 0 if the node does not store them
  * @param dataTypes the format of convergent data types; 0 if the node does not support them
+ * @param batches the format of several messages in one frame; 0 if the node does not read them
  */
-public record FormatVersions(int wire, int disk, int access, int dataTypes) {
+public record FormatVersions(int wire, int disk, int access, int dataTypes, int batches) {
 
   /** The formats of this version. */
-  public static final FormatVersions OURS = new FormatVersions(1, 1, 1, 1);
+  public static final FormatVersions OURS = new FormatVersions(1, 1, 1, 1, 1);
 
   /** The formats of a node whose ring has a bucket type with a convergent data type. */
-  public static final FormatVersions WITH_DATA_TYPES = new FormatVersions(2, 2, 1, 1);
+  public static final FormatVersions WITH_DATA_TYPES = new FormatVersions(2, 2, 1, 1, 1);
 
-  /** The formats of a node without users and convergent data types. */
+  /** The formats of a node without users, convergent data types and batches. */
   public FormatVersions(int wire, int disk) {
-    this(wire, disk, 0, 0);
+    this(wire, disk, 0, 0, 0);
   }
 
   /** Whether the node stores users, grants and security levels. */
@@ -34,6 +35,11 @@ public record FormatVersions(int wire, int disk, int access, int dataTypes) {
   /** Whether the node supports convergent data types. */
   public boolean hasDataTypes() {
     return dataTypes > 0;
+  }
+
+  /** Whether the node reads several messages in one frame. */
+  public boolean hasBatches() {
+    return batches > 0;
   }
 
   /**

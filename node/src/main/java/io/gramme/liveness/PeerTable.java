@@ -131,7 +131,14 @@ record PeerTable(
 
   /** The peers that are reachable from this node, and their addresses. */
   Peers peers(Function<PeerAddresses.Entry, ClusterReport> reports, long nowMillis) {
-    return addresses.peers(entry -> entry.isReachable(reports.apply(entry), nowMillis));
+    return addresses.peers(
+        entry -> entry.isReachable(reports.apply(entry), nowMillis), this::acceptsBatches);
+  }
+
+  /** Another start of the peer may have an earlier version. */
+  private boolean acceptsBatches(NodeId peer, PeerAddresses.Entry entry) {
+    ProbeAnswer last = lastAnswers.get(peer);
+    return last != null && last.startCount() == entry.startCount() && last.formats().hasBatches();
   }
 
   /**

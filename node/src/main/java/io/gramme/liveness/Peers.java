@@ -25,8 +25,15 @@ public record Peers(Map<NodeId, Peer> byId) {
    *     it reaches the current start
    * @param isReachable according to this node only (Dynamo §4.8: failure detection is local)
    * @param isSuspected whether the peer became unreachable a moment ago, so that it may be alive
+   * @param acceptsBatches whether this start of the peer has reported the format of batches
    */
-  public record Peer(NodeId id, String address, boolean isReachable, boolean isSuspected) {
+  public record Peer(
+      NodeId id, String address, boolean isReachable, boolean isSuspected, boolean acceptsBatches) {
+
+    /** A peer that receives each message alone. */
+    public Peer(NodeId id, String address, boolean isReachable, boolean isSuspected) {
+      this(id, address, isReachable, isSuspected, false);
+    }
 
     /** A peer that is reachable or down. */
     public Peer(NodeId id, String address, boolean isReachable) {
@@ -34,7 +41,7 @@ public record Peers(Map<NodeId, Peer> byId) {
     }
 
     Peer suspected(boolean isTrue) {
-      return new Peer(id, address, isReachable, isTrue);
+      return new Peer(id, address, isReachable, isTrue, acceptsBatches);
     }
   }
 

@@ -26,6 +26,7 @@ public record Introduction(NodeDescriptor descriptor, long ringEpoch, FormatVers
     numbers.put("disk", formats.disk());
     numbers.put("access", formats.access());
     numbers.put("datatypes", formats.dataTypes());
+    numbers.put("batches", formats.batches());
     tree.put("formats", numbers);
     return tree;
   }
@@ -92,7 +93,8 @@ public record Introduction(NodeDescriptor descriptor, long ringEpoch, FormatVers
           wire.intValue(),
           disk.intValue(),
           optional(formats, "access"),
-          optional(formats, "datatypes"));
+          optional(formats, "datatypes"),
+          optional(formats, "batches"));
     return new FormatVersions(0, 0);
   }
 

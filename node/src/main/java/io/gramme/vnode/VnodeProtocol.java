@@ -27,8 +27,11 @@ public interface VnodeProtocol {
   /** The stamp of background work, which every fence accepts. */
   long UNFENCED = Long.MAX_VALUE;
 
+  /** What the vnodes of a node receive. */
+  sealed interface Input permits Command, BatchProtocol.CommandBatch {}
+
   /** A request to one partition of the node that receives it. */
-  sealed interface Command
+  sealed interface Command extends Input
       permits Get,
           CreateVersion,
           Merge,

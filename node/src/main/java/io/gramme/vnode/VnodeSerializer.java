@@ -13,6 +13,8 @@ import io.gramme.model.Bucket;
 import io.gramme.model.Durability;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
+import io.gramme.vnode.BatchProtocol.CommandBatch;
+import io.gramme.vnode.BatchProtocol.ReplyBatch;
 import io.gramme.vnode.MaintenanceProtocol.MatchingSynced;
 import io.gramme.vnode.MaintenanceProtocol.ReapTombstones;
 import io.gramme.vnode.MaintenanceProtocol.SyncMatching;
@@ -46,8 +48,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /**
  * The binary form of {@link VnodeProtocol}. Peers depend on the manifests and on the order of the
@@ -61,13 +69,21 @@ public final class VnodeSerializer extends BinarySerializer<WireMessage> {
   private static final int MIN_NODE_BYTES = 2;
   private static final int MIN_ENTRY_BYTES = 14;
   private static final int MIN_COPY_BYTES = 6;
+  private static final int MIN_BATCHED_BYTES = 6;
+
+  private final UnaryOperator<ActorRef<VnodeProtocol.Reply>> batching;
+  private final ConcurrentMap<String, ActorRef<VnodeProtocol.Reply>> batchingRefs =
+      new ConcurrentHashMap<>();
 
   public VnodeSerializer(ExtendedActorSystem system) {
     super(system, IDENTIFIER, WireMessage.class);
+    batching = replyTo -> BatchProtocol.batchingReplies(replyTo, Adapter.toTyped(system));
   }
 
   @Override
   protected String letterOf(WireMessage message) {
+    if (message instanceof CommandBatch) return "Q";
+    if (message instanceof ReplyBatch) return "q";
     if (message instanceof Get) return "g";
     if (message instanceof Merge) return "m";
     if (message instanceof GetRoots) return "R";
@@ -121,9 +137,20 @@ public final class VnodeSerializer extends BinarySerializer<WireMessage> {
     } else if (message instanceof VnodeProtocol.Command command) {
       writeHead(command, out);
       writeRest(command, out);
+    } else if (message instanceof CommandBatch batch) {
+      writeBatch(batch.commands(), out);
+    } else if (message instanceof ReplyBatch batch) {
+      writeBatch(batch.replies(), out);
     } else {
       writeReply((VnodeProtocol.Reply) message, out);
     }
+  }
+
+  /** Each message has a length, because some end with an optional field. */
+  private void writeBatch(List<?> messages, ByteWriter out) {
+    out.writeVarLong(messages.size());
+    for (Object each : messages)
+      out.writeText(manifest(each)).writeSection(() -> write((WireMessage) each, out));
   }
 
   private static void writeRest(VnodeProtocol.Command command, ByteWriter out) {
@@ -231,17 +258,44 @@ public final class VnodeSerializer extends BinarySerializer<WireMessage> {
   @Override
   protected WireMessage read(String letter, ByteReader in) {
     return switch (letter) {
-      case "g", "m", "R", "B", "L", "C", "F", "E", "S", "H", "K" -> readCommand(letter, in);
+      case "Q" -> new CommandBatch(readBatch(in, this::readBatchedCommand));
+      case "q" -> new ReplyBatch(readBatch(in, VnodeSerializer::readBatchedReply));
+      case "g", "m", "R", "B", "L", "C", "F", "E", "S", "H", "K" ->
+          readCommand(letter, in, this::readRef);
       case "f", "d", "s", "r", "o", "b", "l", "c", "n", "e", "i", "h", "k" -> readReply(letter, in);
       default -> throw unknown(letter);
     };
   }
 
-  private WireMessage readCommand(String letter, ByteReader in) {
+  private static <M> List<M> readBatch(ByteReader in, BiFunction<String, ByteReader, M> message) {
+    int count = in.readCount(MIN_BATCHED_BYTES);
+    List<M> messages = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) messages.add(message.apply(in.readText(), in.readSection()));
+    return messages;
+  }
+
+  private VnodeProtocol.Command readBatchedCommand(String letter, ByteReader in) {
+    return switch (letter) {
+      case "g", "m" ->
+          (VnodeProtocol.Command)
+              readCommand(letter, in, ref -> readRef(ref, batchingRefs, batching));
+      default -> throw unknown(letter);
+    };
+  }
+
+  private static VnodeProtocol.Reply readBatchedReply(String letter, ByteReader in) {
+    return switch (letter) {
+      case "f", "d", "s", "r" -> readReply(letter, in);
+      default -> throw unknown(letter);
+    };
+  }
+
+  private static WireMessage readCommand(
+      String letter, ByteReader in, Function<ByteReader, ActorRef<VnodeProtocol.Reply>> ref) {
     long request = in.readLong();
     int partition = (int) in.readVarLong();
     long deadline = in.readLong();
-    var replyTo = this.<VnodeProtocol.Reply>readRef(in);
+    var replyTo = ref.apply(in);
     return switch (letter) {
       case "g" -> readGet(request, partition, deadline, replyTo, in);
       case "m" -> readMerge(request, partition, deadline, replyTo, in);

@@ -1,7 +1,9 @@
 package io.gramme.vnode;
 
 import io.gramme.storage.Store;
+import io.gramme.vnode.BatchProtocol.CommandBatch;
 import io.gramme.vnode.VnodeProtocol.Command;
+import io.gramme.vnode.VnodeProtocol.Input;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import io.gramme.vnode.VnodeProtocol.Refused;
 import java.time.Duration;
@@ -21,7 +23,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * Routes messages to the vnodes of a node. Peers send them to one well-known path. A vnode starts
  * with the first message for its partition.
  */
-public final class Vnodes extends AbstractBehavior<Command> {
+public final class Vnodes extends AbstractBehavior<Input> {
 
   /** The name under which peers find the actor. */
   public static final String PATH = "vnodes";
@@ -40,22 +42,25 @@ public final class Vnodes extends AbstractBehavior<Command> {
    */
   public static Behavior<Command> create(
       IntFunction<Store> stores, Vnode.Dependencies dependencies) {
-    return Behaviors.setup(context -> new Vnodes(context, stores, dependencies));
+    return Behaviors.<Input>setup(context -> new Vnodes(context, stores, dependencies)).narrow();
   }
 
   private Vnodes(
-      ActorContext<Command> context, IntFunction<Store> stores, Vnode.Dependencies dependencies) {
+      ActorContext<Input> context, IntFunction<Store> stores, Vnode.Dependencies dependencies) {
     super(context);
     this.stores = stores;
     this.dependencies = dependencies;
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder().onAnyMessage(this::onCommand).build();
+  public Receive<Input> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Command.class, this::onCommand)
+        .onMessage(CommandBatch.class, this::onCommandBatch)
+        .build();
   }
 
-  private Behavior<Command> onCommand(Command command) {
+  private Behavior<Input> onCommand(Command command) {
     int partition = command.partition();
     if (partition < 0 || partition >= MAX_PARTITIONS) {
       command
@@ -64,6 +69,11 @@ public final class Vnodes extends AbstractBehavior<Command> {
     } else {
       vnodes.computeIfAbsent(partition, this::open).tell(command);
     }
+    return this;
+  }
+
+  private Behavior<Input> onCommandBatch(CommandBatch batch) {
+    batch.commands().forEach(this::onCommand);
     return this;
   }
 

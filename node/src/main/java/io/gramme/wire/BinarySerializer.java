@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
@@ -102,13 +103,23 @@ public abstract class BinarySerializer<M extends WireMessage> extends Serializer
 
   /** Resolves a reference. The few references to which peers send replies are cached. */
   protected final <T> ActorRef<T> readRef(ByteReader in) {
+    return readRef(in, resolved, UnaryOperator.<ActorRef<Object>>identity()).unsafeUpcast();
+  }
+
+  /**
+   * Resolves a reference, and wraps it.
+   *
+   * @param cache the results of earlier calls
+   */
+  protected final <T> ActorRef<T> readRef(
+      ByteReader in, ConcurrentMap<String, ActorRef<T>> cache, UnaryOperator<ActorRef<T>> wrap) {
     String text = in.readText();
-    ActorRef<Object> known = resolved.get(text);
+    ActorRef<T> known = cache.get(text);
     if (known == null) {
-      known = resolver().resolveActorRef(text);
-      if (resolved.size() < MAX_CACHED_REFS) resolved.put(text, known);
+      known = wrap.apply(resolver().resolveActorRef(text));
+      if (cache.size() < MAX_CACHED_REFS) cache.put(text, known);
     }
-    return known.unsafeUpcast();
+    return known;
   }
 
   private ActorRefResolver resolver() {

@@ -47,6 +47,13 @@ class FormatProperties {
   }
 
   @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
+  void siblingsStayWithinTheirMaximumSize(@ForAll Siblings siblings) {
+    ByteWriter out = ByteWriter.growing(16);
+    siblings.writeTo(out);
+    assertThat(siblings.maxEncodedBytes()).isGreaterThanOrEqualTo(out.size());
+  }
+
+  @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
   void vectorsRoundTripAndLeaveFollowingBytes(@ForAll VersionVector vector) {
     ByteWriter out = ByteWriter.growing(16);
     vector.writeTo(out);

@@ -26,6 +26,23 @@ class ByteReaderTest {
   }
 
   @Test
+  void rejectsSectionWithInvalidLength() {
+    refused(reading(0, 0, 0, 2, 7)::readSection);
+    refused(reading(0xFF, 0xFF, 0xFF, 0xFF, 7)::readSection);
+  }
+
+  @Test
+  void endsSectionBeforeFollowingBytes() {
+    ByteWriter out = ByteWriter.growing(16);
+    out.writeSection(() -> out.writeText("longer than the first buffer")).writeByte(7);
+    ByteReader in = ByteReader.of(out.toByteArray());
+    ByteReader section = in.readSection();
+    assertThat(in.readByte()).isEqualTo(7);
+    assertThat(section.readText()).isEqualTo("longer than the first buffer");
+    assertThat(section.isAtEnd()).isTrue();
+  }
+
+  @Test
   void rejectsBytesAfterEnd() {
     refused(reading(1)::expectEnd);
   }

@@ -40,6 +40,16 @@ class PeerTableTest {
     assertThat(peers(TABLE.answered(answer(BOB, 1), 5))).containsExactly(BOB);
   }
 
+  @Test
+  void allowsBatchesOnlyForStartThatReportedThem() {
+    PeerTable released = TABLE.answered(answer(BOB, 1), 5);
+    PeerTable current = TABLE.answered(new ProbeAnswer(BOB, 1, address(BOB), "", 0), 5);
+    PeerTable restarted = current.reported(new NodeStart(BOB, 2), "pekko://gramme@bob:2");
+    assertThat(List.of(released, current, restarted))
+        .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().acceptsBatches())
+        .containsExactly(false, true, false);
+  }
+
   /** Operators must see a peer with another version, but no message must reach it. */
   @Test
   void storesAnswerButNoAddressForOtherWireFormat() {
@@ -193,7 +203,7 @@ class PeerTableTest {
   }
 
   private static Set<NodeId> peers(PeerTable peerTable) {
-    return peerTable.addresses().peers(seen -> true).reachable();
+    return peerTable.addresses().peers(seen -> true, (id, seen) -> false).reachable();
   }
 
   private static ProbeAnswer answer(NodeId id, int wire) {

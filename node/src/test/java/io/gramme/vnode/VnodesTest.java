@@ -21,6 +21,7 @@ import io.gramme.vnode.VnodeProtocol.Refused;
 import io.gramme.vnode.VnodeProtocol.Reply;
 import io.gramme.vnode.VnodeProtocol.VersionCreated;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -73,6 +74,16 @@ class VnodesTest {
         new KeyRead(1, ANN, created, new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS), true));
     get(4);
     replies.expectMessage(new KeyRead(1, ANN, Siblings.NONE, ReplicationPolicy.NONE, true));
+  }
+
+  @Test
+  void respondsToEachCommandOfBatch() {
+    List<Command> commands =
+        List.of(
+            new Get(1, -1, CART, 1, replies.getRef()), new Get(2, 4, CART, 1, replies.getRef()));
+    vnodes.<VnodeProtocol.Input>unsafeUpcast().tell(new BatchProtocol.CommandBatch(commands));
+    replies.expectMessage(new Refused(1, ANN, Reason.NO_SUCH_PARTITION));
+    replies.expectMessage(new KeyRead(2, ANN, Siblings.NONE, ReplicationPolicy.NONE, true));
   }
 
   @Test

@@ -39,6 +39,8 @@ import io.gramme.model.Value;
 import io.gramme.quorum.Requirement;
 import io.gramme.quorum.Tally.Group;
 import io.gramme.quorum.Tally.Need;
+import io.gramme.vnode.BatchProtocol.CommandBatch;
+import io.gramme.vnode.BatchProtocol.ReplyBatch;
 import io.gramme.vnode.MaintenanceProtocol.EntriesScrubbed;
 import io.gramme.vnode.MaintenanceProtocol.Expired;
 import io.gramme.vnode.MaintenanceProtocol.MatchingSynced;
@@ -211,6 +213,11 @@ class WireProtocolTest {
                 new KeyRead(
                     3, ANN, TWO, new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS), true),
                 new DigestRead(3, ANN, -7),
+                new ReplyBatch(
+                    List.of(
+                        new KeyRead(3, ANN, TWO, ReplicationPolicy.NONE, true),
+                        new DigestRead(3, ANN, -7),
+                        new Stored(4, ANN))),
                 new Stored(4, ANN),
                 new GetRoots(1, 5, 2, REPLIES),
                 new GetBranches(1, 5, 3, List.of(TreeNode.ROOT, new TreeNode(1, 31)), 2, REPLIES),
@@ -390,6 +397,29 @@ class WireProtocolTest {
     assertThat(buffer.hasRemaining()).isFalse();
   }
 
+  /** The commands get another ref for their responses, so their bytes are compared. */
+  @Test
+  void readsBackBatchOfCommands() {
+    ActorRef<VnodeProtocol.Reply> ignore = KIT.system().ignoreRef();
+    Get whole = new Get(1, 63, CART, 2, ignore);
+    Merge merge =
+        new Merge(
+            2, 63, CART, TWO, ReplicationPolicy.NONE, MergeCause.WRITE, Durability.OS, 2, ignore);
+    byte[] bytes = VNODE.toBinary(new CommandBatch(List.of(whole, merge)));
+    assertThat(HexFormat.of().formatHex(bytes))
+        .startsWith("02016700000046" + HexFormat.of().formatHex(VNODE.toBinary(whole)) + "016d");
+    var read = (CommandBatch) VNODE.fromBinary(bytes, "Q");
+    assertThat(serializerOf(read).manifest(read)).isEqualTo("Q");
+    assertThat(VNODE.toBinary(read)).isEqualTo(bytes);
+  }
+
+  @Test
+  void rejectsBatchWithOtherMessagesThanThoseOfClients() {
+    byte[] roots = VNODE.toBinary(new CommandBatch(List.of(new GetRoots(1, 63, 2, REPLIES))));
+    assertThatThrownBy(() -> VNODE.fromBinary(roots, "Q")).hasMessageContaining("'R'");
+    assertThatThrownBy(() -> VNODE.fromBinary(roots, "q")).hasMessageContaining("'R'");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "?", "z", "get"})
   void errorNamesUnknownLetter(String letter) {
@@ -411,6 +441,7 @@ class WireProtocolTest {
     Set<String> listed =
         messages().stream().map(each -> each.getClass().getName()).collect(Collectors.toSet());
     LOCAL.forEach(local -> listed.add(local.getClass().getName()));
+    listed.add(CommandBatch.class.getName());
     assertThat(Implementations.of(WireMessage.class)).isEqualTo(listed);
   }
 
@@ -439,6 +470,11 @@ class WireProtocolTest {
             new Leaves(1, ANN, List.of(new LeafEntry(Key.of("b", "k"), 9))),
             "l",
             "000000000000000103616e6e010764656661756c740162016b0000000000000009"),
+        Arguments.of(
+            new ReplyBatch(List.of(new DigestRead(4, ANN, -2), new Stored(4, ANN))),
+            "q",
+            "02016400000014000000000000000403616e6efffffffffffffffe"
+                + "01730000000c000000000000000403616e6e"),
         Arguments.of(new Stored(4, ANN), "s", "000000000000000403616e6e"),
         Arguments.of(new DigestRead(4, ANN, -2), "d", "000000000000000403616e6efffffffffffffffe"),
         Arguments.of(
