@@ -64,8 +64,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
  * The actor for the replica of one partition. It reads its store directly and therefore runs on a
- * dispatcher for blocking calls. Writes go to the store's group commit, which responds to the
- * sender.
+ * dispatcher that permits blocking calls. Writes go to the store's group commit, which responds to
+ * the sender.
  */
 public final class Vnode extends AbstractBehavior<Command> {
 

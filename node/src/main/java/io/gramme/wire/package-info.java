@@ -1,5 +1,5 @@
 /**
- * Serializers of the messages between nodes.
+ * Serializers of the messages between nodes, and their batches.
  *
  * <p>Main types: {@link io.gramme.wire.WireMessage} for frequent messages (binary, one-letter
  * manifests), {@link io.gramme.wire.ControlMessage} for rare messages (Jackson CBOR). Rule: any

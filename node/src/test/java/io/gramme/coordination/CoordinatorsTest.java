@@ -26,6 +26,7 @@ import io.gramme.quorum.Requirement;
 import io.gramme.quorum.Tally.Need;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
+import io.gramme.vnode.BatchProtocol;
 import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.CreateVersion;
@@ -97,6 +98,18 @@ class CoordinatorsTest {
     get.replyTo().tell(new KeyRead(get.request(), ANN, MILK, POLICY, true));
     assertThat(reader.expectMessageClass(ReadOutcome.Found.class).siblings()).isEqualTo(MILK);
     assertThat(get.deadlineMillis()).isEqualTo(1_000 + LONG.toMillis());
+  }
+
+  @Test
+  void answersClientsFromBatchOfResponses() {
+    Get first = read(1, ANN);
+    Get second = read(1, ANN);
+    List<VnodeProtocol.Reply> replies =
+        List.of(
+            new KeyRead(first.request(), ANN, MILK, POLICY, true),
+            new KeyRead(second.request(), ANN, MILK, POLICY, true));
+    first.replyTo().unsafeUpcast().tell(new BatchProtocol.ReplyBatch(replies));
+    assertThat(reader.receiveSeveralMessages(2)).hasOnlyElementsOfType(ReadOutcome.Found.class);
   }
 
   @Test
