@@ -57,13 +57,14 @@ ycsb_errors() {
   awk -F', ' '$2 ~ /^Return=/ && $2 != "Return=OK" { printf "%s%s %s: %d", separator, $1, substr($2, 8), $3; separator = ", " }'
 }
 
-# Prints the operations per second after the first seconds: ycsb_rate WARM_UP_SECONDS <LOG
+# Prints the operations per second between two times of a run: ycsb_rate FROM_SECOND TO_SECOND <LOG
+# YCSB continues to report while a client closes, which takes two seconds with Cassandra's driver.
 ycsb_rate() {
-  awk -v after="$1" '
+  awk -v after="$1" -v last="$2" '
     match($0, / [0-9]+ sec: [0-9]+ operations/) {
       split(substr($0, RSTART + 1, RLENGTH - 1), part, " ")
       if (part[1] <= after) { begin = part[1]; before = part[3] }
-      end = part[1]; all = part[3]
+      if (part[1] <= last && part[1] > end) { end = part[1] + 0; all = part[3] }
     }
     END { if (end <= begin || all == before) exit 1; printf "%.0f\n", (all - before) / (end - begin) }'
 }
