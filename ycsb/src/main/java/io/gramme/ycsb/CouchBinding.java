@@ -80,11 +80,18 @@ public final class CouchBinding extends StoreBinding {
     return wanted == null ? !name.startsWith("_") : wanted.contains(name);
   }
 
+  /** Replaces an existing record, as the other stores do: each run of D inserts the same keys. */
   @Override
   public Status insert(String table, String key, Map<String, ByteIterator> values) {
     ObjectNode document = JSON.createObjectNode();
     StringByteIterator.getStringMap(values).forEach(document::put);
-    return status(() -> statusOf(send("PUT", table, key, Optional.of(document))));
+    return status(
+        () -> {
+          Response written = send("PUT", table, key, Optional.of(document));
+          if (written.status() != HttpURLConnection.HTTP_CONFLICT) return statusOf(written);
+          document.put(REVISION, send("HEAD", table, key, Optional.empty()).revision());
+          return statusOf(send("PUT", table, key, Optional.of(document)));
+        });
   }
 
   /** CouchDB accepts an update only with the current revision, so each one begins with a read. */
