@@ -13,7 +13,6 @@ import io.gramme.wire.Outbox;
 import io.gramme.wire.WireMessage;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.FunctionRef;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -34,7 +33,7 @@ public final class BatchProtocol {
 
   private static final long ALONE = Outbox.MAX_BATCH_BYTES + 1;
 
-  /** Commands that the vnodes perform in this order. Each has its own response. */
+  /** Commands for any partitions. Each vnode performs its own in this order. */
   public record CommandBatch(List<Command> commands) implements VnodeProtocol.Input, WireMessage {
 
     public CommandBatch {
@@ -55,26 +54,23 @@ public final class BatchProtocol {
   /** A ref that sends the commands of one moment to the vnodes of a peer as a batch. */
   public static ActorRef<Command> batchingCommands(
       ActorRef<Command> vnodes, ActorSystem<?> system) {
-    return batching(vnodes, system, BatchProtocol::maxBytes, CommandBatch::new);
+    return batching(vnodes, system, CommandBatch::new);
   }
 
   /** A ref that sends the responses of one moment as a batch. */
   static ActorRef<Reply> batchingReplies(ActorRef<Reply> replyTo, ActorSystem<?> system) {
-    return batching(replyTo, system, BatchProtocol::maxBytes, ReplyBatch::new);
+    return batching(replyTo, system, ReplyBatch::new);
   }
 
   /** The ref has the path of the recipient. It is no actor, so nothing has to stop it. */
   @SuppressWarnings("unchecked")
   private static <M> ActorRef<M> batching(
-      ActorRef<M> to,
-      ActorSystem<?> system,
-      ToLongFunction<M> maxBytes,
-      Function<List<M>, WireMessage> batch) {
+      ActorRef<M> to, ActorSystem<?> system, Function<List<M>, WireMessage> batch) {
     ActorRef<Object> recipient = to.unsafeUpcast();
     Outbox<M> outbox =
         new Outbox<>(
             system.executionContext(),
-            maxBytes,
+            BatchProtocol::maxBytes,
             all -> recipient.tell(all.size() == 1 ? all.get(0) : batch.apply(all)));
     var classic = (ExtendedActorSystem) Adapter.toClassic(system);
     return Adapter.toTyped(
