@@ -301,6 +301,10 @@ node_pid() {
   say "$pid"
 }
 
+# Deletes the pid file if its process has ended: forget_pid RUN_DIR. A supervisor can have started the next node by now.
+# That process is a script at first, which node_pid does not recognize.
+forget_pid() { kill -0 "$(cat "$1/pid" 2>/dev/null)" 2>/dev/null || rm -f "$1/pid"; }
+
 # Prints the value of a JVM's option -DNAME=VALUE, or nothing: property_of PID NAME
 property_of() {
   local argument value=''
@@ -394,8 +398,6 @@ await_address() {
 
 # Prints why a node ended during its start: the reason that it wrote, or the end of its log.
 explain_end() {
-  # The next node may have started by now.
-  node_pid "$1" >/dev/null || rm -f "$1/pid"
   if [ -s "$1/error" ]; then complain "$(cat "$1/error")"; return; fi
   if [ ! -e "$1/address" ] && [ -s "$1/out.log" ]; then
     complain "Java did not start the node: $(tail -n 12 "$1/out.log")"
@@ -406,10 +408,11 @@ explain_end() {
 }
 
 # Waits until a node responds, and creates a ring of the nodes at these addresses: create_ring RUN_DIR SECONDS ADDRESS...
-# Does nothing if the node already has a ring.
+# Does nothing if the node already has a ring. Fails if the node ends, because the next one may have to join another ring.
 create_ring() {
-  local run=$1 until=$((SECONDS + $2)) address members status answer
+  local run=$1 until=$((SECONDS + $2)) pid address members status answer
   await_address "$run" "$2" || return 1
+  pid=$(cat "$run/pid" 2>/dev/null) || return 1
   shift 2
   address=$(node_address "$run")
   members=$(printf ',"%s"' "$@")
@@ -422,7 +425,7 @@ create_ring() {
       200) return 0 ;;
       409) if ask_operator "$run" /internal/self | grep -q '"ring_epoch":[1-9]'; then return 0; fi ;;
     esac
-    if ! node_pid "$run" >/dev/null; then
+    if [ "$(node_pid "$run")" != "$pid" ]; then
       explain_end "$run"
       return 1
     fi

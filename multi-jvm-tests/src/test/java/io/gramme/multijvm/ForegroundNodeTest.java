@@ -147,4 +147,21 @@ final class ForegroundNodeTest {
     assertThat(inUse.exitCode()).isEqualTo(1);
     assertThat(inUse.text().lines().toList()).last().asString().contains(ADDRESS);
   }
+
+  /** A supervisor starts the next node at once. Its pid belongs to a script until Java runs. */
+  @Test
+  void failedStartKeepsThePidOfTheNext() throws Exception {
+    // The pipe ends after the processes that the failed start has left behind.
+    installation.type(
+        "{ " + RUN + " -Dgramme.ring.partitions=7; echo $$ >run/pid; } 2>&1 | cat", Map.of());
+    assertThat(FOLDER.resolve("run/pid")).exists();
+  }
+
+  @Test
+  void stopKeepsThePidOfTheNextStart() throws Exception {
+    installation.type("mkdir -p run; echo $$ >run/pid; scripts/gramme stop; true", Map.of());
+    assertThat(FOLDER.resolve("run/pid")).exists();
+    installation.type("scripts/gramme stop", Map.of());
+    assertThat(FOLDER.resolve("run/pid")).doesNotExist();
+  }
 }
