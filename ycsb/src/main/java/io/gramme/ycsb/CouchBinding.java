@@ -28,8 +28,11 @@ public final class CouchBinding extends StoreBinding {
 
   private static final String REVISION = "_rev";
 
-  /** How often an update that lost against another one begins again. */
-  private static final int ATTEMPTS = 10;
+  /**
+   * How often an update that lost against another one begins again. Many threads update the most
+   * popular key, and one of them wins each time.
+   */
+  private static final int ATTEMPTS = 1_000;
 
   private static final int TIMEOUT_MILLIS = 10_000;
   private static final ObjectMapper JSON = new ObjectMapper();
