@@ -17,6 +17,7 @@ import io.gramme.metrics.MetricSample;
 import io.gramme.model.Host;
 import io.gramme.service.Admin;
 import io.gramme.stats.Metric;
+import io.gramme.stats.SlowRequests;
 import io.gramme.tls.Certificates;
 import java.time.Duration;
 import java.util.List;
@@ -134,7 +135,8 @@ public record HttpServer(
       RequestHandler handler,
       Optional<ServerTls> tls,
       PlainRequests plainRequests) {
-    return new Listener(system, settings.listener(), handler, tls, plainRequests)
+    SlowRequests slow = services.admin().slowRequests();
+    return new Listener(system, settings.listener(), handler, tls, plainRequests, slow)
         .bind(host.text(), port)
         .thenApply(binding -> closedAtShutdown(binding, handler.inFlight()));
   }

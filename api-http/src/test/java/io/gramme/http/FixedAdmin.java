@@ -3,6 +3,8 @@ package io.gramme.http;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.service.Admin;
+import io.gramme.stats.SlowRequests;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A node with constant responses. It is ready until a test sets a reason. */
 final class FixedAdmin implements Admin {
+
+  private final SlowRequests slowRequests = new SlowRequests(Duration.ofMillis(30));
 
   /** The id of an unreachable peer. */
   private static final NodeId CUT_OFF = new NodeId("eve");
@@ -44,6 +48,11 @@ final class FixedAdmin implements Admin {
   @Override
   public SortedMap<String, Object> slow() {
     return new TreeMap<>(Map.of("requests", List.of()));
+  }
+
+  @Override
+  public SlowRequests slowRequests() {
+    return slowRequests;
   }
 
   @Override

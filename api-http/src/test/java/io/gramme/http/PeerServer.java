@@ -10,7 +10,9 @@ import io.gramme.http.connection.ServerTls;
 import io.gramme.http.exchange.Peer;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import io.gramme.stats.SlowRequests;
 import io.gramme.tls.Certificates;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,7 +46,8 @@ final class PeerServer implements Responder, AutoCloseable {
                 HttpSettings.from(config).listener(),
                 this,
                 certificates.map(ServerTls::new),
-                plainRequests)
+                plainRequests,
+                new SlowRequests(Duration.ofMillis(30)))
             .bind("127.0.0.1", 0)
             .toCompletableFuture()
             .join();

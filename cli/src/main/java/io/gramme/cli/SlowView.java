@@ -18,7 +18,7 @@ record SlowView(JsonNode tree) {
   private static final int MAX_ROWS = 30;
   private static final long MILLIS_PER_SECOND = 1_000;
 
-  /** A slow request, and the node that coordinated it. */
+  /** A slow request, and the node that received it. */
   private record Row(String node, JsonNode request) {
 
     long atMillis() {

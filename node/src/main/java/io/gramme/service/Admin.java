@@ -2,6 +2,7 @@ package io.gramme.service;
 
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
+import io.gramme.stats.SlowRequests;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,8 +55,11 @@ public interface Admin {
   /** The state of anti-entropy, as a JSON tree. */
   SortedMap<String, Object> antiEntropy();
 
-  /** The latest slow requests that this node coordinated, as a JSON tree. */
+  /** The latest slow requests of this node, as a JSON tree. */
   SortedMap<String, Object> slow();
+
+  /** The same requests. The front end adds those that waited for their socket. */
+  SlowRequests slowRequests();
 
   /** How often reads miss the latest write, as a JSON tree. */
   SortedMap<String, Object> consistency();

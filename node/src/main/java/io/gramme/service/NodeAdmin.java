@@ -14,6 +14,7 @@ import io.gramme.stats.DeprecatedMetrics;
 import io.gramme.stats.Latency;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
+import io.gramme.stats.SlowRequests;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.WriterStats;
 import io.gramme.tls.TlsReport;
@@ -255,6 +256,11 @@ public final class NodeAdmin implements Admin {
   @Override
   public SortedMap<String, Object> slow() {
     return new SlowReport(stats.slow()).tree(view.nowMillis(), System.nanoTime());
+  }
+
+  @Override
+  public SlowRequests slowRequests() {
+    return stats.slow();
   }
 
   @Override

@@ -16,7 +16,7 @@ public final class SlowRequests {
   private final Deque<SlowRequest> latest = new ArrayDeque<>();
   private long total;
 
-  SlowRequests(Duration threshold) {
+  public SlowRequests(Duration threshold) {
     this.threshold = threshold;
   }
 

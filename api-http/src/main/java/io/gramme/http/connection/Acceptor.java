@@ -1,7 +1,6 @@
 package io.gramme.http.connection;
 
 import io.gramme.http.connection.FirstRequest.Kind;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -129,7 +128,7 @@ final class Acceptor implements Runnable {
     CompletableFuture<Done> unbound = new CompletableFuture<>();
     execute(
         () -> {
-          close(server);
+          Sockets.close(server);
           // The selector holds the address until its next selection.
           selectNow();
           unbound.complete(Done.getInstance());
@@ -174,10 +173,10 @@ final class Acceptor implements Runnable {
         LOG.warn("Event of a new connection failed", e);
       }
     }
-    close(server);
+    Sockets.close(server);
     idle.forEach(NewConnection::close);
     queued.forEach(NewConnection::close);
-    close(selector);
+    Sockets.close(selector);
     ended.complete(Done.getInstance());
   }
 
@@ -302,14 +301,6 @@ final class Acceptor implements Runnable {
         // The stream measures the time in which a head must arrive.
         enqueue(connection);
       }
-    }
-  }
-
-  private static void close(Closeable closeable) {
-    try {
-      closeable.close();
-    } catch (IOException e) {
-      LOG.debug("Closing failed", e);
     }
   }
 }

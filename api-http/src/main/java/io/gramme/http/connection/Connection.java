@@ -3,6 +3,7 @@ package io.gramme.http.connection;
 import io.gramme.http.connection.Connections.Order;
 import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.Peer;
+import io.gramme.stats.SlowRequests;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +36,14 @@ final class Connection implements Client {
   /** The number of bytes that a connection may hold without a reservation. */
   private static final int FREE_BYTES = 16 << 10;
 
+  /** The time in which the client sends nothing inside a request. */
+  final SocketWait forBytes = new SocketWait("receive");
+
+  /** The time in which the socket accepts no more of a response. */
+  final SocketWait forRoom = new SocketWait("send");
+
   private final Connections all;
+  private final SlowRequests slow;
   private final InetAddress address;
   private final boolean isProtected;
   private volatile boolean isHttps;
@@ -46,15 +54,18 @@ final class Connection implements Client {
   private volatile boolean isSending;
   private volatile boolean hasRequest;
   private volatile long sinceNanos = System.nanoTime();
+  private long requestStartNanos = sinceNanos;
 
   /** Guarded by this. Completed when the client disconnects, replaced when a request ends. */
   private CompletableFuture<Void> disconnected = new CompletableFuture<>();
 
   /**
    * @param address the address of the client
+   * @param slow receives the slow requests that waited for the socket
    */
-  Connection(Connections all, InetAddress address) {
+  Connection(Connections all, InetAddress address, SlowRequests slow) {
     this.all = all;
+    this.slow = slow;
     this.address = address;
     this.isProtected = all.isProtected(address);
   }
@@ -69,6 +80,7 @@ final class Connection implements Client {
   void closed() {
     clientDisconnected();
     endRequest();
+    record(forRoom);
     all.remove(this);
   }
 
@@ -148,7 +160,10 @@ final class Connection implements Client {
   void enter(Phase next) {
     if (phase == next) return;
     if (phase == Phase.RESPONDING) endRequest();
+    // A closing connection may still send its last response.
+    if (next == Phase.IDLE) record(forRoom);
     sinceNanos = System.nanoTime();
+    if (phase == Phase.IDLE) requestStartNanos = sinceNanos;
     phase = next;
   }
 
@@ -167,9 +182,14 @@ final class Connection implements Client {
   private void endRequest() {
     if (hasRequest) all.endRequest(this);
     hasRequest = false;
+    record(forBytes);
     removeWatchers();
     all.release(heldBytes);
     heldBytes = 0;
+  }
+
+  private void record(SocketWait wait) {
+    if (wait.hasWaited()) wait.endRequest(slow, requestStartNanos, System.nanoTime());
   }
 
   /**

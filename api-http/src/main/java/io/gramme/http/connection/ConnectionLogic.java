@@ -120,8 +120,18 @@ final class ConnectionLogic extends GraphStageLogic {
     if (event.isPresent()) perform(event.get());
     else if (reader.isClosed()) complete(ports.toLibrary);
     else if (isClosed(ports.fromClient)) endOfInput();
-    else if (!hasBeenPulled(ports.fromClient)) pull(ports.fromClient);
+    else awaitBytes();
     updatePhase();
+  }
+
+  private void awaitBytes() {
+    // During a response, a part of a head or of a small body belongs to the next request.
+    boolean isIncomplete =
+        connection.phase() == Phase.RESPONDING
+            ? reader.isInsideLargeBody()
+            : reader.isInsideRequest();
+    if (isIncomplete) connection.forBytes.begin(System.nanoTime());
+    if (!hasBeenPulled(ports.fromClient)) pull(ports.fromClient);
   }
 
   private void updatePhase() {
@@ -253,6 +263,7 @@ final class ConnectionLogic extends GraphStageLogic {
       if (connection.phase() == Phase.CLOSING) {
         drop(bytes);
       } else {
+        if (connection.forBytes.isWaiting()) connection.forBytes.end(System.nanoTime());
         reader.add(bytes);
         readOn();
         if (isWatching && !connection.hold(reader.waitingBytes())) dropWaiting();

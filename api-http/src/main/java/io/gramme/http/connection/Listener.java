@@ -1,5 +1,6 @@
 package io.gramme.http.connection;
 
+import io.gramme.stats.SlowRequests;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,25 +46,29 @@ public final class Listener {
   private final ResponseFormat format;
   private final Connections connections;
   private final Optional<ServerTls> tls;
+  private final SlowRequests slow;
   private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> library;
 
   /**
    * @param tls accepts encrypted connections besides plain ones; empty for a node without a
    *     certificate
    * @param plainRequests counts the requests that are not encrypted
+   * @param slow receives the slow requests that waited for their socket
    */
   public Listener(
       ActorSystem<?> system,
       ListenerSettings settings,
       Responder responder,
       Optional<ServerTls> tls,
-      PlainRequests plainRequests) {
+      PlainRequests plainRequests,
+      SlowRequests slow) {
     this.system = system;
     this.settings = settings;
     this.responder = responder;
     this.format = new ResponseFormat(settings.library());
     this.connections = new Connections(settings, plainRequests);
     this.tls = tls;
+    this.slow = slow;
     // The parser of the library takes long to create. Each connection gets a copy.
     this.library = Http.get(system).serverLayer(settings.library());
   }
@@ -108,9 +113,10 @@ public final class Listener {
   private void serve(SocketChannel channel, ByteString first, Sockets sockets) {
     InetAddress client = channel.socket().getInetAddress();
     try {
-      run(client, first, Flow.fromGraph(new SocketStage(channel, sockets)));
+      Connection connection = new Connection(connections, client, slow);
+      run(connection, first, Flow.fromGraph(new SocketStage(channel, sockets, connection.forRoom)));
     } catch (RuntimeException e) {
-      NewConnection.close(channel);
+      Sockets.close(channel);
       // The listener continues with the next connection. A node that stops starts no streams.
       if (CoordinatedShutdown.get(system).getShutdownReason().isPresent()) return;
       LOG.warn("Connection of client {} closed: the server could not start its stream", client, e);
@@ -118,8 +124,7 @@ public final class Listener {
   }
 
   private void run(
-      InetAddress client, ByteString first, Flow<ByteString, ByteString, NotUsed> bytes) {
-    Connection connection = new Connection(connections, client);
+      Connection connection, ByteString first, Flow<ByteString, ByteString, NotUsed> bytes) {
     PendingRequests requests = new PendingRequests(connection, responder);
     boolean isTls = tls.isPresent() && first.head() == HANDSHAKE;
     ByteString plain = isTls ? ByteString.emptyByteString() : first;

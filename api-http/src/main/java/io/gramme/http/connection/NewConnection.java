@@ -6,13 +6,9 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import org.apache.pekko.util.ByteString;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A connection that has no stream yet. Only the thread of the {@link Acceptor} uses it. */
 final class NewConnection {
-
-  private static final Logger LOG = LoggerFactory.getLogger(NewConnection.class);
 
   private final SocketChannel channel;
   private final SelectionKey key;
@@ -121,15 +117,6 @@ final class NewConnection {
   }
 
   void close() {
-    close(channel);
-  }
-
-  /** Closes a channel that no stream has used. */
-  static void close(SocketChannel channel) {
-    try {
-      channel.close();
-    } catch (IOException e) {
-      LOG.debug("Closing of a new connection failed", e);
-    }
+    Sockets.close(channel);
   }
 }

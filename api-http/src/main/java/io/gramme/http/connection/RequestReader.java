@@ -89,6 +89,11 @@ final class RequestReader {
     return head.isPresent() && !isStarted;
   }
 
+  /** Whether a body has begun whose last part is not in an event yet. */
+  boolean isInsideLargeBody() {
+    return head.isPresent() && isStarted;
+  }
+
   /** The memory of the unread bytes. */
   long waitingBytes() {
     return input.isEmpty() ? 0 : input.bytes.length;

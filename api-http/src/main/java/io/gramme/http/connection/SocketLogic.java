@@ -41,6 +41,7 @@ final class SocketLogic extends GraphStageLogic {
   private final SocketStage ports;
   private final SocketChannel channel;
   private final Sockets sockets;
+  private final SocketWait forRoom;
 
   /** Empty until the selector has the channel. Nothing is read or written before. */
   private Optional<ChannelRegistration> registration = Optional.empty();
@@ -49,11 +50,12 @@ final class SocketLogic extends GraphStageLogic {
   private ByteString unsent = ByteString.emptyByteString();
   private boolean isFinished;
 
-  SocketLogic(SocketStage ports, SocketChannel channel, Sockets sockets) {
+  SocketLogic(SocketStage ports, SocketChannel channel, Sockets sockets, SocketWait forRoom) {
     super(ports.shape());
     this.ports = ports;
     this.channel = channel;
     this.sockets = sockets;
+    this.forRoom = forRoom;
     setHandlers(ports.toClient, ports.fromClient, new Ports());
   }
 
@@ -120,10 +122,16 @@ final class SocketLogic extends GraphStageLogic {
 
   private void write() throws IOException {
     if (registration.isEmpty()) return;
+    if (forRoom.isWaiting()) forRoom.end(System.nanoTime());
     if (unsent.nonEmpty()) writeWhatFits();
-    if (unsent.nonEmpty()) await(SelectionKey.OP_WRITE);
+    if (unsent.nonEmpty()) awaitRoom();
     else if (isClosed(ports.toClient)) finishIfSent();
     else if (!hasBeenPulled(ports.toClient)) pull(ports.toClient);
+  }
+
+  private void awaitRoom() {
+    forRoom.begin(System.nanoTime());
+    await(SelectionKey.OP_WRITE);
   }
 
   private void writeWhatFits() throws IOException {
@@ -163,7 +171,7 @@ final class SocketLogic extends GraphStageLogic {
     }
     // The socket of a registered channel closes only in the next select.
     if (registration.isPresent()) registration.get().cancelAndClose(() -> BoxedUnit.UNIT);
-    else NewConnection.close(channel);
+    else Sockets.close(channel);
   }
 
   private final class Ports extends AbstractInOutHandler {

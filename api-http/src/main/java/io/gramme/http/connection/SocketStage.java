@@ -25,13 +25,16 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
   private final FlowShape<ByteString, ByteString> shape = FlowShape.of(toClient, fromClient);
   private final SocketChannel channel;
   private final Sockets sockets;
+  private final SocketWait forRoom;
 
   /**
    * @param channel a connected channel that does not block; the stage closes it
+   * @param forRoom counts the time in which the socket accepts no bytes
    */
-  SocketStage(SocketChannel channel, Sockets sockets) {
+  SocketStage(SocketChannel channel, Sockets sockets, SocketWait forRoom) {
     this.channel = channel;
     this.sockets = sockets;
+    this.forRoom = forRoom;
   }
 
   @Override
@@ -41,6 +44,6 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
   @Override
   public GraphStageLogic createLogic(Attributes attributes) {
-    return new SocketLogic(this, channel, sockets);
+    return new SocketLogic(this, channel, sockets, forRoom);
   }
 }

@@ -1,5 +1,7 @@
 package io.gramme.http.connection;
 
+import java.io.Closeable;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,6 +17,7 @@ import org.apache.pekko.io.SelectionHandler;
 import org.apache.pekko.io.Tcp;
 import org.apache.pekko.io.TcpExt;
 import org.apache.pekko.pattern.Patterns;
+import org.slf4j.LoggerFactory;
 
 /**
  * What the sockets of a listener share. Thread-safe.
@@ -48,5 +51,14 @@ record Sockets(ChannelRegistry selector, BufferPool buffers, Iterable<Inet.Socke
                   .tell(start, ActorRef.noSender());
               return sockets.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             });
+  }
+
+  /** Closes a channel or a selector that no stream uses. */
+  static void close(Closeable closeable) {
+    try {
+      closeable.close();
+    } catch (IOException e) {
+      LoggerFactory.getLogger(Sockets.class).debug("Closing failed", e);
+    }
   }
 }
