@@ -59,11 +59,11 @@ measure_start() {
   "$ROOT/scripts/dev-cluster" wipe >&2
 }
 
-# The throughput 20 s after a new ring has stored its first keys, and a minute later.
+# The throughput of a new ring 20 s after its first request, and a minute later.
 measure_cold() {
   local table=$DIR/cold.md
   bench_to "$table" --warm-up none after-20s after-80s
-  add_goal "throughput 20 s after the first 100,000 writes, of that a minute later" at-least 0.8 times \
+  add_goal "throughput 20 s after a cold start, of that a minute later" at-least 0.8 times \
     "$(quotient "$(cell "$table" after-20s ops/s)" "$(cell "$table" after-80s ops/s)")"
 }
 
