@@ -67,17 +67,10 @@ measure_cold() {
     "$(quotient "$(cell "$table" after-20s ops/s)" "$(cell "$table" after-80s ops/s)")"
 }
 
-# CPU time, the slowest requests, and ten times the keys.
+# CPU time and the slowest requests.
 measure_load() {
-  local table=$DIR/load.md more=$DIR/more-keys.md one=$DIR/one-node.md slowest limit=30 memory
-  "$ROOT/scripts/dev-cluster" start 3 >&2
-  find_running_nodes
-  bench_to "$table" --running get-32 put-32 mixed-32 open-4000
-  memory=$(memory_of RssAnon)
-  bench_to "$more" --running --warm-up none get-1m keys-1m
-  add_goal "heap and anonymous memory with ten times the keys" at-most 1.1 times \
-    "$(quotient "$(memory_of RssAnon)" "$memory")"
-  "$ROOT/scripts/dev-cluster" wipe >&2
+  local table=$DIR/load.md one=$DIR/one-node.md slowest limit=30
+  bench_to "$table" get-32 put-32 mixed-32 open-4000
   add_goal "CPU time of a read" at-most 110 µs "$(cell "$table" get-32 'server µs/op')"
   add_goal "CPU time of a write" at-most 185 µs "$(cell "$table" put-32 'server µs/op')"
   add_goal "CPU time of a request, half reads, half writes" at-most 190 µs "$(cell "$table" mixed-32 'server µs/op')"
@@ -88,10 +81,16 @@ measure_load() {
     limit=$(awk -v one="$(cell "$one" open-4000 'p99.9 ms')" 'BEGIN { print (one > 20 ? one * 1.5 : 30) }')
   fi
   add_goal "p99.9 at 4,000 requests a second" at-most "$limit" ms "$slowest"
-  add_goal "CPU time of a read with ten times the keys" at-most 1.3 times \
-    "$(quotient "$(cell "$more" get-1m 'server µs/op')" "$(cell "$table" get-32 'server µs/op')")"
-  add_goal "CPU time of a request with ten times the keys" at-most 1.3 times \
-    "$(quotient "$(cell "$more" keys-1m 'server µs/op')" "$(cell "$table" mixed-32 'server µs/op')")"
+}
+
+# A ring with ten times the keys, in turns with another one. The speed of a machine changes within minutes, and the memory of
+# a node rises and falls with its write buffer. The goals below judge the result, so --within allows any.
+measure_keys() {
+  local table=$DIR/keys.md
+  bench_to "$table" --beside "$ROOT" --set-this keys=1000000 --within 10000 --warm-up warm-up-and-read turn-get turn-mixed
+  add_goal "CPU time of a read with ten times the keys" at-most 1.3 times "$(cell "$table" turn-get 'server µs/op')"
+  add_goal "CPU time of a request with ten times the keys" at-most 1.3 times "$(cell "$table" turn-mixed 'server µs/op')"
+  add_goal "heap and anonymous memory with ten times the keys" at-most 1.1 times "$(cell "$table" turn-mixed anonymous)"
 }
 
 # The Java client beside its HTTP library.

@@ -49,6 +49,9 @@ public final class Beside implements Callable<Integer> {
   @Option(names = "--set", description = "FIELD=VALUE in all scenarios")
   private Map<String, String> fields = new LinkedHashMap<>();
 
+  @Option(names = "--set-this", description = "FIELD=VALUE in the scenarios of this tree only")
+  private Map<String, String> ownFields = new LinkedHashMap<>();
+
   @Option(
       names = "--unmeasured",
       description = "a scenario that runs first on both, without results")
@@ -71,7 +74,8 @@ public final class Beside implements Callable<Integer> {
       if (turns < 2) throw new IllegalArgumentException("--turns must be at least 2");
       Scenarios scenarios = Scenarios.read(file).with(fields);
       return new Run(
-              side(access.nodes(nodes)), side(others.stream().map(LoadedNode::parse).toList()))
+              side(access.nodes(nodes), scenarios.with(ownFields)),
+              side(others.stream().map(LoadedNode::parse).toList(), scenarios))
           .run(scenarios);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
@@ -81,13 +85,16 @@ public final class Beside implements Callable<Integer> {
     }
   }
 
-  private static Side side(List<LoadedNode> targets) {
-    return new Side(new PausedCluster(targets), new Preparation(targets, REQUEST_TIMEOUT));
+  private static Side side(List<LoadedNode> targets, Scenarios scenarios) {
+    return new Side(
+        new PausedCluster(targets), new Preparation(targets, REQUEST_TIMEOUT), scenarios);
   }
 
-  private record Side(PausedCluster cluster, Preparation preparation) {
+  private record Side(PausedCluster cluster, Preparation preparation, Scenarios scenarios) {
 
-    Measurement measure(Scenario scenario) throws IOException, InterruptedException {
+    /** Runs a scenario with the fields of this side. */
+    Measurement measure(Scenario common) throws IOException, InterruptedException {
+      Scenario scenario = scenarios.named(common.name()).get(0);
       cluster.resume();
       try {
         preparation.prepare(scenario);
@@ -118,8 +125,10 @@ public final class Beside implements Callable<Integer> {
           thisTree.measure(scenario);
           other.measure(scenario);
         }
-      out.println("| scenario | turns | server µs/op, ratio (95 %) | ops/s, ratio (95 %) | |");
-      out.println("|---|---|---|---|---|");
+      out.println(
+          "| scenario | turns | server µs/op, ratio (95 %) | ops/s, ratio (95 %) "
+              + "| anonymous memory, ratio (95 %) | |");
+      out.println("|---|---|---|---|---|---|");
       boolean isAbove = false;
       for (String name : names)
         for (Scenario scenario : scenarios.named(name)) isAbove |= compare(scenario);
@@ -133,6 +142,7 @@ public final class Beside implements Callable<Integer> {
       other.measure(scenario);
       List<Double> cpu = new ArrayList<>();
       List<Double> throughput = new ArrayList<>();
+      List<Double> memory = new ArrayList<>();
       for (int turn = 0; turn < turns; turn++) {
         boolean isFirst = turn % 2 == 0;
         Measurement first = (isFirst ? thisTree : other).measure(scenario);
@@ -141,12 +151,18 @@ public final class Beside implements Callable<Integer> {
         Measurement otherTurn = isFirst ? second : first;
         cpu.add(ratio(thisTurn.serverMicrosPerOperation(), otherTurn.serverMicrosPerOperation()));
         throughput.add(ratio(thisTurn.operationsPerSecond(), otherTurn.operationsPerSecond()));
+        memory.add((double) thisTree.cluster().anonymousBytes() / other.cluster().anonymousBytes());
       }
       Ratio cost = Ratio.of(cpu);
       boolean isAbove = cost.isAbove(within / 100);
       out.printf(
-          "| %s | %d | %s | %s | %s |%n",
-          scenario.name(), turns, cost, Ratio.of(throughput), isAbove ? "costs more" : "");
+          "| %s | %d | %s | %s | %s | %s |%n",
+          scenario.name(),
+          turns,
+          cost,
+          Ratio.of(throughput),
+          Ratio.of(memory),
+          isAbove ? "costs more" : "");
       out.flush();
       return isAbove;
     }

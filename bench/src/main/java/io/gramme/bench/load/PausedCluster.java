@@ -39,6 +39,11 @@ record PausedCluster(List<LoadedNode> targets) {
       }
   }
 
+  /** The anonymous memory of all nodes together. */
+  long anonymousBytes() {
+    return targets.stream().mapToLong(each -> ProcessFigures.of(each.pid()).anonymousBytes()).sum();
+  }
+
   private static boolean isReady(LoadedNode target) {
     try {
       return target.open("/health/ready").getResponseCode() == HttpURLConnection.HTTP_OK;

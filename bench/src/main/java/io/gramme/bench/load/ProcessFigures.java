@@ -9,8 +9,11 @@ import java.nio.file.Path;
  *
  * @param cpuMicros user and system time so far, with a resolution of 10 ms
  * @param residentBytes resident memory
+ * @param anonymousBytes the part of it that is not a mapped file, such as the heap
  */
-record ProcessFigures(long cpuMicros, long residentBytes) {
+record ProcessFigures(long cpuMicros, long residentBytes, long anonymousBytes) {
+
+  static final ProcessFigures UNKNOWN = new ProcessFigures(0, 0, 0);
 
   /** USER_HZ is 100 on every machine that runs Java. */
   private static final long MICROS_PER_TICK = 10_000;
@@ -20,18 +23,20 @@ record ProcessFigures(long cpuMicros, long residentBytes) {
 
   /** The current values of a process. */
   static ProcessFigures of(long pid) {
-    if (pid == 0) return new ProcessFigures(0, 0);
+    if (pid == 0) return UNKNOWN;
     return of(Path.of("/proc", String.valueOf(pid)));
   }
 
   /** Reads a directory with the format of {@code /proc/PID}. */
   static ProcessFigures of(Path process) {
     try {
+      String status = Files.readString(process.resolve("status"));
       return new ProcessFigures(
           ticks(Files.readString(process.resolve("stat"))) * MICROS_PER_TICK,
-          resident(Files.readString(process.resolve("status"))));
+          bytes("VmRSS:", status),
+          bytes("RssAnon:", status));
     } catch (IOException e) {
-      return new ProcessFigures(0, 0);
+      return UNKNOWN;
     }
   }
 
@@ -41,9 +46,9 @@ record ProcessFigures(long cpuMicros, long residentBytes) {
     return Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME]);
   }
 
-  private static long resident(String status) {
+  private static long bytes(String field, String status) {
     for (String line : status.split("\n")) {
-      if (line.startsWith("VmRSS:")) {
+      if (line.startsWith(field)) {
         return Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024;
       }
     }

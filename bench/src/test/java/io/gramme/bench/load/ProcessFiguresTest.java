@@ -16,12 +16,15 @@ class ProcessFiguresTest {
   void parsesTimesAfterUnusualProcessName() throws IOException {
     Files.writeString(
         process.resolve("stat"), "7 (a) b 1 (c) S 1 7 7 0 -1 4194560 1 2 3 4 150 50 0 0 20 0 9");
-    Files.writeString(process.resolve("status"), "Name:\tjava\nVmRSS:\t  2048 kB\nThreads:\t3\n");
-    assertThat(ProcessFigures.of(process)).isEqualTo(new ProcessFigures(2_000_000, 2_097_152));
+    Files.writeString(
+        process.resolve("status"),
+        "Name:\tjava\nVmRSS:\t  2048 kB\nRssAnon:\t  1 kB\nThreads:\t3\n");
+    assertThat(ProcessFigures.of(process))
+        .isEqualTo(new ProcessFigures(2_000_000, 2_097_152, 1_024));
   }
 
   @Test
   void valuesOfMissingProcessAreZero() {
-    assertThat(ProcessFigures.of(process.resolve("missing"))).isEqualTo(new ProcessFigures(0, 0));
+    assertThat(ProcessFigures.of(process.resolve("missing"))).isEqualTo(ProcessFigures.UNKNOWN);
   }
 }
