@@ -92,10 +92,10 @@ INLINING=(-XX:MaxInlineLevel=6 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000)
 # Sets JVM_FLAGS to the options of every node.
 launcher_flags() {
   common_flags
-  # Four times the defaults of the JVM. Its optimizing compiler then compiles the code that serves requests, but not the
+  # Twice the defaults of the JVM. Its optimizing compiler then compiles the code that serves requests, but not the
   # code that only starts the node; docs/decisions/0021.
-  JVM_FLAGS+=(-XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400
-    -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=160000)
+  JVM_FLAGS+=(-XX:Tier4InvocationThreshold=10000 -XX:Tier4MinInvocationThreshold=1200
+    -XX:Tier4CompileThreshold=30000 -XX:Tier4BackEdgeThreshold=80000)
   JVM_FLAGS+=("${INLINING[@]}")
   if [ "$JAVA_VERSION" -ge 21 ] && ! stores_profiles; then
     JVM_FLAGS+=(-XX:+UseZGC)
