@@ -13,7 +13,7 @@ import java.nio.file.Path;
  */
 record ProcessFigures(long cpuMicros, long residentBytes, long anonymousBytes) {
 
-  static final ProcessFigures UNKNOWN = new ProcessFigures(0, 0, 0);
+  private static final ProcessFigures UNKNOWN = new ProcessFigures(0, 0, 0);
 
   /** USER_HZ is 100 on every machine that runs Java. */
   private static final long MICROS_PER_TICK = 10_000;

@@ -25,6 +25,7 @@ class ProcessFiguresTest {
 
   @Test
   void valuesOfMissingProcessAreZero() {
-    assertThat(ProcessFigures.of(process.resolve("missing"))).isEqualTo(ProcessFigures.UNKNOWN);
+    assertThat(ProcessFigures.of(process.resolve("missing")))
+        .isEqualTo(new ProcessFigures(0, 0, 0));
   }
 }
