@@ -48,7 +48,8 @@
     <picocli.version>4.7.7</picocli.version>
 
     <junit.version>5.14.4</junit.version>
-    <jqwik.version>1.10.1</jqwik.version>
+    <!-- Later versions print notices into every run. -->
+    <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.4.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
@@ -67,6 +68,12 @@
     <tests.seconds>2700</tests.seconds>
     <!-- Number of processes for test classes. One more than two cores, because some tests wait for timers or disks. -->
     <test.processes>3</test.processes>
+
+    <!-- Expressions of JUnit tags. The first selects the tests of "mvn verify", and the profile "cluster" runs the others.
+         A module whose tests belong to that profile sets it to "quick". -->
+    <test.tags.first>!cluster</test.tags.first>
+    <test.tags>${test.tags.first}</test.tags>
+    <test.length>!long</test.length>
   </properties>
 
   <dependencyManagement>
@@ -212,6 +219,39 @@
 
   <profiles>
     <profile>
+      <!-- The tests that "mvn verify" omits, because they need much time or other programs. -->
+      <id>cluster</id>
+      <properties>
+        <test.tags>!(${test.tags.first})</test.tags>
+      </properties>
+    </profile>
+    <profile>
+      <!-- "-Dtest=NodeLossTest" runs a class, whichever command it belongs to. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>any() | none()</test.tags>
+      </properties>
+    </profile>
+    <profile>
+      <!-- "-Dgramme.multijvm=long" adds the tests with the tag "long". -->
+      <id>long-tests</id>
+      <activation>
+        <property>
+          <name>gramme.multijvm</name>
+          <value>long</value>
+        </property>
+      </activation>
+      <properties>
+        <test.length>any() | none()</test.length>
+        <tests.seconds>7200</tests.seconds>
+      </properties>
+    </profile>
+    <profile>
       <!-- "-Donly=http": of the modules in the build, only the one with the tests in io.gramme.http runs and checks them. -->
       <id>other-module</id>
       <activation>
@@ -323,10 +363,7 @@
           <forkCount>${test.processes}</forkCount>
           <!-- The same on every machine: tests that share a cluster find the data of earlier ones. -->
           <runOrder>alphabetical</runOrder>
-          <!-- Sockets, processes and clocks of a machine that others use too: what fails is run once more, and listed under
-               "Flakes" if it passes then. More than two of those in a module are a failure. -->
-          <rerunFailingTestsCount>1</rerunFailingTestsCount>
-          <failOnFlakeCount>3</failOnFlakeCount>
+          <groups>(${test.tags}) &amp; (${test.length})</groups>
           <forkedProcessTimeoutInSeconds>${tests.seconds}</forkedProcessTimeoutInSeconds>
           <includes>
             <include>**/*Test.java</include>

@@ -87,27 +87,9 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- Checks the types in the scripts of the page, with the compiler that package.json names. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
-          <execution>
-            <id>page-types</id>
-            <phase>test</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${skipTests}</skip>
-              <executable>npm</executable>
-              <arguments>
-                <argument>install-ci-test</argument>
-                <argument>--loglevel=error</argument>
-                <argument>--no-audit</argument>
-                <argument>--no-fund</argument>
-              </arguments>
-            </configuration>
-          </execution>
           <execution>
             <!-- The manual page of the distribution, from the help texts. -->
             <id>manual-page</id>
@@ -149,4 +131,38 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>cluster</id>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Checks the format, style and types of the page, with the programs that package.json names. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>page-types</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <executable>npm</executable>
+                  <arguments>
+                    <argument>install-ci-test</argument>
+                    <argument>--loglevel=error</argument>
+                    <argument>--no-audit</argument>
+                    <argument>--no-fund</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

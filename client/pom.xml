@@ -88,42 +88,52 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Builds and runs such a program, src/it/program, from a local repository of its own. Also compiles the example. -->
-      <plugin>
-        <artifactId>maven-invoker-plugin</artifactId>
-        <version>3.9.1</version>
-        <configuration>
-          <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
-          <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
-          <settingsFile>src/it/settings.xml</settingsFile>
-          <goals>
-            <goal>test</goal>
-          </goals>
-          <streamLogs>true</streamLogs>
-          <skipInvocation>${skipTests}</skipInvocation>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>install</goal>
-              <goal>run</goal>
-            </goals>
-          </execution>
-          <execution>
-            <id>example</id>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <projectsDirectory>${project.basedir}/../examples</projectsDirectory>
-              <cloneProjectsTo>${project.build.directory}/example</cloneProjectsTo>
-              <goals>
-                <goal>compile</goal>
-              </goals>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>cluster</id>
+      <build>
+        <plugins>
+          <!-- Builds and runs an external program, src/it/program, from its own repository. Also compiles the example. -->
+          <plugin>
+            <artifactId>maven-invoker-plugin</artifactId>
+            <version>3.9.1</version>
+            <configuration>
+              <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
+              <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
+              <settingsFile>src/it/settings.xml</settingsFile>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <streamLogs>true</streamLogs>
+              <skipInvocation>${skipTests}</skipInvocation>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>install</goal>
+                  <goal>run</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>example</id>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <projectsDirectory>${project.basedir}/../examples</projectsDirectory>
+                  <cloneProjectsTo>${project.build.directory}/example</cloneProjectsTo>
+                  <goals>
+                    <goal>compile</goal>
+                  </goals>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -14,6 +14,8 @@
   <properties>
     <!-- Each test needs the whole machine for its nodes. -->
     <test.processes>1</test.processes>
+    <!-- Tests without this tag run in the profile "cluster". -->
+    <test.tags.first>quick</test.tags.first>
   </properties>
 
   <dependencies>

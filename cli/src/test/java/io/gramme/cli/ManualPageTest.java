@@ -1,14 +1,15 @@
 package io.gramme.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("cluster")
 class ManualPageTest {
 
   private static final Path LAUNCHER = Path.of("..", "scripts", "gramme");
@@ -17,7 +18,6 @@ class ManualPageTest {
 
   @Test
   void manShowsTheHelpOfEveryCommandWithoutWarning() throws Exception {
-    assumeThat(Path.of("/usr/bin/man")).as("Debian's package man-db").exists();
     ManualPage page = ManualPage.of(LAUNCHER);
     Path file = folder.resolve("gramme.1");
     ManualPage.main(new String[] {LAUNCHER.toString(), file.toString()});

@@ -1,7 +1,6 @@
 package io.gramme.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,16 +11,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks all shell scripts with shellcheck. */
+@Tag("cluster")
 class ScriptStyleTest {
 
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
   @Test
   void scriptsHaveNoKnownMistakes() throws IOException, InterruptedException {
-    assumeThat(Path.of("/usr/bin/shellcheck")).as("Debian's package shellcheck").exists();
     List<String> command = new ArrayList<>(List.of("shellcheck", "--external-sources"));
     // Scripts and their libraries share variables, and Debian's functions have optional arguments.
     command.add("--exclude=SC2034,SC2154,SC2119");

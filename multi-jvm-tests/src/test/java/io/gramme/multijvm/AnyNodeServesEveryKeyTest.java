@@ -3,10 +3,12 @@ package io.gramme.multijvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpRequest.BodyPublishers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** All nodes return the same results. */
+@Tag("quick")
 class AnyNodeServesEveryKeyTest {
 
   @RegisterExtension static final Jvms JVMS = Jvms.three();

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -46,16 +45,12 @@ final class Browser implements AutoCloseable {
     this.profile = profile;
   }
 
-  /** Whether the programs of the browser are installed. */
-  static boolean isInstalled() {
-    return program("chromium").isPresent() && program("chromedriver").isPresent();
-  }
-
-  private static Optional<File> program(String name) {
+  private static File program(String name) {
     return Stream.of(System.getenv("PATH").split(File.pathSeparator))
         .map(folder -> new File(folder, name))
         .filter(File::canExecute)
-        .findFirst();
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("the program " + name + " is not installed"));
   }
 
   /** Starts the browser. */
@@ -63,7 +58,7 @@ final class Browser implements AutoCloseable {
     try {
       Path profile = Files.createTempDirectory("gramme-browser");
       ChromeOptions options = new ChromeOptions();
-      options.setBinary(program("chromium").orElseThrow());
+      options.setBinary(program("chromium"));
       options.addArguments(
           "--headless=new",
           "--disable-gpu",
@@ -80,7 +75,7 @@ final class Browser implements AutoCloseable {
       // With the path of the driver, the library downloads none.
       ChromeDriverService service =
           new ChromeDriverService.Builder()
-              .usingDriverExecutable(program("chromedriver").orElseThrow())
+              .usingDriverExecutable(program("chromedriver"))
               .usingAnyFreePort()
               .build();
       return new Browser(new ChromeDriver(service, options), profile);

@@ -132,7 +132,7 @@ class GrantsTest {
         assertThat(guest.get(node, "/admin/members").status()).as("%s", node).isEqualTo(403);
         InvalidRequest.all().forEach(each -> each.check(shop.at(node)));
       }
-      if (Browser.isInstalled()) assertShowsPageTo(operator);
+      assertShowsPageTo(operator);
       operator.remove(JVMS.node(3), "guest");
       for (NodeProcess node : JVMS.all())
         assertThat(guest.get(node, PAGE).status()).as("%s", node).isEqualTo(401);

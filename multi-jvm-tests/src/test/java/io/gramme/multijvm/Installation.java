@@ -1,6 +1,6 @@
 package io.gramme.multijvm;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,13 +29,13 @@ record Installation(Path folder) {
    */
   record Outcome(int exitCode, String text) {}
 
-  /** Unpacks the distribution into an empty folder. Skips the test if this build has none. */
+  /** Unpacks the distribution into an empty folder. */
   static Installation unpack(Path folder) throws IOException {
     new DataDirectory(folder).wipe();
     Files.createDirectories(folder);
     try (Stream<Path> found = Files.list(BUILT)) {
       List<Path> built = found.filter(each -> Files.isDirectory(each.resolve("lib"))).toList();
-      assumeThat(built).as("distributions").hasSize(1);
+      assertThat(built).as("distributions of \"mvn package\"").hasSize(1);
       copy(built.get(0), folder);
     }
     return new Installation(folder);

@@ -113,8 +113,9 @@ record Jvm(String name, Process process, Path log) {
 
   private void signal(String signal) {
     try {
+      // The command of the shell, because small systems lack the program.
       int code =
-          new ProcessBuilder("kill", signal, Long.toString(process.pid()))
+          new ProcessBuilder("sh", "-c", "kill " + signal + " " + process.pid())
               .inheritIO()
               .start()
               .waitFor();

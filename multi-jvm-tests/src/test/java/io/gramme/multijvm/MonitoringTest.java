@@ -1,7 +1,6 @@
 package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -40,7 +39,7 @@ class MonitoringTest {
         Pattern.compile(":")
             .splitAsStream(System.getenv("PATH"))
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool")));
-    assumeThat(isInstalled).as("promtool, of Debian's package prometheus").isTrue();
+    assertThat(isInstalled).as("promtool, of Debian's package prometheus").isTrue();
   }
 
   @Test

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -20,8 +19,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * A cluster with one network namespace per node. It has the same life cycle as {@link Jvms}. If the
- * machine does not support namespaces, the tests are skipped with the reason. All processes and
- * namespaces end with the test class.
+ * machine does not support namespaces, the tests fail with the reason. All processes and namespaces
+ * end with the test class.
  */
 final class NamespaceCluster
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
@@ -34,7 +33,6 @@ final class NamespaceCluster
   private final int size;
   private final Namespaces namespaces;
   private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
-  private String missing = "";
   private int clusterCount;
   private boolean hasRing;
 
@@ -85,7 +83,8 @@ final class NamespaceCluster
       for (int node = 1; node <= size; node++) reach(node);
     } catch (UncheckedIOException e) {
       close();
-      missing = "no network namespaces can be set up here: " + e.getMessage();
+      throw new AssertionError(
+          "Network namespaces need Linux, ip and root. -DexcludedGroups=root omits this test.", e);
     }
     create();
   }
@@ -103,8 +102,6 @@ final class NamespaceCluster
 
   @Override
   public void beforeEach(ExtensionContext context) {
-    // A check before each test, not before all, reports every test as skipped.
-    Assumptions.assumeTrue(missing.isEmpty(), missing);
     namespaces.heal();
     nodes.stream().filter(node -> !node.isRunning()).forEach(NodeProcess::start);
     if (!hasRing) createRing();
@@ -113,7 +110,7 @@ final class NamespaceCluster
 
   @Override
   public void afterEach(ExtensionContext context) throws IOException {
-    if (!missing.isEmpty() || context.getExecutionException().isEmpty()) return;
+    if (context.getExecutionException().isEmpty()) return;
     end();
     create();
   }

@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.multijvm.ClientGroup.RequestOptions;
 import io.gramme.multijvm.RequestLog.Entry;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Repeats {@link PartitionTest} with a network namespace per node, in which the kernel loses
  * packets and retries. Skipped on machines without network namespaces.
  */
+@Tag("root")
 class NamespaceTest {
 
   @RegisterExtension static final NamespaceCluster HOSTS = NamespaceCluster.three("namespaces");
@@ -30,7 +31,7 @@ class NamespaceTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "gramme.multijvm", matches = "long")
+  @Tag("long")
   void losesNoWriteWhenRoutesAreMissing() {
     twoAndOne(
         "blackholes",
@@ -43,7 +44,7 @@ class NamespaceTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "gramme.multijvm", matches = "long")
+  @Tag("long")
   void losesNoWriteWhenOneDirectionFails() {
     try (Workload workload = new Workload("lost-one-way", HOSTS::all)) {
       ClientGroup all = workload.addClients("all, W=2", TWO, first, second, third);

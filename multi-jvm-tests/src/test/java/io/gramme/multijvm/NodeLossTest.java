@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.multijvm.ClientGroup.RequestOptions;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** No acknowledged write is lost when a node is killed or paused, and the node recovers. */
+@Tag("quick")
 class NodeLossTest {
 
   @RegisterExtension static final Jvms JVMS = Jvms.three();

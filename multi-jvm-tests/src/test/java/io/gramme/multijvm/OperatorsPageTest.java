@@ -1,7 +1,6 @@
 package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -27,7 +26,6 @@ class OperatorsPageTest {
 
   @BeforeEach
   void startBrowser() {
-    assumeTrue(Browser.isInstalled());
     browser = Browser.start();
     browser.resize(1280, 900);
   }

@@ -1,13 +1,11 @@
 package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,7 +40,6 @@ class ProblemsOnPageTest {
 
   @BeforeEach
   void openPage() {
-    assumeTrue(Browser.isInstalled());
     browser = Browser.start();
     browser.resize(1280, 900);
     browser.open("http://" + first.client().address() + "/ui");
@@ -75,8 +72,7 @@ class ProblemsOnPageTest {
   @Test
   @Order(1)
   void showsFullDiskAndThenWrongClock() throws IOException {
-    Optional<WrongClock> wrong = WrongClock.find();
-    assumeTrue(wrong.isPresent(), "Debian's package libfaketime is not installed");
+    WrongClock wrong = WrongClock.find();
     long free = Files.getFileStore(Path.of("target")).getUsableSpace();
     second.stop();
     // The warning begins at twice this space, and writes are rejected below it.
@@ -87,7 +83,7 @@ class ProblemsOnPageTest {
 
     second.stop();
     second.configure("gramme.storage.min-free-bytes = 1 MiB");
-    second.startBy(wrong.get().launcher("+5m"));
+    second.startBy(wrong.launcher("+5m"));
     JVMS.awaitSettled();
     String clock = "The clock of n2 differs from the others by 300.";
     awaitSoon(clock, "n2 does not use this clock", "chronyc makestep");

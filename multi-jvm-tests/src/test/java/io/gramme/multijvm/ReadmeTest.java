@@ -9,17 +9,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Runs the documented commands on one development cluster, and compares their results. Commands
- * that take minutes run in a short form.
+ * that take minutes run in a short form. The measuring programs belong to the long tests.
  */
 @TestMethodOrder(OrderAnnotation.class)
 class ReadmeTest {
@@ -32,6 +33,11 @@ class ReadmeTest {
   private static final Document PERFORMANCE = Document.read(ROOT, "docs/PERFORMANCE.md");
   private static final Document THREE_HOSTS =
       Document.read(ROOT, "conf/sample-three-hosts/README.md");
+
+  private static final Set<String> MEASURING_PAGES =
+      Set.of("docs/BENCH.md", "docs/PERFORMANCE.md", "docs/RING-LAB.md");
+  private static final Pattern MEASURING_SCRIPT =
+      Pattern.compile("scripts/(bench|compare|fuzz|measure-.*|ring-lab|ycsb)");
 
   private static DocumentationRun run;
 
@@ -150,6 +156,7 @@ class ReadmeTest {
 
   @Test
   @Order(7)
+  @Tag("long")
   void benchmarksMeasureRunningCluster() {
     List<Outcome> outcomes = run.typed(Document.read(ROOT, "docs/BENCH.md").block("scripts/bench"));
     assertThat(outcomes.get(0).text()).contains("| put-8 |", "| open-4000 |", "| put-sync |");
@@ -163,6 +170,7 @@ class ReadmeTest {
 
   @Test
   @Order(8)
+  @Tag("long")
   void benchmarksMeasureListingAndCoordination() {
     assertThat(run.typed(PERFORMANCE.command("scripts/measure-listing")).text())
         .contains("| 300 | 300 |");
@@ -172,6 +180,7 @@ class ReadmeTest {
 
   @Test
   @Order(8)
+  @Tag("long")
   void respondsToRandomRequestsWithoutError() throws IOException {
     Document testing = Document.read(ROOT, "docs/TESTING.md");
     assertThat(run.typed(testing.command("scripts/fuzz")).text()).contains(" 0 lost");
@@ -206,6 +215,7 @@ class ReadmeTest {
 
   @Test
   @Order(11)
+  @Tag("long")
   void repairsReplicasThatDiffer() {
     assertThat(run.typed(PERFORMANCE.command("scripts/measure-healing")).text())
         .contains("200 keys of 1024 bytes")
@@ -250,6 +260,7 @@ class ReadmeTest {
 
   @Test
   @Order(15)
+  @Tag("long")
   void benchmarkMeasuresJoinUnderLoad() {
     assertThat(last(run.typed(PERFORMANCE.block("GRAMME_JVM_OPTIONS="))))
         .contains("5th node joins", "partitions and", "| nothing moves |", "| partitions move |");
@@ -299,12 +310,18 @@ class ReadmeTest {
 
   @Test
   @Order(19)
+  @Tag("long")
   void benchmarksRunWithoutCluster() {
     for (Outcome table : run.typed(PERFORMANCE.block("scripts/measure-engines")))
       assertThat(table.text()).contains("| leveldb-jni |", "| rocksdb |");
     for (Outcome lab : run.typed(Document.read(ROOT, "docs/RING-LAB.md").block("scripts/ring-lab")))
       assertThat(lab.text()).contains("figure 6: largest deviation", ": within 0.03");
     assertThat(ROOT.resolve("target/ring-lab")).isDirectoryContaining("glob:**/figure-8.svg");
+  }
+
+  @Test
+  @Order(19)
+  void simulationFindsPlantedFault() {
     Document testing = Document.read(ROOT, "docs/TESTING.md");
     run.typed(testing.command("scripts/simulate"));
     Outcome found = run.type(testing.command("scripts/simulate --fault"));
@@ -314,21 +331,44 @@ class ReadmeTest {
 
   @Test
   @Order(20)
-  void documentedCommandRunsAllTests() throws IOException {
-    List<String> suite = run.markAsTyped(README.block("mvn"));
-    List<String> run = Files.readAllLines(ROOT.resolve(".ci/run"));
-    assertThat(suite).containsExactly(run.get(run.size() - 1).replaceFirst("^exec ", ""));
+  void ciRunsTheDocumentedTestCommands() throws IOException {
+    assertThat(Files.readAllLines(ROOT.resolve(".ci/run")))
+        .filteredOn(line -> line.startsWith("mvn "))
+        .hasSize(2)
+        .isEqualTo(run.markAsTyped(README.block("mvn")));
   }
 
   @Test
   @Order(21)
+  void runsEveryDocumentedCommandThatMeasuresNothing() {
+    List<Document> pages =
+        Document.all(ROOT).stream().filter(page -> !MEASURING_PAGES.contains(page.name())).toList();
+    assertThat(run.scripts())
+        .containsAll(
+            scriptsOf(pages).stream()
+                .filter(MEASURING_SCRIPT.asMatchPredicate().negate())
+                .toList());
+    assertRanBlocksOf(pages);
+  }
+
+  @Test
+  @Order(22)
+  @Tag("long")
   void runsEveryDocumentedCommand() {
     // The comparison itself downloads another store and takes half an hour.
     run.type("scripts/compare --help");
     List<Document> pages = Document.all(ROOT);
-    Set<String> named = new TreeSet<>();
-    for (Document page : pages) named.addAll(DocumentationRun.scripts(page.commands()));
-    assertThat(run.scripts()).containsAll(named);
+    assertThat(run.scripts()).containsAll(scriptsOf(pages));
+    assertRanBlocksOf(pages);
+    assertThat(run.unusedShortForms()).as("short forms without a documented command").isEmpty();
+  }
+
+  private static Set<String> scriptsOf(List<Document> pages) {
+    return DocumentationRun.scripts(
+        pages.stream().flatMap(page -> page.commands().stream()).toList());
+  }
+
+  private static void assertRanBlocksOf(List<Document> pages) {
     assertThat(run.blocks())
         .as("blocks of commands; all other blocks state their language")
         .containsAll(
@@ -337,7 +377,6 @@ class ReadmeTest {
                 .filter(block -> block.isCommands() || block.language().equals("java"))
                 .map(Block::name)
                 .toList());
-    assertThat(run.unusedShortForms()).as("short forms without a documented command").isEmpty();
   }
 
   private static String address(int node) {

@@ -3,13 +3,11 @@ package io.gramme.multijvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A new node replaces a dead one, and then all nodes restart in turn. Clients read no stale value.
  */
-@EnabledIfSystemProperty(named = "gramme.multijvm", matches = "long")
 class ReplacementTest {
 
   @RegisterExtension

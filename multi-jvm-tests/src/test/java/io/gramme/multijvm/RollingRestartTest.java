@@ -3,10 +3,12 @@ package io.gramme.multijvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.multijvm.ClientGroup.RequestOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** All nodes restart in turn, as for an upgrade, and clients lose no write. */
+@Tag("quick")
 class RollingRestartTest {
 
   @RegisterExtension static final Jvms JVMS = Jvms.three();

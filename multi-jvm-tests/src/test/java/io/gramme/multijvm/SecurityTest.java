@@ -14,14 +14,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A ring of the released version gets certificates and encrypts the connections between its nodes.
  * It replaces the CA and all certificates, and becomes plain again. All this happens under load.
  */
-@EnabledIfSystemProperty(named = "gramme.multijvm", matches = "long")
 class SecurityTest {
 
   @RegisterExtension

@@ -3,7 +3,6 @@ package io.gramme.multijvm;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.gramme.multijvm.Installation.Outcome;
 import java.io.IOException;
@@ -157,7 +156,7 @@ final class SettingsTest {
 
   @Test
   void createsRingAtIpv6Addresses() throws Exception {
-    assumeThat(hasIpv6()).isTrue();
+    assertThat(hasIpv6()).as("this machine has the address ::1").isTrue();
     String first = "[::1]:" + PORTS.http(0);
     String second = "[::1]:" + PORTS.http(1);
     write(0, "::1", "", "\n", UTF_8);

@@ -6,8 +6,8 @@ import io.gramme.multijvm.Network.Delivery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node with a wiped disk rejoins, and its missing data does not count as "not found". */
@@ -36,7 +36,7 @@ class WipedDiskTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "gramme.multijvm", matches = "long")
+  @Tag("long")
   void wipedNodeWithManyStartsRejoins() {
     NodeProcess wiped = JVMS.node(3);
     for (int i = 0; i < 2; i++) {

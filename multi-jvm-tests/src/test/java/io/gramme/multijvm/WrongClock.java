@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -18,15 +17,15 @@ record WrongClock(Path library) {
 
   private static final Path LIBRARIES = Path.of("/usr/lib");
 
-  /** Finds the library of Debian's package libfaketime; empty without it. */
-  static Optional<WrongClock> find() {
-    if (Files.notExists(LIBRARIES)) return Optional.empty();
+  /** Finds the library of Debian's package libfaketime. */
+  static WrongClock find() {
     try (Stream<Path> folders = Files.list(LIBRARIES)) {
       return folders
           .map(folder -> folder.resolve("faketime/libfaketimeMT.so.1"))
           .filter(Files::exists)
           .findFirst()
-          .map(WrongClock::new);
+          .map(WrongClock::new)
+          .orElseThrow(() -> new AssertionError("Debian's package libfaketime is not installed"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.multijvm.ClientGroup.RequestOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Replicas of a key are in different zones, so the loss of one zone stops no request. */
-@EnabledIfSystemProperty(named = "gramme.multijvm", matches = "long")
 class ZoneLossTest {
 
   @RegisterExtension static final Jvms JVMS = Jvms.zoned("zones", "a", "a", "b", "c");

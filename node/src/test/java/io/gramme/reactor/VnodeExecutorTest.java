@@ -2,7 +2,6 @@ package io.gramme.reactor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The shipped dispatchers, with the real scheduler. */
@@ -39,8 +39,9 @@ class VnodeExecutorTest {
                       .withOnlyPath("pekko.actor.default-dispatcher")));
 
   @Test
+  @Tag("cluster")
   void runsOnlyShortCommandsOnReactor() {
-    assumeTrue(DiskReads.areReported());
+    assertThat(DiskReads.areReported()).as("Linux reports the disk reads of a thread").isTrue();
     ActorRef<Work> vnode = vnode();
     await().atMost(TIMEOUT).until(() -> isOnReactor(vnode, true));
     ActorRef<Work> idle = vnode();

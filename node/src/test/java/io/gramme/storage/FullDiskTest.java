@@ -3,7 +3,6 @@ package io.gramme.storage;
 import static io.gramme.storage.Cart.holding;
 import static io.gramme.storage.Cart.key;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gramme.causality.LocalRecord;
 import io.gramme.model.Durability;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>The test runs in a process of its own, in a mount namespace with a small file system, which
  * disappears with the process.
  */
+@Tag("cluster")
 class FullDiskTest {
 
   private static final int DISK_MEBIBYTES = 48;
@@ -84,8 +85,7 @@ class FullDiskTest {
       command.addAll(List.of("sh", "-c", MOUNT, disk.toString()));
       if (works(command)) return command;
     }
-    assumeTrue(false, "this user cannot mount a file system in a namespace (unshare)");
-    return List.of();
+    throw new AssertionError("this user cannot mount a file system in a namespace (unshare)");
   }
 
   private static boolean works(List<String> namespace) throws InterruptedException {

@@ -1,7 +1,6 @@
 package io.gramme.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.gramme.storage.Scratch;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import net.jqwik.api.Example;
+import net.jqwik.api.Tag;
 
 class NativeEngineTest extends EngineContract {
 
@@ -23,8 +23,9 @@ class NativeEngineTest extends EngineContract {
 
   /** The library of leveldbjni extends its log by 64 KiB, and writes through mapped memory. */
   @Example
+  @Tag("cluster")
   void usesTheLibraryThatSurvivesAFullDisk() throws IOException {
-    assumeOwnBuild();
+    assertOwnBuild();
     try (Scratch scratch = Scratch.create();
         Engine engine = open(scratch.path())) {
       engine.write(List.of(new EntryChange.Put(new byte[100], new byte[100])), false);
@@ -51,8 +52,9 @@ class NativeEngineTest extends EngineContract {
 
   /** The C library keeps freed memory that lies below used memory, here that of a journal. */
   @Example
+  @Tag("cluster")
   void returnsMemoryOfWriteBufferToTheSystem() throws IOException {
-    assumeOwnBuild();
+    assertOwnBuild();
     try (Scratch scratch = Scratch.create();
         Engine journal = open(scratch.at("journal"))) {
       long withBuffer;
@@ -85,8 +87,8 @@ class NativeEngineTest extends EngineContract {
         .sum();
   }
 
-  private static void assumeOwnBuild() {
-    assumeThat(System.getProperty("os.name") + " " + System.getProperty("os.arch"))
+  private static void assertOwnBuild() {
+    assertThat(System.getProperty("os.name") + " " + System.getProperty("os.arch"))
         .as("there is a build for this machine")
         .isEqualTo("Linux amd64");
   }

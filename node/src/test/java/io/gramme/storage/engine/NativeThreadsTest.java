@@ -9,11 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.iq80.leveldb.Options;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
-@EnabledOnOs(OS.LINUX)
+/** Needs Linux and the program {@code renice}. */
+@Tag("cluster")
 class NativeThreadsTest {
 
   private static final int NICENESS_IN_STAT = 16;
