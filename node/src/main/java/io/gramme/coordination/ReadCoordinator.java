@@ -2,7 +2,6 @@ package io.gramme.coordination;
 
 import io.gramme.causality.Siblings;
 import io.gramme.hints.HintProtocol;
-import io.gramme.liveness.Suspicions;
 import io.gramme.machine.Step;
 import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
@@ -16,62 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
-import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/**
- * The actor of one {@link ReadRound} after the other: it sends the requests, keeps the deadline and
- * answers the client.
- */
-final class ReadCoordinator extends AbstractBehavior<ReadCoordinator.Command>
-    implements ReadEffect.Shell {
+/** The coordinator of one {@link ReadRound}. */
+final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
 
-  sealed interface Command {}
-
-  /** Begins a read. The actor has ended the one before. */
-  record Begin(Request request, ReplicaRouter router) implements Command {}
-
-  /** A replica responded. */
-  record Replied(VnodeProtocol.Reply reply) implements Command {}
-
-  /** A node has become unreachable, perhaps for a moment. */
-  record NodeSuspected(NodeId node) implements Command {}
-
-  /** A node is down. */
-  record NodeLost(NodeId node) implements Command {}
-
-  private record TimeoutPassed() implements Command {}
-
-  private record DeadlinePassed() implements Command {}
-
-  /**
-   * The parameters of one read.
-   *
-   * @param request number that the replicas repeat
-   * @param deadlineMillis deadline for the replicas, in milliseconds since 1970
-   * @param permit share of the node's request limits
-   * @param trace receives the events of the read; {@link Trace#NONE} if the client requests no
-   *     explanation
-   * @param callback receives the outcome once
-   * @param startNanos arrival of the request, as {@link System#nanoTime}
-   */
-  record Request(
-      long request,
-      ReadPlan plan,
-      long deadlineMillis,
-      RequestTimeouts timeouts,
-      RequestLimiter.Permit permit,
-      Trace trace,
-      Consumer<ReadOutcome> callback,
-      long startNanos) {}
-
-  private final Request request;
+  private final RequestHost host;
+  private final AdmittedRequest request;
+  private final ReadPlan plan;
+  private final Consumer<ReadOutcome> callback;
   private final ReplicaRouter router;
-  private final WaitingActor<Command, Begin> actor;
-  private final TimerScheduler<Command> timers;
+  private final Transport transport;
 
   /** Present if the client requests an explanation. */
   private final Optional<ReadExplanation> explanation;
@@ -99,66 +52,45 @@ final class ReadCoordinator extends AbstractBehavior<ReadCoordinator.Command>
   private final List<NodeId> notRequested = new ArrayList<>();
 
   /**
-   * An actor that waits for its first read.
-   *
-   * @param ended receives the number of each read that has ended
+   * @param callback receives the outcome once
    */
-  static Behavior<Command> create(LongConsumer ended) {
-    return WaitingActor.create(ended, Begin.class, ReadCoordinator::onBegin);
-  }
-
-  private static Behavior<Command> onBegin(WaitingActor<Command, Begin> actor, Begin begin) {
-    actor
-        .timers()
-        .startSingleTimer(new TimeoutPassed(), begin.request().timeouts().replicaTimeout());
-    return new ReadCoordinator(actor, begin.request(), begin.router()).begin();
-  }
-
-  private ReadCoordinator(
-      WaitingActor<Command, Begin> actor, Request request, ReplicaRouter router) {
-    super(actor.context());
-    this.actor = actor;
+  ReadCoordinator(
+      RequestHost host, AdmittedRequest request, ReadPlan plan, Consumer<ReadOutcome> callback) {
+    this.host = host;
     this.request = request;
-    this.router = router;
-    this.timers = actor.timers();
+    this.plan = plan;
+    this.callback = callback;
+    this.router = request.router();
+    this.transport = router.transport();
     this.waits = new RequestWaits(router.self(), request.startNanos());
-    this.times = ReplicaTimes.of(request.request(), request.plan().primaries());
+    this.times = ReplicaTimes.of(request.number(), plan.primaries());
     this.explanation =
         request.trace().isOn()
-            ? Optional.of(new ReadExplanation(request.trace(), router.self(), request.plan()))
+            ? Optional.of(new ReadExplanation(request.trace(), router.self(), plan))
             : Optional.empty();
-    explanation.ifPresent(ReadExplanation::begin);
   }
 
   /**
    * Starts the round. Without memory for the value, it first requests digests, which contain the
    * size.
    */
-  private Behavior<Command> begin() {
+  @Override
+  public void begin() {
+    host.startTimer(TIMER, new RequestEvent.TimeoutPassed(), request.timeouts().replicaTimeout());
+    explanation.ifPresent(ReadExplanation::begin);
     hasRoom = request.permit().reserve(maxObjectBytes(), true);
-    return apply(
+    apply(
         hasRoom
-            ? ReadRound.begin(request.plan(), router.reach(), router.self())
-            : ReadRound.beginWithDigests(request.plan(), router.reach()));
+            ? ReadRound.begin(plan, router.reach(), router.self())
+            : ReadRound.beginWithDigests(plan, router.reach()));
   }
 
   private long maxObjectBytes() {
-    return router.rules().objectBytesLimit();
+    return router.settings().rules().objectBytesLimit();
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(Replied.class, this::onReplied)
-        .onMessage(NodeSuspected.class, this::onNodeSuspected)
-        .onMessage(NodeLost.class, this::onNodeLost)
-        .onMessage(TimeoutPassed.class, this::onTimeoutPassed)
-        .onMessage(DeadlinePassed.class, this::onDeadlinePassed)
-        .build();
-  }
-
-  private Behavior<Command> onReplied(Replied message) {
-    VnodeProtocol.Reply reply = message.reply();
+  public void onReplied(VnodeProtocol.Reply reply) {
     waits.awaited(reply.from());
     if (explanation.isPresent()) explanation.get().replied(reply);
     long room = Optional.ofNullable(reserved.remove(reply.from())).orElse(0L);
@@ -166,47 +98,56 @@ final class ReadCoordinator extends AbstractBehavior<ReadCoordinator.Command>
       times.ifPresent(it -> it.responded(reply.from()));
     if (reply instanceof VnodeProtocol.KeyRead read) {
       RequestLimiter.Permit permit = request.permit();
-      return apply(
+      apply(
           permit.received(read.siblings().dataBytes(), room)
               ? round.onAnswer(read.from(), read.siblings(), read.isVerified())
               : round.onMemoryLimit(read.from(), permit.bytesLimitReached()));
+      return;
     }
     request.permit().received(0, room);
     if (reply instanceof VnodeProtocol.DigestRead digested) {
       digestedBytes.put(
           digested.from(), digested.bytes() == 0 ? maxObjectBytes() : digested.bytes());
-      return apply(round.onDigest(digested.from(), digested.digest()));
+      apply(round.onDigest(digested.from(), digested.digest()));
+      return;
     }
     boolean ringChanged =
         reply instanceof VnodeProtocol.Refused refused && refused.why() == Reason.RING_CHANGED;
-    return apply(ringChanged ? round.onRingChanged(reply.from()) : round.onFailure(reply.from()));
+    apply(ringChanged ? round.onRingChanged(reply.from()) : round.onFailure(reply.from()));
   }
 
-  private Behavior<Command> onNodeSuspected(NodeSuspected message) {
-    request.trace().note("lost", message.node(), "can not be reached at the moment");
-    return apply(round.onSuspected(message.node()));
+  /** A read is never forwarded. */
+  @Override
+  public void onForwardAnswered(CoordinationProtocol.WriteAnswered answer) {}
+
+  @Override
+  public void onNodeSuspected(NodeId node) {
+    request.trace().note("lost", node, "can not be reached at the moment");
+    apply(round.onSuspected(node));
   }
 
-  private Behavior<Command> onNodeLost(NodeLost message) {
-    request.trace().note("lost", message.node(), "can not be reached any more");
-    waits.awaited(message.node());
-    return apply(round.onFailure(message.node()));
+  @Override
+  public void onNodeLost(NodeId node) {
+    request.trace().note("lost", node, "can not be reached any more");
+    waits.awaited(node);
+    apply(round.onFailure(node));
   }
 
   /**
    * Starts the timer for the deadline. One timer is sufficient: the replica timeout always ends
    * first.
    */
-  private Behavior<Command> onTimeoutPassed(TimeoutPassed message) {
+  @Override
+  public void onTimeoutPassed() {
     hasTimedOut = true;
     if (!isAnswered) waits.endFirstStep(silentNode());
     if (!isAnswered)
       request.trace().note("waited", router.self(), "who is silent now is stood in for");
     endAfter(
         isAnswered
-            ? router.readRepairTimeout()
+            ? router.settings().readRepairTimeout()
             : request.timeouts().timeout().minus(request.timeouts().replicaTimeout()));
-    return apply(round.onTimeout());
+    apply(round.onTimeout());
   }
 
   /** A node whose response is missing; this node if there is none. */
@@ -216,27 +157,33 @@ final class ReadCoordinator extends AbstractBehavior<ReadCoordinator.Command>
         : router.self();
   }
 
-  private Behavior<Command> onDeadlinePassed(DeadlinePassed message) {
+  @Override
+  public void onDeadlinePassed() {
     if (!isAnswered) {
       waits.awaited(silentNode());
       request.trace().note("gave up", router.self(), "the time is up");
     }
-    return apply(round.onDeadline());
+    apply(round.onDeadline());
   }
 
-  private Behavior<Command> apply(Step<ReadRound, ReadEffect> step) {
+  @Override
+  public boolean isFinished() {
+    return round instanceof ReadRound.Finished;
+  }
+
+  private void apply(Step<ReadRound, ReadEffect> step) {
     round = step.next();
     if (explanation.isPresent()) explanation.get().explain(step.effects());
     for (ReadEffect effect : step.effects()) effect.performOn(this);
-    if (!notRequested.isEmpty())
-      return apply(
-          round.onMemoryLimit(notRequested.remove(0), request.permit().bytesLimitReached()));
-    if (isOverLimit && !(round instanceof ReadRound.Finished)) return apply(round.onDeadline());
-    if (!(round instanceof ReadRound.Finished)) return this;
-    times.ifPresent(it -> router.stats().replicas().addRead(it.delays()));
-    request.permit().release();
-    request.trace().end();
-    return actor.end(request.request());
+    if (!notRequested.isEmpty()) {
+      apply(round.onMemoryLimit(notRequested.remove(0), request.permit().bytesLimitReached()));
+    } else if (isFinished()) {
+      times.ifPresent(it -> router.stats().replicas().addRead(it.delays()));
+      request.permit().release();
+      request.trace().end();
+    } else if (isOverLimit) {
+      apply(round.onDeadline());
+    }
   }
 
   /** Requests the value. The memory was reserved at the start. */
@@ -251,15 +198,16 @@ final class ReadCoordinator extends AbstractBehavior<ReadCoordinator.Command>
     ask(
         primary,
         hasRoom
-            ? router.digestAboveBytes()
-            : Math.min(router.digestAboveBytes(), PeerByteBudget.LARGE_BYTES));
+            ? router.settings().digestAboveBytes()
+            : Math.min(router.settings().digestAboveBytes(), PeerByteBudget.LARGE_BYTES));
   }
 
   /** Its response may be lost although the node is reachable again, so the wait has a limit. */
   @Override
   public void askSuspected(NodeId primary) {
     router.stats().count(Metric.SUSPECTED_PRIMARIES_ASKED);
-    timers.startSingleTimer(primary, new NodeLost(primary), Suspicions.TIMEOUT);
+    host.startTimer(
+        primary, new RequestEvent.NodeLost(primary), router.settings().suspicionTimeout());
     askForDigest(primary);
   }
 
@@ -278,32 +226,32 @@ final class ReadCoordinator extends AbstractBehavior<ReadCoordinator.Command>
   }
 
   private void ask(NodeId primary, long digestAboveBytes) {
-    router.sendToVnode(
+    transport.sendToVnode(
         primary,
         new VnodeProtocol.Get(
-            request.request(),
-            request.plan().partition(),
-            request.plan().replicas().stamp(),
-            request.plan().key(),
+            request.number(),
+            plan.partition(),
+            plan.replicas().stamp(),
+            plan.key(),
             digestAboveBytes,
             request.deadlineMillis(),
-            router.replies()));
+            transport.replies()));
   }
 
   @Override
   public void askFallback(NodeId fallback) {
     router.stats().count(Metric.FALLBACKS_ASKED);
-    router.sendToHints(
+    transport.sendToHints(
         fallback,
         new HintProtocol.GetHints(
-            request.request(),
-            request.plan().partition(),
-            request.plan().key(),
+            request.number(),
+            plan.partition(),
+            plan.key(),
             reserve(fallback, maxObjectBytes(), true)
                 ? VnodeProtocol.Get.NO_DIGEST
                 : PeerByteBudget.LARGE_BYTES,
             request.deadlineMillis(),
-            router.replies()));
+            transport.replies()));
   }
 
   @Override
@@ -318,14 +266,14 @@ final class ReadCoordinator extends AbstractBehavior<ReadCoordinator.Command>
     waits.end(
         router.stats().slow(),
         "read",
-        request.plan().key().bucket().type(),
+        plan.key().bucket().type(),
         outcome instanceof ReadOutcome.Refused);
-    request.callback().accept(outcome);
-    if (hasTimedOut) endAfter(router.readRepairTimeout());
+    callback.accept(outcome);
+    if (hasTimedOut) endAfter(router.settings().readRepairTimeout());
   }
 
   private void endAfter(Duration time) {
-    timers.startSingleTimer(new DeadlinePassed(), time);
+    host.startTimer(TIMER, new RequestEvent.DeadlinePassed(), time);
   }
 
   /**
@@ -336,23 +284,21 @@ final class ReadCoordinator extends AbstractBehavior<ReadCoordinator.Command>
   @Override
   public void repair(NodeId primary, Siblings siblings, boolean isLate) {
     long bytes = siblings.dataBytes();
-    if (!router.hasRoomFor(primary, -request.request(), bytes, request.deadlineMillis())) return;
+    if (!router.hasRoomFor(primary, -request.number(), bytes, request.deadlineMillis())) return;
     router.stats().count(Metric.READ_REPAIRS);
     if (isLate) router.stats().count(Metric.READ_REPAIRS_LATE);
-    router.sendToVnode(
+    transport.sendToVnode(
         primary,
         new VnodeProtocol.Merge(
-            -request.request(),
-            request.plan().partition(),
-            request.plan().replicas().stamp(),
-            request.plan().key(),
+            -request.number(),
+            plan.partition(),
+            plan.replicas().stamp(),
+            plan.key(),
             siblings,
-            request.plan().policy(),
+            plan.policy(),
             VnodeProtocol.MergeCause.READ_REPAIR,
             Durability.OS,
             request.deadlineMillis(),
-            bytes > PeerByteBudget.LARGE_BYTES
-                ? router.replies()
-                : getContext().getSystem().ignoreRef()));
+            router.releasing(bytes)));
   }
 }

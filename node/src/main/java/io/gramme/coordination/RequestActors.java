@@ -1,46 +1,17 @@
 package io.gramme.coordination;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.ActorRef;
-
 /**
- * The actors for requests of one kind. Each request has an actor of its own. Afterwards the actor
- * waits for another request, because to start and to stop one takes longer than many requests need.
- * Not thread-safe.
+ * Starts and stops the actors of requests, and sends to them. Each runs a {@link RequestRunner}.
  *
- * @param <T> the messages of the actors
+ * @param <A> the address of an actor
  */
-final class RequestActors<T> {
+public interface RequestActors<A> {
 
-  /** The number of actors that wait. Each takes about two kilobytes. */
-  private static final int MAX_IDLE = 256;
+  A start();
 
-  private final Supplier<ActorRef<T>> start;
-  private final Consumer<ActorRef<T>> stop;
+  /** Delivers an event later, in the order of the calls. */
+  void tell(A actor, RequestEvent event);
 
-  /** The last one that ended a request is the next to begin one. */
-  private final Deque<ActorRef<T>> idle = new ArrayDeque<>();
-
-  /**
-   * @param start starts an actor
-   * @param stop stops an actor without a request
-   */
-  RequestActors(Supplier<ActorRef<T>> start, Consumer<ActorRef<T>> stop) {
-    this.start = start;
-    this.stop = stop;
-  }
-
-  /** An actor without a request. */
-  ActorRef<T> next() {
-    return idle.isEmpty() ? start.get() : idle.pop();
-  }
-
-  /** Reports that the request of an actor has ended. */
-  void ended(ActorRef<T> actor) {
-    if (idle.size() < MAX_IDLE) idle.push(actor);
-    else stop.accept(actor);
-  }
+  /** Stops an actor without a request. */
+  void stop(A actor);
 }

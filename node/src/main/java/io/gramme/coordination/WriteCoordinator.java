@@ -2,7 +2,6 @@ package io.gramme.coordination;
 
 import io.gramme.causality.Siblings;
 import io.gramme.hints.HintProtocol;
-import io.gramme.liveness.Suspicions;
 import io.gramme.machine.Step;
 import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
@@ -13,74 +12,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
-import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/**
- * The actor of one {@link WriteRound} after the other: it sends the requests, keeps the deadline
- * and answers the client.
- */
-final class WriteCoordinator extends AbstractBehavior<WriteCoordinator.Command>
-    implements WriteEffect.Shell {
+/** The coordinator of one {@link WriteRound}. */
+final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
 
-  /** Hints are needed even after the client's deadline, so they get a later one. */
-  private static final long HINT_GRACE_MILLIS = 60_000;
-
-  private static final String TIMER = "time";
   private static final String PEER_LIMIT = "the limit of unacknowledged bytes is reached for ";
 
-  sealed interface Command {}
-
-  /** Begins a write. The actor has ended the one before. */
-  record Begin(Request request, ReplicaRouter router) implements Command {}
-
-  /** A replica responded. */
-  record Replied(VnodeProtocol.Reply reply) implements Command {}
-
-  /** The node to which the write was forwarded responded. */
-  record ForwardAnswered(CoordinationProtocol.WriteAnswered answer) implements Command {}
-
-  /** A node has become unreachable, perhaps for a moment. */
-  record NodeSuspected(NodeId node) implements Command {}
-
-  /** A node is down. */
-  record NodeLost(NodeId node) implements Command {}
-
-  private record TimeoutPassed() implements Command {}
-
-  private record DeadlinePassed() implements Command {}
-
-  /**
-   * The parameters of one write.
-   *
-   * @param request number that replicas and other coordinators repeat
-   * @param candidates nodes that may coordinate, in the order of preference
-   * @param deadlineMillis deadline for the replicas, in milliseconds since 1970
-   * @param permit share of the node's request limits
-   * @param trace receives the events of the write; {@link Trace#NONE} if the client requests no
-   *     explanation
-   * @param callback receives the outcome once
-   * @param startNanos arrival of the request, as {@link System#nanoTime}
-   */
-  record Request(
-      long request,
-      WritePlan plan,
-      List<NodeId> candidates,
-      long deadlineMillis,
-      RequestTimeouts timeouts,
-      RequestLimiter.Permit permit,
-      Trace trace,
-      Consumer<WriteOutcome> callback,
-      long startNanos) {}
-
-  private final Request request;
+  private final RequestHost host;
+  private final AdmittedRequest request;
+  private final WritePlan plan;
+  private final List<NodeId> candidates;
+  private final Consumer<WriteOutcome> callback;
   private final ReplicaRouter router;
-  private final WaitingActor<Command, Begin> actor;
-  private final TimerScheduler<Command> timers;
+  private final Transport transport;
   private final Trace trace;
   private final long endsAtNanos;
   private final RequestWaits waits;
@@ -98,150 +43,143 @@ final class WriteCoordinator extends AbstractBehavior<WriteCoordinator.Command>
   private boolean isOverLimit;
 
   /**
-   * An actor that waits for its first write.
-   *
-   * @param ended receives the number of each write that has ended
+   * @param candidates nodes that may coordinate, in the order of preference
+   * @param callback receives the outcome once
    */
-  static Behavior<Command> create(LongConsumer ended) {
-    return WaitingActor.create(ended, Begin.class, WriteCoordinator::onBegin);
-  }
-
-  private static Behavior<Command> onBegin(WaitingActor<Command, Begin> actor, Begin begin) {
-    return new WriteCoordinator(actor, begin.request(), begin.router())
-        .apply(
-            WriteRound.begin(
-                begin.request().plan(),
-                begin.router().self(),
-                begin.router().rules(),
-                begin.request().candidates()));
-  }
-
-  private WriteCoordinator(
-      WaitingActor<Command, Begin> actor, Request request, ReplicaRouter router) {
-    super(actor.context());
-    this.actor = actor;
+  WriteCoordinator(
+      RequestHost host,
+      AdmittedRequest request,
+      WritePlan plan,
+      List<NodeId> candidates,
+      Consumer<WriteOutcome> callback) {
+    this.host = host;
     this.request = request;
-    this.router = router;
-    this.timers = actor.timers();
-    this.waits = new RequestWaits(router.self(), request.startNanos());
-    this.times = ReplicaTimes.of(request.request(), request.plan().primaries());
-    endsAtNanos = System.nanoTime() + request.timeouts().timeout().toNanos();
-    reach = router.reach();
+    this.plan = plan;
+    this.candidates = candidates;
+    this.callback = callback;
+    router = request.router();
+    transport = router.transport();
     trace = request.trace();
-    WritePlan plan = request.plan();
-    if (trace.isOn())
-      ExplanationText.plan(trace, router.self(), plan.partition(), plan.primaries(), plan.needs());
+    endsAtNanos = host.nanoTime() + request.timeouts().timeout().toNanos();
+    waits = new RequestWaits(router.self(), request.startNanos());
+    times = ReplicaTimes.of(request.number(), plan.primaries());
+    reach = router.reach();
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(Replied.class, this::onReplied)
-        .onMessage(ForwardAnswered.class, this::onForwardAnswered)
-        .onMessage(NodeSuspected.class, this::onNodeSuspected)
-        .onMessage(NodeLost.class, this::onNodeLost)
-        .onMessage(TimeoutPassed.class, this::onTimeoutPassed)
-        .onMessage(DeadlinePassed.class, this::onDeadlinePassed)
-        .build();
+  public void begin() {
+    if (trace.isOn())
+      ExplanationText.plan(trace, router.self(), plan.partition(), plan.primaries(), plan.needs());
+    apply(WriteRound.begin(plan, router.self(), router.settings().rules(), candidates));
   }
 
-  private Behavior<Command> onReplied(Replied message) {
-    VnodeProtocol.Reply reply = message.reply();
-    if (trace.isOn()) ExplanationText.replied(trace, reply, request.plan());
+  @Override
+  public void onReplied(VnodeProtocol.Reply reply) {
+    if (trace.isOn()) ExplanationText.replied(trace, reply, plan);
     waits.awaited(reply.from());
-    if (reply instanceof VnodeProtocol.VersionCreated) waits.endFirstStep(reply.from());
-    if (reply instanceof VnodeProtocol.VersionCreated created) {
-      times.ifPresent(it -> it.responded(reply.from()));
-      return apply(round.onVersionCreated(created.siblings(), reach));
+    if (reply instanceof VnodeProtocol.Refused refused) {
+      apply(round.onRefused(refused.from(), refused.why()));
+      return;
     }
-    if (reply instanceof VnodeProtocol.Refused refused)
-      return apply(round.onRefused(refused.from(), refused.why()));
     times.ifPresent(it -> it.responded(reply.from()));
-    return apply(round.onStored(reply.from()));
+    if (reply instanceof VnodeProtocol.VersionCreated created) {
+      waits.endFirstStep(reply.from());
+      apply(round.onVersionCreated(created.siblings(), reach));
+    } else {
+      apply(round.onStored(reply.from()));
+    }
   }
 
-  private Behavior<Command> onForwardAnswered(ForwardAnswered message) {
-    NodeId from = message.answer().from();
+  @Override
+  public void onForwardAnswered(CoordinationProtocol.WriteAnswered answer) {
+    NodeId from = answer.from();
     waits.awaited(from);
-    WriteOutcome outcome = message.answer().outcome();
+    WriteOutcome outcome = answer.outcome();
     if (trace.isOn())
       trace.note("answered", from, "as coordinator: " + ExplanationText.outcome(outcome));
-    return apply(round.onForwardAnswered(from, outcome));
+    apply(round.onForwardAnswered(from, outcome));
   }
 
   /** A response of the node may be lost, so the wait for it has a limit. */
-  private Behavior<Command> onNodeSuspected(NodeSuspected message) {
-    reach = reach.suspecting(message.node());
-    trace.note("lost", message.node(), "can not be reached at the moment");
-    loseLater(message.node());
-    return apply(round.onSuspected(message.node()));
+  @Override
+  public void onNodeSuspected(NodeId node) {
+    reach = reach.suspecting(node);
+    trace.note("lost", node, "can not be reached at the moment");
+    loseLater(node);
+    apply(round.onSuspected(node));
   }
 
   private void loseLater(NodeId suspected) {
-    timers.startSingleTimer(suspected, new NodeLost(suspected), Suspicions.TIMEOUT);
+    host.startTimer(
+        suspected, new RequestEvent.NodeLost(suspected), router.settings().suspicionTimeout());
   }
 
-  private Behavior<Command> onNodeLost(NodeLost message) {
-    reach = reach.without(message.node());
-    waits.awaited(message.node());
-    trace.note("lost", message.node(), "can not be reached any more");
-    return apply(round.onLost(message.node()));
+  @Override
+  public void onNodeLost(NodeId node) {
+    reach = reach.without(node);
+    waits.awaited(node);
+    trace.note("lost", node, "can not be reached any more");
+    apply(round.onLost(node));
   }
 
-  private Behavior<Command> onTimeoutPassed(TimeoutPassed message) {
+  @Override
+  public void onTimeoutPassed() {
     if (hasDeadlinePassed) startTimeout();
-    else timers.startSingleTimer(TIMER, new DeadlinePassed(), timeLeft());
+    else host.startTimer(TIMER, new RequestEvent.DeadlinePassed(), timeLeft());
     trace.note("waited", router.self(), "who is silent now is passed over, or stood in for");
-    return apply(round.onTimeout());
+    apply(round.onTimeout());
   }
 
-  private Behavior<Command> onDeadlinePassed(DeadlinePassed message) {
+  @Override
+  public void onDeadlinePassed() {
     hasDeadlinePassed = true;
     trace.note("gave up", router.self(), "the time is up");
     startTimeout();
-    return apply(round.onDeadline());
+    apply(round.onDeadline());
   }
 
-  private Behavior<Command> apply(Step<WriteRound, WriteEffect> step) {
+  @Override
+  public boolean isFinished() {
+    return round instanceof WriteRound.Finished;
+  }
+
+  private void apply(Step<WriteRound, WriteEffect> step) {
     round = step.next();
     if (trace.isOn())
       for (WriteEffect effect : step.effects()) effect.explain(trace, router.self());
     for (WriteEffect effect : step.effects()) effect.performOn(this);
     if (isOverLimit) {
       isOverLimit = false;
-      return apply(round.onDeadline());
+      apply(round.onDeadline());
+    } else if (isFinished()) {
+      times.ifPresent(it -> router.stats().replicas().addWrite(it.delays()));
+      request.permit().release();
+      trace.end();
     }
-    if (!(round instanceof WriteRound.Finished)) return this;
-    times.ifPresent(it -> router.stats().replicas().addWrite(it.delays()));
-    request.permit().release();
-    trace.end();
-    return actor.end(request.request());
   }
 
   @Override
   public void forward(NodeId to) {
-    if (!router.hasRoomFor(
-        to, request.request(), request.plan().payloadBytes(), request.deadlineMillis())) {
+    if (!router.hasRoomFor(to, request.number(), plan.payloadBytes(), request.deadlineMillis())) {
       var refused = new WriteOutcome.Refused(new Refusal.Overloaded(PEER_LIMIT + to));
-      var answer = new CoordinationProtocol.WriteAnswered(request.request(), to, refused);
-      getContext().getSelf().tell(new ForwardAnswered(answer));
+      var answer = new CoordinationProtocol.WriteAnswered(request.number(), to, refused);
+      host.enqueue(new RequestEvent.ForwardAnswered(answer));
       return;
     }
     if (reach.suspects(to)) loseLater(to);
     router.stats().count(Metric.WRITES_FORWARDED);
-    router.sendToCoordinators(
+    transport.forward(
         to,
         new CoordinationProtocol.ForwardedWrite(
-            request.request(), request.plan(), request.deadlineMillis(), router.forwardAnswers()));
+            request.number(), plan, request.deadlineMillis(), transport.forwardAnswers()));
   }
 
   @Override
   public void createVersion(Durability durability) {
-    WritePlan plan = request.plan();
-    router.sendToVnode(
+    transport.sendToVnode(
         router.self(),
         new VnodeProtocol.CreateVersion(
-            request.request(),
+            request.number(),
             plan.partition(),
             plan.replicas().stamp(),
             plan.key(),
@@ -250,17 +188,16 @@ final class WriteCoordinator extends AbstractBehavior<WriteCoordinator.Command>
             plan.policy(),
             durability,
             request.deadlineMillis(),
-            router.replies()));
+            transport.replies()));
   }
 
   @Override
   public void createHintedVersion(NodeId primary, Durability durability) {
     router.stats().count(Metric.FALLBACKS_ASKED);
-    WritePlan plan = request.plan();
-    router.sendToHints(
+    transport.sendToHints(
         router.self(),
         new HintProtocol.CreateHintedVersion(
-            request.request(),
+            request.number(),
             primary,
             plan.partition(),
             plan.key(),
@@ -269,13 +206,13 @@ final class WriteCoordinator extends AbstractBehavior<WriteCoordinator.Command>
             plan.policy(),
             durability,
             request.deadlineMillis(),
-            router.replies()));
+            transport.replies()));
   }
 
   @Override
   public void replicate(NodeId to, Siblings siblings, Durability durability) {
     if (hasRoomFor(to, siblings, request.deadlineMillis()))
-      sendMerge(to, request.request(), siblings, durability, router.replies());
+      sendMerge(to, request.number(), siblings, durability, transport.replies());
   }
 
   @Override
@@ -293,14 +230,10 @@ final class WriteCoordinator extends AbstractBehavior<WriteCoordinator.Command>
    */
   @Override
   public void sendToLearner(NodeId learner, Siblings siblings, Durability durability) {
-    long number = -request.request();
+    long number = -request.number();
     long bytes = siblings.dataBytes();
     if (!router.hasRoomFor(learner, number, bytes, request.deadlineMillis())) return;
-    ActorRef<VnodeProtocol.Reply> replies =
-        bytes > PeerByteBudget.LARGE_BYTES
-            ? router.replies()
-            : getContext().getSystem().ignoreRef();
-    sendMerge(learner, number, siblings, durability, replies);
+    sendMerge(learner, number, siblings, durability, router.releasing(bytes));
   }
 
   /**
@@ -308,9 +241,9 @@ final class WriteCoordinator extends AbstractBehavior<WriteCoordinator.Command>
    * rejection by the peer.
    */
   private boolean hasRoomFor(NodeId to, Siblings siblings, long untilMillis) {
-    if (router.hasRoomFor(to, request.request(), siblings.dataBytes(), untilMillis)) return true;
-    var refused = new VnodeProtocol.Refused(request.request(), to, Reason.OVERLOADED);
-    getContext().getSelf().tell(new Replied(refused));
+    if (router.hasRoomFor(to, request.number(), siblings.dataBytes(), untilMillis)) return true;
+    var refused = new VnodeProtocol.Refused(request.number(), to, Reason.OVERLOADED);
+    host.enqueue(new RequestEvent.Replied(refused));
     return false;
   }
 
@@ -320,8 +253,7 @@ final class WriteCoordinator extends AbstractBehavior<WriteCoordinator.Command>
       Siblings siblings,
       Durability durability,
       ActorRef<VnodeProtocol.Reply> replies) {
-    WritePlan plan = request.plan();
-    router.sendToVnode(
+    transport.sendToVnode(
         to,
         new VnodeProtocol.Merge(
             number,
@@ -338,7 +270,7 @@ final class WriteCoordinator extends AbstractBehavior<WriteCoordinator.Command>
 
   @Override
   public void sendHint(NodeId fallback, NodeId primary, Siblings siblings, Durability durability) {
-    if (!hasRoomFor(fallback, siblings, request.deadlineMillis() + HINT_GRACE_MILLIS)) return;
+    if (!hasRoomFor(fallback, siblings, hintDeadlineMillis())) return;
     router.stats().count(Metric.FALLBACKS_ASKED);
     storeHint(fallback, primary, siblings, durability);
   }
@@ -349,25 +281,28 @@ final class WriteCoordinator extends AbstractBehavior<WriteCoordinator.Command>
   }
 
   private void storeHint(NodeId node, NodeId primary, Siblings siblings, Durability durability) {
-    WritePlan plan = request.plan();
-    router.sendToHints(
+    transport.sendToHints(
         node,
         new HintProtocol.StoreHint(
-            request.request(),
+            request.number(),
             primary,
             plan.partition(),
             plan.key(),
             siblings,
             plan.policy(),
             durability,
-            request.deadlineMillis() + HINT_GRACE_MILLIS,
-            router.replies()));
+            hintDeadlineMillis(),
+            transport.replies()));
+  }
+
+  /** Hints are needed even after the client's deadline, so they get a later one. */
+  private long hintDeadlineMillis() {
+    return request.deadlineMillis() + router.settings().hintGrace().toMillis();
   }
 
   @Override
   public void requireRepair(NodeId primary) {
-    router.sendToHints(
-        router.self(), new HintProtocol.RequireRepair(primary, request.plan().partition()));
+    transport.sendToHints(router.self(), new HintProtocol.RequireRepair(primary, plan.partition()));
   }
 
   @Override
@@ -375,12 +310,12 @@ final class WriteCoordinator extends AbstractBehavior<WriteCoordinator.Command>
     Duration timeout = request.timeouts().replicaTimeout();
     Duration left = timeLeft();
     boolean endsFirst = !hasDeadlinePassed && left.compareTo(timeout) <= 0;
-    if (endsFirst) timers.startSingleTimer(TIMER, new DeadlinePassed(), left);
-    else timers.startSingleTimer(TIMER, new TimeoutPassed(), timeout);
+    if (endsFirst) host.startTimer(TIMER, new RequestEvent.DeadlinePassed(), left);
+    else host.startTimer(TIMER, new RequestEvent.TimeoutPassed(), timeout);
   }
 
   private Duration timeLeft() {
-    return Duration.ofNanos(Math.max(0, endsAtNanos - System.nanoTime()));
+    return Duration.ofNanos(Math.max(0, endsAtNanos - host.nanoTime()));
   }
 
   @Override
@@ -389,8 +324,8 @@ final class WriteCoordinator extends AbstractBehavior<WriteCoordinator.Command>
     waits.end(
         router.stats().slow(),
         "write",
-        request.plan().key().bucket().type(),
+        plan.key().bucket().type(),
         outcome instanceof WriteOutcome.Refused);
-    request.callback().accept(outcome);
+    callback.accept(outcome);
   }
 }

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -76,9 +77,9 @@ class ExplanationTest {
   @Test
   void tracesRequestsAnswersAndStaleReplicasOfRead() throws Exception {
     var read = read(Set.of(ANN, BOB, CAT));
-    read.tell(new ReadCoordinator.Replied(new KeyRead(1, BOB, MILK, POLICY, true)));
-    read.tell(new ReadCoordinator.Replied(new KeyRead(1, ANN, Siblings.NONE, POLICY, true)));
-    read.tell(new ReadCoordinator.Replied(new KeyRead(1, CAT, Siblings.NONE, POLICY, false)));
+    read.tell(new RequestEvent.Replied(new KeyRead(1, BOB, MILK, POLICY, true)));
+    read.tell(new RequestEvent.Replied(new KeyRead(1, ANN, Siblings.NONE, POLICY, true)));
+    read.tell(new RequestEvent.Replied(new KeyRead(1, CAT, Siblings.NONE, POLICY, false)));
     trace.whenEnded().toCompletableFuture().get(1, TimeUnit.MINUTES);
     assertThat(lines())
         .containsExactly(
@@ -102,12 +103,12 @@ class ExplanationTest {
     var read = read(Set.of(ANN, BOB, CAT));
     assertThat(List.of(upTo(), upTo(), upTo()))
         .containsExactly(Get.NO_DIGEST, 16L << 10, 16L << 10);
-    read.tell(new ReadCoordinator.Replied(digested(BOB)));
-    read.tell(new ReadCoordinator.Replied(digested(CAT)));
-    read.tell(new ReadCoordinator.Replied(new KeyRead(1, ANN, Siblings.NONE, POLICY, true)));
+    read.tell(new RequestEvent.Replied(digested(BOB)));
+    read.tell(new RequestEvent.Replied(digested(CAT)));
+    read.tell(new RequestEvent.Replied(new KeyRead(1, ANN, Siblings.NONE, POLICY, true)));
     assertThat(upTo()).isEqualTo(Get.NO_DIGEST);
     assertThat(stats.total(Metric.DIGEST_READS_RETRIED)).isEqualTo(1);
-    read.tell(new ReadCoordinator.Replied(new KeyRead(1, BOB, MILK, POLICY, true)));
+    read.tell(new RequestEvent.Replied(new KeyRead(1, BOB, MILK, POLICY, true)));
     kit.createTestProbe().awaitAssert(() -> lines("repaired ann"));
     assertThat(lines())
         .endsWith(
@@ -134,8 +135,8 @@ class ExplanationTest {
     var read = read(new Reach(Set.of(ANN), Set.of(BOB)));
     assertThat(vnodes.receiveSeveralMessages(2)).hasSize(2);
     assertThat(stats.total(Metric.SUSPECTED_PRIMARIES_ASKED)).isEqualTo(1);
-    read.tell(new ReadCoordinator.Replied(new KeyRead(1, ANN, MILK, POLICY, true)));
-    read.tell(new ReadCoordinator.NodeLost(BOB));
+    read.tell(new RequestEvent.Replied(new KeyRead(1, ANN, MILK, POLICY, true)));
+    read.tell(new RequestEvent.NodeLost(BOB));
     kit.createTestProbe().awaitAssert(() -> lines("told the client"));
     assertThat(lines())
         .contains("asked bob: a primary that may be down: no other node is left")
@@ -146,8 +147,8 @@ class ExplanationTest {
   @Test
   void recordsNodeForWhichSlowRequestWaited() {
     var read = read(Set.of(ANN, BOB, CAT));
-    read.tell(new ReadCoordinator.Replied(new KeyRead(1, ANN, MILK, POLICY, true)));
-    read.tell(new ReadCoordinator.Replied(new KeyRead(1, CAT, MILK, POLICY, true)));
+    read.tell(new RequestEvent.Replied(new KeyRead(1, ANN, MILK, POLICY, true)));
+    read.tell(new RequestEvent.Replied(new KeyRead(1, CAT, MILK, POLICY, true)));
     kit.createTestProbe().awaitAssert(() -> lines("told the client"));
     assertThat(stats.slow().latest())
         .singleElement()
@@ -157,8 +158,8 @@ class ExplanationTest {
   @Test
   void tracesFallbackOfRead() {
     var read = read(Set.of(ANN, BOB, DAN));
-    read.tell(new ReadCoordinator.Replied(new KeyRead(1, DAN, MILK, POLICY, false)));
-    read.tell(new ReadCoordinator.NodeLost(BOB));
+    read.tell(new RequestEvent.Replied(new KeyRead(1, DAN, MILK, POLICY, false)));
+    read.tell(new RequestEvent.NodeLost(BOB));
     kit.createTestProbe().awaitAssert(() -> lines("lost bob"));
     assertThat(lines())
         .contains(
@@ -175,9 +176,9 @@ class ExplanationTest {
   @Test
   void tracesCoordinatorReplicasAndHintsOfWrite() {
     var write = write(Set.of(ANN, BOB, DAN), List.of(ANN));
-    write.tell(new WriteCoordinator.Replied(new VersionCreated(1, ANN, MILK)));
-    write.tell(new WriteCoordinator.Replied(new Stored(1, BOB)));
-    write.tell(new WriteCoordinator.Replied(new Stored(1, DAN)));
+    write.tell(new RequestEvent.Replied(new VersionCreated(1, ANN, MILK)));
+    write.tell(new RequestEvent.Replied(new Stored(1, BOB)));
+    write.tell(new RequestEvent.Replied(new Stored(1, DAN)));
     kit.createTestProbe().awaitAssert(() -> lines("stored dan"));
     assertThat(lines())
         .containsExactly(
@@ -197,7 +198,7 @@ class ExplanationTest {
     VersionVector past = MILK.seen();
     Version again =
         new Version(new Dot(1, 2), HybridTime.ofMillis(2), past, Value.text("milk again"));
-    write.tell(new WriteCoordinator.Replied(new VersionCreated(1, ANN, Siblings.of(again))));
+    write.tell(new RequestEvent.Replied(new VersionCreated(1, ANN, Siblings.of(again))));
     kit.createTestProbe()
         .awaitAssert(
             () -> lines("made it ann: now holds 1 version, which supersedes a deleted one"));
@@ -206,8 +207,8 @@ class ExplanationTest {
   @Test
   void tracesAllEventsBeforeClientIsAnswered() {
     var write = write(Set.of(ANN, BOB, CAT), List.of(ANN));
-    write.tell(new WriteCoordinator.Replied(new VersionCreated(1, ANN, MILK)));
-    write.tell(new WriteCoordinator.Replied(new Stored(1, BOB)));
+    write.tell(new RequestEvent.Replied(new VersionCreated(1, ANN, MILK)));
+    write.tell(new RequestEvent.Replied(new Stored(1, BOB)));
     kit.createTestProbe().awaitAssert(() -> assertThat(linesAtReply).isNotEmpty());
     assertThat(linesAtReply).endsWith("stored bob: ", "told the client ann: written; 1 version");
   }
@@ -217,8 +218,7 @@ class ExplanationTest {
     var write = write(Set.of(ANN, BOB, CAT), List.of(BOB));
     var outcome = new WriteOutcome.Written(MILK, Context.NONE);
     write.tell(
-        new WriteCoordinator.ForwardAnswered(
-            new CoordinationProtocol.WriteAnswered(1, BOB, outcome)));
+        new RequestEvent.ForwardAnswered(new CoordinationProtocol.WriteAnswered(1, BOB, outcome)));
     kit.createTestProbe().awaitAssert(() -> lines("told the client"));
     assertThat(lines())
         .contains(
@@ -274,11 +274,11 @@ class ExplanationTest {
         .toList();
   }
 
-  private ActorRef<ReadCoordinator.Command> read(Set<NodeId> reachable) {
+  private ActorRef<RequestEvent> read(Set<NodeId> reachable) {
     return read(Reach.of(reachable));
   }
 
-  private ActorRef<ReadCoordinator.Command> read(Reach reach) {
+  private ActorRef<RequestEvent> read(Reach reach) {
     ReadPlan plan =
         new ReadPlan(
             CART,
@@ -289,31 +289,22 @@ class ExplanationTest {
             POLICY,
             true,
             false);
-    ActorRef<ReadCoordinator.Command> read = kit.spawn(ReadCoordinator.create(ended -> {}));
-    read.tell(
-        new ReadCoordinator.Begin(
-            new ReadCoordinator.Request(
-                1, plan, 1_000, timeouts(), permit(), trace, outcome -> {}, System.nanoTime()),
-            router(reach)));
-    return read;
+    AdmittedRequest request = request(reach);
+    return begin(host -> new ReadCoordinator(host, request, plan, outcome -> {}));
   }
 
-  private ActorRef<WriteCoordinator.Command> write(Set<NodeId> reachable, List<NodeId> candidates) {
-    ActorRef<WriteCoordinator.Command> write = kit.spawn(WriteCoordinator.create(ended -> {}));
-    write.tell(
-        new WriteCoordinator.Begin(
-            new WriteCoordinator.Request(
-                1,
-                writePlan(),
-                candidates,
-                1_000,
-                timeouts(),
-                permit(),
-                trace,
-                outcome -> linesAtReply.addAll(lines()),
-                System.nanoTime()),
-            router(Reach.of(reachable))));
-    return write;
+  private ActorRef<RequestEvent> write(Set<NodeId> reachable, List<NodeId> candidates) {
+    AdmittedRequest request = request(Reach.of(reachable));
+    return begin(
+        host ->
+            new WriteCoordinator(
+                host, request, writePlan(), candidates, outcome -> linesAtReply.addAll(lines())));
+  }
+
+  private ActorRef<RequestEvent> begin(Function<RequestHost, Coordinator> coordinator) {
+    ActorRef<RequestEvent> actor = kit.spawn(RequestActor.create(ended -> {}));
+    actor.tell(new RequestEvent.Begin(1, coordinator));
+    return actor;
   }
 
   private static WritePlan writePlan() {
@@ -330,26 +321,24 @@ class ExplanationTest {
         0);
   }
 
-  private static RequestTimeouts timeouts() {
-    return new RequestTimeouts(LONG, LONG.dividedBy(2));
-  }
-
-  private static RequestLimiter.Permit permit() {
-    return new RequestLimiter(1, 1 << 20).admit().orElseThrow();
+  private AdmittedRequest request(Reach reach) {
+    var timeouts = new RequestTimeouts(LONG, LONG.dividedBy(2), 1_000);
+    RequestLimiter.Permit permit = new RequestLimiter(1, 1 << 20).admit().orElseThrow();
+    return new AdmittedRequest(1, timeouts, permit, router(reach), trace, System.nanoTime());
   }
 
   private ReplicaRouter router(Reach reach) {
+    var rules = new RecordRules(20, 5, 1_000);
     return new ReplicaRouter(
-        ANN,
+        new CoordinationSettings(ANN, rules, 1 << 20, 16 << 10, LONG, LONG, LONG, LONG),
         reach,
-        Map.of(ANN, vnodes.ref(), BOB, vnodes.ref(), CAT, vnodes.ref()),
-        Map.of(ANN, hints.ref(), DAN, hints.ref()),
-        Map.of(BOB, others.ref()),
-        kit.<VnodeProtocol.Reply>createTestProbe().ref(),
-        kit.<CoordinationProtocol.WriteAnswered>createTestProbe().ref(),
-        new RecordRules(20, 5, 1_000),
-        16 << 10,
-        LONG,
+        new ActorTransport(
+            Map.of(ANN, vnodes.ref(), BOB, vnodes.ref(), CAT, vnodes.ref()),
+            Map.of(ANN, hints.ref(), DAN, hints.ref()),
+            Map.of(BOB, others.ref()),
+            kit.<VnodeProtocol.Reply>createTestProbe().ref(),
+            kit.system().ignoreRef(),
+            kit.<CoordinationProtocol.WriteAnswered>createTestProbe().ref()),
         new PeerByteBudget(1 << 20, () -> 0),
         stats);
   }

@@ -3,13 +3,16 @@ package io.gramme.simulation;
 import io.gramme.causality.Context;
 import io.gramme.causality.Events;
 import io.gramme.causality.Siblings;
+import io.gramme.causality.VersionVector;
 import io.gramme.coordination.ReadOutcome;
 import io.gramme.coordination.WriteOutcome;
+import io.gramme.coordination.WritePlan;
 import io.gramme.datatypes.RandomUpdate;
 import io.gramme.model.Expiry;
 import io.gramme.model.NodeId;
 import io.gramme.model.Tombstone;
 import io.gramme.model.Value;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -103,9 +106,8 @@ final class Client {
     machine.deliver(
         process ->
             process.read(
-                item,
                 cluster.readPlan(item, machine.replicas(item)),
-                TIMEOUT_MILLIS,
+                Duration.ofMillis(TIMEOUT_MILLIS),
                 outcome -> {
                   if (current != attempt) return;
                   if (outcome instanceof ReadOutcome.Refused refused) {
@@ -150,23 +152,22 @@ final class Client {
               next();
             });
     if (!machine.isUp()) retry(current, tries, () -> write(item, content, with, tries - 1));
-    PendingWrite order =
-        new PendingWrite(
-            item,
-            cluster.writePlan(
-                item, machine.replicas(item), with.context().seen(), content.payload()),
-            with.seen(),
-            content.update());
+    VersionVector seen = with.context().seen();
+    cluster
+        .oracle()
+        .of(item)
+        .sent(content.payload(), new PendingWrite(!seen.isEmpty(), with.seen(), content.update()));
+    WritePlan plan = cluster.writePlan(item, machine.replicas(item), seen, content.payload());
     machine.deliver(
         process ->
             process.write(
-                order,
+                plan,
                 with.context().fastest(),
-                TIMEOUT_MILLIS,
-                (outcome, created) -> {
+                Duration.ofMillis(TIMEOUT_MILLIS),
+                outcome -> {
                   if (current != attempt) return;
                   if (outcome instanceof WriteOutcome.Written written) {
-                    note(item, "has written", created);
+                    note(item, "has written");
                     remember(item, written.siblings(), written.context());
                     next();
                   } else {

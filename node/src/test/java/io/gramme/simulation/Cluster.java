@@ -14,12 +14,15 @@ import io.gramme.simulation.Properties.Setting;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** The simulated machines, their network, and the oracle of one history. */
 final class Cluster {
@@ -30,6 +33,7 @@ final class Cluster {
   private final Network network;
   private final Oracle oracle;
   private final TreeMap<NodeId, Machine> machines = new TreeMap<>();
+  private final Map<ActorRef<?>, NodeProcess> processes = new IdentityHashMap<>();
 
   Cluster(Scenario scenario, Timeline timeline, Trace trace, RandomSource random) {
     this.scenario = scenario;
@@ -67,6 +71,15 @@ final class Cluster {
 
   Machine machine(NodeId node) {
     return machines.get(node);
+  }
+
+  /** Records the address at which a process receives responses. */
+  void register(ActorRef<?> address, NodeProcess process) {
+    processes.put(address, process);
+  }
+
+  NodeProcess processAt(ActorRef<?> address) {
+    return processes.get(address);
   }
 
   /** The addresses of all nodes, as of their next start. */

@@ -1,8 +1,8 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
-import io.gramme.coordination.WritePlan;
+import io.gramme.hints.HintProtocol.CreateHintedVersion;
+import io.gramme.hints.HintProtocol.StoreHint;
 import io.gramme.hints.HintRules;
 import io.gramme.hints.HintRules.Decision;
 import io.gramme.model.Durability;
@@ -60,51 +60,39 @@ final class Hints {
   }
 
   /** Stores a hint for a target. */
-  void store(
-      Item item,
-      NodeId target,
-      Siblings siblings,
-      ReplicationPolicy policy,
-      Durability durability,
-      long deadline,
-      Runnable stored,
-      Consumer<Reason> refused) {
-    process.clock().observe(siblings.latestTime());
+  void store(StoreHint store, Runnable stored, Consumer<Reason> refused) {
+    process.clock().observe(store.siblings().latestTime());
     change(
-        new HintKey(target, item.number()),
-        durability,
-        deadline,
-        before -> rules.merge(before, siblings, policy, now()),
+        new HintKey(store.target(), process.cluster().itemOf(store.key()).number()),
+        store.durability(),
+        store.deadlineMillis(),
+        before -> rules.merge(before, store.siblings(), store.policy(), now()),
         after -> stored,
         refused);
   }
 
   /** Creates a version as a hint for a target. */
   void createVersion(
-      PendingWrite order,
-      NodeId target,
-      Durability durability,
-      long deadline,
-      Replica.CreatedListener created,
-      Consumer<Reason> refused) {
-    WritePlan plan = order.plan();
+      CreateHintedVersion create, Consumer<Siblings> created, Consumer<Reason> refused) {
+    Item item = process.cluster().itemOf(create.key());
     VersionSource source =
         new VersionSource(
             process.clock().now(),
             now(),
             process.machine().hintIncarnation(),
             process.random()::bits);
-    HintKey position = new HintKey(target, order.item().number());
+    HintKey position = new HintKey(create.target(), item.number());
     Siblings hinted =
         disk().seen().getOrDefault(position, HintRules.empty(now())).record().siblings();
     change(
         position,
-        durability,
-        deadline,
-        before -> rules.createVersion(before, plan.seen(), plan.payload(), plan.policy(), source),
+        create.durability(),
+        create.deadlineMillis(),
+        before ->
+            rules.createVersion(before, create.seen(), create.payload(), create.policy(), source),
         after -> {
-          int number = process.replica().recordVersion(order, hinted, after.record());
-          return () -> created.created(after.record().siblings(), number);
+          process.replica().recordVersion(item, create.payload(), hinted, after.record());
+          return () -> created.accept(after.record().siblings());
         },
         refused);
   }

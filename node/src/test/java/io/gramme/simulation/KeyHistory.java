@@ -10,9 +10,11 @@ import io.gramme.causality.VersionVector;
 import io.gramme.datatypes.RandomUpdate;
 import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
+import io.gramme.model.Payload;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -31,6 +33,8 @@ final class KeyHistory {
   private final MapHistory updates = new MapHistory();
   private final Map<Durability, TreeMap<NodeId, Events>> everStored =
       new EnumMap<>(Durability.class);
+  private final Map<Payload, PendingWrite> sent = new IdentityHashMap<>();
+  private final Map<Siblings, Integer> createdWith = new IdentityHashMap<>();
   private Events acknowledged = Events.NONE;
   private final TreeMap<NodeId, Events> synced = new TreeMap<>();
   private Events reaped = Events.NONE;
@@ -55,8 +59,37 @@ final class KeyHistory {
     return history.numbersOf(siblings);
   }
 
+  /** Records that a client sends a write. Each request has a payload object of its own. */
+  void sent(Payload payload, PendingWrite write) {
+    sent.put(payload, write);
+  }
+
+  /**
+   * Records the version that a node creates for a request.
+   *
+   * @param before versions that the node stored before
+   * @param after versions that the node stores now, and returns to its coordinator
+   * @return the number of the version
+   */
+  int created(Payload request, Version version, Siblings before, Siblings after) {
+    PendingWrite write = sent.get(request);
+    Events seen = write.hasContext() ? write.seen() : seenWithoutContext(before);
+    int number =
+        write
+            .update()
+            .map(update -> updated(version, update, before, write.seen()))
+            .orElseGet(() -> created(version, seen));
+    createdWith.put(after, number);
+    return number;
+  }
+
+  /** The number of the version whose creation returned this object. */
+  int createdWith(Siblings siblings) {
+    return createdWith.get(siblings);
+  }
+
   /** Records a new version. It fails if the dot was used before. */
-  int created(Version version, Events seen) {
+  private int created(Version version, Events seen) {
     try {
       return history.add(version, seen);
     } catch (AssertionError e) {
@@ -71,7 +104,7 @@ final class KeyHistory {
    * @param before versions that the coordinator stored before; the new version supersedes them
    * @param read writes that the client had read
    */
-  int updated(Version version, RandomUpdate update, Siblings before, Events read) {
+  private int updated(Version version, RandomUpdate update, Siblings before, Events read) {
     Events past = coveredBy(before);
     int number = created(version, past);
     if (!updates.add(version, update, dotsOf(past), dotsOf(read)))
@@ -189,7 +222,7 @@ final class KeyHistory {
    *
    * @param held versions that the coordinator stores
    */
-  Events seenWithoutContext(Siblings held) {
+  private Events seenWithoutContext(Siblings held) {
     boolean areAlone = held.versions().stream().allMatch(Version::isTombstone);
     return areAlone ? knownThrough(held, held.seen()) : Events.NONE;
   }
@@ -200,12 +233,18 @@ final class KeyHistory {
    * @return all writes that the client now knows
    */
   Events returned(Siblings siblings, Context context) {
-    Events known = history.knownThrough(history.numbersOf(siblings));
     checkSiblings("a reader", siblings);
-    Events claimed = history.claimedBy(context.seen());
-    if (item.settings().keepsSiblings() && !known.containsAll(claimed))
-      throw broken("I2: a context claims " + claimed + ", its reader was shown " + known);
+    checkClaims(siblings, context.seen());
     return knownThrough(siblings, context.seen());
+  }
+
+  /** Checks that a context covers only writes that a reader of these siblings knows. */
+  void checkClaims(Siblings siblings, VersionVector context) {
+    if (!item.settings().keepsSiblings()) return;
+    Events known = history.knownThrough(history.numbersOf(siblings));
+    Events claimed = history.claimedBy(context);
+    if (!known.containsAll(claimed))
+      throw broken("I2: a context claims " + claimed + ", its reader is shown " + known);
   }
 
   /** With last-write-wins, a returned version also stands for all earlier ones. */

@@ -2,38 +2,29 @@ package io.gramme.simulation;
 
 import io.gramme.causality.HybridClock;
 import io.gramme.causality.LocalRecord;
-import io.gramme.coordination.CoordinatorChoice;
-import io.gramme.coordination.Reach;
+import io.gramme.coordination.Coordinators;
 import io.gramme.coordination.ReadOutcome;
 import io.gramme.coordination.ReadPlan;
+import io.gramme.coordination.RunningRequests;
 import io.gramme.coordination.WriteOutcome;
+import io.gramme.coordination.WritePlan;
 import io.gramme.model.Durability;
+import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.vnode.RecordRules;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
+import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** One process of a node, with all state that is lost when it ends. */
 final class NodeProcess {
 
-  /** The time after which a coordinator asks the next node. */
-  static final long TIMEOUT_MILLIS = 300;
-
-  static final long REPAIR_TIMEOUT_MILLIS = 500;
-
   private static final long MAX_CLOCK_DRIFT_MILLIS = 60_000;
   private static final long CLOCK_MILLIS = 1_000;
   private static final long EXPIRY_MILLIS = 2_000;
   private static final long EXPIRY_MARGIN_MILLIS = 60_000;
-
-  /** Receives the outcome of a write and its number, if known. */
-  interface WriteCallback {
-    void onOutcome(WriteOutcome outcome, int number);
-  }
 
   private final Machine machine;
   private final Cluster cluster;
@@ -47,8 +38,7 @@ final class NodeProcess {
   private final Sessions comparisons;
   private final Reaper reaper;
   private final Properties properties;
-  private final Set<ReadRequest> reads = new LinkedHashSet<>();
-  private final Set<WriteRequest> writes = new LinkedHashSet<>();
+  private final Requests requests;
 
   NodeProcess(Machine machine, Cluster cluster, RandomSource random) {
     this.machine = machine;
@@ -63,6 +53,7 @@ final class NodeProcess {
     this.comparisons = new Sessions(this);
     this.reaper = new Reaper(this);
     this.properties = new Properties(this);
+    this.requests = new Requests(this);
   }
 
   void begin() {
@@ -144,9 +135,8 @@ final class NodeProcess {
     return new TreeSet<>(peerView.reachable());
   }
 
-  /** The nodes that a request may ask. */
-  Reach reach() {
-    return peerView.reach();
+  RunningRequests<?> requests() {
+    return requests.running();
   }
 
   PeerView peerView() {
@@ -163,56 +153,48 @@ final class NodeProcess {
 
   // Requests of clients and other coordinators.
 
-  void read(Item item, ReadPlan plan, long timeoutMillis, Consumer<ReadOutcome> callback) {
-    ReadRequest read = new ReadRequest(this, item, plan.within(reachable()), callback);
-    reads.add(read);
-    read.begin(timeoutMillis);
+  void read(ReadPlan plan, Duration timeout, Consumer<ReadOutcome> callback) {
+    requests().onRead(new Coordinators.Read(plan, timeout, once(plan.key(), callback)));
   }
 
-  void write(PendingWrite asked, String fastest, long timeoutMillis, WriteCallback callback) {
-    PendingWrite write = asked.with(asked.plan().within(reachable()));
-    List<NodeId> candidates =
-        CoordinatorChoice.candidates(write.plan(), id(), fastest, Set.of(), reach());
-    start(write, candidates, machine.wallMillis() + timeoutMillis, timeoutMillis, callback);
+  void write(WritePlan plan, String fastest, Duration timeout, Consumer<WriteOutcome> callback) {
+    Consumer<WriteOutcome> recorded = outcome -> onOutcome(plan, outcome);
+    requests()
+        .onWrite(
+            new Coordinators.Write(
+                plan, fastest, timeout, once(plan.key(), recorded.andThen(callback))));
   }
 
-  /** Coordinates a forwarded write or rejects it. */
-  void coordinate(PendingWrite write, long deadline, WriteCallback callback) {
-    List<NodeId> candidates = write.plan().names(id()) ? List.of(id()) : List.of();
-    long left = Math.max(1_000, Math.min(deadline - machine.wallMillis(), 600_000));
-    start(write, candidates, deadline, left, callback);
+  private <T> Consumer<T> once(Key key, Consumer<T> callback) {
+    AtomicBoolean isAnswered = new AtomicBoolean();
+    return outcome -> {
+      if (isAnswered.getAndSet(true))
+        throw oracleOf(cluster.itemOf(key)).broken("a client is answered twice");
+      callback.accept(outcome);
+    };
   }
 
-  private void start(
-      PendingWrite write,
-      List<NodeId> candidates,
-      long deadline,
-      long timeoutMillis,
-      WriteCallback callback) {
-    WriteRequest request = new WriteRequest(this, write, deadline, callback);
-    writes.add(request);
-    request.begin(candidates, timeoutMillis);
-  }
-
-  void ended(ReadRequest read) {
-    reads.remove(read);
-  }
-
-  void ended(WriteRequest write) {
-    writes.remove(write);
+  /** Records the outcome that this process sends to a client or to another coordinator. */
+  void onOutcome(WritePlan plan, WriteOutcome outcome) {
+    if (!(outcome instanceof WriteOutcome.Written written)) return;
+    Item item = cluster.itemOf(plan.key());
+    KeyHistory history = oracleOf(item);
+    int number = history.createdWith(written.siblings());
+    int required = Math.min(plan.primaries().size(), item.settings().write());
+    note(item, "acknowledges", number);
+    history.acknowledge(number, plan.durability(), required);
+    if (plan.syncedReplicas() > 0)
+      history.acknowledge(number, Durability.SYNC, plan.syncedReplicas());
   }
 
   void onSuspected(NodeId node) {
     note(Trace.EVERYTHING, "suspects", node);
-    new ArrayList<>(reads).forEach(read -> read.onSuspected(node));
-    new ArrayList<>(writes).forEach(write -> write.onSuspected(node));
     onReachable();
   }
 
   void onLost(NodeId node) {
     note(Trace.EVERYTHING, "has lost", node);
-    new ArrayList<>(reads).forEach(read -> read.onLost(node));
-    new ArrayList<>(writes).forEach(write -> write.onLost(node));
+    requests.onPeersChanged();
   }
 
   void onFound(NodeId node) {
@@ -221,6 +203,7 @@ final class NodeProcess {
   }
 
   private void onReachable() {
+    requests.onPeersChanged();
     comparisons.onReachable();
     hints.onReachable();
     reaper.onReachable();

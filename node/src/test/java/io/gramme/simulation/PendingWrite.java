@@ -1,19 +1,13 @@
 package io.gramme.simulation;
 
 import io.gramme.causality.Events;
-import io.gramme.coordination.WritePlan;
 import io.gramme.datatypes.RandomUpdate;
 import java.util.Optional;
 
 /**
- * A write that a client has sent.
+ * What the oracle knows about a write that a client has sent. No node receives it.
  *
- * @param seen exact set of writes that the client has read; no node receives it
- * @param update expected effect on a map; no node receives it
+ * @param seen exact set of writes that the client has read
+ * @param update expected effect on a map
  */
-record PendingWrite(Item item, WritePlan plan, Events seen, Optional<RandomUpdate> update) {
-
-  PendingWrite with(WritePlan other) {
-    return new PendingWrite(item, other, seen, update);
-  }
-}
+record PendingWrite(boolean hasContext, Events seen, Optional<RandomUpdate> update) {}

@@ -11,7 +11,7 @@ enum PlantedFault {
   ACKNOWLEDGE_BEFORE_STORING("I1: .*", 1),
 
   /** A node uses its old counter although its disk has lost writes. */
-  REUSE_DOT_AFTER_LOST_TAIL("I2: the dot .* is used twice", 109),
+  REUSE_DOT_AFTER_LOST_TAIL("I2: the dot .* is used twice", 66),
 
   /** A hint is deleted when it is sent, before its target stores it. */
   REMOVE_HINT_ON_SENDING("I1: .*", 2),
@@ -35,10 +35,10 @@ enum PlantedFault {
   BLIND_WRITE_COVERS_A_TOMBSTONE_BESIDE_A_VALUE("I2: .*", 1),
 
   /** A read repair omits a sibling. */
-  READ_DROPS_A_SIBLING("I[12]: .*", 5_519, Kind.STORM, Kind.BLINK, Kind.ALONE),
+  READ_DROPS_A_SIBLING("I[12]: .*", 11, Kind.STORM, Kind.BLINK, Kind.ALONE),
 
   /** The "not found" of a node with a new disk counts before it is repaired. */
-  WIPED_REPLICA_IS_VERIFIED("a read with R \\+ W > N misses .*", 469, Kind.WIPE),
+  WIPED_REPLICA_IS_VERIFIED("a read with R \\+ W > N misses .*", 5, Kind.WIPE),
 
   /** A node follows every jump of the machine's clock. */
   FOLLOW_MACHINE_CLOCK("I1: a value is deleted .* before it expires", 1, Kind.JUMP),

@@ -1,19 +1,19 @@
 package io.gramme.simulation;
 
 import io.gramme.causality.Dot;
-import io.gramme.causality.Events;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
-import io.gramme.coordination.WritePlan;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.Durability;
+import io.gramme.model.Payload;
 import io.gramme.storage.WriteFailure;
 import io.gramme.storage.WriteListener;
 import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.RecordRules.Change;
+import io.gramme.vnode.VnodeProtocol.CreateVersion;
 import io.gramme.vnode.VnodeProtocol.MergeCause;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.ArrayList;
@@ -27,11 +27,6 @@ final class Replica {
 
   /** The largest difference between two clocks at which a deadline is still valid. */
   static final long CLOCK_TOLERANCE_MILLIS = 2_000;
-
-  /** Receives a stored version and its number. */
-  interface CreatedListener {
-    void created(Siblings siblings, int number);
-  }
 
   private final NodeProcess process;
   private final RecordRules rules;
@@ -53,18 +48,13 @@ final class Replica {
   }
 
   /** Creates and stores a version. */
-  void createVersion(
-      PendingWrite order,
-      Durability durability,
-      long deadline,
-      CreatedListener created,
-      Consumer<Reason> refused) {
-    if (isExpired(deadline)) {
+  void createVersion(CreateVersion create, Consumer<Siblings> created, Consumer<Reason> refused) {
+    if (isExpired(create.deadlineMillis())) {
       refused.accept(Reason.DEADLINE_PASSED);
       return;
     }
-    StoredReplica slot = process.machine().slot(order.item());
-    WritePlan plan = order.plan();
+    Item item = process.cluster().itemOf(create.key());
+    StoredReplica slot = process.machine().slot(item);
     RecordRules.VersionSource source =
         new RecordRules.VersionSource(
             process.clock().now(),
@@ -74,7 +64,7 @@ final class Replica {
     LocalRecord before = slot.record();
     Change change =
         rules.createVersion(
-            before, seen(plan, before.siblings()), plan.payload(), plan.policy(), source);
+            before, seen(create, before.siblings()), create.payload(), create.policy(), source);
     if (change instanceof Change.Refuse refusal) {
       refused.accept(refusal.why());
       return;
@@ -87,16 +77,16 @@ final class Replica {
     LocalRecord stored = ((Change.Store) change).record();
     LocalRecord record =
         process.has(PlantedFault.IGNORE_FORMER_REPLICAS)
-            ? stored.withPolicy(plan.policy())
+            ? stored.withPolicy(create.policy())
             : stored;
-    int number = recordVersion(order, before.siblings(), record);
-    store(slot, record, durability, () -> created.created(record.siblings(), number), refused);
+    recordVersion(item, create.payload(), before.siblings(), record);
+    store(slot, record, create.durability(), () -> created.accept(record.siblings()), refused);
   }
 
   /** The versions that the client has read, or too many with a planted fault. */
-  private VersionVector seen(WritePlan plan, Siblings before) {
+  private VersionVector seen(CreateVersion create, Siblings before) {
     boolean coversTooMuch = process.has(PlantedFault.BLIND_WRITE_COVERS_A_TOMBSTONE_BESIDE_A_VALUE);
-    return coversTooMuch && plan.seen().isEmpty() ? tombstones(before).seen() : plan.seen();
+    return coversTooMuch && create.seen().isEmpty() ? tombstones(before).seen() : create.seen();
   }
 
   /**
@@ -104,16 +94,10 @@ final class Replica {
    *
    * @param before versions that the coordinator stored before
    */
-  int recordVersion(PendingWrite order, Siblings before, LocalRecord record) {
-    KeyHistory history = process.oracleOf(order.item());
-    Events seen = order.plan().seen().isEmpty() ? history.seenWithoutContext(before) : order.seen();
+  void recordVersion(Item item, Payload request, Siblings before, LocalRecord record) {
     int number =
-        order
-            .update()
-            .map(update -> history.updated(version(record), update, before, order.seen()))
-            .orElseGet(() -> history.created(version(record), seen));
-    process.note(order.item(), "makes, having seen", number, seen);
-    return number;
+        process.oracleOf(item).created(request, version(record), before, record.siblings());
+    process.note(item, "makes", number);
   }
 
   /** Merges the versions of another replica. */
@@ -141,6 +125,7 @@ final class Replica {
         "holds, because of",
         cause.name(),
         process.oracleOf(item).numbersOf(after.siblings()));
+    process.oracleOf(item).checkClaims(after.siblings(), after.siblings().seen());
     store(slot, after, durability, stored, refused);
   }
 

@@ -1,0 +1,56 @@
+package io.gramme.coordination;
+
+import io.gramme.coordination.CoordinationProtocol.ForwardedWrite;
+import io.gramme.coordination.CoordinationProtocol.WriteAnswered;
+import io.gramme.hints.HintProtocol;
+import io.gramme.model.NodeId;
+import io.gramme.vnode.VnodeProtocol;
+import java.util.Map;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The transport by refs. A message to a node whose address is unknown is lost.
+ *
+ * @param vnodes vnodes of each node with a known address, including this one
+ * @param hints hint buffers of each node with a known address, including this one
+ * @param coordinators coordinators of the other nodes
+ */
+record ActorTransport(
+    Map<NodeId, ActorRef<VnodeProtocol.Command>> vnodes,
+    Map<NodeId, ActorRef<HintProtocol.Command>> hints,
+    Map<NodeId, ActorRef<ForwardedWrite>> coordinators,
+    ActorRef<VnodeProtocol.Reply> replies,
+    ActorRef<VnodeProtocol.Reply> ignoredReplies,
+    ActorRef<WriteAnswered> forwardAnswers)
+    implements Transport {
+
+  ActorTransport {
+    vnodes = Map.copyOf(vnodes);
+    hints = Map.copyOf(hints);
+    coordinators = Map.copyOf(coordinators);
+  }
+
+  @Override
+  public void sendToVnode(NodeId node, VnodeProtocol.Command command) {
+    send(vnodes.get(node), command);
+  }
+
+  @Override
+  public void sendToHints(NodeId node, HintProtocol.Command command) {
+    send(hints.get(node), command);
+  }
+
+  @Override
+  public void forward(NodeId node, ForwardedWrite write) {
+    send(coordinators.get(node), write);
+  }
+
+  @Override
+  public void answer(ForwardedWrite write, WriteAnswered answer) {
+    write.replyTo().tell(answer);
+  }
+
+  private static <T> void send(ActorRef<T> ref, T message) {
+    if (ref != null) ref.tell(message);
+  }
+}
