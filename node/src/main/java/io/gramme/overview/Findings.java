@@ -25,6 +25,7 @@ public record Findings(ClusterState cluster) {
     RingHealth ring = cluster.ring().get();
     for (MemberState member : cluster.members())
       found.addAll(new MemberFindings(cluster, ring, member).problems());
+    new BlockedTransfers(cluster, ring).problem().ifPresent(found::add);
     addFailingTransfers(found);
     addBackups(found);
     addPause(found);

@@ -79,7 +79,11 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
         member.sinceMillis(),
         member.id() + " is unreachable.",
         effectOfLoss() + waiting,
-        "Start the node on " + member.host() + ":",
+        "If it is lost for good, use the command "
+            + (member.isLeaving() ? "" : "replace or ")
+            + "force-remove. Otherwise start the node on "
+            + member.host()
+            + ":",
         member.installation().start());
   }
 

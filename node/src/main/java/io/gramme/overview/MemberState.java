@@ -7,7 +7,7 @@ import java.util.Locale;
  *
  * @param id the id of the member
  * @param http its HTTP address
- * @param capacity in percent of a normal node
+ * @param capacity in percent of a normal node; 0 if it is leaving
  * @param condition its condition
  * @param sinceMillis the start of this condition, in milliseconds since 1970; 0 if it is up, or if
  *     the time is unknown
@@ -52,6 +52,11 @@ public record MemberState(
       case UP, JOINING, LEAVING -> true;
       case NOT_READY, NOT_RESPONDING, UNREACHABLE -> false;
     };
+  }
+
+  /** Whether it no longer owns partitions, in any condition. */
+  boolean isLeaving() {
+    return capacity == 0;
   }
 
   /** Whether its version is too old to send a report. */

@@ -2,6 +2,7 @@ package io.gramme.overview;
 
 import io.gramme.ring.ReplicaAvailability;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -11,17 +12,20 @@ import java.util.stream.Collectors;
  * @param replicas the number of replicas of each key
  * @param availability the available replicas of keys with this number of replicas
  * @param exceptions the buckets and types whose keys have fewer replicas
+ * @param awaited the ids of the members without which some transfer cannot end
  */
 public record RingHealth(
     int partitions,
     int replicas,
     ReplicaAvailability availability,
-    List<FewerReplicas> exceptions) {
+    List<FewerReplicas> exceptions,
+    Set<String> awaited) {
 
   private static final int MAX_NAMES = 3;
 
   public RingHealth {
     exceptions = List.copyOf(exceptions);
+    awaited = Set.copyOf(awaited);
   }
 
   /**

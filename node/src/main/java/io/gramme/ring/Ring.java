@@ -294,6 +294,25 @@ public final class Ring {
     return base.owned().containsKey(node);
   }
 
+  /** Whether a node is no longer a member, but participates until its partitions have settled. */
+  public boolean isLeaving(NodeId node) {
+    return participants.contains(node) && !isMember(node);
+  }
+
+  /**
+   * The participants without which some transfer cannot end: the old and the new replicas of the
+   * partitions that have not settled.
+   *
+   * @param n the highest number of replicas of any key
+   */
+  public Set<NodeId> awaited(int n) {
+    Set<NodeId> awaited = new TreeSet<>();
+    for (int p = 0; p < stages.length; p++)
+      if (stages[p] != Stage.SETTLED) awaited.addAll(replicaNodes(p, n));
+    awaited.retainAll(participants);
+    return awaited;
+  }
+
   /**
    * The members, and the leaving nodes until all their partitions have settled. Removed nodes are
    * not included.

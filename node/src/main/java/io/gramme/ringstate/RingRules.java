@@ -116,9 +116,7 @@ record RingRules(NodeDescriptor self) {
     Optional<Ring> ring = state.ring();
     if (ring.isEmpty()) return Optional.of("there is no ring yet: create one, or join one");
     NodeId subject = change.subject();
-    boolean isJoin = change instanceof Change.Join;
-    if (!isJoin && !ring.get().isMember(subject))
-      return Optional.of("node " + subject + " is not a member of the ring");
+    if (!appliesTo(ring.get(), change)) return Optional.of(noMember(ring.get(), subject));
     Optional<NodeId> newcomer = StagedChanges.newcomerOf(change);
     if (newcomer.filter(ring.get()::isMember).isPresent())
       return Optional.of("node " + newcomer.get() + " is already a member of the ring");
@@ -132,6 +130,19 @@ record RingRules(NodeDescriptor self) {
         ? Optional.empty()
         : Optional.of(
             MAX_STAGED + " changes are staged, which is the limit: commit or clear them first");
+  }
+
+  /** A leaving node can only be removed: it has no partitions that a change could affect. */
+  private static boolean appliesTo(Ring ring, Change change) {
+    return change instanceof Change.Join
+        || ring.isMember(change.subject())
+        || change instanceof Change.ForceRemove && ring.isLeaving(change.subject());
+  }
+
+  private static String noMember(Ring ring, NodeId node) {
+    return ring.isLeaving(node)
+        ? "node " + node + " is leaving already. If it is lost, use force-remove " + node
+        : "node " + node + " is not a member of the ring";
   }
 
   Decision clear(RingState state, long nowMillis) {

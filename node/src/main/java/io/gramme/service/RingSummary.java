@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The parts of an overview that only depend on the ring, the bucket properties and the serving
@@ -33,6 +34,7 @@ final class RingSummary {
   private final Map<NodeId, Double> ideal;
   private final List<String> owners;
   private final List<String> violations;
+  private final Set<String> awaited;
   private final Map<Set<String>, RingHealth> healths = new HashMap<>();
 
   RingSummary(Ring ring, BucketCatalog catalog) {
@@ -42,6 +44,10 @@ final class RingSummary {
     ideal = version.claim().ideal();
     owners = version.owners().stream().map(NodeId::value).toList();
     violations = RingReport.avoidable(version.violations());
+    awaited =
+        ring.awaited(Math.max(version.replicas(), catalog.maxReplicas())).stream()
+            .map(NodeId::value)
+            .collect(Collectors.toSet());
   }
 
   /** Whether this is the summary of the same objects. */
@@ -84,7 +90,8 @@ final class RingSummary {
                             .computeIfAbsent(own, n -> availability(n, serving))
                             .withoutQuorum())));
     exceptions.sort(Comparator.comparing(FewerReplicas::name));
-    return new RingHealth(ring.partitions(), replicas, availability(replicas, serving), exceptions);
+    return new RingHealth(
+        ring.partitions(), replicas, availability(replicas, serving), exceptions, awaited);
   }
 
   private ReplicaAvailability availability(int replicas, Set<String> serving) {

@@ -7,6 +7,7 @@ import io.gramme.ring.ReplicaAvailability;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Clusters of ann, bob and cat, with 64 partitions and three replicas. */
 final class Clusters {
@@ -21,7 +22,22 @@ final class Clusters {
   static RingHealth ring(
       int lowest, int incomplete, int withoutQuorum, FewerReplicas... exceptions) {
     return new RingHealth(
-        64, 3, new ReplicaAvailability(lowest, incomplete, withoutQuorum), List.of(exceptions));
+        64,
+        3,
+        new ReplicaAvailability(lowest, incomplete, withoutQuorum),
+        List.of(exceptions),
+        Set.of());
+  }
+
+  /** A ring whose transfers need these members. */
+  static RingHealth awaiting(RingHealth ring, String... members) {
+    return new RingHealth(64, 3, ring.availability(), ring.exceptions(), Set.of(members));
+  }
+
+  /** A member whose leave is committed. */
+  static MemberState leaving(String id, Condition condition) {
+    return new MemberState(
+        id, id + ".example:8098", 0, condition, NOW, "", 0, Report.NONE, Installation.DEFAULT);
   }
 
   static MemberState member(String id, Condition condition) {

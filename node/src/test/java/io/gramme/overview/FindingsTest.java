@@ -71,7 +71,8 @@ class FindingsTest {
         "cat is unreachable.",
         "Clients are not affected: the other replicas have a quorum for every key."
             + " 1,579 hints are waiting: cat receives these writes when it is back.",
-        "Start the node on cat.example:",
+        "If it is lost for good, use the command replace or force-remove. Otherwise start the node"
+            + " on cat.example:",
         "scripts/gramme start");
     assertThat(problem.members()).containsExactly("cat");
     assertThat(problem.sinceMillis()).isEqualTo(NOW - 5_000);

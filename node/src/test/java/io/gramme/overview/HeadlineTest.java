@@ -15,6 +15,7 @@ import io.gramme.overview.RingHealth.FewerReplicas;
 import io.gramme.ring.ReplicaAvailability;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class HeadlineTest {
@@ -37,7 +38,7 @@ class HeadlineTest {
 
   @Test
   void namesTheReplicasOfOnlyMember() {
-    RingHealth alone = new RingHealth(64, 1, new ReplicaAvailability(1, 0, 0), List.of());
+    RingHealth alone = new RingHealth(64, 1, new ReplicaAvailability(1, 0, 0), List.of(), Set.of());
     expect("The only member is up. Every key has 1 replica.", cluster(alone, ANN));
   }
 

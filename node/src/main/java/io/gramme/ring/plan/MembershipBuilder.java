@@ -27,8 +27,8 @@ import java.util.TreeMap;
  */
 final class MembershipBuilder implements Change.Visitor {
 
+  private final Ring now;
   private final Set<NodeId> answering;
-  private final Set<NodeId> leaving;
   private final SortedMap<NodeId, Member> members = new TreeMap<>();
   private final Set<NodeId> removed = new HashSet<>();
   private final Map<NodeId, NodeId> successors = new HashMap<>();
@@ -41,8 +41,7 @@ final class MembershipBuilder implements Change.Visitor {
    */
   MembershipBuilder(Ring now, Set<NodeId> answering) {
     now.version().members().forEach(member -> members.put(member.id(), member));
-    this.leaving = new HashSet<>(now.participants());
-    this.leaving.removeAll(members.keySet());
+    this.now = now;
     this.answering = answering;
   }
 
@@ -91,7 +90,7 @@ final class MembershipBuilder implements Change.Visitor {
   @Override
   public void onForceRemove(ForceRemove remove) {
     NodeId node = remove.node();
-    if (!leaving.contains(node) && !isKnown(node, "be removed")) return;
+    if (!now.isLeaving(node) && !isKnown(node, "be removed")) return;
     members.remove(node);
     markLost(node);
     if (answering.contains(node))
@@ -99,8 +98,9 @@ final class MembershipBuilder implements Change.Visitor {
           new PlanProblem(
               Kind.STILL_ANSWERS,
               node
-                  + " is reachable, but its removal would not transfer its data: let it leave"
-                  + " instead, or stop it first",
+                  + " is reachable, but its removal would not transfer its data: "
+                  + (now.isLeaving(node) ? "wait until it has left" : "let it leave instead")
+                  + ", or stop it first",
               "data that only "
                   + node
                   + " stores is lost, and it may continue to serve the old ring"));

@@ -46,6 +46,9 @@ public record MembershipPlan(
     List<PlanProblem> problems,
     List<String> warnings) {
 
+  /** The previous layouts that only removals may use, so that a lost node always has a way out. */
+  private static final int LAYOUTS_FOR_REMOVALS = 4;
+
   /** Copies the lists. */
   public MembershipPlan {
     staged = List.copyOf(staged);
@@ -114,13 +117,20 @@ public record MembershipPlan(
               Kind.NOTHING_TO_DO,
               "the staged changes do not change the ring",
               "cannot be forced: there is nothing to commit"));
-    if (layoutsInUse(now) == PreviousLayouts.MAX_LAYOUTS)
+    int inUse = layoutsInUse(now);
+    if (!hasRoom(now, newMembership, inUse))
       problems.add(
           new PlanProblem(
               Kind.TOO_MANY_UNDER_WAY,
-              PreviousLayouts.MAX_LAYOUTS
-                  + " membership changes are in progress: wait for their transfers",
+              inUse + " membership changes are in progress: wait for their transfers",
               "cannot be forced: this is the limit of unfinished changes"));
+  }
+
+  /** The removal of a leaving node changes no owner, and so needs no further layout. */
+  private static boolean hasRoom(Ring now, NewMembership newMembership, int inUse) {
+    if (newMembership.members().equals(now.version().members())) return true;
+    int reserved = newMembership.removed().isEmpty() ? LAYOUTS_FOR_REMOVALS : 0;
+    return inUse < PreviousLayouts.MAX_LAYOUTS - reserved;
   }
 
   private static int layoutsInUse(Ring now) {

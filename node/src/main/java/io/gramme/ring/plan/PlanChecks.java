@@ -87,11 +87,13 @@ record PlanChecks(
                   + " miss writes of its ring"));
   }
 
-  private static PlanProblem unreachable(NodeId node) {
+  private PlanProblem unreachable(NodeId node) {
     return new PlanProblem(
         Kind.UNREACHABLE,
         node
-            + " does not answer: start it. If it will not return, replace it or remove it by force",
+            + " does not answer: start it. If it will not return, "
+            + (now.isLeaving(node) ? "" : "replace it or ")
+            + "remove it by force",
         "if "
             + node
             + " still runs, it serves the old ring: reads may miss its writes. Partitions that move"
@@ -101,7 +103,7 @@ record PlanChecks(
   private static PlanProblem unreachableJoiner(NodeId node) {
     return new PlanProblem(
         Kind.UNREACHABLE,
-        node + " is to join, but does not answer: start it first",
+        node + " is to join, but does not answer: start it first, or clear the staged changes",
         "partitions that " + node + " gains do not settle until it starts");
   }
 

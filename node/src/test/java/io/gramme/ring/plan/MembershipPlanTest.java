@@ -194,7 +194,8 @@ class MembershipPlanTest {
     MembershipPlan plan = plan(all(RING), new Join(Member.of(GUS)));
     assertThat(kinds(plan)).containsExactly(Kind.UNREACHABLE);
     assertThat(plan.problems().get(0).message())
-        .isEqualTo("gus is to join, but does not answer: start it first");
+        .isEqualTo(
+            "gus is to join, but does not answer: start it first, or clear the staged changes");
   }
 
   @Test
