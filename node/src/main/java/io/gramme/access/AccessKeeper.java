@@ -55,12 +55,14 @@ public final class AccessKeeper
    *
    * @param writerIds returns 64 random bits per call
    * @param formats the formats of a peer; empty before its first answer to a probe
+   * @param lacking the members that prevent changes, depending on whether the ring has entries
    */
   public record Dependencies(
       NodeId self,
       HybridClock clock,
       LongSupplier writerIds,
       Function<NodeId, Optional<FormatVersions>> formats,
+      Function<Boolean, Set<NodeId>> lacking,
       BooleanSupplier isDiskFull,
       boolean isJournalWhole,
       Consumer<AccessCatalog> published) {}
@@ -68,6 +70,7 @@ public final class AccessKeeper
   private final HybridClock clock;
   private final LongSupplier writerIds;
   private final Function<NodeId, Optional<FormatVersions>> formats;
+  private final Function<Boolean, Set<NodeId>> lacking;
 
   /** New after each read of the journal: a restored journal may lack dots that peers have seen. */
   private long writerId;
@@ -78,6 +81,7 @@ public final class AccessKeeper
     clock = dependencies.clock();
     writerIds = dependencies.writerIds();
     formats = dependencies.formats();
+    lacking = dependencies.lacking();
   }
 
   public static Behavior<CatalogKeeper.Command> create(Dependencies dependencies) {
@@ -118,7 +122,7 @@ public final class AccessKeeper
 
   @Override
   public Decision<AccessEntry> decide(AccessEntries entries, Change change, Status status) {
-    Optional<String> obstacle = obstacle(status);
+    Optional<String> obstacle = obstacle(entries, status);
     if (obstacle.isPresent()) return rejected(obstacle.get());
     AccessChange.Decision decision = change.change().on(entries);
     return decision instanceof AccessChange.Write write
@@ -146,20 +150,20 @@ public final class AccessKeeper
   }
 
   /** The reason why this ring accepts no changes now. */
-  private Optional<String> obstacle(Status status) {
+  private Optional<String> obstacle(AccessEntries entries, Status status) {
     if (!status.hasRing())
       return Optional.of("this node has no ring yet: create or join one, then repeat the command");
     if (!status.isComplete())
       return Optional.of(
           "this node has not received the users of the ring yet: repeat the command in some"
               + " seconds");
-    Set<NodeId> earlier = support(status.peers()).earlier();
+    Set<NodeId> earlier = lacking.apply(!entries.entries().isEmpty());
     return earlier.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "these nodes have a version without users and security levels: "
+            "these members have a version without users and security levels, or an unknown one: "
                 + earlier
-                + ". Upgrade them first");
+                + ". Upgrade or start them first");
   }
 
   private PeerSupport support(Peers peers) {

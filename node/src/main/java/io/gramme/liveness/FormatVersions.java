@@ -1,45 +1,53 @@
 package io.gramme.liveness;
 
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * The formats that a node uses. Nodes reject peers with an unsupported wire format instead of
- * misreading messages. Earlier versions support only wire and disk format 1. A ring with convergent
- * data types uses {@link #WITH_DATA_TYPES}, so that such a version stays out of it.
+ * The formats that a node uses, and the features that it supports. Nodes reject peers with an
+ * unsupported wire format instead of misreading messages. The formats rise when the ring begins to
+ * use a {@link Feature} with a higher one.
  *
  * @param wire the format of messages between nodes
  * @param disk the format of the data directory, for operators only
- * @param access the format of users, grants and security levels; 0 if the node does not store them
- * @param dataTypes the format of convergent data types; 0 if the node does not support them
- * @param batches the format of several messages in one frame; 0 if the node does not read them
+ * @param features the names of the features, also those that only later versions have
  */
-public record FormatVersions(int wire, int disk, int access, int dataTypes, int batches) {
+public record FormatVersions(int wire, int disk, Set<String> features) {
 
-  /** The formats of this version. */
-  public static final FormatVersions OURS = new FormatVersions(1, 1, 1, 1, 1);
+  /** The formats of this version in a ring that every version can join. */
+  public static final FormatVersions OURS = ours(Feature.FIRST_FORMAT);
 
-  /** The formats of a node whose ring has a bucket type with a convergent data type. */
-  public static final FormatVersions WITH_DATA_TYPES = new FormatVersions(2, 2, 1, 1, 1);
+  public FormatVersions {
+    features = Set.copyOf(features);
+  }
 
-  /** The formats of a node without users, convergent data types and batches. */
+  /** The formats of a node without features. */
   public FormatVersions(int wire, int disk) {
-    this(wire, disk, 0, 0, 0);
+    this(wire, disk, Set.of());
   }
 
-  /** Whether the node stores users, grants and security levels. */
-  public boolean hasAccess() {
-    return access > 0;
+  /** The formats of this version in a ring whose features need this format. */
+  public static FormatVersions ours(int format) {
+    return new FormatVersions(
+        format,
+        format,
+        Arrays.stream(Feature.values())
+            .filter(feature -> feature != Feature.TLS)
+            .map(Feature::text)
+            .collect(Collectors.toSet()));
   }
 
-  /** Whether the node supports convergent data types. */
-  public boolean hasDataTypes() {
-    return dataTypes > 0;
+  public boolean supports(Feature feature) {
+    return features.contains(feature.text());
   }
 
-  /** Whether the node reads several messages in one frame. */
-  public boolean hasBatches() {
-    return batches > 0;
+  /** Whether a node with these formats rejects peers without the feature. */
+  public boolean requires(Feature feature) {
+    return feature.format() > Feature.FIRST_FORMAT && feature.format() <= wire;
   }
 
   /**
@@ -48,13 +56,16 @@ public record FormatVersions(int wire, int disk, int access, int dataTypes, int 
    * @param ours the formats of the node that decides
    */
   public Optional<String> refusal(NodeId peer, FormatVersions ours) {
-    if (wire < OURS.wire || wire > WITH_DATA_TYPES.wire)
+    if (wire < Feature.FIRST_FORMAT || wire > Feature.LATEST_FORMAT)
       return Optional.of(
           "node %s has wire format %d, but this version supports only formats %d to %d: upgrade the older node"
-              .formatted(peer, wire, OURS.wire, WITH_DATA_TYPES.wire));
-    if (ours.wire < WITH_DATA_TYPES.wire || hasDataTypes()) return Optional.empty();
-    return Optional.of(
-        "node %s has an earlier version, which cannot read the bucket types with a datatype: upgrade it"
-            .formatted(peer));
+              .formatted(peer, wire, Feature.FIRST_FORMAT, Feature.LATEST_FORMAT));
+    return Arrays.stream(Feature.values())
+        .filter(feature -> ours.requires(feature) && !supports(feature))
+        .findFirst()
+        .map(
+            feature ->
+                "node %s has an earlier version, which cannot read the %s: upgrade it"
+                    .formatted(peer, feature.description()));
   }
 }

@@ -75,11 +75,18 @@ public record ProbeAnswer(
    * @param ours the formats of the node that asks
    */
   public Optional<String> refusal(RingId root, FormatVersions ours) {
-    boolean isForeign =
-        !root.equals(RingId.NONE) && !ringRoot.equals(RingId.NONE) && !ringRoot.equals(root);
-    return isForeign
+    return isOfAnotherRing(root)
         ? Optional.of("a node " + id + " of another ring answers at " + http)
         : formats.refusal(id, ours);
+  }
+
+  /**
+   * Whether both nodes have a ring, and these differ.
+   *
+   * @param root of the ring of the node that asks; {@link RingId#NONE} if it has none
+   */
+  public boolean isOfAnotherRing(RingId root) {
+    return !root.equals(RingId.NONE) && !ringRoot.equals(RingId.NONE) && !ringRoot.equals(root);
   }
 
   public boolean isInCluster() {

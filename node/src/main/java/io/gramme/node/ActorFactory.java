@@ -19,6 +19,7 @@ import io.gramme.liveness.OwnDisk;
 import io.gramme.liveness.PeerMonitor;
 import io.gramme.liveness.PortCheck;
 import io.gramme.model.Endpoint;
+import io.gramme.model.Feature;
 import io.gramme.ring.Ring;
 import io.gramme.ringstate.RingGossip;
 import io.gramme.ringstate.RingKeeper;
@@ -185,16 +186,16 @@ final class ActorFactory {
             journalSpace::isLow,
             dependencies.isJournalWhole(),
             catalog -> {
-              if (catalog.hasDataTypes()) allowDataTypes();
+              if (catalog.hasDataTypes()) use(Feature.DATA_TYPES);
               dependencies.view().publishCatalog(catalog);
               guardian.tell(new NodeGuardian.BucketsPublished(catalog));
             }));
   }
 
   /** Earlier versions must not read the disk or the messages of this node any more. */
-  private void allowDataTypes() {
-    dependencies.directory().allowDataTypes();
-    dependencies.view().publishDataTypes();
+  private void use(Feature feature) {
+    dependencies.directory().raiseFormat(feature.format());
+    dependencies.view().publishFormat(feature.format());
   }
 
   Behavior<CatalogKeeper.Command> accessKeeper() {
@@ -204,6 +205,7 @@ final class ActorFactory {
             clock,
             dependencies.randomness(),
             dependencies.view()::formats,
+            isInUse -> dependencies.view().membersLacking(Feature.USERS, isInUse),
             journalSpace::isLow,
             dependencies.isJournalWhole(),
             new AccessPublisher(
@@ -258,7 +260,7 @@ final class ActorFactory {
         blocking);
   }
 
-  Behavior<PeerMonitor.Command> peerMonitor(OwnDisk disk) {
+  Behavior<PeerMonitor.Command> peerMonitor(OwnDisk disk, ActorRef<RingGossip.Command> gossip) {
     NodeSettings settings = dependencies.settings();
     return PeerMonitor.create(
         new PeerMonitor.Dependencies(
@@ -276,7 +278,10 @@ final class ActorFactory {
             () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
             peers -> guardian.tell(new NodeGuardian.PeersPublished(peers)),
             dependencies.view()::publishSelf,
-            dependencies.view()::publishProbeAnswers,
+            answers -> {
+              dependencies.view().publishProbeAnswers(answers);
+              gossip.tell(new RingGossip.PeersAnswered(answers.values()));
+            },
             dependencies.view()::publishSettled,
             dependencies.restart()));
   }

@@ -145,7 +145,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         new HybridClock(
             dependencies.peerClients().clock(), dependencies.settings().maxDrift().toMillis());
     dependencies.view().publishClock(clock);
-    if (dependencies.directory().allowsDataTypes()) dependencies.view().publishDataTypes();
+    dependencies.view().publishFormat(dependencies.directory().format());
     Executor blocking = context.getSystem().dispatchers().lookup(BLOCKING);
     ActorFactory actors =
         new ActorFactory(dependencies, faults, clock, blocking, context.getSelf());
@@ -166,7 +166,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             blocking,
             dependencies.restart());
     ringGossip = start(actors.ringGossip(ring, disk), RingGossip.PATH);
-    membership = start(actors.peerMonitor(disk), "membership");
+    membership = start(actors.peerMonitor(disk, ringGossip), "membership");
     var reapMarks = startBlocking(ReapMarks.create(self, disk::store), ReapMarks.PATH);
     antiEntropy = start(actors.antiEntropy(vnodes, hints, reapMarks, admission), AntiEntropy.PATH);
     transfers =

@@ -1,5 +1,6 @@
 package io.gramme.ringstate;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.gramme.codec.ByteReader;
 import io.gramme.codec.ByteWriter;
 import io.gramme.codec.MalformedBytesException;
@@ -14,6 +15,8 @@ import io.gramme.ringstate.StagedChanges.Entry;
 import io.gramme.ringstate.StagedChanges.Time;
 import io.gramme.wire.ControlMessage;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -25,6 +28,7 @@ import java.util.TreeMap;
  * @param root the first version of the ring, in hexadecimal digits
  * @param versions each in its binary form
  * @param progress the transfer marks in their binary form; empty if there are none
+ * @param support the features of nodes. Released versions neither write nor read this field
  */
 public record EncodedRingDelta(
     int format,
@@ -32,11 +36,19 @@ public record EncodedRingDelta(
     List<byte[]> versions,
     byte[] progress,
     List<NodeLocation> addresses,
-    Changes staged)
+    Changes staged,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodeFeatures> support)
     implements ControlMessage {
 
   /** The format that this version writes. It reads all earlier ones. */
   public static final int FORMAT = 2;
+
+  public EncodedRingDelta {
+    support = Objects.requireNonNullElse(support, List.of());
+  }
+
+  /** The features of one start of a node. */
+  public record NodeFeatures(String node, long startCount, List<String> features) {}
 
   /** The address of a node. */
   public record NodeLocation(String node, long startCount, String directoryId, String http) {}
@@ -72,7 +84,14 @@ public record EncodedRingDelta(
         delta.addresses().entries().entrySet().stream()
             .map(each -> location(each.getKey(), each.getValue()))
             .toList(),
-        changes(delta.staged()));
+        changes(delta.staged()),
+        delta.support().entries().entrySet().stream()
+            .map(each -> features(each.getKey(), each.getValue()))
+            .toList());
+  }
+
+  private static NodeFeatures features(NodeId node, MemberSupport.Entry entry) {
+    return new NodeFeatures(node.value(), entry.startCount(), List.copyOf(entry.features()));
   }
 
   private static byte[] bytes(RingVersion version) {
@@ -143,7 +162,7 @@ public record EncodedRingDelta(
               addresses,
               each -> new NodeId(each.node()),
               each -> new NodeAddress(each.startCount(), each.directoryId(), each.http()));
-      return new RingDelta(rootOf(all), all, marks(), book, stagedChanges());
+      return new RingDelta(rootOf(all), all, marks(), book, stagedChanges(), memberSupport());
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("invalid ring state: " + e);
     }
@@ -158,6 +177,15 @@ public record EncodedRingDelta(
     return progress.length == 0
         ? TransferMarks.none(RingId.NONE)
         : TransferMarks.readFrom(ByteReader.of(progress));
+  }
+
+  private MemberSupport memberSupport() {
+    SortedMap<NodeId, MemberSupport.Entry> entries = new TreeMap<>();
+    for (NodeFeatures each : support)
+      entries.put(
+          new NodeId(each.node()),
+          new MemberSupport.Entry(each.startCount(), Set.copyOf(each.features())));
+    return new MemberSupport(entries);
   }
 
   private StagedChanges stagedChanges() {

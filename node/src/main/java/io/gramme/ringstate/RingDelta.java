@@ -13,13 +13,15 @@ import java.util.List;
  * @param marks the transfer marks of a version; none if its {@code of} is {@link RingId#NONE}
  * @param addresses of any nodes
  * @param staged the staged changes of a version; none if its {@code of} is {@link RingId#NONE}
+ * @param support the features of any nodes
  */
 public record RingDelta(
     RingId root,
     List<RingVersion> versions,
     TransferMarks marks,
     AddressBook addresses,
-    StagedChanges staged) {
+    StagedChanges staged,
+    MemberSupport support) {
 
   public RingDelta {
     versions = List.copyOf(versions);
@@ -32,7 +34,8 @@ public record RingDelta(
         List.of(),
         TransferMarks.none(RingId.NONE),
         AddressBook.EMPTY,
-        StagedChanges.none(RingId.NONE));
+        StagedChanges.none(RingId.NONE),
+        MemberSupport.EMPTY);
   }
 
   /** Whether it contains nothing to merge, as in most messages of a steady ring. */
@@ -40,26 +43,32 @@ public record RingDelta(
     return versions.isEmpty()
         && marks.isEmpty()
         && addresses.entries().isEmpty()
+        && support.entries().isEmpty()
         && staged.equals(StagedChanges.none(RingId.NONE));
   }
 
   /** Replaces the versions by this one. */
   public RingDelta with(RingVersion version) {
-    return new RingDelta(root, List.of(version), marks, addresses, staged);
+    return new RingDelta(root, List.of(version), marks, addresses, staged, support);
   }
 
   /** Replaces the transfer marks. */
   public RingDelta with(TransferMarks marks) {
-    return new RingDelta(root, versions, marks, addresses, staged);
+    return new RingDelta(root, versions, marks, addresses, staged, support);
   }
 
   /** Replaces the addresses. */
   public RingDelta with(AddressBook book) {
-    return new RingDelta(root, versions, marks, book, staged);
+    return new RingDelta(root, versions, marks, book, staged, support);
   }
 
   /** Replaces the staged changes. */
   public RingDelta with(StagedChanges staged) {
-    return new RingDelta(root, versions, marks, addresses, staged);
+    return new RingDelta(root, versions, marks, addresses, staged, support);
+  }
+
+  /** Replaces the features of nodes. */
+  public RingDelta with(MemberSupport support) {
+    return new RingDelta(root, versions, marks, addresses, staged, support);
   }
 }

@@ -12,12 +12,19 @@ import io.gramme.ring.RingId;
  * @param progress digest of the transfer marks
  * @param addresses digest of the addresses
  * @param staging digest of the staged changes
+ * @param support digest of the features of nodes; 0 from a version that does not store them
  */
 public record RingDigest(
-    RingId root, RingId version, long epoch, long progress, long addresses, long staging) {
+    RingId root,
+    RingId version,
+    long epoch,
+    long progress,
+    long addresses,
+    long staging,
+    long support) {
 
   /** The digest of a state without a ring. */
-  public static final RingDigest BLANK = new RingDigest(RingId.NONE, RingId.NONE, 0, 0, 0, 0);
+  public static final RingDigest BLANK = new RingDigest(RingId.NONE, RingId.NONE, 0, 0, 0, 0, 0);
 
   /** Whether there is no ring. */
   boolean isBlank() {

@@ -5,6 +5,7 @@ import io.gramme.liveness.NodeDescriptor;
 import io.gramme.liveness.PeerEndpoints;
 import io.gramme.liveness.PeerMonitor;
 import io.gramme.liveness.Peers;
+import io.gramme.liveness.ProbeAnswer;
 import io.gramme.model.NodeId;
 import io.gramme.ring.TransferMarks;
 import io.gramme.ring.plan.PlanInputs;
@@ -91,6 +92,9 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
   /** The reachable peers or their addresses have changed. */
   public record PeersChanged(Peers peers) implements Command {}
 
+  /** The last answer of some peer to a probe has changed. These are the answers of all. */
+  public record PeersAnswered(Collection<ProbeAnswer> answers) implements Command {}
+
   /** A seed has returned the participants of the ring that this node wants to join. */
   record RingHostsFound(AddressBook hosts) implements Command {}
 
@@ -146,6 +150,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
   private PeerEndpoints endpoints = PeerEndpoints.NONE;
   private MembershipStatus membershipStatus = MembershipStatus.UNKNOWN;
   private Peers peers = Peers.NONE;
+  private Collection<ProbeAnswer> answers = List.of();
 
   public static Behavior<Command> create(Dependencies dependencies) {
     return Behaviors.setup(
@@ -177,6 +182,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
         .onMessage(RingStateChanged.class, this::onRingStateChanged)
         .onMessage(Broadcast.class, this::onBroadcast)
         .onMessage(PeersChanged.class, this::onPeersChanged)
+        .onMessage(PeersAnswered.class, this::onPeersAnswered)
         .onMessage(RingHostsFound.class, this::onRingHostsFound)
         .onMessage(SeedStatusChanged.class, this::onSeedStatusChanged)
         .onMessage(Introduced.class, this::onIntroduced)
@@ -240,6 +246,20 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
     return update();
   }
 
+  private Behavior<Command> onPeersAnswered(PeersAnswered message) {
+    answers = message.answers();
+    storeSupport();
+    return this;
+  }
+
+  /** Gossip spreads it with the next comparisons, because most peers probe the same nodes. */
+  private void storeSupport() {
+    rules
+        .newSupport(state, answers)
+        .ifPresent(
+            delta -> dependencies.keeper().tell(new RingKeeper.MergeDelta(delta, now -> {})));
+  }
+
   private Behavior<Command> onRingHostsFound(RingHostsFound message) {
     hosts = hosts.merge(message.hosts());
     return update();
@@ -259,6 +279,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
 
   private Behavior<Command> onGossipDue(GossipDue message) {
     gossipSender.sendPeriodic(state);
+    storeSupport();
     return update();
   }
 

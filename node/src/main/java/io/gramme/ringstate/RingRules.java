@@ -5,6 +5,7 @@ import io.gramme.liveness.NodeAddress;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.liveness.PeerEndpoints;
 import io.gramme.liveness.Peers;
+import io.gramme.liveness.ProbeAnswer;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingId;
@@ -14,6 +15,7 @@ import io.gramme.ring.TransferMarks;
 import io.gramme.ring.plan.Change;
 import io.gramme.ring.plan.MembershipPlan;
 import io.gramme.ring.plan.PlanProblem;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -214,6 +216,15 @@ record RingRules(NodeDescriptor self) {
     return new Accept(
         RingDelta.about(state.root())
             .with(AddressBook.EMPTY.with(descriptor.id(), descriptor.address())));
+  }
+
+  /** The features in the answers of peers that the state lacks; empty if there are none. */
+  Optional<RingDelta> newSupport(RingState state, Collection<ProbeAnswer> answers) {
+    MemberSupport unknown =
+        MemberSupport.of(answers, state.root())
+            .only(state.addresses().entries()::containsKey)
+            .beyond(state.support());
+    return Optional.of(RingDelta.about(state.root()).with(unknown)).filter(it -> !it.isEmpty());
   }
 
   /** The reason why another start of this node is the valid one, if there is one. */

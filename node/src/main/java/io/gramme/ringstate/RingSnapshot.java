@@ -20,12 +20,12 @@ public record RingSnapshot(RingDelta delta) {
 
   private static final int FORMAT = 1;
 
-  /** Rejects a delta without a version, and removes staged changes. */
+  /** Rejects a delta without a version, and removes the parts that only gossip transfers. */
   public RingSnapshot {
     if (delta.versions().size() != 1)
       throw new IllegalArgumentException(
           "a ring snapshot has one version, not " + delta.versions().size());
-    delta = delta.with(StagedChanges.none(RingId.NONE));
+    delta = delta.with(StagedChanges.none(RingId.NONE)).with(MemberSupport.EMPTY);
   }
 
   /** A snapshot of the current ring. */

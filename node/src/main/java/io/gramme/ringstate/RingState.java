@@ -12,13 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The data about the ring that all its nodes share: ring versions, transfer marks, node addresses
- * and staged changes. Immutable and thread-safe.
+ * The data about the ring that all its nodes share: ring versions, transfer marks, node addresses,
+ * staged changes and the features of nodes. Immutable and thread-safe.
  *
  * <p>Nodes {@link #merge} each other's states, whole or in parts. Nodes that received the same data
- * in any order have the same current version, marks, addresses and staged changes. If two versions
- * were committed concurrently, the greater one wins everywhere. States of different rings never
- * mix.
+ * in any order have the same current version, and the same other parts. If two versions were
+ * committed concurrently, the greater one wins everywhere. States of different rings never mix.
  */
 public final class RingState {
 
@@ -29,13 +28,15 @@ public final class RingState {
           List.of(),
           Optional.empty(),
           AddressBook.EMPTY,
-          StagedChanges.none(RingId.NONE));
+          StagedChanges.none(RingId.NONE),
+          MemberSupport.EMPTY);
 
   private final RingId root;
   private final List<RingVersion> versions;
   private final Optional<Ring> ring;
   private final AddressBook addresses;
   private final StagedChanges staged;
+  private final MemberSupport support;
 
   /** Computed once, because each message contains it. Threads may compute it at the same time. */
   private volatile RingDigest digest;
@@ -45,12 +46,14 @@ public final class RingState {
       List<RingVersion> versions,
       Optional<Ring> ring,
       AddressBook addresses,
-      StagedChanges staged) {
+      StagedChanges staged,
+      MemberSupport support) {
     this.root = root;
     this.versions = versions;
     this.ring = ring;
     this.addresses = addresses;
     this.staged = staged;
+    this.support = support;
   }
 
   /** Whether there is no ring. */
@@ -94,9 +97,14 @@ public final class RingState {
     return staged;
   }
 
+  /** The features of the nodes that have an address, as far as any node has probed them. */
+  public MemberSupport support() {
+    return support;
+  }
+
   /**
    * This state merged with a delta. The merge ignores data of another ring, transfer marks and
-   * staged changes of other versions, and addresses of unrelated nodes.
+   * staged changes of other versions, and addresses and features of unrelated nodes.
    */
   public RingState merge(RingDelta delta) {
     if (delta.isEmpty() || !isBlank() && !root.equals(delta.root())) return this;
@@ -108,8 +116,9 @@ public final class RingState {
     StagedChanges changes = adopted.staged.merge(delta.staged());
     Set<NodeId> relevant = relevant(after, changes);
     AddressBook book = adopted.addresses.merge(delta.addresses()).only(relevant::contains);
+    MemberSupport features = adopted.support.merge(delta.support()).only(relevant::contains);
     RingState merged =
-        new RingState(adopted.root, adopted.versions, Optional.of(after), book, changes);
+        new RingState(adopted.root, adopted.versions, Optional.of(after), book, changes, features);
     return merged.equals(this) ? this : merged;
   }
 
@@ -119,7 +128,12 @@ public final class RingState {
     if (after.versions().equals(versions)) return this;
     Ring next = Ring.of(version);
     return new RingState(
-        otherRoot, after.versions(), Optional.of(next), addresses, StagedChanges.none(next.id()));
+        otherRoot,
+        after.versions(),
+        Optional.of(next),
+        addresses,
+        StagedChanges.none(next.id()),
+        support);
   }
 
   /** The nodes whose addresses are stored: participants and nodes that staged changes add. */
@@ -136,7 +150,7 @@ public final class RingState {
     RingDelta delta = RingDelta.about(root);
     if (isBlank()) return delta;
     Ring now = ring.orElseThrow();
-    return delta.with(now.version()).with(now.marks()).with(addresses).with(staged);
+    return delta.with(now.version()).with(now.marks()).with(addresses).with(staged).with(support);
   }
 
   /** The transfer marks only. */
@@ -148,7 +162,7 @@ public final class RingState {
   /** The whole state with all versions. */
   RingDelta history() {
     RingDelta delta = everything();
-    return new RingDelta(root, versions, delta.marks(), addresses, staged);
+    return new RingDelta(root, versions, delta.marks(), addresses, staged, support);
   }
 
   /** A summary of this state, for comparison with another node. */
@@ -165,7 +179,8 @@ public final class RingState {
         now.version().epoch(),
         now.marks().digest(),
         addresses.digest(),
-        staged.digest());
+        staged.digest(),
+        support.digest());
   }
 
   /** The parts that a node with this digest lacks. Empty if that node has the later version. */
@@ -178,6 +193,7 @@ public final class RingState {
     if (own.progress() != other.progress()) delta = delta.with(ring.orElseThrow().marks());
     if (own.addresses() != other.addresses()) delta = delta.with(addresses);
     if (own.staging() != other.staging()) delta = delta.with(staged);
+    if (own.support() != other.support()) delta = delta.with(support);
     return delta;
   }
 
@@ -188,12 +204,13 @@ public final class RingState {
         && ring.equals(state.ring)
         && versions.equals(state.versions)
         && addresses.equals(state.addresses)
-        && staged.equals(state.staged);
+        && staged.equals(state.staged)
+        && support.equals(state.support);
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(root, ring, addresses, staged);
+    return Objects.hash(root, ring, addresses, staged, support);
   }
 
   @Override

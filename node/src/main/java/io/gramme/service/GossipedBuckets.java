@@ -5,15 +5,13 @@ import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.catalog.CatalogKeeper;
-import io.gramme.liveness.FormatVersions;
 import io.gramme.model.Bucket;
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -69,15 +67,8 @@ public final class GossipedBuckets implements Buckets {
 
   @Override
   public List<String> membersWithoutDataTypes() {
-    Set<NodeId> members = view.ring().map(Ring::participants).orElse(Set.of());
-    return members.stream()
-        .filter(member -> view.self().filter(self -> self.id().equals(member)).isEmpty())
-        .filter(
-            member ->
-                !view.peers().isReachable(member)
-                    || view.formats(member).filter(FormatVersions::hasDataTypes).isEmpty())
+    return view.membersLacking(Feature.DATA_TYPES, catalog().hasDataTypes()).stream()
         .map(NodeId::value)
-        .sorted()
         .toList();
   }
 

@@ -2,11 +2,17 @@ package io.gramme.service;
 
 import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.NodeDescriptor;
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
+import io.gramme.tls.TlsReport;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The description of a node for other nodes.
@@ -17,16 +23,22 @@ import java.util.TreeMap;
  */
 public record Introduction(NodeDescriptor descriptor, long ringEpoch, FormatVersions formats) {
 
+  private static final String WIRE = "wire";
+  private static final String DISK = "disk";
+
+  /** Limits of the features of a node, because the journals of all nodes store them. */
+  private static final Pattern FEATURE = Pattern.compile("[a-z0-9_]{1,32}");
+
+  private static final int MAX_FEATURES = 64;
+
   /** The JSON tree of the introduction. */
   public SortedMap<String, Object> tree() {
     SortedMap<String, Object> tree = new TreeMap<>(treeOf(descriptor));
     tree.put("ring_epoch", ringEpoch);
     SortedMap<String, Object> numbers = new TreeMap<>();
-    numbers.put("wire", formats.wire());
-    numbers.put("disk", formats.disk());
-    numbers.put("access", formats.access());
-    numbers.put("datatypes", formats.dataTypes());
-    numbers.put("batches", formats.batches());
+    numbers.put(WIRE, formats.wire());
+    numbers.put(DISK, formats.disk());
+    formats.features().forEach(feature -> numbers.put(feature, 1));
     tree.put("formats", numbers);
     return tree;
   }
@@ -87,18 +99,23 @@ public record Introduction(NodeDescriptor descriptor, long ringEpoch, FormatVers
    */
   public static FormatVersions readFormats(Map<?, ?> tree) {
     if (tree.get("formats") instanceof Map<?, ?> formats
-        && formats.get("wire") instanceof Number wire
-        && formats.get("disk") instanceof Number disk)
-      return new FormatVersions(
-          wire.intValue(),
-          disk.intValue(),
-          optional(formats, "access"),
-          optional(formats, "datatypes"),
-          optional(formats, "batches"));
+        && formats.get(WIRE) instanceof Number wire
+        && formats.get(DISK) instanceof Number disk)
+      return new FormatVersions(wire.intValue(), disk.intValue(), features(tree, formats));
     return new FormatVersions(0, 0);
   }
 
-  private static int optional(Map<?, ?> formats, String name) {
-    return formats.get(name) instanceof Number number ? number.intValue() : 0;
+  private static Set<String> features(Map<?, ?> tree, Map<?, ?> formats) {
+    Set<String> features =
+        formats.entrySet().stream()
+            .filter(each -> each.getValue() instanceof Number format && format.intValue() > 0)
+            .map(each -> String.valueOf(each.getKey()))
+            .filter(name -> !name.equals(WIRE) && !name.equals(DISK))
+            .filter(FEATURE.asMatchPredicate())
+            .sorted()
+            .limit(MAX_FEATURES)
+            .collect(Collectors.toCollection(HashSet::new));
+    if (tree.containsKey(TlsReport.FIELD)) features.add(Feature.TLS.text());
+    return features;
   }
 }

@@ -1,6 +1,7 @@
 package io.gramme.service;
 
 import io.gramme.access.NodeLevel;
+import io.gramme.model.NodeId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,6 +30,11 @@ public interface NodeLevels {
         }
 
         @Override
+        public boolean hadCertificate(NodeId member) {
+          return false;
+        }
+
+        @Override
         public CompletionStage<AdminResult> change(NodeLevel next) {
           return CompletableFuture.completedStage(AdminResult.refused(REASON));
         }
@@ -42,6 +48,12 @@ public interface NodeLevels {
    * if it can.
    */
   CompletionStage<List<String>> blockers(NodeLevel next);
+
+  /**
+   * Whether another member had a certificate at its last known start. If it is unreachable, it
+   * adopts the levels when it returns.
+   */
+  boolean hadCertificate(NodeId member);
 
   /**
    * Checks and performs one step, up or down. The stage completes when all reachable members apply

@@ -10,16 +10,21 @@ import io.gramme.hints.HintsView;
 import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.Peers;
 import io.gramme.liveness.ProbeAnswer;
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
+import io.gramme.ringstate.MemberSupport;
 import io.gramme.ringstate.MembershipStatus;
 import io.gramme.ringstate.RingState;
 import io.gramme.tls.NodeTls;
 import io.gramme.transfer.TransfersView;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /**
  * The current state of the node for code outside of actors. Each part is published by the actor
@@ -35,7 +40,7 @@ public final class NodeView {
   private volatile String waitingFor = "";
   private volatile SortedMap<NodeId, ProbeAnswer> probeAnswers = Collections.emptySortedMap();
   private volatile BucketCatalog catalog;
-  private volatile boolean hasDataTypes;
+  private volatile FormatVersions formats = FormatVersions.OURS;
   private volatile AccessCatalog access = AccessCatalog.EMPTY;
   private volatile boolean isAccessKnown = true;
   private volatile Peers peers = Peers.NONE;
@@ -118,17 +123,28 @@ public final class NodeView {
 
   /** The formats of this node. */
   public FormatVersions formats() {
-    return hasDataTypes ? FormatVersions.WITH_DATA_TYPES : FormatVersions.OURS;
+    return formats;
   }
 
-  /** A bucket type of the ring has a convergent data type. No request deletes a bucket type. */
-  public void publishDataTypes() {
-    hasDataTypes = true;
+  /** The ring uses a feature that needs this format. The format never falls. */
+  public synchronized void publishFormat(int format) {
+    if (format > formats.wire()) formats = FormatVersions.ours(format);
   }
 
-  /** Whether a bucket type of the ring has a convergent data type. */
-  public boolean hasDataTypes() {
-    return hasDataTypes;
+  /**
+   * The other members that prevent the use of a feature, reachable or not. The latest answers to
+   * probes count before the journal has stored them.
+   *
+   * @param isInUse whether the ring uses the feature already
+   */
+  public SortedSet<NodeId> membersLacking(Feature feature, boolean isInUse) {
+    Set<NodeId> others = new HashSet<>(ring().map(Ring::participants).orElse(Set.of()));
+    self().map(ProbeAnswer::id).ifPresent(others::remove);
+    RingState stored = state();
+    return stored
+        .support()
+        .merge(MemberSupport.of(probeAnswers.values(), stored.root()))
+        .lacking(feature, others, isInUse);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.gramme.service;
 
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.model.Endpoint;
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import io.gramme.ring.RingId;
 import io.gramme.ring.plan.Change;
@@ -299,8 +300,10 @@ public final class RingAdminService implements RingAdmin {
         old == null
             ? new Change.Join(descriptor.member())
             : new Change.Replace(new NodeId(old.toString()), descriptor.member());
-    // The new node must also accept TLS or datatypes, and its request does not show that.
-    boolean needsContact = encrypts() || dependencies.view().hasDataTypes();
+    // The new node must also accept TLS and the formats of the ring, and its request does not show
+    // that.
+    boolean needsContact =
+        encrypts() || dependencies.view().formats().wire() > Feature.FIRST_FORMAT;
     return needsContact && Endpoint.isValid(descriptor.http())
         ? admit(new Endpoint(descriptor.http()), met -> change)
         : stageNewNode(change, descriptor);

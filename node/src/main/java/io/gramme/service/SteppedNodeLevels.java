@@ -1,6 +1,7 @@
 package io.gramme.service;
 
 import io.gramme.access.NodeLevel;
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import io.gramme.tls.NodeTls;
 import io.gramme.tls.RingLevel;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Changes the level of the connections between nodes. The other members adopt it when they probe
- * this node. It decides by their last reports, which are at most 15 s old.
+ * this node. It decides by their last reports, which are at most 15 s old. For an unreachable
+ * member, it decides by the features in the ring state.
  */
 public final class SteppedNodeLevels implements NodeLevels {
 
@@ -55,6 +57,11 @@ public final class SteppedNodeLevels implements NodeLevels {
   }
 
   @Override
+  public boolean hadCertificate(NodeId member) {
+    return !view.membersLacking(Feature.TLS, false).contains(member);
+  }
+
+  @Override
   public CompletionStage<AdminResult> change(NodeLevel next) {
     List<String> reasons = reasonsAgainst(next);
     if (!reasons.isEmpty())
@@ -75,7 +82,7 @@ public final class SteppedNodeLevels implements NodeLevels {
           "the level is " + now.text() + ", and it changes by one step: accept, speak, require");
     if (next.compareTo(now) < 0) return List.of();
     Function<TlsReport, Optional<String>> isReady =
-        next == NodeLevel.REQUIRE ? SteppedNodeLevels::plainPeers : report -> Optional.empty();
+        next == NodeLevel.REQUIRE ? this::plainPeers : report -> Optional.empty();
     return Stream.concat(
             isReady.apply(tls.report()).map(reason -> self + reason).stream(),
             others().stream().flatMap(member -> objection(member, isReady).stream()))
@@ -83,7 +90,10 @@ public final class SteppedNodeLevels implements NodeLevels {
   }
 
   private Optional<String> objection(NodeId member, Function<TlsReport, Optional<String>> isReady) {
-    if (!view.peers().isReachable(member)) return Optional.of(member + " is unreachable");
+    if (!view.peers().isReachable(member))
+      return hadCertificate(member)
+          ? Optional.empty()
+          : Optional.of(member + " is unreachable, and not known to have a certificate");
     Optional<TlsReport> report = tls.report(member);
     if (report.isEmpty())
       return Optional.of(member + " has no certificate, or its version does not support TLS");
@@ -92,9 +102,11 @@ public final class SteppedNodeLevels implements NodeLevels {
     return isReady.apply(report.get()).map(reason -> member + reason);
   }
 
-  private static Optional<String> plainPeers(TlsReport report) {
+  /** A report counts an unreachable peer as plain, because it has no connection. */
+  private Optional<String> plainPeers(TlsReport report) {
     int plain = report.peers() - report.encryptedPeers();
-    return plain <= 0
+    long unreachable = others().stream().filter(each -> !view.peers().isReachable(each)).count();
+    return plain <= unreachable
         ? Optional.empty()
         : Optional.of(
             " has not encrypted its connections to " + plain + " of " + report.peers() + " peers");

@@ -254,17 +254,14 @@ public final class DataDirectory implements AutoCloseable {
     return HexFormat.of().toHexDigits(state.identity().directory());
   }
 
-  /** Whether records may contain convergent data types. */
-  public boolean allowsDataTypes() {
-    return state.identity().format() == Identity.WITH_DATA_TYPES;
+  /** The disk format of the records. */
+  public int format() {
+    return state.identity().format();
   }
 
-  /**
-   * Permits records with convergent data types. From then on, no earlier version opens the
-   * directory.
-   */
-  public void allowDataTypes() {
-    state.allowDataTypes();
+  /** Permits records of a format. From then on, no version without it opens the directory. */
+  public void raiseFormat(int format) {
+    state.raiseFormat(format);
   }
 
   /** The number of this start, which is higher than all earlier ones. */

@@ -323,14 +323,11 @@ final class DirectoryState implements DamageReporter {
     }
   }
 
-  /**
-   * Records that the database may contain convergent data types, so that no earlier version opens
-   * it.
-   */
-  synchronized void allowDataTypes() {
-    if (identity.format() == Identity.WITH_DATA_TYPES) return;
+  /** Records that the database may contain data of a format, unless it has a higher one. */
+  synchronized void raiseFormat(int format) {
+    if (identity.format() >= format) return;
     try {
-      rewrite(identity.withDataTypes(incarnation));
+      rewrite(identity.withFormat(format, incarnation));
     } catch (IOException e) {
       LOG.error(
           "Cannot record the disk format of {}. Do not start an earlier version on it", root, e);

@@ -1,6 +1,7 @@
 package io.gramme.storage;
 
 import io.gramme.codec.MalformedBytesException;
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.files.DurableFile;
@@ -15,8 +16,8 @@ import java.util.zip.CRC32C;
  * The identity of a data directory, in one small file that is replaced as a whole. A crash
  * therefore cannot combine the clean mark of one start with the count of another.
  *
- * @param format the disk format: {@link #FIRST_FORMAT}, or {@link #WITH_DATA_TYPES} if records may
- *     contain convergent data types
+ * @param format the disk format: that of the highest {@link Feature} in use. Earlier versions
+ *     reject a later format, because they would delete its records as damaged
  * @param node the node that owns the directory
  * @param directory the id of this directory, which differs from earlier directories of the node; 0
  *     if an early version wrote the file
@@ -37,13 +38,10 @@ public record Identity(
     boolean suspect,
     BootId boot) {
 
-  public static final int FIRST_FORMAT = 1;
-
-  /** Earlier versions reject this format. They would delete such records as damaged. */
-  static final int WITH_DATA_TYPES = 2;
+  public static final int FIRST_FORMAT = Feature.FIRST_FORMAT;
 
   public Identity {
-    if (format < FIRST_FORMAT || format > WITH_DATA_TYPES)
+    if (format < FIRST_FORMAT || format > Feature.LATEST_FORMAT)
       throw new IllegalArgumentException("disk format " + format);
     if (startCount < 1) throw new IllegalArgumentException("start count " + startCount);
     if (incarnation == 0) throw new IllegalArgumentException("incarnation 0");
@@ -61,9 +59,8 @@ public record Identity(
     return new Identity(format, node, directory, startCount, incarnation, clean, false, boot);
   }
 
-  Identity withDataTypes(long incarnation) {
-    return new Identity(
-        WITH_DATA_TYPES, node, directory, startCount, incarnation, clean, suspect, boot);
+  Identity withFormat(int higher, long incarnation) {
+    return new Identity(higher, node, directory, startCount, incarnation, clean, suspect, boot);
   }
 
   public void writeTo(DurableFile file) throws IOException {
@@ -98,7 +95,7 @@ public record Identity(
     try {
       Map<String, String> fields = fields(text);
       int format = Integer.parseInt(field(fields, "format"));
-      if (format < FIRST_FORMAT || format > WITH_DATA_TYPES)
+      if (format < FIRST_FORMAT || format > Feature.LATEST_FORMAT)
         throw new DirectoryRefusedException(
             file.path().toAbsolutePath().getParent()
                 + " has the disk format "
@@ -106,7 +103,7 @@ public record Identity(
                 + "; this version supports only formats "
                 + FIRST_FORMAT
                 + " to "
-                + WITH_DATA_TYPES
+                + Feature.LATEST_FORMAT
                 + ". Use the version that wrote it.");
       String body = text.substring(0, Math.max(0, text.indexOf("checksum=")));
       if (!checksum(body).equals(field(fields, "checksum")))

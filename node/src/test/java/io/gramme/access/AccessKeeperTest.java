@@ -17,13 +17,17 @@ import io.gramme.catalog.CatalogKeeper.Unconfirmed;
 import io.gramme.causality.HybridClock;
 import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.Peers;
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
+import io.gramme.ringstate.MemberSupport;
 import io.gramme.wire.ShippedConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -64,6 +68,7 @@ class AccessKeeperTest {
   private final BlockingQueue<AccessCatalog> published = new LinkedBlockingQueue<>();
   private final BlockingQueue<CatalogKeeper.Command> received = new LinkedBlockingQueue<>();
   private final Map<NodeId, FormatVersions> formats = new ConcurrentHashMap<>();
+  private final Set<NodeId> others = ConcurrentHashMap.newKeySet();
   private final AtomicLong writerIds = new AtomicLong();
   private final TestProbe<CatalogKeeper.Outcome> operator = kit.createTestProbe();
   private final TestProbe<Entries> asker = kit.createTestProbe();
@@ -179,6 +184,17 @@ class AccessKeeperTest {
     assertThat(next(received)).isInstanceOf(Compare.class);
   }
 
+  /** An absent member must never prevent that an operator takes a right. */
+  @Test
+  void removesUserWhileVersionOfMemberIsUnknown() {
+    ActorRef<CatalogKeeper.Command> keeper = startAlone();
+    change(keeper, ADD_SHOP);
+    operator.expectMessage(new Done());
+    others.add(BOB);
+    change(keeper, new AccessChange.RemoveUser("shop"));
+    operator.expectMessage(new Done());
+  }
+
   /** A node that was cut off must not accept removed users for long. */
   @Test
   void comparesAtOnceWithPeerThatReturns() {
@@ -258,11 +274,12 @@ class AccessKeeperTest {
     startBob();
     ActorRef<CatalogKeeper.Command> keeper = startAlone();
     keeper.tell(new PeersChanged(bob(true)));
-    if (versions.hasAccess()) assertThat(next(received)).isInstanceOf(Compare.class);
+    if (versions.supports(Feature.USERS)) assertThat(next(received)).isInstanceOf(Compare.class);
     return keeper;
   }
 
   private void startBob() {
+    others.add(BOB);
     kit.spawn(
         Behaviors.<CatalogKeeper.Command>receiveMessage(
             message -> {
@@ -285,9 +302,16 @@ class AccessKeeperTest {
                 new HybridClock(() -> 1_000, 1_000),
                 writerIds::incrementAndGet,
                 peer -> Optional.ofNullable(formats.get(peer)),
+                this::lacking,
                 () -> false,
                 isJournalWhole,
                 published::add)));
+  }
+
+  private Set<NodeId> lacking(boolean isInUse) {
+    SortedMap<NodeId, MemberSupport.Entry> known = new TreeMap<>();
+    formats.forEach((node, its) -> known.put(node, new MemberSupport.Entry(1, its.features())));
+    return new MemberSupport(known).lacking(Feature.USERS, others, isInUse);
   }
 
   private Entries nextEntries() {

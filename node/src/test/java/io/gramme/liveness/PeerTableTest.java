@@ -6,6 +6,7 @@ import static io.gramme.ringstate.Nodes.CAT;
 import static io.gramme.ringstate.Nodes.DAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
 import io.gramme.ring.RingId;
@@ -68,7 +69,7 @@ class PeerTableTest {
   void removesAddressOfEarlierVersionWhenRingHasDataTypes() {
     PeerTable before = TABLE.answered(answer(BOB, 1), 5);
     assertThat(peers(before)).containsExactly(BOB);
-    PeerTable after = before.withFormats(FormatVersions.WITH_DATA_TYPES);
+    PeerTable after = before.withFormats(FormatVersions.ours(Feature.DATA_TYPES.format()));
     assertThat(peers(after)).isEmpty();
     assertThat(before.newRefusals(after)).singleElement().asString().contains("upgrade it");
   }

@@ -20,6 +20,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
@@ -79,6 +82,24 @@ class EncodedRingDeltaTest {
     assertThat(RingState.BLANK.merge(encoded.decoded())).isEqualTo(fullState());
   }
 
+  /**
+   * The file has the fields of format 2, which released versions read, and one that they ignore.
+   */
+  @Test
+  void bytesWithFeaturesOfNodesAreStable() throws IOException {
+    MemberSupport.Entry entry = new MemberSupport.Entry(1L << 33, Set.of("access", "later"));
+    RingState state = fullState();
+    state =
+        state.merge(
+            RingDelta.about(state.root())
+                .with(new MemberSupport(new TreeMap<>(Map.of(BOB, entry)))));
+    byte[] bytes = SERIALIZATION.serialize(EncodedRingDelta.of(state.history())).get();
+    assertThat(bytes).isEqualTo(golden("ring-page-2-support.cbor"));
+    EncodedRingDelta encoded = (EncodedRingDelta) read("ring-page-2-support.cbor", MANIFEST);
+    assertThat(encoded.format()).isEqualTo(2);
+    assertThat(RingState.BLANK.merge(encoded.decoded())).isEqualTo(state);
+  }
+
   /** An event of the first journal format, which only has a ring version. */
   @Test
   void readsEventsOfFirstJournalFormat() throws IOException {
@@ -99,7 +120,8 @@ class EncodedRingDeltaTest {
             encoded.versions(),
             encoded.progress(),
             encoded.addresses(),
-            encoded.staged());
+            encoded.staged(),
+            encoded.support());
     assertThatThrownBy(later::decoded)
         .isInstanceOf(MalformedBytesException.class)
         .hasMessageContaining("use the version that wrote it");

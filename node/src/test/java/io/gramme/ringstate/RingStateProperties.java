@@ -20,7 +20,10 @@ import io.gramme.ring.plan.Change;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -123,12 +126,12 @@ class RingStateProperties {
     assertThat(RingState.BLANK.merge(chartered).ring()).isEqualTo(state.ring());
   }
 
-  /** A random commit, mark, address, staged change or clear. */
+  /** A random commit, mark, address, features of a node, staged change or clear. */
   static RingDelta randomChange(RingState state, Random random) {
     NodeId author = ALL.get(random.nextInt(3));
     RingDelta delta = RingDelta.about(state.root());
     Ring ring = state.ring().orElseThrow();
-    switch (random.nextInt(6)) {
+    switch (random.nextInt(7)) {
       case 0:
         return committed(state, author, random);
       case 1, 2:
@@ -143,6 +146,10 @@ class RingStateProperties {
             .with(
                 state.staged().with(new Change.Join(Member.of(joiner)), random.nextInt(50), author))
             .with(AddressBook.EMPTY.with(joiner, address(joiner, random.nextInt(9))));
+      case 5:
+        MemberSupport.Entry entry =
+            new MemberSupport.Entry(random.nextInt(3), Set.of("feature" + random.nextInt(3)));
+        return delta.with(new MemberSupport(new TreeMap<>(Map.of(author, entry))));
       default:
         return random.nextBoolean()
             ? delta.with(state.staged().withdrawn(random.nextInt(50), author))

@@ -8,6 +8,7 @@ import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.liveness.Peers;
 import io.gramme.model.Endpoint;
+import io.gramme.model.Feature;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
@@ -286,7 +287,7 @@ class RingAdminServiceTest {
   @Test
   void refusesEarlierVersionWhenRingHasDataTypes() {
     others.there.put(new Endpoint(BOB.http()), new Introduction(BOB, 0, new FormatVersions(1, 1)));
-    view.publishDataTypes();
+    view.publishFormat(Feature.DATA_TYPES.format());
     List<CompletionStage<AdminResult>> refused =
         List.of(
             service.stage(new MembershipRequest.Join(new Endpoint(BOB.http()))),

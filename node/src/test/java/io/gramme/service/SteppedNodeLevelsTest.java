@@ -9,6 +9,10 @@ import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
+import io.gramme.ringstate.MemberSupport;
+import io.gramme.ringstate.Nodes;
+import io.gramme.ringstate.RingDelta;
+import io.gramme.ringstate.RingState;
 import io.gramme.tls.Certificates;
 import io.gramme.tls.NodeTls;
 import io.gramme.tls.RingLevel;
@@ -18,6 +22,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -95,7 +101,8 @@ class SteppedNodeLevelsTest {
   void namesMemberThatPreventsHigherLevel() {
     assertThat(blockers(NodeLevel.SPEAK)).singleElement().asString().startsWith("bob has no cert");
     publishBob(false);
-    assertThat(blockers(NodeLevel.SPEAK)).containsExactly("bob is unreachable");
+    assertThat(blockers(NodeLevel.SPEAK))
+        .containsExactly("bob is unreachable, and not known to have a certificate");
     publishBob(true);
     report(new RingLevel(NodeLevel.SPEAK, 4), 0);
     assertThat(blockers(NodeLevel.SPEAK)).containsExactly("bob still has level speak");
@@ -111,6 +118,18 @@ class SteppedNodeLevelsTest {
         .containsExactly(
             "ann has not encrypted its connections to 1 of 1 peers",
             "bob has not encrypted its connections to 1 of 1 peers");
+  }
+
+  @Test
+  void risesWhileMemberWithCertificateIsUnreachable() {
+    RingState state = Nodes.founded(ANN, BOB);
+    MemberSupport support =
+        new MemberSupport(new TreeMap<>(Map.of(BOB, new MemberSupport.Entry(1, Set.of("tls")))));
+    view.publishState(state.merge(RingDelta.about(state.root()).with(support)));
+    publishBob(false);
+    for (NodeLevel next : List.of(NodeLevel.SPEAK, NodeLevel.REQUIRE))
+      assertThat(levels.change(next).toCompletableFuture().join())
+          .isInstanceOf(AdminResult.Done.class);
   }
 
   @Test

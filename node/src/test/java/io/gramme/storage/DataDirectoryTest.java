@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.causality.LocalRecord;
 import io.gramme.model.Durability;
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineChoice;
@@ -296,10 +297,11 @@ class DataDirectoryTest {
   @Test
   void keepsFormatWithDataTypes() throws IOException {
     DataDirectory first = reopened(SETTINGS);
-    assertThat(first.allowsDataTypes()).isFalse();
-    first.allowDataTypes();
+    assertThat(first.format()).isEqualTo(1);
+    first.raiseFormat(Feature.DATA_TYPES.format());
+    first.raiseFormat(Feature.USERS.format());
     assertThat(Files.readString(data.resolve("identity"))).startsWith("format=2\n");
-    assertThat(reopened(SETTINGS).allowsDataTypes()).isTrue();
+    assertThat(reopened(SETTINGS).format()).isEqualTo(2);
     assertThat(Files.readString(data.resolve("identity"))).startsWith("format=2\n");
   }
 

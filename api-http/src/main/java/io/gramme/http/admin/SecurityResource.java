@@ -10,6 +10,7 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import io.gramme.model.NodeId;
 import io.gramme.service.Admin;
 import io.gramme.service.AdminResult;
 import java.util.ArrayList;
@@ -121,7 +122,7 @@ public final class SecurityResource {
       if (!Boolean.TRUE.equals(member.get("self"))) members.add(state(member));
     Map<String, Object> self = new TreeMap<>(admin.self());
     self.put("access", counts.tree());
-    MemberState own = new MemberState(String.valueOf(self.get("id")), true, self);
+    MemberState own = new MemberState(String.valueOf(self.get("id")), self);
     return CompletableFuture.allOf(members.toArray(CompletableFuture[]::new))
         .thenApply(
             all ->
@@ -138,7 +139,12 @@ public final class SecurityResource {
     return services
         .members()
         .self(String.valueOf(member.get("http")))
-        .thenApply(self -> new MemberState(id, self.isPresent(), self.orElse(Map.of())))
+        .thenApply(
+            self -> self.map(tree -> new MemberState(id, tree)).orElseGet(() -> unreachable(id)))
         .toCompletableFuture();
+  }
+
+  private MemberState unreachable(String id) {
+    return MemberState.unreachable(id, services.nodes().hadCertificate(new NodeId(id)));
   }
 }

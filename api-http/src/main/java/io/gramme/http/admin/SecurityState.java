@@ -34,8 +34,19 @@ record SecurityState(NodeLevel nodes, AccessCatalog catalog, List<MemberState> m
    *
    * @param isReachable whether it has described itself
    * @param self its response to {@code GET /internal/self}; empty if it is unreachable
+   * @param hadCertificate whether it had a certificate at its last known start
    */
-  record MemberState(String id, boolean isReachable, Map<String, Object> self) {
+  record MemberState(
+      String id, boolean isReachable, Map<String, Object> self, boolean hadCertificate) {
+
+    /** A member that has described itself. */
+    MemberState(String id, Map<String, Object> self) {
+      this(id, true, self, !object(self, "tls").isEmpty());
+    }
+
+    static MemberState unreachable(String id, boolean hadCertificate) {
+      return new MemberState(id, false, Map.of(), hadCertificate);
+    }
 
     /** The state of its certificate and connections. Nodes without a certificate have none. */
     Map<?, ?> tls() {
@@ -85,8 +96,12 @@ record SecurityState(NodeLevel nodes, AccessCatalog catalog, List<MemberState> m
           : List.of();
     List<String> reasons = new ArrayList<>();
     for (MemberState member : members) {
-      if (!member.isReachable()) reasons.add(member.id() + " is unreachable");
-      else if (member.tls().isEmpty()) reasons.add(member.id() + " has no certificate");
+      if (member.hadCertificate()) continue;
+      reasons.add(
+          member.id()
+              + (member.isReachable()
+                  ? " has no certificate"
+                  : " is unreachable, and not known to have a certificate"));
     }
     return reasons;
   }

@@ -89,7 +89,8 @@ public final class PropertiesResource {
       return DeferredResponse.now(
           Response.text(
               409,
-              "these members are unreachable or have an earlier version without datatypes: "
+              "these members have a version without datatypes, or an unknown one; upgrade or start"
+                  + " them: "
                   + String.join(", ", others)
                   + "\n"));
     Map<String, Object> all = new HashMap<>(BucketProperties.ownOf(dataType.get()));

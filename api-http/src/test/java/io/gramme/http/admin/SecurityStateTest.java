@@ -23,7 +23,6 @@ class SecurityStateTest {
   private static MemberState member(String id, long refusals) {
     return new MemberState(
         id,
-        true,
         Map.of(
             "tls", Map.of("level", "accept", "certificate", Map.of("name", "gramme:node:" + id)),
             "access", Map.of("refusals_last_hour", refusals)));
@@ -39,10 +38,12 @@ class SecurityStateTest {
     assertThat(
             state(
                     ANN,
-                    new MemberState("bob", true, Map.of()),
-                    new MemberState("cat", false, Map.of()))
+                    new MemberState("bob", Map.of()),
+                    MemberState.unreachable("cat", false),
+                    MemberState.unreachable("dan", true))
                 .blockers(ClientLevel.REQUIRE))
-        .containsExactly("bob has no certificate", "cat is unreachable");
+        .containsExactly(
+            "bob has no certificate", "cat is unreachable, and not known to have a certificate");
   }
 
   @Test

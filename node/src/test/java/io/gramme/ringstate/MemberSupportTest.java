@@ -1,0 +1,95 @@
+package io.gramme.ringstate;
+
+import static io.gramme.ringstate.Nodes.ANN;
+import static io.gramme.ringstate.Nodes.BOB;
+import static io.gramme.ringstate.Nodes.CAT;
+import static io.gramme.ringstate.Nodes.DAN;
+import static io.gramme.ringstate.Nodes.descriptor;
+import static io.gramme.ringstate.Nodes.founded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.liveness.FormatVersions;
+import io.gramme.liveness.ProbeAnswer;
+import io.gramme.model.Feature;
+import io.gramme.model.NodeId;
+import io.gramme.model.ReapMark;
+import io.gramme.ring.RingId;
+import io.gramme.service.Introduction;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Ann probes its peers. */
+class MemberSupportTest {
+
+  private static final RingRules RULES = new RingRules(descriptor(ANN, 1));
+  private static final RingState FOUNDED = founded(ANN, BOB, CAT);
+  private static final FormatVersions EARLIER = new FormatVersions(1, 1);
+
+  @Test
+  void keepsFeaturesOfMemberAfterRestartOfThisNode() {
+    RingState state = probed(FOUNDED, answer(BOB, 1, FormatVersions.OURS));
+    RingState restarted = RingState.BLANK.merge(EncodedRingDelta.of(state.history()).decoded());
+    assertThat(lacking(restarted, false)).containsExactly(CAT);
+  }
+
+  @Test
+  void gossipReachesNodeThatNeverProbedMember() {
+    RingState state = probed(FOUNDED, answer(BOB, 1, FormatVersions.OURS));
+    GossipMessage reply = GossipMessage.opening(FOUNDED).reply(state).orElseThrow();
+    assertThat(lacking(FOUNDED.merge(reply.delta()), false)).containsExactly(CAT);
+  }
+
+  @Test
+  void memberThatWentBackLacksFeatureDespiteLateAnswer() {
+    ProbeAnswer upgraded = answer(BOB, 1, FormatVersions.OURS);
+    RingState state = probed(probed(FOUNDED, upgraded), answer(BOB, 2, EARLIER));
+    assertThat(RULES.newSupport(state, List.of(upgraded))).isEmpty();
+    assertThat(lacking(state.merge(probed(FOUNDED, upgraded).everything()), true))
+        .containsExactly(BOB);
+  }
+
+  @Test
+  void unknownMemberPreventsOnlyFirstUse() {
+    assertThat(lacking(FOUNDED, false)).containsExactly(BOB, CAT);
+    assertThat(lacking(FOUNDED, true)).isEmpty();
+  }
+
+  @Test
+  void storesNothingForStrangersAndRepeatedAnswers() {
+    ProbeAnswer bob = answer(BOB, 1, FormatVersions.OURS);
+    List<ProbeAnswer> answers =
+        List.of(
+            bob,
+            answer(DAN, 1, FormatVersions.OURS),
+            answer(CAT, 1, FormatVersions.OURS, founded(CAT).root()));
+    assertThat(RULES.newSupport(probed(FOUNDED, bob), answers)).isEmpty();
+  }
+
+  @Test
+  void readsFeaturesOfLaterVersionsAndCertificate() {
+    Map<String, Object> formats =
+        Map.of("wire", 1, "disk", 1, "later", 1, "access", 0, "in valid", 1, "text", "1");
+    assertThat(Introduction.readFormats(Map.of("formats", formats, "tls", Map.of())).features())
+        .containsExactlyInAnyOrder("later", "tls");
+  }
+
+  private static Set<NodeId> lacking(RingState state, boolean isInUse) {
+    return state.support().lacking(Feature.DATA_TYPES, Set.of(BOB, CAT), isInUse);
+  }
+
+  private static RingState probed(RingState state, ProbeAnswer answer) {
+    return state.merge(RULES.newSupport(state, List.of(answer)).orElseThrow());
+  }
+
+  private static ProbeAnswer answer(NodeId id, long startCount, FormatVersions formats) {
+    return answer(id, startCount, formats, FOUNDED.root());
+  }
+
+  private static ProbeAnswer answer(
+      NodeId id, long startCount, FormatVersions formats, RingId root) {
+    return new ProbeAnswer(
+        id, startCount, "", "", 0, "", "", 1, root, formats, "", Set.of(), ReapMark.UNKNOWN, false);
+  }
+}
