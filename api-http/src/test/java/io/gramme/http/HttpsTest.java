@@ -43,7 +43,12 @@ class HttpsTest {
     TestCertificates certificates = TestCertificates.create(folder);
     certificate = certificates.ofNode("ann");
     client = certificates.client();
-    server = RunningServer.with(certificate + "gramme.http.header-timeout = 1s");
+    server = RunningServer.with(certificate);
+  }
+
+  /** Other tests must not use it: a handshake on a busy machine can exceed this timeout. */
+  private static RunningServer withShortTimeout() {
+    return RunningServer.with(certificate + "gramme.http.header-timeout = 1s");
   }
 
   private static RawConnection connect(String version) {
@@ -130,7 +135,8 @@ class HttpsTest {
 
   @Test
   void closesConnectionWhenHandshakeDoesNotEnd() {
-    try (RawConnection connection = server.connect()) {
+    try (RunningServer strict = withShortTimeout();
+        RawConnection connection = strict.connect()) {
       connection.write("\u0016\u0003\u0001");
       assertThat(connection.next()).isEqualTo(ALERT);
     }
@@ -160,7 +166,8 @@ class HttpsTest {
 
   @Test
   void returns408WhenHeadDoesNotArrive() {
-    try (RawConnection connection = server.connect(client)) {
+    try (RunningServer strict = withShortTimeout();
+        RawConnection connection = strict.connect(client)) {
       connection.write("GET /ping HTTP/1.1\r\nHost: ");
       assertThat(connection.read(false).status()).isEqualTo(408);
       assertThat(connection.isAtEnd()).isTrue();

@@ -18,7 +18,7 @@ class PipeliningTest {
 
   @BeforeAll
   static void start() {
-    server = RunningServer.with("gramme.http.header-timeout = 1s");
+    server = RunningServer.start();
   }
 
   @Test
@@ -117,7 +117,8 @@ class PipeliningTest {
 
   @Test
   void returns408WhenHeadDoesNotArrive() {
-    try (RawConnection connection = server.connect()) {
+    try (RunningServer strict = RunningServer.with("gramme.http.header-timeout = 1s");
+        RawConnection connection = strict.connect()) {
       connection.write("GET /ping HTTP/1.1\r\nHost: ");
       assertThat(connection.read(false).status()).isEqualTo(408);
       assertThat(connection.isAtEnd()).isTrue();

@@ -18,8 +18,7 @@ class SlowClientTest {
   private static final Duration PAUSE = Duration.ofMillis(100);
   private static final String PATH = "/buckets/b/keys/k HTTP/1.1\r\nHost: localhost\r\n";
 
-  @AutoClose
-  private final RunningServer server = RunningServer.with("gramme.http.header-timeout = 1s");
+  @AutoClose private final RunningServer server = RunningServer.start();
 
   /** The client pauses in the head, in a small body, and in a large body. */
   @ParameterizedTest
@@ -37,7 +36,7 @@ class SlowClientTest {
           },
           "receive");
     }
-    assertThat(recorded("receive")).noneMatch(SlowRequest::isRefused);
+    assertThat(recorded(server, "receive")).noneMatch(SlowRequest::isRefused);
   }
 
   /** Twenty responses exceed the buffers of both sockets. */
@@ -54,17 +53,18 @@ class SlowClientTest {
           },
           "send");
     }
-    assertThat(recorded("send")).noneMatch(SlowRequest::isRefused);
+    assertThat(recorded(server, "send")).noneMatch(SlowRequest::isRefused);
   }
 
   @Test
   void recordsIncompleteRequestAsRefused() {
-    try (RawConnection connection = server.connect()) {
+    try (RunningServer strict = RunningServer.with("gramme.http.header-timeout = 1s");
+        RawConnection connection = strict.connect()) {
       connection.write("PUT " + PATH);
       assertThat(connection.read(false).status()).isEqualTo(408);
+      Awaitility.await().until(() -> !recorded(strict, "receive").isEmpty());
+      assertThat(recorded(strict, "receive")).singleElement().matches(SlowRequest::isRefused);
     }
-    Awaitility.await().until(() -> !recorded("receive").isEmpty());
-    assertThat(recorded("receive")).singleElement().matches(SlowRequest::isRefused);
   }
 
   @Test
@@ -88,12 +88,12 @@ class SlowClientTest {
         .until(
             () -> {
               client.run();
-              return !recorded(operation).isEmpty();
+              return !recorded(server, operation).isEmpty();
             });
-    assertThat(recorded(operation).get(0).waits(List.of())).containsOnlyKeys(Wait.SOCKET);
+    assertThat(recorded(server, operation).get(0).waits(List.of())).containsOnlyKeys(Wait.SOCKET);
   }
 
-  private List<SlowRequest> recorded(String operation) {
+  private static List<SlowRequest> recorded(RunningServer server, String operation) {
     return server.admin.slowRequests().latest().stream()
         .filter(request -> request.operation().equals(operation))
         .toList();

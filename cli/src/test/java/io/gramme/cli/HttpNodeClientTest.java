@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -49,13 +49,13 @@ class HttpNodeClientTest {
 
   @Test
   void namesNodeThatDoesNotAnswer() throws IOException {
-    int free;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      free = socket.getLocalPort();
+    // A bound socket that does not listen refuses connections, and no other test gets its port.
+    try (Socket bound = new Socket()) {
+      bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      String address = "127.0.0.1:" + bound.getLocalPort();
+      assertThatThrownBy(() -> new NodeSession(CLIENT, address).get("/admin/ring"))
+          .isInstanceOf(NodeUnreachableException.class)
+          .hasMessageStartingWith("The node at " + address + " does not answer");
     }
-    String address = "127.0.0.1:" + free;
-    assertThatThrownBy(() -> new NodeSession(CLIENT, address).get("/admin/ring"))
-        .isInstanceOf(NodeUnreachableException.class)
-        .hasMessageStartingWith("The node at " + address + " does not answer");
   }
 }

@@ -7,15 +7,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.causality.SteadyClock;
 import io.gramme.config.Configuration;
-import io.gramme.config.NodeSettings;
 import io.gramme.http.OperatorPort;
 import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.http.probe.PeerClocks;
 import io.gramme.model.Host;
 import io.gramme.node.Node;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -28,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
 
 /** A complete node with its HTTP server in this process. Its id is ann, and it has its own ring. */
 public final class WholeNode {
@@ -80,7 +76,7 @@ public final class WholeNode {
                         "gramme.http.port",
                         port,
                         "gramme.artery.base-port",
-                        freeBase())))
+                        ReservedPorts.next())))
             .withFallback(Configuration.load());
     RingHttpClient client = new RingHttpClient(probe);
     SteadyClock clock = Node.clock(config, clocks::latest);
@@ -160,29 +156,8 @@ public final class WholeNode {
     probe.close();
   }
 
-  /** A free port of the loopback interface. */
-  public static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      return socket.getLocalPort();
-    }
-  }
-
-  /**
-   * A base port for actors, below the ports that Linux assigns to outgoing connections. The node
-   * can use the next ports too.
-   */
-  private static int freeBase() {
-    int base = 20_000 + NodeSettings.PORTS_PER_NODE * (int) (System.nanoTime() / 1_000 % 600);
-    while (!IntStream.range(base, base + NodeSettings.PORTS_PER_NODE).allMatch(WholeNode::isFree))
-      base += NodeSettings.PORTS_PER_NODE;
-    return base;
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
-      return socket.isBound();
-    } catch (IOException taken) {
-      return false;
-    }
+  /** A port of the loopback interface that no other test takes. */
+  public static int freePort() {
+    return ReservedPorts.next();
   }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -18,12 +19,16 @@ import org.junit.jupiter.api.Test;
 class HttpPeerProbeTest {
 
   private static Optional<Map<String, Object>> probe(String hostPort) throws Exception {
-    try (HttpPeerProbe probe =
-        new HttpPeerProbe(Duration.ofMillis(500), Map.of(), Optional.empty())) {
+    return probe(hostPort, Duration.ofMinutes(1));
+  }
+
+  private static Optional<Map<String, Object>> probe(String hostPort, Duration timeout)
+      throws Exception {
+    try (HttpPeerProbe probe = new HttpPeerProbe(timeout, Map.of(), Optional.empty())) {
       return probe
           .probe(hostPort, new NodeId("ann"))
           .toCompletableFuture()
-          .get(10, TimeUnit.SECONDS);
+          .get(30, TimeUnit.SECONDS);
     }
   }
 
@@ -67,17 +72,17 @@ class HttpPeerProbeTest {
   @Test
   void returnsNothingWhenPeerDoesNotRespondInTime() throws Exception {
     try (ServerSocket socket = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
-      assertThat(probe("127.0.0.1:" + socket.getLocalPort())).isEmpty();
+      assertThat(probe("127.0.0.1:" + socket.getLocalPort(), Duration.ofMillis(500))).isEmpty();
     }
   }
 
   @Test
   void returnsNothingWhenNoNodeListens() throws Exception {
-    int free;
-    try (ServerSocket socket = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
-      free = socket.getLocalPort();
+    // A bound socket that does not listen refuses connections, and no other test gets its port.
+    try (Socket bound = new Socket()) {
+      bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      assertThat(probe("127.0.0.1:" + bound.getLocalPort())).isEmpty();
     }
-    assertThat(probe("127.0.0.1:" + free)).isEmpty();
     assertThat(probe("not a host")).isEmpty();
     assertThat(probe("")).isEmpty();
   }
