@@ -55,6 +55,13 @@ final class MemoryBuckets implements Buckets {
   }
 
   @Override
+  public CompletionStage<Changed> createType(String type, Map<String, Object> values) {
+    return types.containsKey(type)
+        ? CompletableFuture.completedFuture(Changed.EXISTS)
+        : changeType(type, values);
+  }
+
+  @Override
   public CompletionStage<Changed> changeType(String type, Map<String, Object> change) {
     Map<String, Object> all = new ConcurrentHashMap<>(types.getOrDefault(type, Map.of()));
     all.putAll(change);

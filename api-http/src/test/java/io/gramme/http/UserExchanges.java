@@ -61,6 +61,8 @@ final class UserExchanges {
 
   static Stream<Exchange> invalid() {
     return Stream.of(
+        post(
+            "/admin/users/remove", "{\"name\":\"a\",\"change_id\":\"1\"}", 400, PART + "16 random"),
         post("/admin/users", "{}", 400, PART + "\"name\" is required"),
         post("/admin/users", "{\"name\":\"a\",\"from\":[\"home\"]}", 400, PART + "not a network"),
         post("/admin/users", "{\"name\":\"a\",\"from\":\"::1\"}", 400, PART + "a list of texts"),

@@ -2,6 +2,7 @@ package io.gramme.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.access.ChangeId;
 import io.gramme.access.Secret;
 import io.gramme.cli.Action.Argument;
 import io.gramme.cli.Action.Option;
@@ -213,11 +214,12 @@ final class AccessCommands {
   }
 
   /**
-   * Repeats a change that a member has not confirmed, or after a lost connection. Nodes do not
-   * perform it twice.
+   * Repeats a change that a member has not confirmed, or after a lost connection. All copies have
+   * one id, so that none undoes a change that has followed the first.
    */
   private static NodeResponse post(NodeSession session, String path, ObjectNode document)
       throws NodeUnreachableException {
+    document.put(ChangeId.FIELD, ChangeId.create(new SecureRandom()).toString());
     for (int i = 1; i < MAX_ATTEMPTS; i++) {
       try {
         NodeResponse response = session.post(path, document);

@@ -31,6 +31,8 @@ class AccessCommandsTest {
 
   private static final String SECRET = "[A-Za-z0-9_-]{43}";
 
+  private static final String CHANGE_ID = ",\"change_id\":\"[0-9a-f]{16}\"";
+
   private final CommandRunner runner = new CommandRunner();
 
   /** The secret in all requests of the command. */
@@ -64,6 +66,7 @@ class AccessCommandsTest {
     runner.nodes.respond("POST h1:8098/admin/" + path, 200, "{\"name\":\"shop\"}");
     assertThat(runner.run(command.split(" "))).as(runner.err()).isZero();
     assertThat(runner.nodes.requests())
+        .map(sent -> sent.replaceFirst(CHANGE_ID, ""))
         .map(sent -> sent.replaceFirst("\"" + SECRET + "\"", "\"...\""))
         .containsExactly("POST h1:8098/admin/" + request);
   }
@@ -119,6 +122,25 @@ class AccessCommandsTest {
     assertThat(runner.nodes.requests()).hasSize(5);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "user add shop",
+        "user remove shop",
+        "user secret shop",
+        "grant shop get on any",
+        "revoke shop get on any"
+      })
+  void repeatsChangeWithOneIdPerCommand(String command) {
+    runner.nodes.rejectAll(503, "node n3 did not respond in time");
+    runner.run(command.split(" "));
+    runner.run(command.split(" "));
+    assertThat(runner.nodes.requests())
+        .hasSize(10)
+        .allSatisfy(sent -> assertThat(sent).containsPattern(CHANGE_ID));
+    assertThat(Set.copyOf(runner.nodes.requests())).hasSize(2);
+  }
+
   @Test
   void showsSecretWhenNodeDoesNotRespond() {
     assertThat(runner.run("user", "add", "shop", "--json")).isEqualTo(3);
@@ -162,6 +184,7 @@ class AccessCommandsTest {
     assertThat(runner.run("user", "add", "shop", "--password-file", file.toString())).isZero();
     assertThat(runner.withInput("c\n").run("user", "add", "shop", "--password-file", "-")).isZero();
     assertThat(runner.nodes.requests())
+        .map(sent -> sent.replaceFirst(CHANGE_ID, ""))
         .containsExactly(
             "POST h1:8098/admin/users {\"name\":\"shop\",\"from\":[],\"password\":\"a: b \"}",
             "POST h1:8098/admin/users {\"name\":\"shop\",\"from\":[],\"password\":\"c\"}");

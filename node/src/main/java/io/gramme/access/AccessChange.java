@@ -11,6 +11,9 @@ import java.util.Set;
 /** A command of an operator that changes one entry. */
 public sealed interface AccessChange {
 
+  /** The entry that the command changes. */
+  AccessKey key();
+
   /** Decides what to store. */
   Decision on(AccessEntries now);
 
@@ -31,6 +34,11 @@ public sealed interface AccessChange {
   /** Adds a user, which has no grants yet. A repeated command sends the user to all nodes again. */
   record AddUser(User user) implements AccessChange {
     @Override
+    public AccessKey key() {
+      return AccessKey.ofUser(user.name());
+    }
+
+    @Override
     public boolean isLimited() {
       return true;
     }
@@ -40,21 +48,30 @@ public sealed interface AccessChange {
       Optional<User> existing = now.user(user.name());
       if (existing.isPresent() && !existing.get().hasLoginOf(user))
         return new Refused("there is a user " + user.name() + " already");
-      return addition(now, AccessKey.ofUser(user.name()), EntryValue.of(existing.orElse(user)));
+      return addition(now, key(), EntryValue.of(existing.orElse(user)));
     }
   }
 
   /** Removes a user. A repeated command sends the removal to all nodes again. */
   record RemoveUser(String name) implements AccessChange {
     @Override
+    public AccessKey key() {
+      return AccessKey.ofUser(name);
+    }
+
+    @Override
     public Decision on(AccessEntries now) {
-      AccessKey key = AccessKey.ofUser(name);
-      return now.at(key).isEmpty() ? unknown(name) : new Write(key, new Tombstone());
+      return now.at(key()).isEmpty() ? unknown(name) : new Write(key(), new Tombstone());
     }
   }
 
   /** Adds a secret to those of a user. A repeated command sends it to all nodes again. */
   record AddSecret(String name, Secret secret) implements AccessChange {
+    @Override
+    public AccessKey key() {
+      return AccessKey.ofUser(name);
+    }
+
     @Override
     public boolean isLimited() {
       return true;
@@ -66,18 +83,22 @@ public sealed interface AccessChange {
       if (user.isEmpty()) return unknown(name);
       if (user.get().isConflicting()) return conflicting(name);
       List<Secret> secrets = new ArrayList<>(user.get().secrets());
-      if (secrets.contains(secret))
-        return new Write(AccessKey.ofUser(name), EntryValue.of(user.get()));
+      if (secrets.contains(secret)) return new Write(key(), EntryValue.of(user.get()));
       if (secrets.size() >= User.MAX_SECRETS)
         return new Refused(
             name + " has " + User.MAX_SECRETS + " secrets already: remove the older one first");
       secrets.add(secret);
-      return new Write(AccessKey.ofUser(name), EntryValue.of(user.get().withSecrets(secrets)));
+      return new Write(key(), EntryValue.of(user.get().withSecrets(secrets)));
     }
   }
 
   /** Removes the older one of two secrets. */
   record RemoveSecret(String name) implements AccessChange {
+    @Override
+    public AccessKey key() {
+      return AccessKey.ofUser(name);
+    }
+
     @Override
     public Decision on(AccessEntries now) {
       Optional<User> user = now.user(name);
@@ -86,13 +107,17 @@ public sealed interface AccessChange {
       if (secrets.size() < User.MAX_SECRETS)
         return new Refused(name + " has no older secret: add the new one first");
       return new Write(
-          AccessKey.ofUser(name),
-          EntryValue.of(user.get().withSecrets(secrets.subList(1, secrets.size()))));
+          key(), EntryValue.of(user.get().withSecrets(secrets.subList(1, secrets.size()))));
     }
   }
 
   /** Adds permissions on a scope. */
   record AddGrant(String name, Set<Permission> permissions, GrantScope on) implements AccessChange {
+    @Override
+    public AccessKey key() {
+      return AccessKey.ofGrant(name, on);
+    }
+
     @Override
     public boolean isLimited() {
       return true;
@@ -110,8 +135,7 @@ public sealed interface AccessChange {
       Set<Permission> all = EnumSet.noneOf(Permission.class);
       all.addAll(now.permissions(name, on));
       all.addAll(permissions);
-      return addition(
-          now, AccessKey.ofGrant(name, on), EntryValue.of(new Grant(user.get().id(), all)));
+      return addition(now, key(), EntryValue.of(new Grant(user.get().id(), all)));
     }
   }
 
@@ -119,16 +143,20 @@ public sealed interface AccessChange {
   record RemoveGrant(String name, Set<Permission> permissions, GrantScope on)
       implements AccessChange {
     @Override
+    public AccessKey key() {
+      return AccessKey.ofGrant(name, on);
+    }
+
+    @Override
     public Decision on(AccessEntries now) {
       Optional<User> user = now.user(name);
       if (user.isEmpty()) return unknown(name);
-      if (now.at(AccessKey.ofGrant(name, on)).isEmpty())
-        return new Refused(name + " has no grant on " + on);
+      if (now.at(key()).isEmpty()) return new Refused(name + " has no grant on " + on);
       Set<Permission> rest = EnumSet.noneOf(Permission.class);
       rest.addAll(now.permissions(name, on));
       rest.removeAll(permissions);
       return new Write(
-          AccessKey.ofGrant(name, on),
+          key(),
           rest.isEmpty() ? new Tombstone() : EntryValue.of(new Grant(user.get().id(), rest)));
     }
   }
@@ -136,8 +164,13 @@ public sealed interface AccessChange {
   /** Sets the security levels. */
   record SetLevels(SecurityLevels levels) implements AccessChange {
     @Override
+    public AccessKey key() {
+      return AccessKey.LEVELS;
+    }
+
+    @Override
     public Decision on(AccessEntries now) {
-      return new Write(AccessKey.LEVELS, EntryValue.of(levels));
+      return new Write(key(), EntryValue.of(levels));
     }
   }
 

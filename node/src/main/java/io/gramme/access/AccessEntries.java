@@ -7,6 +7,7 @@ import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
+import io.gramme.causality.VersionVector;
 import io.gramme.codec.ByteWriter;
 import io.gramme.model.Payload;
 import io.gramme.model.Value;
@@ -46,6 +47,9 @@ public record AccessEntries(Map<AccessKey, Siblings> entries)
   /** Starts of nodes that a vector remembers. A shorter one may leave an old version as sibling. */
   private static final int MAX_VECTOR_ENTRIES = 50;
 
+  /** The latest changes of an entry whose copies have no effect. */
+  static final int MAX_CHANGE_IDS = 32;
+
   private static final long BYTES_PER_ENTRY = 150;
   private static final long BYTES_PER_VERSION = 100;
   private static final long BYTES_PER_VECTOR_ENTRY = 40;
@@ -80,10 +84,22 @@ public record AccessEntries(Map<AccessKey, Siblings> entries)
    *
    * @param dot a dot that no other change has
    */
-  Siblings changed(AccessKey key, Payload payload, Dot dot, HybridTime now) {
+  Siblings changed(AccessKey key, Payload payload, Dot dot, ChangeId id, HybridTime now) {
     Siblings before = at(key);
     HybridTime time = HybridTime.latest(now, before.latestTime().next());
-    return Siblings.of(new Version(dot, time, before.seen().pruned(MAX_VECTOR_ENTRIES), payload));
+    VersionVector past = id.dot().map(it -> before.seen().with(it, time)).orElse(before.seen());
+    return Siblings.of(new Version(dot, time, pruned(past), payload));
+  }
+
+  /** Ids have a limit of their own, so that many changes displace no writer. */
+  private static VersionVector pruned(VersionVector past) {
+    VersionVector ids = new VersionVector(past.entries().stream().filter(ChangeId::isId).toList());
+    return past.beyond(ids).pruned(MAX_VECTOR_ENTRIES).join(ids.pruned(MAX_CHANGE_IDS));
+  }
+
+  /** Whether a copy of a change has taken effect, at any node. */
+  boolean hasSeen(AccessKey key, ChangeId id) {
+    return id.dot().filter(at(key).seen()::covers).isPresent();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.gramme.causality.HybridClock;
 import io.gramme.causality.Siblings;
 import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.Peers;
+import io.gramme.model.Deadline;
 import io.gramme.model.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,8 @@ public final class AccessKeeper
   public static final String PATH = "access";
 
   /** An operator changes an entry. */
-  public record Change(AccessChange change, ActorRef<Outcome> replyTo)
+  public record Change(
+      AccessChange change, ChangeId id, Deadline deadline, ActorRef<Outcome> replyTo)
       implements CatalogKeeper.Change {}
 
   public record Compare(long digest, ActorRef<Entries> replyTo) implements CatalogKeeper.Compare {}
@@ -124,20 +126,30 @@ public final class AccessKeeper
   public Decision<AccessEntry> decide(AccessEntries entries, Change change, Status status) {
     Optional<String> obstacle = obstacle(entries, status);
     if (obstacle.isPresent()) return rejected(obstacle.get());
+    if (change.deadline().hasPassed())
+      return rejected("the command waited too long and changed nothing: repeat it");
+    AccessKey key = change.change().key();
+    if (entries.hasSeen(key, change.id()))
+      return new Resend<>(AccessEntry.of(key, entries.at(key)));
     AccessChange.Decision decision = change.change().on(entries);
     return decision instanceof AccessChange.Write write
-        ? decide(entries, write, change.change().isLimited())
+        ? decide(entries, write, change)
         : rejected(((AccessChange.Refused) decision).reason());
   }
 
+  /**
+   * A change with an id is stored even if the content stays, because a late copy may not find it
+   * so.
+   */
   private Decision<AccessEntry> decide(
-      AccessEntries entries, AccessChange.Write write, boolean isLimited) {
+      AccessEntries entries, AccessChange.Write write, Change change) {
     AccessKey key = write.key();
-    if (entries.isOnly(key, write.payload()))
+    if (change.id().equals(ChangeId.NONE) && entries.isOnly(key, write.payload()))
       return new Resend<>(AccessEntry.of(key, entries.at(key)));
     Siblings changed =
-        entries.changed(key, write.payload(), new Dot(writerId, ++lastDot), clock.now());
-    return isLimited && entries.merge(Map.of(key, changed)).isFull()
+        entries.changed(
+            key, write.payload(), new Dot(writerId, ++lastDot), change.id(), clock.now());
+    return change.change().isLimited() && entries.merge(Map.of(key, changed)).isFull()
         ? rejected(
             "the limit of "
                 + AccessEntries.MAX_ENTRIES

@@ -7,6 +7,7 @@ import io.gramme.catalog.CatalogKeeper.Outcome;
 import io.gramme.catalog.CatalogRules;
 import io.gramme.causality.HybridClock;
 import io.gramme.causality.HybridTime;
+import io.gramme.model.Deadline;
 import io.gramme.model.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +24,25 @@ public final class BucketKeeper
   public static final String PATH = "buckets";
 
   /** A request of a client. */
-  public sealed interface Command extends CatalogKeeper.Change {}
+  public sealed interface Command extends CatalogKeeper.Change {
+    Scope scope();
+
+    Deadline deadline();
+  }
+
+  /** Creates a bucket type, unless it exists. */
+  public record Create(
+      Scope scope, Map<String, Object> values, Deadline deadline, ActorRef<Outcome> replyTo)
+      implements Command {}
 
   /** Changes some properties of a scope. */
-  public record Change(Scope scope, Map<String, Object> change, ActorRef<Outcome> replyTo)
+  public record Change(
+      Scope scope, Map<String, Object> change, Deadline deadline, ActorRef<Outcome> replyTo)
       implements Command {}
 
   /** Removes all properties that were set for a scope. */
-  public record Reset(Scope scope, ActorRef<Outcome> replyTo) implements Command {}
+  public record Reset(Scope scope, Deadline deadline, ActorRef<Outcome> replyTo)
+      implements Command {}
 
   public record Compare(long digest, ActorRef<Entries> replyTo) implements CatalogKeeper.Compare {}
 
@@ -43,6 +55,12 @@ public final class BucketKeeper
 
   /** The change would exceed the limits of the catalog. */
   public record CatalogFull() implements Outcome {}
+
+  /** The bucket type to create exists. */
+  public record TypeExists() implements Outcome {}
+
+  /** The deadline passed before the change began. */
+  public record DeadlinePassed() implements Outcome {}
 
   private final String self;
   private final HybridClock clock;
@@ -92,11 +110,15 @@ public final class BucketKeeper
 
   @Override
   public Decision<PlacedEntry> decide(BucketCatalog catalog, Command command, Status status) {
+    if (command.deadline().hasPassed()) return new Reject<>(new DeadlinePassed());
     HybridTime now = clock.now();
+    Scope scope = command.scope();
+    if (command instanceof Create create)
+      return catalog.ofType(scope.type()).isPresent()
+          ? new Reject<>(new TypeExists())
+          : decide(catalog, scope, catalog.changed(scope, create.values(), now, self));
     if (command instanceof Change change)
-      return decide(
-          catalog, change.scope(), catalog.changed(change.scope(), change.change(), now, self));
-    Scope scope = ((Reset) command).scope();
+      return decide(catalog, scope, catalog.changed(scope, change.change(), now, self));
     return decide(catalog, scope, catalog.reset(scope, now, self));
   }
 

@@ -19,6 +19,7 @@ import io.gramme.ringstate.RingProtocol.Introduce;
 import io.gramme.ringstate.RingProtocol.IntroductionReply;
 import io.gramme.ringstate.RingProtocol.MeetMember;
 import io.gramme.ringstate.RingProtocol.NotStored;
+import io.gramme.ringstate.RingProtocol.Order;
 import io.gramme.ringstate.RingProtocol.Outcome;
 import io.gramme.ringstate.RingProtocol.Planned;
 import io.gramme.ringstate.RingProtocol.PublishMark;
@@ -189,6 +190,7 @@ public final class RingKeeper
   public CommandHandler<RingProtocol.Command, EncodedRingDelta, RingState> commandHandler() {
     return newCommandHandlerBuilder()
         .forAnyState()
+        .onCommand(RingKeeper::isLate, this::onLateOrder)
         .onCommand(CreateRing.class, this::onCreateRing)
         .onCommand(Adopt.class, this::onAdopt)
         .onCommand(MeetMember.class, this::onMeetMember)
@@ -223,6 +225,18 @@ public final class RingKeeper
     Consumer<JournalError> handler = whenNotStored;
     whenNotStored = IGNORED;
     handler.accept(reason);
+  }
+
+  private static boolean isLate(RingProtocol.Command command) {
+    return command instanceof Order order && order.deadline().hasPassed();
+  }
+
+  private Effect<EncodedRingDelta, RingState> onLateOrder(
+      RingState state, RingProtocol.Command late) {
+    ((Order) late)
+        .replyTo()
+        .tell(Refused.because("the command waited too long and changed nothing"));
+    return Effect().none();
   }
 
   private Effect<EncodedRingDelta, RingState> onCreateRing(RingState state, CreateRing create) {

@@ -1,6 +1,7 @@
 package io.gramme.ringstate;
 
 import io.gramme.liveness.NodeDescriptor;
+import io.gramme.model.Deadline;
 import io.gramme.model.JournalError;
 import io.gramme.model.NodeId;
 import io.gramme.ring.RingId;
@@ -19,6 +20,13 @@ public interface RingProtocol {
 
   /** A message to {@code /user/ring} of a node. */
   interface Command {}
+
+  /** A command that could undo a later one. The keeper rejects it after its deadline. */
+  sealed interface Order extends Command {
+    Deadline deadline();
+
+    ActorRef<Outcome> replyTo();
+  }
 
   /**
    * Creates a ring of these nodes, with this one among them. Rejected if this node has a ring.
@@ -56,17 +64,18 @@ public interface RingProtocol {
   /**
    * Stages a change and replaces an earlier one of the same node. The reply has all staged changes.
    */
-  record Stage(Change change, ActorRef<Outcome> replyTo) implements Command {}
+  record Stage(Change change, Deadline deadline, ActorRef<Outcome> replyTo) implements Order {}
 
   /**
    * Stages a {@link Change.Join} or a {@link Change.Replace}. The reply is that of {@link Stage}.
    * Rejected if another node with the same id still answers.
    */
-  record StageNewcomer(Change change, NodeDescriptor newcomer, ActorRef<Outcome> replyTo)
-      implements Command {}
+  record StageNewcomer(
+      Change change, NodeDescriptor newcomer, Deadline deadline, ActorRef<Outcome> replyTo)
+      implements Order {}
 
   /** Removes all staged changes. The reply is that of {@link Stage}. */
-  record Clear(ActorRef<Outcome> replyTo) implements Command {}
+  record Clear(Deadline deadline, ActorRef<Outcome> replyTo) implements Order {}
 
   /** Computes the plan of the staged changes from the reports of all nodes. */
   record GetPlan(ActorRef<Outcome> replyTo) implements Command {}
@@ -77,7 +86,8 @@ public interface RingProtocol {
    * @param plan the id of the plan that the operator has checked
    * @param force whether to override the problems that allow it
    */
-  record Commit(RingId plan, boolean force, ActorRef<Outcome> replyTo) implements Command {}
+  record Commit(RingId plan, boolean force, Deadline deadline, ActorRef<Outcome> replyTo)
+      implements Order {}
 
   /** Sets a transfer mark of this node for a partition that it gains. */
   record PublishMark(RingId of, int partition, TransferMark mark) implements Command {}

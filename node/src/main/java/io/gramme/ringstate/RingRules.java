@@ -154,14 +154,16 @@ record RingRules(NodeDescriptor self) {
   }
 
   /**
-   * Commits a plan if it is still valid.
+   * Commits a plan if it is still valid. The ring or the staged changes can have changed while the
+   * plan waited for the reports of the nodes.
    *
    * @param checked the id of the plan that the operator has checked
    */
   Decision commit(
       RingState state, MembershipPlan plan, RingId checked, boolean force, long nowMillis) {
     boolean isCurrent =
-        state.ring().filter(ring -> ring.version().equals(plan.current())).isPresent();
+        state.ring().filter(ring -> ring.version().equals(plan.current())).isPresent()
+            && state.staged().inOrder().equals(plan.staged());
     if (!isCurrent || !plan.id().equals(checked))
       return Refuse.because(
           "plan " + checked + " is outdated: check the current plan, then commit it");

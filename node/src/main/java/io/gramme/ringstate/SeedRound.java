@@ -3,37 +3,47 @@ package io.gramme.ringstate;
 import io.gramme.codec.MalformedBytesException;
 import io.gramme.machine.Step;
 import io.gramme.model.NodeId;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Decides how a node without a ring joins the ring of a seed. It asks the seeds in turn. If the
- * ring of a seed contains this node, the node adopts it. Otherwise the node asks the seed once to
- * stage its join, and waits for an operator.
+ * ring of a seed contains this node, the node adopts it. Otherwise the node asks one seed to stage
+ * its join, and waits for an operator. A second request could undo the operator's {@code clear}, so
+ * it follows only if the first has staged nothing.
  *
  * @param self this node
  * @param seeds the HTTP addresses, {@code host:port}
- * @param stagedAt the seeds that have staged this node
+ * @param join the progress of the request to stage this node
  * @param next the number of requests so far
  */
-record SeedRound(NodeId self, List<String> seeds, Set<String> stagedAt, int next) {
+record SeedRound(NodeId self, List<String> seeds, Join join, int next) {
+
+  /** The progress of the request to stage this node. */
+  enum Join {
+    NOT_STAGED,
+    ASKING,
+    /** The seed may have staged the node. */
+    UNANSWERED,
+    STAGED
+  }
+
+  private static final String WAITING =
+      "the join of this node was staged: an operator must commit the plan";
 
   SeedRound {
     seeds = List.copyOf(seeds);
-    stagedAt = Set.copyOf(stagedAt);
   }
 
   static SeedRound of(NodeId self, List<String> seeds) {
-    return new SeedRound(self, seeds, Set.of(), 0);
+    return new SeedRound(self, seeds, Join.NOT_STAGED, 0);
   }
 
   /** It is time to ask the next seed. */
   Step<SeedRound, Effect> onTurn() {
     if (seeds.isEmpty()) return Step.to(this);
     return Step.to(
-        new SeedRound(self, seeds, stagedAt, next + 1),
+        new SeedRound(self, seeds, join, next + 1),
         new RequestSnapshot(seeds.get(Math.floorMod(next, seeds.size()))));
   }
 
@@ -44,30 +54,35 @@ record SeedRound(NodeId self, List<String> seeds, Set<String> stagedAt, int next
     try {
       RingSnapshot snapshot = RingSnapshot.of(bytes.get());
       if (snapshot.contains(self)) return Step.to(this, new Adopt(bytes.get()));
-      Effect useHosts = new UseRingHosts(snapshot.delta().addresses());
-      return stagedAt.contains(seed)
-          ? Step.to(this, useHosts, new ReportStatus(waiting(seed)))
-          : Step.to(this, useHosts, new AskToStage(seed));
+      return onHosts(seed, snapshot.delta().addresses());
     } catch (MalformedBytesException e) {
       return Step.to(
           this, new ReportStatus("the ring of seed " + seed + " is unreadable: " + e.getMessage()));
     }
   }
 
+  /** A ring has the address of a node that is not a participant only while it is staged. */
+  private Step<SeedRound, Effect> onHosts(String seed, AddressBook hosts) {
+    Effect useHosts = new UseRingHosts(hosts);
+    if (join == Join.ASKING) return Step.to(this, useHosts);
+    if (join == Join.STAGED || join == Join.UNANSWERED && hosts.of(self).isPresent())
+      return Step.to(with(Join.STAGED), useHosts, new ReportStatus(WAITING));
+    return Step.to(with(Join.ASKING), useHosts, new AskToStage(seed));
+  }
+
   /** A seed has answered the request to stage this node. */
   Step<SeedRound, Effect> onReply(String seed, SeedClient.Reply reply) {
     if (reply instanceof SeedClient.Refused refused)
       return Step.to(
-          this, new ReportStatus("seed " + seed + " rejects this node: " + refused.message()));
+          with(Join.NOT_STAGED),
+          new ReportStatus("seed " + seed + " rejects this node: " + refused.message()));
     if (reply instanceof SeedClient.NoAnswer)
-      return Step.to(this, new ReportStatus("seed " + seed + " does not answer"));
-    Set<String> more = new HashSet<>(stagedAt);
-    more.add(seed);
-    return Step.to(new SeedRound(self, seeds, more, next), new ReportStatus(waiting(seed)));
+      return Step.to(with(Join.UNANSWERED), new ReportStatus("seed " + seed + " does not answer"));
+    return Step.to(with(Join.STAGED), new ReportStatus(WAITING));
   }
 
-  private static String waiting(String seed) {
-    return "the join of this node is staged at " + seed + ": an operator must commit the plan";
+  private SeedRound with(Join other) {
+    return new SeedRound(self, seeds, other, next);
   }
 
   /** The effects that the actor performs. */

@@ -1,6 +1,7 @@
 package io.gramme.service;
 
 import io.gramme.access.AccessCatalog;
+import io.gramme.access.ChangeId;
 import io.gramme.access.GrantScope;
 import io.gramme.access.Permission;
 import io.gramme.access.SecurityLevels;
@@ -19,9 +20,10 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>A successful change applies at every reachable node when its stage completes. If a reachable
  * node does not confirm it, the result is {@link AdminResult.NoAnswer} with the name of the node,
- * and the change still spreads. A repeated command sends it again. Only a result with a new secret
- * is still {@link AdminResult.Done}, with a {@code warning}. Nodes of a version without users do
- * not accept changes: a ring with such a member rejects them.
+ * and the change still spreads. A repeated command sends it again. With the same {@link ChangeId},
+ * it has no other effect. Only a result with a new secret is still {@link AdminResult.Done}, with a
+ * {@code warning}. Nodes of a version without users do not accept changes: a ring with such a
+ * member rejects them.
  */
 public interface Access {
 
@@ -77,26 +79,29 @@ public interface Access {
    *
    * @param from the networks from which the user may send requests; empty for all
    */
-  CompletionStage<AdminResult> addUser(String name, List<Network> from, NewLogin login);
+  CompletionStage<AdminResult> addUser(
+      String name, List<Network> from, NewLogin login, ChangeId id);
 
   /** Removes a user. Another user with the same name will not have its grants. */
-  CompletionStage<AdminResult> removeUser(String name);
+  CompletionStage<AdminResult> removeUser(String name, ChangeId id);
 
   /**
    * Adds a second secret. The first one stays valid.
    *
    * @param secret the secret, if the client has created it. Otherwise the result has a new one
    */
-  CompletionStage<AdminResult> addSecret(String name, Optional<String> secret);
+  CompletionStage<AdminResult> addSecret(String name, Optional<String> secret, ChangeId id);
 
   /** Removes the older one of two secrets. */
-  CompletionStage<AdminResult> removeSecret(String name);
+  CompletionStage<AdminResult> removeSecret(String name, ChangeId id);
 
   /** Allows a user to do something on a scope. */
-  CompletionStage<AdminResult> grant(String user, Set<Permission> permissions, GrantScope on);
+  CompletionStage<AdminResult> grant(
+      String user, Set<Permission> permissions, GrantScope on, ChangeId id);
 
   /** Removes permissions that were granted on exactly this scope. */
-  CompletionStage<AdminResult> revoke(String user, Set<Permission> permissions, GrantScope on);
+  CompletionStage<AdminResult> revoke(
+      String user, Set<Permission> permissions, GrantScope on, ChangeId id);
 
   /** Stores the security levels. The caller has checked whether all nodes can apply them. */
   CompletionStage<AdminResult> setLevels(SecurityLevels levels);

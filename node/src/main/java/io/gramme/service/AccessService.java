@@ -3,6 +3,7 @@ package io.gramme.service;
 import io.gramme.access.AccessCatalog;
 import io.gramme.access.AccessChange;
 import io.gramme.access.AccessKeeper;
+import io.gramme.access.ChangeId;
 import io.gramme.access.CredentialCheck;
 import io.gramme.access.GrantScope;
 import io.gramme.access.Password;
@@ -12,6 +13,7 @@ import io.gramme.access.SecurityLevels;
 import io.gramme.access.User;
 import io.gramme.catalog.CatalogKeeper;
 import io.gramme.model.Blob;
+import io.gramme.model.Deadline;
 import io.gramme.model.Excerpt;
 import io.gramme.model.Network;
 import io.gramme.model.NodeId;
@@ -133,7 +135,8 @@ public final class AccessService implements Access {
   }
 
   @Override
-  public CompletionStage<AdminResult> addUser(String name, List<Network> from, NewLogin login) {
+  public CompletionStage<AdminResult> addUser(
+      String name, List<Network> from, NewLogin login, ChangeId id) {
     if (!User.isName(name))
       return done(
           AdminResult.refused(
@@ -148,12 +151,13 @@ public final class AccessService implements Access {
           from,
           List.of(Secret.of(secret)),
           Password.NONE,
-          login.secret().isPresent() ? Optional.empty() : Optional.of(secret));
+          login.secret().isPresent() ? Optional.empty() : Optional.of(secret),
+          id);
     }
     String password = login.password().get();
     return CompletableFuture.supplyAsync(
             () -> Password.of(password, Blob.wrap(bytes(Password.SALT_BYTES))), blocking)
-        .thenCompose(stored -> add(name, from, List.of(), stored, Optional.empty()));
+        .thenCompose(stored -> add(name, from, List.of(), stored, Optional.empty(), id));
   }
 
   private CompletionStage<AdminResult> add(
@@ -161,46 +165,48 @@ public final class AccessService implements Access {
       List<Network> from,
       List<Secret> secrets,
       Password password,
-      Optional<String> shown) {
-    long id = random.nextLong() | 1;
-    User user = new User(name, id, from, secrets, password, Map.of());
-    return change(new AccessChange.AddUser(user), named(name, shown));
+      Optional<String> shown,
+      ChangeId id) {
+    User user = new User(name, random.nextLong() | 1, from, secrets, password, Map.of());
+    return change(new AccessChange.AddUser(user), id, named(name, shown));
   }
 
   @Override
-  public CompletionStage<AdminResult> removeUser(String name) {
-    return change(new AccessChange.RemoveUser(name), named(name, Optional.empty()));
+  public CompletionStage<AdminResult> removeUser(String name, ChangeId id) {
+    return change(new AccessChange.RemoveUser(name), id, named(name, Optional.empty()));
   }
 
   @Override
-  public CompletionStage<AdminResult> addSecret(String name, Optional<String> chosen) {
+  public CompletionStage<AdminResult> addSecret(String name, Optional<String> chosen, ChangeId id) {
     String secret = chosen.orElseGet(() -> Secret.create(random));
     return change(
         new AccessChange.AddSecret(name, Secret.of(secret)),
+        id,
         named(name, chosen.isPresent() ? Optional.empty() : Optional.of(secret)));
   }
 
   @Override
-  public CompletionStage<AdminResult> removeSecret(String name) {
-    return change(new AccessChange.RemoveSecret(name), named(name, Optional.empty()));
+  public CompletionStage<AdminResult> removeSecret(String name, ChangeId id) {
+    return change(new AccessChange.RemoveSecret(name), id, named(name, Optional.empty()));
   }
 
   @Override
   public CompletionStage<AdminResult> grant(
-      String user, Set<Permission> permissions, GrantScope on) {
-    return change(new AccessChange.AddGrant(user, permissions, on), named(user, Optional.empty()));
+      String user, Set<Permission> permissions, GrantScope on, ChangeId id) {
+    return change(
+        new AccessChange.AddGrant(user, permissions, on), id, named(user, Optional.empty()));
   }
 
   @Override
   public CompletionStage<AdminResult> revoke(
-      String user, Set<Permission> permissions, GrantScope on) {
+      String user, Set<Permission> permissions, GrantScope on, ChangeId id) {
     return change(
-        new AccessChange.RemoveGrant(user, permissions, on), named(user, Optional.empty()));
+        new AccessChange.RemoveGrant(user, permissions, on), id, named(user, Optional.empty()));
   }
 
   @Override
   public CompletionStage<AdminResult> setLevels(SecurityLevels levels) {
-    return change(new AccessChange.SetLevels(levels), new TreeMap<>());
+    return change(new AccessChange.SetLevels(levels), ChangeId.NONE, new TreeMap<>());
   }
 
   private static SortedMap<String, Object> named(String name, Optional<String> secret) {
@@ -210,10 +216,16 @@ public final class AccessService implements Access {
     return tree;
   }
 
+  /** With a secret that this node has created, each copy of a request is another change. */
   private CompletionStage<AdminResult> change(
-      AccessChange change, SortedMap<String, Object> success) {
+      AccessChange change, ChangeId sent, SortedMap<String, Object> success) {
+    ChangeId id = success.containsKey(SECRET) ? ChangeId.NONE : sent;
+    Deadline deadline = Deadline.after(TIMEOUT);
     return AskPattern.<AccessKeeper.Change, CatalogKeeper.Outcome>ask(
-            keeper, replyTo -> new AccessKeeper.Change(change, replyTo), TIMEOUT, scheduler)
+            keeper,
+            replyTo -> new AccessKeeper.Change(change, id, deadline, replyTo),
+            TIMEOUT,
+            scheduler)
         .handle((outcome, failure) -> result(outcome, success));
   }
 

@@ -20,6 +20,8 @@ public interface Buckets {
   enum Changed {
     /** All reachable nodes have stored the change. */
     DONE,
+    /** The type to create exists. Nothing was changed. */
+    EXISTS,
     /** The properties of all buckets would exceed their limit. Nothing was changed. */
     TOO_MANY,
     /** The journal cannot encode the change. Nothing was changed. */
@@ -49,17 +51,24 @@ public interface Buckets {
   SortedSet<String> types();
 
   /**
-   * Changes some properties of a type and of all its buckets without own values. Creates the type
-   * if it does not exist.
+   * Creates a type. Of several requests at this node, only the first has an effect.
    *
    * @param type a valid name, see {@link Bucket#isTypeName}
+   * @param values valid properties
+   */
+  CompletionStage<Changed> createType(String type, Map<String, Object> values);
+
+  /**
+   * Changes some properties of a type and of all its buckets without own values.
+   *
+   * @param type the name of an existing type
    * @param change valid properties
    */
   CompletionStage<Changed> changeType(String type, Map<String, Object> change);
 
   /**
-   * The other members that do not support convergent data types, or are unreachable. While there is
-   * one, no type with a data type can be created.
+   * The other members that prevent the creation of a type with a convergent data type, by the
+   * features that the ring has stored for them.
    */
   List<String> membersWithoutDataTypes();
 

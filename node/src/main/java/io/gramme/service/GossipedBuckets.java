@@ -6,6 +6,7 @@ import io.gramme.buckets.BucketKeeper;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.catalog.CatalogKeeper;
 import io.gramme.model.Bucket;
+import io.gramme.model.Deadline;
 import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Scheduler;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
@@ -52,7 +53,9 @@ public final class GossipedBuckets implements Buckets {
 
   @Override
   public CompletionStage<Changed> change(Bucket bucket, Map<String, Object> change) {
-    return ask(replyTo -> new BucketKeeper.Change(Scope.of(bucket), change, replyTo));
+    return ask(
+        (deadline, replyTo) ->
+            new BucketKeeper.Change(Scope.of(bucket), change, deadline, replyTo));
   }
 
   @Override
@@ -61,8 +64,17 @@ public final class GossipedBuckets implements Buckets {
   }
 
   @Override
+  public CompletionStage<Changed> createType(String type, Map<String, Object> values) {
+    return ask(
+        (deadline, replyTo) ->
+            new BucketKeeper.Create(Scope.ofType(type), values, deadline, replyTo));
+  }
+
+  @Override
   public CompletionStage<Changed> changeType(String type, Map<String, Object> change) {
-    return ask(replyTo -> new BucketKeeper.Change(Scope.ofType(type), change, replyTo));
+    return ask(
+        (deadline, replyTo) ->
+            new BucketKeeper.Change(Scope.ofType(type), change, deadline, replyTo));
   }
 
   @Override
@@ -74,16 +86,19 @@ public final class GossipedBuckets implements Buckets {
 
   @Override
   public CompletionStage<Changed> reset(Bucket bucket) {
-    return ask(replyTo -> new BucketKeeper.Reset(Scope.of(bucket), replyTo));
+    return ask((deadline, replyTo) -> new BucketKeeper.Reset(Scope.of(bucket), deadline, replyTo));
   }
 
   private CompletionStage<Changed> ask(
-      Function<ActorRef<CatalogKeeper.Outcome>, BucketKeeper.Command> command) {
+      BiFunction<Deadline, ActorRef<CatalogKeeper.Outcome>, BucketKeeper.Command> command) {
+    Deadline deadline = Deadline.after(TIMEOUT);
     return AskPattern.<BucketKeeper.Command, CatalogKeeper.Outcome>ask(
-            keeper, command::apply, TIMEOUT, scheduler)
+            keeper, replyTo -> command.apply(deadline, replyTo), TIMEOUT, scheduler)
         .handle(
             (outcome, failure) -> {
-              if (failure != null) return Changed.TIMED_OUT;
+              if (failure != null || outcome instanceof BucketKeeper.DeadlinePassed)
+                return Changed.TIMED_OUT;
+              if (outcome instanceof BucketKeeper.TypeExists) return Changed.EXISTS;
               if (outcome instanceof CatalogKeeper.NotStored notStored) return changed(notStored);
               // Gossip brings the change to peers that have not confirmed it.
               return outcome instanceof BucketKeeper.CatalogFull ? Changed.TOO_MANY : Changed.DONE;

@@ -154,7 +154,7 @@ public final class RingAdminService implements RingAdmin {
           replace.by(), descriptor -> new Change.Replace(replace.node(), descriptor.member()));
     Change change = changeOf(request);
     return keeper
-        .ask(replyTo -> new RingProtocol.Stage(change, replyTo))
+        .order((deadline, replyTo) -> new RingProtocol.Stage(change, deadline, replyTo))
         .thenApply(reply -> reply.result(staged -> staged("staged: " + change)));
   }
 
@@ -185,7 +185,9 @@ public final class RingAdminService implements RingAdmin {
 
   private CompletionStage<AdminResult> stageNewNode(Change change, NodeDescriptor newNode) {
     return keeper
-        .ask(replyTo -> new RingProtocol.StageNewcomer(change, newNode, replyTo))
+        .order(
+            (deadline, replyTo) ->
+                new RingProtocol.StageNewcomer(change, newNode, deadline, replyTo))
         .thenApply(reply -> reply.result(staged -> staged("staged: " + change)));
   }
 
@@ -201,7 +203,7 @@ public final class RingAdminService implements RingAdmin {
   @Override
   public CompletionStage<AdminResult> clear() {
     return keeper
-        .ask(RingProtocol.Clear::new)
+        .order(RingProtocol.Clear::new)
         .thenApply(reply -> reply.result(staged -> message("nothing is staged any more")));
   }
 
@@ -219,7 +221,7 @@ public final class RingAdminService implements RingAdmin {
   public CompletionStage<AdminResult> commit(String plan, boolean force) {
     RingId id = new RingId(plan);
     return keeper
-        .ask(replyTo -> new RingProtocol.Commit(id, force, replyTo))
+        .order((deadline, replyTo) -> new RingProtocol.Commit(id, force, deadline, replyTo))
         .thenApply(
             reply ->
                 reply.result(

@@ -1,10 +1,12 @@
 package io.gramme.service;
 
+import io.gramme.model.Deadline;
 import io.gramme.ringstate.RingProtocol;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Scheduler;
@@ -35,6 +37,13 @@ record RingKeeperClient(ActorRef<RingProtocol.Command> keeper, Scheduler schedul
         return new AdminResult.NotStored(notStored.reason());
       return new AdminResult.Done(success.apply(outcome.get()));
     }
+  }
+
+  /** Sends a command that must not begin after this client has stopped waiting. */
+  CompletionStage<Reply> order(
+      BiFunction<Deadline, ActorRef<RingProtocol.Outcome>, RingProtocol.Order> order) {
+    Deadline deadline = Deadline.after(TIMEOUT);
+    return ask(replyTo -> order.apply(deadline, replyTo));
   }
 
   /** Sends a command. The stage never completes exceptionally. */

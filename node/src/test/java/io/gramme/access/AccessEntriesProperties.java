@@ -47,7 +47,11 @@ class AccessEntriesProperties {
       if (!(change.on(entries) instanceof AccessChange.Write write)) return false;
       Siblings changed =
           entries.changed(
-              write.key(), write.payload(), new Dot(writerId, ++counter), new HybridTime(counter));
+              write.key(),
+              write.payload(),
+              new Dot(writerId, ++counter),
+              ChangeId.NONE,
+              new HybridTime(counter));
       entries = entries.merge(Map.of(write.key(), changed));
       return true;
     }
@@ -155,6 +159,26 @@ class AccessEntriesProperties {
   }
 
   /** With one joined vector, the node that receives the third change last would keep more. */
+  /** A member has the first version, and is absent during all other changes. */
+  @Example
+  void manyChangeIdsDisplaceOlderIdsButNoWriter() {
+    AccessKey key = AccessKey.ofUser("shop");
+    Siblings first =
+        AccessEntries.EMPTY.changed(
+            key, new Tombstone(), new Dot(1, 1), ChangeId.NONE, HybridTime.ZERO);
+    AccessEntries entries = new AccessEntries(Map.of(key, first));
+    for (int i = 1; i <= 100; i++) {
+      Siblings next =
+          entries.changed(
+              key, new Tombstone(), new Dot(2, i), new ChangeId(1_000 + i), HybridTime.ZERO);
+      entries = entries.merge(Map.of(key, next));
+    }
+    assertThat(entries.merge(Map.of(key, first)).at(key).versions()).hasSize(1);
+    int oldest = 1_101 - AccessEntries.MAX_CHANGE_IDS;
+    assertThat(entries.hasSeen(key, new ChangeId(oldest))).isTrue();
+    assertThat(entries.hasSeen(key, new ChangeId(oldest - 1))).isFalse();
+  }
+
   @Example
   void threeChangesThatArriveInDifferentOrdersLeaveTheSame() {
     begin();
@@ -308,7 +332,8 @@ class AccessEntriesProperties {
     AccessEntries full = AccessEntries.EMPTY.merge(all);
     assertThat(full.isFull()).isTrue();
     AccessKey first = AccessKey.ofUser("u0");
-    Siblings removed = full.changed(first, new Tombstone(), new Dot(2, 1), HybridTime.ZERO);
+    Siblings removed =
+        full.changed(first, new Tombstone(), new Dot(2, 1), ChangeId.NONE, HybridTime.ZERO);
     assertThat(full.merge(Map.of(first, removed)).isFull()).isFalse();
   }
 
@@ -350,6 +375,7 @@ class AccessEntriesProperties {
   }
 
   private static Siblings only(AccessKey key, Payload payload, long counter) {
-    return AccessEntries.EMPTY.changed(key, payload, new Dot(1, counter), HybridTime.ZERO);
+    return AccessEntries.EMPTY.changed(
+        key, payload, new Dot(1, counter), ChangeId.NONE, HybridTime.ZERO);
   }
 }

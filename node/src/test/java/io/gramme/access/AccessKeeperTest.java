@@ -1,5 +1,7 @@
 package io.gramme.access;
 
+import static io.gramme.ringstate.Nodes.LATER;
+import static io.gramme.ringstate.Nodes.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -146,6 +148,38 @@ class AccessKeeperTest {
     operator.expectMessage(new Refused("there is a user shop already"));
   }
 
+  /** The second grant changes no permission, and the node restarts before the copies arrive. */
+  @Test
+  void lateCopiesUndoNoLaterChange() {
+    Set<Permission> get = Set.of(Permission.GET);
+    List<AccessChange> changes =
+        List.of(
+            ADD_SHOP,
+            new AccessChange.RemoveUser("shop"),
+            ADD_SHOP,
+            new AccessChange.AddSecret("shop", Secret.of("new")),
+            new AccessChange.RemoveSecret("shop"),
+            new AccessChange.AddGrant("shop", get, GrantScope.ANY),
+            new AccessChange.AddGrant("shop", get, GrantScope.ANY),
+            new AccessChange.RemoveGrant("shop", get, GrantScope.ANY));
+    ActorRef<CatalogKeeper.Command> keeper = startAlone();
+    for (int i = 0; i < changes.size(); i++) perform(keeper, changes.get(i), 100 + i);
+    kit.stop(keeper);
+    published.clear();
+    keeper = start(true);
+    keeper.tell(new RingKnown(true));
+    assertThat(next(published).user("shop").orElseThrow().grants()).isEmpty();
+    for (int i = 0; i < changes.size(); i++) perform(keeper, changes.get(i), 100 + i);
+    assertThat(published).isEmpty();
+  }
+
+  @Test
+  void rejectsChangeAfterItsDeadline() {
+    startAlone().tell(new Change(ADD_SHOP, ChangeId.NONE, PASSED, operator.getRef()));
+    assertThat(operator.expectMessageClass(Refused.class).reason()).contains("changed nothing");
+    assertThat(published).isEmpty();
+  }
+
   @Test
   void changeCompletesWhenPeerBecomesUnreachable() {
     ActorRef<CatalogKeeper.Command> keeper = startWithBob(FormatVersions.OURS);
@@ -258,7 +292,12 @@ class AccessKeeperTest {
   }
 
   private void change(ActorRef<CatalogKeeper.Command> keeper, AccessChange change) {
-    keeper.tell(new Change(change, operator.getRef()));
+    keeper.tell(new Change(change, ChangeId.NONE, LATER, operator.getRef()));
+  }
+
+  private void perform(ActorRef<CatalogKeeper.Command> keeper, AccessChange change, long id) {
+    keeper.tell(new Change(change, new ChangeId(id), LATER, operator.getRef()));
+    operator.expectMessage(new Done());
   }
 
   private ActorRef<CatalogKeeper.Command> startAlone() {

@@ -1,6 +1,7 @@
 package io.gramme.ringstate;
 
 import static io.gramme.ringstate.Nodes.ANN;
+import static io.gramme.ringstate.Nodes.LATER;
 import static io.gramme.ringstate.Nodes.descriptor;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -212,7 +213,7 @@ class JournalDamageTest {
 
     void change(String bucket, int note) {
       Scope scope = Scope.of(Bucket.of(bucket));
-      buckets.tell(new BucketKeeper.Change(scope, Map.of("note", note), client.getRef()));
+      buckets.tell(new BucketKeeper.Change(scope, Map.of("note", note), LATER, client.getRef()));
       client.expectMessage(Duration.ofSeconds(10), new CatalogKeeper.Done());
     }
 

@@ -2,6 +2,7 @@ package io.gramme.ringstate;
 
 import static io.gramme.ringstate.Nodes.ANN;
 import static io.gramme.ringstate.Nodes.BOB;
+import static io.gramme.ringstate.Nodes.LATER;
 import static io.gramme.ringstate.Nodes.descriptor;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -150,7 +151,7 @@ class JournalErrorsTest {
 
   private static BucketKeeper.Change change(
       String name, Object value, TestProbe<CatalogKeeper.Outcome> client) {
-    return new BucketKeeper.Change(CARTS, Map.of(name, value), client.getRef());
+    return new BucketKeeper.Change(CARTS, Map.of(name, value), LATER, client.getRef());
   }
 
   private BucketCatalog latest() {

@@ -1,5 +1,7 @@
 package io.gramme.ringstate;
 
+import static io.gramme.ringstate.Nodes.LATER;
+import static io.gramme.ringstate.Nodes.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -57,10 +59,34 @@ class KeepersTest {
   private final TestProbe<Entries> peer = kit.createTestProbe();
 
   @Test
+  void repeatedCreationOfTypeKeepsLaterChange() {
+    ActorRef<CatalogKeeper.Command> keeper = startBuckets();
+    Scope type = Scope.ofType("orders");
+    var create = new BucketKeeper.Create(type, Map.of("n_val", 1), LATER, client.getRef());
+    keeper.tell(create);
+    keeper.tell(new BucketKeeper.Change(type, Map.of("n_val", 5), LATER, client.getRef()));
+    client.expectMessage(new CatalogKeeper.Done());
+    client.expectMessage(new CatalogKeeper.Done());
+    catalogs.clear();
+    keeper.tell(create);
+    client.expectMessage(new BucketKeeper.TypeExists());
+    assertThat(catalogs).isEmpty();
+  }
+
+  /** It would have a later time than a change that its client has made at another node since. */
+  @Test
+  void rejectsChangeAfterItsDeadline() {
+    ActorRef<CatalogKeeper.Command> keeper = startBuckets();
+    keeper.tell(new BucketKeeper.Change(CARTS, Map.of("n_val", 5), PASSED, client.getRef()));
+    client.expectMessage(new BucketKeeper.DeadlinePassed());
+    assertThat(catalogs).containsOnly(BucketCatalog.EMPTY);
+  }
+
+  @Test
   void storesAndPublishesChangeAndReadsItAfterRestart() {
     ActorRef<CatalogKeeper.Command> keeper = startBuckets();
     assertThat(next(catalogs)).isEqualTo(BucketCatalog.EMPTY);
-    keeper.tell(new BucketKeeper.Change(CARTS, Map.of("n_val", 5), client.getRef()));
+    keeper.tell(new BucketKeeper.Change(CARTS, Map.of("n_val", 5), LATER, client.getRef()));
     client.expectMessage(new CatalogKeeper.Done());
     BucketCatalog changed = next(catalogs);
     assertThat(changed.of(Bucket.of("carts")).orElseThrow().replicas()).isEqualTo(5);
@@ -164,7 +190,7 @@ class KeepersTest {
     keeper.tell(
         new CatalogKeeper.PeersChanged(
             new Peers(Map.of(BOB, new Peers.Peer(BOB, "pekko://elsewhere@127.0.0.1:1", true)))));
-    keeper.tell(new BucketKeeper.Reset(CARTS, client.getRef()));
+    keeper.tell(new BucketKeeper.Reset(CARTS, LATER, client.getRef()));
     next(catalogs);
     next(catalogs);
     client.expectNoMessage(Duration.ZERO);
@@ -181,7 +207,7 @@ class KeepersTest {
     keeper.tell(
         new CatalogKeeper.PeersChanged(
             new Peers(Map.of(BOB, new Peers.Peer(BOB, "pekko://elsewhere@127.0.0.1:1", true)))));
-    keeper.tell(new BucketKeeper.Reset(CARTS, client.getRef()));
+    keeper.tell(new BucketKeeper.Reset(CARTS, LATER, client.getRef()));
     client.expectMessage(Duration.ofSeconds(10), new CatalogKeeper.Unconfirmed(Set.of(BOB)));
   }
 

@@ -2,9 +2,11 @@ package io.gramme.ringstate;
 
 import io.gramme.liveness.NodeAddress;
 import io.gramme.liveness.NodeDescriptor;
+import io.gramme.model.Deadline;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.ring.RingVersion;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,6 +19,11 @@ public final class Nodes {
   public static final NodeId DAN = new NodeId("dan");
   static final NodeId EVE = new NodeId("eve");
   static final List<NodeId> ALL = List.of(ANN, BOB, CAT, DAN, EVE);
+
+  /** A deadline that no test reaches, and one that has passed. */
+  public static final Deadline LATER = Deadline.after(Duration.ofDays(1));
+
+  public static final Deadline PASSED = Deadline.after(Duration.ZERO);
 
   private Nodes() {}
 

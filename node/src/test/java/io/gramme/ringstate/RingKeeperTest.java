@@ -3,6 +3,8 @@ package io.gramme.ringstate;
 import static io.gramme.ringstate.Nodes.ANN;
 import static io.gramme.ringstate.Nodes.BOB;
 import static io.gramme.ringstate.Nodes.CAT;
+import static io.gramme.ringstate.Nodes.LATER;
+import static io.gramme.ringstate.Nodes.PASSED;
 import static io.gramme.ringstate.Nodes.descriptor;
 import static io.gramme.ringstate.Nodes.first;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -104,16 +106,34 @@ class RingKeeperTest {
   @Test
   void stagesStoresBroadcastsAndClearsChanges() {
     createRing(ANN, BOB);
-    keeper.tell(new Stage(new Change.Leave(BOB), client.getRef()));
+    keeper.tell(new Stage(new Change.Leave(BOB), LATER, client.getRef()));
     StagedChanges staged = client.expectMessageClass(ChangesStaged.class).staged();
     assertThat(staged.inOrder()).containsExactly(new Change.Leave(BOB));
     Awaitility.await().until(() -> delta.stream().anyMatch(it -> it.staged().equals(staged)));
     restart(ANN);
-    keeper.tell(new Stage(new Change.Capacity(BOB, 300), client.getRef()));
+    keeper.tell(new Stage(new Change.Capacity(BOB, 300), LATER, client.getRef()));
     assertThat(client.expectMessageClass(ChangesStaged.class).staged().inOrder())
         .containsExactly(new Change.Capacity(BOB, 300));
-    keeper.tell(new Clear(client.getRef()));
+    keeper.tell(new Clear(LATER, client.getRef()));
     assertThat(client.expectMessageClass(ChangesStaged.class).staged().inOrder()).isEmpty();
+  }
+
+  /** Its operator has seen a failure, and may have cleared or staged at another node since. */
+  @Test
+  void rejectsOrderAfterItsDeadline() {
+    createRing(ANN, BOB);
+    keeper.tell(new Stage(new Change.Capacity(BOB, 300), LATER, client.getRef()));
+    client.expectMessageClass(ChangesStaged.class);
+    RingId plan = plan().id();
+    for (RingProtocol.Order late :
+        List.of(
+            new Stage(new Change.Leave(BOB), PASSED, client.getRef()),
+            new Clear(PASSED, client.getRef()),
+            new Commit(plan, true, PASSED, client.getRef()))) {
+      keeper.tell(late);
+      assertThat(refusal()).contains("changed nothing");
+    }
+    assertThat(plan().id()).isEqualTo(plan);
   }
 
   @Test
@@ -122,17 +142,17 @@ class RingKeeperTest {
     stageJoin(BOB);
     MembershipPlan plan = plan();
     assertThat(plan.target().members()).containsExactly(Member.of(ANN), Member.of(BOB));
-    keeper.tell(new Commit(RingId.NONE, true, client.getRef()));
+    keeper.tell(new Commit(RingId.NONE, true, LATER, client.getRef()));
     assertThat(refusal()).contains("is outdated");
-    keeper.tell(new Commit(plan.id(), false, client.getRef()));
+    keeper.tell(new Commit(plan.id(), false, LATER, client.getRef()));
     assertThat(refusal()).contains("bob is to join, but does not answer");
-    keeper.tell(new Commit(plan.id(), true, client.getRef()));
+    keeper.tell(new Commit(plan.id(), true, LATER, client.getRef()));
     assertThat(client.expectMessageClass(RingAdopted.class).epoch()).isEqualTo(2);
     RingState state = lastState();
     assertThat(state.ring().orElseThrow().version().members()).hasSize(2);
     assertThat(state.staged().changes()).isEmpty();
     assertThat(state.addresses().of(BOB)).isPresent();
-    keeper.tell(new Commit(plan.id(), true, client.getRef()));
+    keeper.tell(new Commit(plan.id(), true, LATER, client.getRef()));
     assertThat(refusal()).contains("is outdated");
   }
 
@@ -140,7 +160,7 @@ class RingKeeperTest {
   void storesMarksOfCurrentRingOnly() {
     createRing(ANN);
     stageJoin(BOB);
-    keeper.tell(new Commit(plan().id(), true, client.getRef()));
+    keeper.tell(new Commit(plan().id(), true, LATER, client.getRef()));
     RingId ring = client.expectMessageClass(RingAdopted.class).ring();
     keeper.tell(new PublishMark(first(ANN).id(), 1, TransferMark.READY));
     keeper.tell(new PublishMark(ring, 2, TransferMark.READY));
@@ -194,7 +214,7 @@ class RingKeeperTest {
     stageJoin(BOB);
     answering.put("bob:8098", answer(BOB, 1));
     NodeDescriptor twin = new NodeDescriptor(BOB, 100, "", "elsewhere:8098", "other disk", 7);
-    keeper.tell(new StageNewcomer(new Change.Join(Member.of(BOB)), twin, client.getRef()));
+    keeper.tell(new StageNewcomer(new Change.Join(Member.of(BOB)), twin, LATER, client.getRef()));
     assertThat(refusal()).startsWith("node bob runs already at bob:8098");
     NodeDescriptor me = new NodeDescriptor(ANN, 100, "", "elsewhere:8098", "other disk", 7);
     introduce(
@@ -207,10 +227,10 @@ class RingKeeperTest {
   void readsWholeStateFromSnapshotAfterHundredEvents() {
     createRing(ANN);
     stageJoin(BOB);
-    keeper.tell(new Commit(plan().id(), true, client.getRef()));
+    keeper.tell(new Commit(plan().id(), true, LATER, client.getRef()));
     client.expectMessageClass(RingAdopted.class);
     for (int i = 0; i < 130; i++) {
-      keeper.tell(new Stage(new Change.Capacity(ANN, 100 + i), client.getRef()));
+      keeper.tell(new Stage(new Change.Capacity(ANN, 100 + i), LATER, client.getRef()));
       client.expectMessageClass(ChangesStaged.class);
     }
     RingState before = lastState();
@@ -231,7 +251,8 @@ class RingKeeperTest {
 
   private void stageJoin(NodeId node) {
     keeper.tell(
-        new StageNewcomer(new Change.Join(Member.of(node)), descriptor(node, 1), client.getRef()));
+        new StageNewcomer(
+            new Change.Join(Member.of(node)), descriptor(node, 1), LATER, client.getRef()));
     client.expectMessageClass(ChangesStaged.class);
   }
 

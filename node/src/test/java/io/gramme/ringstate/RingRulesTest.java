@@ -17,12 +17,15 @@ import io.gramme.model.Member;
 import io.gramme.ring.RingVersion;
 import io.gramme.ring.TransferMarks;
 import io.gramme.ring.plan.Change;
+import io.gramme.ring.plan.MembershipPlan;
+import io.gramme.ring.plan.PlanInputs;
 import io.gramme.ringstate.RingRules.Accept;
 import io.gramme.ringstate.RingRules.Decision;
 import io.gramme.ringstate.RingRules.Refuse;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class RingRulesTest {
@@ -53,6 +56,19 @@ class RingRulesTest {
     assertThat(endpoints.guests()).isEqualTo(Map.of(DAN, "dan:8098"));
     RingState cleared = merged(staged, RULES.clear(staged, 10));
     assertThat(cleared.addresses()).isEqualTo(addresses(ANN, BOB, CAT));
+  }
+
+  @Test
+  void rejectsCommitThatRunsTwiceOrAfterClear() {
+    RingState staged = merged(STATE, stage(STATE, new Change.Leave(BOB)));
+    MembershipPlan plan =
+        MembershipPlan.of(
+            staged.ring().orElseThrow(),
+            staged.staged().inOrder(),
+            new PlanInputs(new TreeMap<>(), 0));
+    RingState committed = merged(staged, RULES.commit(staged, plan, plan.id(), true, 10));
+    for (RingState later : List.of(committed, merged(staged, RULES.clear(staged, 10))))
+      assertThat(refusal(RULES.commit(later, plan, plan.id(), true, 11))).contains("outdated");
   }
 
   @Test

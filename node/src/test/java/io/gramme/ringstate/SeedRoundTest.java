@@ -52,6 +52,29 @@ class SeedRoundTest {
     assertThat(message()).contains("an operator must commit");
   }
 
+  /** The snapshot of cat is from after an operator's clear. */
+  @Test
+  void asksNoOtherSeedWhileOrAfterOneStagesJoin() {
+    step = step.next().onSnapshot("bob:1", Optional.of(WITHOUT_ANN));
+    step = step.next().onSnapshot("cat:1", Optional.of(WITHOUT_ANN));
+    assertThat(step.effects()).noneMatch(AskToStage.class::isInstance);
+    step = step.next().onReply("bob:1", new SeedClient.Staged());
+    step = step.next().onSnapshot("cat:1", Optional.of(WITHOUT_ANN));
+    assertThat(step.effects()).noneMatch(AskToStage.class::isInstance);
+  }
+
+  @Test
+  void repeatsUnansweredRequestOnlyIfItStagedNothing() {
+    SeedRound unanswered = step.next().onReply("bob:1", new SeedClient.NoAnswer()).next();
+    assertThat(unanswered.onSnapshot("cat:1", Optional.of(WITHOUT_ANN)).effects())
+        .contains(new AskToStage("cat:1"));
+    RingDelta staged = founded(BOB, CAT).everything().with(addresses(ANN, BOB, CAT));
+    step = unanswered.onSnapshot("cat:1", Optional.of(new RingSnapshot(staged).toBytes()));
+    assertThat(message()).contains("an operator must commit");
+    step = step.next().onSnapshot("bob:1", Optional.of(WITHOUT_ANN));
+    assertThat(step.effects()).noneMatch(AskToStage.class::isInstance);
+  }
+
   @Test
   void reportsRefusalAndAsksAgain() {
     step = step.next().onReply("bob:1", new SeedClient.Refused("node ann runs already"));

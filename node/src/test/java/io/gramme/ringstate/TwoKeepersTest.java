@@ -2,6 +2,7 @@ package io.gramme.ringstate;
 
 import static io.gramme.ringstate.Nodes.ANN;
 import static io.gramme.ringstate.Nodes.BOB;
+import static io.gramme.ringstate.Nodes.LATER;
 import static io.gramme.ringstate.Nodes.descriptor;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -61,7 +62,7 @@ class TwoKeepersTest {
     ann.connectTo(bob);
     ann.keeper.tell(
         new StageNewcomer(
-            new Change.Join(Member.of(BOB)), descriptor(BOB, 1), ann.client.getRef()));
+            new Change.Join(Member.of(BOB)), descriptor(BOB, 1), LATER, ann.client.getRef()));
     ann.client.expectMessageClass(ChangesStaged.class);
     Awaitility.await().atMost(TIMEOUT).until(() -> bob.endpoints.participants().containsKey(ANN));
     assertThat(bob.state.isBlank()).as("it has no ring before the commit").isTrue();
@@ -69,7 +70,7 @@ class TwoKeepersTest {
     ann.keeper.tell(new GetPlan(ann.client.getRef()));
     MembershipPlan plan = ann.client.expectMessageClass(Planned.class).plan();
     assertThat(plan.problems()).isEmpty();
-    ann.keeper.tell(new Commit(plan.id(), false, ann.client.getRef()));
+    ann.keeper.tell(new Commit(plan.id(), false, LATER, ann.client.getRef()));
     RingAdopted adopted = ann.client.expectMessageClass(RingAdopted.class);
     Awaitility.await().atMost(TIMEOUT).until(() -> bob.state.digest().epoch() == 2);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.access.AccessCatalog;
 import io.gramme.access.AccessChange;
 import io.gramme.access.AccessKeeper;
+import io.gramme.access.ChangeId;
 import io.gramme.access.GrantScope;
 import io.gramme.access.Password;
 import io.gramme.access.Permission;
@@ -100,7 +101,8 @@ class AccessServiceTest {
 
   @Test
   void showsNewSecretOnceAndStoresItsHash() {
-    CompletionStage<AdminResult> result = service.addUser("shop", List.of(), Access.NewLogin.NONE);
+    CompletionStage<AdminResult> result =
+        service.addUser("shop", List.of(), Access.NewLogin.NONE, ChangeId.NONE);
     AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
     User added = ((AccessChange.AddUser) change.change()).user();
     change.replyTo().tell(new CatalogKeeper.Done());
@@ -113,7 +115,8 @@ class AccessServiceTest {
   /** The user exists, and its secret could not be read later. */
   @Test
   void showsNewSecretWithWarningWhenNodeDoesNotConfirm() {
-    CompletionStage<AdminResult> result = service.addSecret("shop", Optional.empty());
+    CompletionStage<AdminResult> result =
+        service.addSecret("shop", Optional.empty(), ChangeId.NONE);
     AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
     change.replyTo().tell(new CatalogKeeper.Unconfirmed(Set.of(new NodeId("bob"))));
     var shown = ((AdminResult.Done) now(result)).tree();
@@ -124,7 +127,8 @@ class AccessServiceTest {
   @Test
   void doesNotRepeatSecretOfClient() {
     String secret = Secret.create(new SecureRandom());
-    CompletionStage<AdminResult> result = service.addSecret("shop", Optional.of(secret));
+    CompletionStage<AdminResult> result =
+        service.addSecret("shop", Optional.of(secret), ChangeId.NONE);
     AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
     assertThat(change.change()).isEqualTo(new AccessChange.AddSecret("shop", Secret.of(secret)));
     change.replyTo().tell(new CatalogKeeper.Done());
@@ -135,7 +139,10 @@ class AccessServiceTest {
   void storesHashOfChosenPassword() {
     CompletionStage<AdminResult> result =
         service.addUser(
-            "ops", List.of(), new Access.NewLogin(Optional.empty(), Optional.of("chosen:text")));
+            "ops",
+            List.of(),
+            new Access.NewLogin(Optional.empty(), Optional.of("chosen:text")),
+            ChangeId.NONE);
     AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
     User added = ((AccessChange.AddUser) change.change()).user();
     change.replyTo().tell(new CatalogKeeper.Done());
@@ -146,14 +153,14 @@ class AccessServiceTest {
   @Test
   void rejectsReservedAndInvalidNames() {
     for (String name : List.of("all", "any", "on", "to", "from", "operator", "", "a:b", "a b"))
-      assertThat(now(service.addUser(name, List.of(), Access.NewLogin.NONE)))
+      assertThat(now(service.addUser(name, List.of(), Access.NewLogin.NONE, ChangeId.NONE)))
           .as(name)
           .isInstanceOf(AdminResult.Refused.class);
   }
 
   @Test
   void namesNodesThatDidNotConfirm() {
-    CompletionStage<AdminResult> result = service.removeUser("shop");
+    CompletionStage<AdminResult> result = service.removeUser("shop", ChangeId.NONE);
     AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
     Set<NodeId> silent = Set.of(new NodeId("cat"), new NodeId("bob"));
     change.replyTo().tell(new CatalogKeeper.Unconfirmed(silent));

@@ -1,5 +1,6 @@
 package io.gramme.http.admin;
 
+import io.gramme.access.ChangeId;
 import io.gramme.access.GrantScope;
 import io.gramme.access.Level;
 import io.gramme.access.Permission;
@@ -127,6 +128,16 @@ record Document(Map<String, Object> fields) {
       return Optional.of(text);
     throw new IllegalArgumentException(
         "\"secret\" must be 32 random bytes in the URL form of Base64, without padding");
+  }
+
+  /** The id that all copies of a change have; {@link ChangeId#NONE} if the field is missing. */
+  ChangeId changeId() {
+    if (!fields.containsKey(ChangeId.FIELD)) return ChangeId.NONE;
+    return ChangeId.parse(text(ChangeId.FIELD))
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "\"" + ChangeId.FIELD + "\" must be 16 random hexadecimal digits"));
   }
 
   /** A new password; empty if the field is missing. */

@@ -6,7 +6,7 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.service.Access;
 
-/** Users and their grants. Thread-safe. */
+/** Users and their grants. Each change may have a {@code change_id}. Thread-safe. */
 public final class UserResource {
 
   private static final String NAME = "name";
@@ -31,14 +31,19 @@ public final class UserResource {
           requests.posted(
               request,
               document ->
-                  access.addUser(document.text(NAME), document.networks("from"), document.login()));
+                  access.addUser(
+                      document.text(NAME),
+                      document.networks("from"),
+                      document.login(),
+                      document.changeId()));
       default -> DeferredResponse.now(Response.notAllowed(request, "GET, HEAD, POST"));
     };
   }
 
   /** {@code POST /admin/users/remove {"name": "shop"}}. */
   public DeferredResponse remove(Request request) {
-    return requests.posted(request, document -> access.removeUser(document.text(NAME)));
+    return requests.posted(
+        request, document -> access.removeUser(document.text(NAME), document.changeId()));
   }
 
   /**
@@ -47,12 +52,14 @@ public final class UserResource {
    */
   public DeferredResponse addSecret(Request request) {
     return requests.posted(
-        request, document -> access.addSecret(document.text(NAME), document.secret()));
+        request,
+        document -> access.addSecret(document.text(NAME), document.secret(), document.changeId()));
   }
 
   /** {@code POST /admin/users/secrets/remove {"name": "shop"}}: removes the older secret. */
   public DeferredResponse removeSecret(Request request) {
-    return requests.posted(request, document -> access.removeSecret(document.text(NAME)));
+    return requests.posted(
+        request, document -> access.removeSecret(document.text(NAME), document.changeId()));
   }
 
   /**
@@ -64,7 +71,10 @@ public final class UserResource {
         request,
         document ->
             access.grant(
-                document.text("user"), document.permissions("permissions"), document.scope("on")));
+                document.text("user"),
+                document.permissions("permissions"),
+                document.scope("on"),
+                document.changeId()));
   }
 
   /** {@code POST /admin/grants/revoke}, with the document of {@link #grant}. */
@@ -73,6 +83,9 @@ public final class UserResource {
         request,
         document ->
             access.revoke(
-                document.text("user"), document.permissions("permissions"), document.scope("on")));
+                document.text("user"),
+                document.permissions("permissions"),
+                document.scope("on"),
+                document.changeId()));
   }
 }

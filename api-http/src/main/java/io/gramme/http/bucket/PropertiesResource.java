@@ -83,7 +83,7 @@ public final class PropertiesResource {
   private DeferredResponse create(String type, Map<String, Object> change) {
     Optional<DataType> dataType = BucketProperties.requestedDataType(change);
     if (dataType.isEmpty())
-      return DeferredResponse.later(buckets.changeType(type, change), PropertiesResource::changed);
+      return DeferredResponse.later(buckets.createType(type, change), PropertiesResource::changed);
     List<String> others = buckets.membersWithoutDataTypes();
     if (!others.isEmpty())
       return DeferredResponse.now(
@@ -95,7 +95,7 @@ public final class PropertiesResource {
                   + "\n"));
     Map<String, Object> all = new HashMap<>(BucketProperties.ownOf(dataType.get()));
     all.putAll(change);
-    return DeferredResponse.later(buckets.changeType(type, all), PropertiesResource::changed);
+    return DeferredResponse.later(buckets.createType(type, all), PropertiesResource::changed);
   }
 
   /** The response with the properties of a bucket. Its name comes first. */
@@ -187,6 +187,7 @@ public final class PropertiesResource {
   private static Response changed(Buckets.Changed outcome) {
     return switch (outcome) {
       case DONE -> Response.noContent(Response.JSON);
+      case EXISTS -> Response.text(409, "the bucket type exists; nothing was changed\n");
       case TOO_MANY ->
           Response.text(
               413,

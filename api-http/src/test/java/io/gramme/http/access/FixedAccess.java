@@ -2,6 +2,7 @@ package io.gramme.http.access;
 
 import io.gramme.access.AccessCatalog;
 import io.gramme.access.AccessLevel;
+import io.gramme.access.ChangeId;
 import io.gramme.access.ClientLevel;
 import io.gramme.access.GrantScope;
 import io.gramme.access.NodeLevel;
@@ -96,34 +97,35 @@ public final class FixedAccess implements Access {
   }
 
   @Override
-  public CompletionStage<AdminResult> addUser(String name, List<Network> from, NewLogin login) {
+  public CompletionStage<AdminResult> addUser(
+      String name, List<Network> from, NewLogin login, ChangeId id) {
     return done("add", name, from, login.secret().isPresent(), login.password().isPresent());
   }
 
   @Override
-  public CompletionStage<AdminResult> removeUser(String name) {
+  public CompletionStage<AdminResult> removeUser(String name, ChangeId id) {
     return done("remove", name);
   }
 
   @Override
-  public CompletionStage<AdminResult> addSecret(String name, Optional<String> secret) {
+  public CompletionStage<AdminResult> addSecret(String name, Optional<String> secret, ChangeId id) {
     return done("add secret", name, secret.isPresent());
   }
 
   @Override
-  public CompletionStage<AdminResult> removeSecret(String name) {
+  public CompletionStage<AdminResult> removeSecret(String name, ChangeId id) {
     return done("remove secret", name);
   }
 
   @Override
   public CompletionStage<AdminResult> grant(
-      String user, Set<Permission> permissions, GrantScope on) {
+      String user, Set<Permission> permissions, GrantScope on, ChangeId id) {
     return done("grant", user, permissions, on);
   }
 
   @Override
   public CompletionStage<AdminResult> revoke(
-      String user, Set<Permission> permissions, GrantScope on) {
+      String user, Set<Permission> permissions, GrantScope on, ChangeId id) {
     return done("revoke", user, permissions, on);
   }
 
