@@ -1,0 +1,71 @@
+package io.gramme.bench.soak;
+
+import io.gramme.bench.soak.history.Change;
+import io.gramme.bench.soak.history.Key;
+import io.gramme.bench.soak.history.Outcome;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.SplittableRandom;
+
+/**
+ * A client that reads one key and writes what it has read, a few times in a row and at one node.
+ * Some writes use an earlier reading or none, so that they are concurrent.
+ */
+record Session(RecordingClient client, ActiveKey target, SplittableRandom random) {
+
+  private static final int DEFAULT_TIMEOUT_MILLIS = 60_000;
+
+  /** Below the replica timeout: the write fails while a copy waits at a paused node. */
+  private static final int SHORT_TIMEOUT_MILLIS = 200;
+
+  private static final int MAX_THINK_MILLIS = 80;
+
+  /** Sends at most {@code writes} writes, and a read after most of them. */
+  void run(int writes) throws InterruptedException {
+    for (int i = 0; i < writes; i++) {
+      OptionalInt number = target.nextWrite();
+      if (number.isEmpty()) return;
+      Reading basis = percent(10) ? Reading.NONE : target.latest();
+      if (write(number.getAsInt(), basis) == Outcome.REJECTED) return;
+      if (percent(85)) client.read(target.key()).ifPresent(target::setLatest);
+      if (percent(30)) Thread.sleep(random.nextInt(MAX_THINK_MILLIS));
+    }
+  }
+
+  private Outcome write(int number, Reading basis) throws InterruptedException {
+    int timeoutMillis = percent(15) ? SHORT_TIMEOUT_MILLIS : DEFAULT_TIMEOUT_MILLIS;
+    return client.write(target.key(), change(number, basis), basis.context(), timeoutMillis);
+  }
+
+  private Change change(int number, Reading basis) {
+    List<String> seen = basis.content().values();
+    return switch (target.key().kind()) {
+      case LAST_WRITE_WINS, SIBLINGS ->
+          !seen.isEmpty() && percent(30) ? Change.delete(seen) : Change.put(value(number), seen);
+      case COUNTER -> increment(number);
+      case SET -> !seen.isEmpty() && percent(15) ? Change.delete(seen) : addOrRemove(number, seen);
+      case MAP -> percent(25) ? increment(number) : addOrRemove(number, seen);
+    };
+  }
+
+  private Change addOrRemove(int number, List<String> seen) {
+    if (seen.isEmpty() || percent(40)) return Change.add(value(number));
+    return Change.remove(seen.get(random.nextInt(seen.size())));
+  }
+
+  private Change increment(int number) {
+    long amount = BigInteger.valueOf(Change.RADIX).pow(number).longValueExact();
+    return Change.increment(percent(25) ? -amount : amount);
+  }
+
+  private String value(int number) {
+    Key key = target.key();
+    boolean isRegister = key.kind() == Key.Kind.MAP && percent(50);
+    return (isRegister ? KeyRequests.REGISTER : "v") + number + "-" + key.name();
+  }
+
+  private boolean percent(int probability) {
+    return random.nextInt(100) < probability;
+  }
+}

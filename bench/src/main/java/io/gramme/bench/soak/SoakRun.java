@@ -1,0 +1,97 @@
+package io.gramme.bench.soak;
+
+import io.gramme.bench.soak.FaultPlan.Round;
+import io.gramme.bench.soak.FaultPlan.Step;
+import io.gramme.bench.soak.history.Entry;
+import io.gramme.bench.soak.history.HistoryFile;
+import io.gramme.bench.soak.history.Key;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/**
+ * One run, in rounds of about a minute. In a round, clients send requests during faults. Then they
+ * stop, the ring heals, and the keys of the round are audited. At the end, those of earlier rounds
+ * are audited again, because later faults must not change them.
+ *
+ * @param progress receiver of a line per round
+ */
+record SoakRun(
+    Options options,
+    DevCluster cluster,
+    Nodes nodes,
+    HistoryFile history,
+    Consumer<String> progress) {
+
+  /** No round begins if less time is left. */
+  private static final Duration HALF_A_ROUND = Duration.ofSeconds(30);
+
+  /**
+   * The options of a run.
+   *
+   * @param rate requests per second
+   */
+  record Options(long seed, int minutes, int rate) {}
+
+  /** Starts the nodes and writes the history. The nodes still run afterwards. */
+  void run() throws InterruptedException {
+    history.append(new Entry.Start(options.seed(), Instant.now().toString()));
+    String problem = "";
+    try {
+      cluster.run("start", Nodes.COUNT);
+      new Healing(nodes, FaultPlan.allNodes()).await();
+      new Buckets(nodes).create(FaultPlan.allNodes());
+      runRounds();
+    } catch (RunFailedException | UncheckedIOException e) {
+      problem = e.getMessage();
+    }
+    history.append(new Entry.End(history.nowMicros(), problem));
+  }
+
+  private void runRounds() throws InterruptedException {
+    Deadline lastBegin = Deadline.after(Duration.ofMinutes(options.minutes()).minus(HALF_A_ROUND));
+    int minRounds = Math.min(options.minutes(), FaultPlan.ROUNDS_OF_ALL_KINDS);
+    FaultPlan plan = new FaultPlan(options.seed());
+    SplittableRandom random = new SplittableRandom(options.seed());
+    List<Key> earlier = new ArrayList<>();
+    for (int number = 1; ; number++) {
+      Round round = plan.nextRound();
+      List<Key> keys = runRound(number, round, new Workload("k" + number + "-", random.split()));
+      if (number >= minRounds && lastBegin.hasPassed()) {
+        new Auditor(nodes, round.members(), history).audit(earlier, 1);
+        return;
+      }
+      earlier.addAll(keys);
+    }
+  }
+
+  private List<Key> runRound(int number, Round round, Workload workload)
+      throws InterruptedException {
+    Faults faults = new Faults(cluster, nodes, history);
+    long beginSeconds = seconds();
+    List<Key> keys;
+    workload.start(nodes, round.running(), history, options.rate());
+    try {
+      for (Step step : round.steps()) faults.perform(step, round.members());
+    } finally {
+      keys = workload.stop();
+    }
+    long stopSeconds = seconds();
+    new Healing(nodes, round.members()).await();
+    for (int node : round.running()) if (!round.members().contains(node)) faults.retire(node);
+    long healedSeconds = seconds();
+    new Auditor(nodes, round.members(), history).audit(keys, round.members().size());
+    progress.accept(
+        "round %d: faults from %d s, healing from %d s, audit of %d keys from %d to %d s"
+            .formatted(number, beginSeconds, stopSeconds, keys.size(), healedSeconds, seconds()));
+    return keys;
+  }
+
+  private long seconds() {
+    return history.nowMicros() / 1_000_000;
+  }
+}

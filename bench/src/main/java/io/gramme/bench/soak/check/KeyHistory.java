@@ -1,0 +1,94 @@
+package io.gramme.bench.soak.check;
+
+import io.gramme.bench.soak.check.Violation.Type;
+import io.gramme.bench.soak.history.Content;
+import io.gramme.bench.soak.history.Entry;
+import io.gramme.bench.soak.history.Entry.Audit;
+import io.gramme.bench.soak.history.Entry.Read;
+import io.gramme.bench.soak.history.Entry.Request;
+import io.gramme.bench.soak.history.Entry.Write;
+import io.gramme.bench.soak.history.Key;
+import io.gramme.bench.soak.history.Outcome;
+import io.gramme.bench.soak.history.Span;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * All entries of one key. It decides which reads must be current, and applies the rules to them.
+ *
+ * @param lostDisks the times at which any node lost its disk
+ */
+record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
+
+  /** The first violation of each type. */
+  List<Violation> violations() {
+    Map<Type, Violation> first = new EnumMap<>(Type.class);
+    Stream.of(
+            all(Request.class).flatMap(this::ofResponse),
+            all(Read.class).filter(Read::hasSucceeded).flatMap(this::ofRead),
+            all(Audit.class).flatMap(this::ofAudit))
+        .flatMap(Function.identity())
+        .forEach(violation -> first.putIfAbsent(violation.type(), violation));
+    return List.copyOf(first.values());
+  }
+
+  boolean isAudited() {
+    return all(Audit.class).findAny().isPresent();
+  }
+
+  private Stream<Violation> ofResponse(Request request) {
+    if (request.exchange().outcome() != Outcome.INVALID) return Stream.empty();
+    return Stream.of(new Violation(Type.INVALID_RESPONSE, key, request.toString()));
+  }
+
+  /** After a lost disk, two primaries can both lack a write until the third has repaired them. */
+  private Stream<Violation> ofRead(Read read) {
+    Observation seen = observation(read.exchange().node(), read.span(), read.content());
+    boolean isCurrent = key.quorum() == Key.Quorum.STRICT && !followsLostDisk(read.span());
+    return ofObservation(isCurrent ? seen.current() : seen);
+  }
+
+  /** A key with one replica does not survive a lost disk. */
+  private Stream<Violation> ofAudit(Audit audit) {
+    if (Set.copyOf(audit.digests().values()).size() > 1)
+      return Stream.of(new Violation(Type.DIVERGED, key, "replicas store " + audit.digests()));
+    if (audit.contents().isEmpty())
+      return Stream.of(new Violation(Type.UNREADABLE, key, "replicas store " + audit.digests()));
+    if (Set.copyOf(audit.contents().values()).size() > 1)
+      return Stream.of(new Violation(Type.DIVERGED, key, "nodes return " + audit.contents()));
+    Map.Entry<Integer, Content> any = audit.contents().entrySet().iterator().next();
+    Observation seen = observation(any.getKey(), audit.span(), any.getValue());
+    boolean isCurrent = key.replicas() > 1 || !followsLostDisk(audit.span());
+    return ofObservation(isCurrent ? seen.current() : seen);
+  }
+
+  private Stream<Violation> ofObservation(Observation read) {
+    ValueRules values = new ValueRules(read);
+    Stream<Violation> missing =
+        key.kind() == Key.Kind.LAST_WRITE_WINS
+            ? new LastWriteRules(read).violations()
+            : values.lost();
+    return Stream.of(
+            values.invented(), values.returned(), missing, new CounterRules(read).violations())
+        .flatMap(Function.identity());
+  }
+
+  private Observation observation(int node, Span span, Content content) {
+    return Observation.stale(key, node, span, content, all(Write.class).toList());
+  }
+
+  /** Whether a disk was possibly lost between a write of this key and the end of a read. */
+  private boolean followsLostDisk(Span read) {
+    return lostDisks.stream()
+        .filter(loss -> !read.precedes(loss))
+        .anyMatch(loss -> all(Write.class).anyMatch(write -> !loss.precedes(write.span())));
+  }
+
+  private <T> Stream<T> all(Class<T> type) {
+    return entries.stream().filter(type::isInstance).map(type::cast);
+  }
+}

@@ -1,0 +1,69 @@
+package io.gramme.bench.soak.check;
+
+import io.gramme.bench.soak.history.Content;
+import io.gramme.bench.soak.history.Entry.Write;
+import io.gramme.bench.soak.history.Key;
+import io.gramme.bench.soak.history.Outcome;
+import io.gramme.bench.soak.history.Span;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The result of one read, with the writes that can explain it.
+ *
+ * @param possible writes that can have taken effect before the end of the read
+ * @param required those among them that the read must reflect
+ */
+record Observation(
+    Key key, int node, Span span, Content content, List<Write> possible, List<Write> required) {
+
+  /** The observation of a read that can miss any write. */
+  static Observation stale(Key key, int node, Span span, Content content, List<Write> writes) {
+    List<Write> possible =
+        writes.stream()
+            .filter(write -> write.exchange().outcome() != Outcome.REJECTED)
+            .filter(write -> !span.precedes(write.span()))
+            .toList();
+    return new Observation(key, node, span, content, possible, List.of());
+  }
+
+  /** The same read if it must reflect all writes that were acknowledged before it began. */
+  Observation current() {
+    List<Write> acknowledged =
+        possible.stream().filter(it -> it.hasSucceeded() && it.span().precedes(span)).toList();
+    return new Observation(key, node, span, content, possible, acknowledged);
+  }
+
+  boolean shows(String value) {
+    return content.values().contains(value);
+  }
+
+  /** The write of a value. */
+  Optional<Write> writeOf(String value) {
+    return possible.stream()
+        .filter(write -> write.change().hasValue() && write.change().value().equals(value))
+        .findFirst();
+  }
+
+  Violation violation(Violation.Type type, String reason) {
+    Object shown = key.kind() == Key.Kind.COUNTER ? content.count() : content.values();
+    return new Violation(
+        type, key, "n%d returns %s at %s; %s".formatted(node, shown, time(span), reason));
+  }
+
+  /** A write in the words of a violation. */
+  static String described(Write write) {
+    return "%s (n%d, %s, %s)"
+        .formatted(
+            write.change(),
+            write.exchange().node(),
+            time(write.span()),
+            write.exchange().outcome());
+  }
+
+  private static String time(Span span) {
+    return String.format(
+        Locale.ROOT, "%.3f-%.3f s", span.beginMicros() / 1e6, span.endMicros() / 1e6);
+  }
+}

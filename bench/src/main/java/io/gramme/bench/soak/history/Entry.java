@@ -1,0 +1,75 @@
+package io.gramme.bench.soak.history;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+import java.util.Map;
+
+/** One line of a history. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "entry")
+@JsonSubTypes({
+  @Type(value = Entry.Start.class, name = "start"),
+  @Type(value = Entry.Read.class, name = "read"),
+  @Type(value = Entry.Write.class, name = "write"),
+  @Type(value = Entry.Fault.class, name = "fault"),
+  @Type(value = Entry.Audit.class, name = "audit"),
+  @Type(value = Entry.End.class, name = "end")
+})
+public sealed interface Entry {
+
+  /** An entry about one key. */
+  sealed interface OfKey extends Entry {
+    Key key();
+  }
+
+  /** A request of a client. */
+  sealed interface Request extends OfKey {
+    Exchange exchange();
+
+    default Span span() {
+      return exchange().span();
+    }
+
+    default boolean hasSucceeded() {
+      return exchange().outcome() == Outcome.SUCCEEDED;
+    }
+  }
+
+  /**
+   * The first entry.
+   *
+   * @param time time of day at which all spans count 0, for a comparison with the logs
+   */
+  record Start(long seed, String time) implements Entry {}
+
+  /** A read. Its content is {@link Content#NONE} unless it succeeded. */
+  record Read(Key key, Exchange exchange, Content content) implements Request {}
+
+  /** A write, which the client sends once. */
+  record Write(Key key, Exchange exchange, Change change) implements Request {}
+
+  /**
+   * A fault.
+   *
+   * @param nodes the affected nodes; for a partition, those of one side
+   * @param span its duration; for a lost disk, the time in which the node was killed
+   */
+  record Fault(FaultKind kind, List<Integer> nodes, Span span) implements Entry {}
+
+  /**
+   * The state of a key on a healed ring, after its last request.
+   *
+   * @param digests digest of the record by primary, from before the reads and their repairs
+   * @param contents result of a read by node; empty if the digests differ, or if a read failed
+   */
+  record Audit(Key key, Span span, Map<Integer, String> digests, Map<Integer, Content> contents)
+      implements OfKey {}
+
+  /**
+   * The last entry.
+   *
+   * @param problem the reason why the run ended early; empty if it is complete
+   */
+  record End(long micros, String problem) implements Entry {}
+}

@@ -1,0 +1,10 @@
+package io.gramme.bench.soak.history;
+
+/** An interval of time, in microseconds since the start of a run. */
+public record Span(long beginMicros, long endMicros) {
+
+  /** Whether this interval ends before another one begins. */
+  public boolean precedes(Span other) {
+    return endMicros < other.beginMicros;
+  }
+}

@@ -1,0 +1,103 @@
+package io.gramme.bench.soak.check;
+
+import io.gramme.bench.soak.history.Change;
+import io.gramme.bench.soak.history.Content;
+import io.gramme.bench.soak.history.Entry;
+import io.gramme.bench.soak.history.Exchange;
+import io.gramme.bench.soak.history.FaultKind;
+import io.gramme.bench.soak.history.Key;
+import io.gramme.bench.soak.history.Outcome;
+import io.gramme.bench.soak.history.Span;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** A history of one key, in which each entry takes a millisecond and follows the one before. */
+final class SmallHistory {
+
+  private static final Map<Integer, String> EQUAL_DIGESTS = Map.of(1, "a1", 2, "a1", 3, "a1");
+
+  private final Key key;
+  private final List<Entry> entries = new ArrayList<>();
+  private long nowMicros;
+  private int node = 1;
+
+  SmallHistory(Key.Kind kind, int replicas, Key.Quorum quorum) {
+    key = new Key(kind, replicas, quorum, "cart");
+  }
+
+  static SmallHistory of(Key.Kind kind) {
+    return new SmallHistory(kind, 3, Key.Quorum.SLOPPY);
+  }
+
+  static Change put(String value, String... replaced) {
+    return Change.put(value, List.of(replaced));
+  }
+
+  static Change delete(String... replaced) {
+    return Change.delete(List.of(replaced));
+  }
+
+  static Content values(String... values) {
+    return new Content(List.of(values), 0);
+  }
+
+  static Content count(long count) {
+    return new Content(List.of(), count);
+  }
+
+  /** Sends the next requests to another node. */
+  SmallHistory at(int other) {
+    node = other;
+    return this;
+  }
+
+  /** Moves the time of the next entries; a negative number makes them overlap earlier ones. */
+  SmallHistory after(long millis) {
+    nowMicros += millis * 1000;
+    return this;
+  }
+
+  SmallHistory acknowledged(Change... changes) {
+    for (Change change : changes) write(Outcome.SUCCEEDED, change);
+    return this;
+  }
+
+  SmallHistory write(Outcome outcome, Change change) {
+    return with(new Entry.Write(key, new Exchange(node, next(), outcome, ""), change));
+  }
+
+  SmallHistory read(Content content) {
+    return with(new Entry.Read(key, new Exchange(node, next(), Outcome.SUCCEEDED, ""), content));
+  }
+
+  SmallHistory lostDisk() {
+    return with(new Entry.Fault(FaultKind.LOST_DISK, List.of(node), next()));
+  }
+
+  SmallHistory audit(Content content) {
+    return audit(EQUAL_DIGESTS, Map.of(1, content, 2, content));
+  }
+
+  SmallHistory audit(Map<Integer, String> digests, Map<Integer, Content> contents) {
+    return with(new Entry.Audit(key, next(), digests, contents));
+  }
+
+  List<Entry> entries() {
+    return entries;
+  }
+
+  List<Violation.Type> violations() {
+    return new Verdict(entries).violations().stream().map(Violation::type).toList();
+  }
+
+  private SmallHistory with(Entry entry) {
+    entries.add(entry);
+    return this;
+  }
+
+  private Span next() {
+    nowMicros += 1000;
+    return new Span(nowMicros - 999, nowMicros);
+  }
+}
