@@ -10,6 +10,7 @@ import io.gramme.bench.soak.history.Entry.Write;
 import io.gramme.bench.soak.history.Key;
 import io.gramme.bench.soak.history.Outcome;
 import io.gramme.bench.soak.history.Span;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +61,8 @@ record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
       return Stream.of(new Violation(Type.UNREADABLE, key, "replicas store " + audit.digests()));
     if (Set.copyOf(audit.contents().values()).size() > 1)
       return Stream.of(new Violation(Type.DIVERGED, key, "nodes return " + audit.contents()));
-    Map.Entry<Integer, Content> any = audit.contents().entrySet().iterator().next();
-    Observation seen = observation(any.getKey(), audit.span(), any.getValue());
+    int node = Collections.min(audit.contents().keySet());
+    Observation seen = observation(node, audit.span(), audit.contents().get(node));
     boolean isCurrent = key.replicas() > 1 || !followsLostDisk(audit.span());
     return ofObservation(isCurrent ? seen.current() : seen);
   }
