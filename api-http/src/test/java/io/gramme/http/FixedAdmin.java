@@ -36,6 +36,11 @@ final class FixedAdmin implements Admin {
   }
 
   @Override
+  public boolean isComplete() {
+    return reasons.isEmpty();
+  }
+
+  @Override
   public SortedMap<String, Object> stats() {
     return new TreeMap<>(Map.of("nodename", "ann", "riak_kv_version", "3.2.1"));
   }

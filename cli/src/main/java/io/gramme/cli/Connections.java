@@ -23,7 +23,7 @@ final class Connections {
    * How requests reach a node.
    *
    * @param encryption the context for https; empty for http
-   * @param credentials the sender of the requests; always empty without https
+   * @param credentials the sender of the requests; without https, only the operator
    */
   record Security(Optional<SSLContext> encryption, Optional<Credentials> credentials) {
 
@@ -56,10 +56,13 @@ final class Connections {
 
   /**
    * Only the node that owns the data directory receives the secret of its operator: another process
-   * at its address has another certificate.
+   * at its address has another certificate. A node without a certificate needs the secret only
+   * until it has the users of its ring, and the request does not leave the host.
    */
   private Security toLocal(LocalNode node) {
     boolean isEncrypted = options.isEncrypted(node.certificates().isPresent());
+    if (!isEncrypted && node.certificates().isEmpty())
+      return new Security(Optional.empty(), node.operator());
     if (!isEncrypted || node.certificates().isEmpty()) return security(isEncrypted);
     Path folder = node.certificates().get();
     SSLContext context =

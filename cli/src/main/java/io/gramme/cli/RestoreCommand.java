@@ -152,16 +152,17 @@ final class RestoreCommand implements NodeCommand {
               + " Or use --whole-cluster if no member runs, or --force if deleted keys can return.",
           output);
     AtomicLong done = new AtomicLong();
-    new BackupRestore(manifests.get(0), directory)
-        .restore(
-            random::nextLong,
-            Instant.now(),
-            bytes ->
-                output.progress(
-                    backup.origin().node().value(),
-                    done.addAndGet(bytes),
-                    backup.bytes(),
-                    ProgressBar.BYTES));
+    BackupRestore restore = new BackupRestore(manifests.get(0), directory);
+    restore.restore(
+        random::nextLong,
+        Instant.now(),
+        bytes ->
+            output.progress(
+                backup.origin().node().value(),
+                done.addAndGet(bytes),
+                backup.bytes(),
+                ProgressBar.BYTES));
+    if (wholeCluster) restore.trustJournal();
     output.endProgress();
     ObjectNode tree = NodeSession.document("backup", backup.name());
     tree.put("node", backup.origin().node().value()).put("data", directory.toString());

@@ -1,5 +1,8 @@
 package io.gramme.access;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.gramme.catalog.CatalogKeeper;
 import io.gramme.catalog.CatalogKeeper.Outcome;
 import io.gramme.catalog.CatalogRules;
@@ -38,7 +41,17 @@ public final class AccessKeeper
       AccessChange change, ChangeId id, Deadline deadline, ActorRef<Outcome> replyTo)
       implements CatalogKeeper.Change {}
 
-  public record Compare(long digest, ActorRef<Entries> replyTo) implements CatalogKeeper.Compare {}
+  public record Compare(
+      long digest,
+      ActorRef<Entries> replyTo,
+      @JsonInclude(NON_DEFAULT) boolean partial,
+      @JsonInclude(NON_DEFAULT) boolean waiting)
+      implements CatalogKeeper.Compare {
+    /** The message of a node with a complete catalog. */
+    public Compare(long digest, ActorRef<Entries> replyTo) {
+      this(digest, replyTo, false, false);
+    }
+  }
 
   public record Entries(List<AccessEntry> entries, NodeId from, long round)
       implements CatalogKeeper.Entries<AccessEntry> {}
@@ -211,8 +224,9 @@ public final class AccessKeeper
   }
 
   @Override
-  public Compare compare(long digest, ActorRef<CatalogKeeper.Command> replyTo) {
-    return new Compare(digest, replyTo.narrow());
+  public Compare compare(
+      long digest, ActorRef<CatalogKeeper.Command> replyTo, boolean isPartial, boolean isWaiting) {
+    return new Compare(digest, replyTo.narrow(), isPartial, isWaiting);
   }
 
   @Override

@@ -1,5 +1,8 @@
 package io.gramme.buckets;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.gramme.buckets.BucketCatalog.Entry;
 import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.catalog.CatalogKeeper;
@@ -44,7 +47,17 @@ public final class BucketKeeper
   public record Reset(Scope scope, Deadline deadline, ActorRef<Outcome> replyTo)
       implements Command {}
 
-  public record Compare(long digest, ActorRef<Entries> replyTo) implements CatalogKeeper.Compare {}
+  public record Compare(
+      long digest,
+      ActorRef<Entries> replyTo,
+      @JsonInclude(NON_DEFAULT) boolean partial,
+      @JsonInclude(NON_DEFAULT) boolean waiting)
+      implements CatalogKeeper.Compare {
+    /** The message of a node with a complete catalog. */
+    public Compare(long digest, ActorRef<Entries> replyTo) {
+      this(digest, replyTo, false, false);
+    }
+  }
 
   public record Entries(List<PlacedEntry> entries, NodeId from, long round)
       implements CatalogKeeper.Entries<PlacedEntry> {}
@@ -144,8 +157,9 @@ public final class BucketKeeper
   }
 
   @Override
-  public Compare compare(long digest, ActorRef<CatalogKeeper.Command> replyTo) {
-    return new Compare(digest, replyTo.narrow());
+  public Compare compare(
+      long digest, ActorRef<CatalogKeeper.Command> replyTo, boolean isPartial, boolean isWaiting) {
+    return new Compare(digest, replyTo.narrow(), isPartial, isWaiting);
   }
 
   @Override

@@ -57,17 +57,29 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   public record PeersChanged(Peers peers) implements Command {}
 
   /**
-   * This node has a ring.
+   * This node has a ring, or its ring has changed.
    *
-   * @param isAlone whether this node is its only member
+   * @param others the other members
    */
-  public record RingKnown(boolean isAlone) implements Command {}
+  public record RingKnown(Set<NodeId> others) implements Command {}
+
+  /** The journal of this node has no ring. */
+  public record RingMissing() implements Command {}
+
+  /** The ring of this node was created a moment ago, so it has no entries. */
+  public record RingCreated() implements Command {}
 
   /** A peer asks for the entries that it lacks, if the catalogs differ. */
   public non-sealed interface Compare extends Command, ControlMessage {
     long digest();
 
     ActorRef<? extends Entries<?>> replyTo();
+
+    /** Whether the catalog of the peer may lack any entry. Earlier versions do not send it. */
+    boolean partial();
+
+    /** Whether the peer waits for the digest of this node. Earlier versions do not send it. */
+    boolean waiting();
   }
 
   /** Entries from a peer: a change, or a page of its catalog. It expects {@link EntriesStored}. */
@@ -113,10 +125,11 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   private static final Duration GOSSIP_EVERY = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /**
-   * The time for a peer to store a page, and for a node with an incomplete journal to find a peer.
-   */
+  /** The time for a peer to store a page. */
   private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(10);
+
+  /** The time that a node with a whole journal waits for the changes since it stopped. */
+  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(5);
 
   private static final int SNAPSHOT_EVERY = 200;
 
@@ -127,8 +140,8 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
    * The dependencies of the actor.
    *
    * @param isDiskFull whether too little space is left for the journal
-   * @param isJournalWhole whether the journal holds all changes that this node has seen. A damaged
-   *     journal does not. A new one does not either, because the ring may be older
+   * @param isJournalWhole whether the journal holds all changes up to the last stop. A new, damaged
+   *     or restored journal does not
    * @param published receives the catalog when it is complete, and after each change
    */
   public record Dependencies<S>(
@@ -150,10 +163,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   /** The peers with which this node has compared since they became reachable. */
   private final Set<NodeId> compared = new HashSet<>();
 
-  /** Whether the catalog holds all entries of the ring. Requests must not use an incomplete one. */
-  private boolean isComplete;
-
-  private boolean hasRing;
+  private Completeness completeness;
 
   public static <C extends Change, S extends Catalog<S, E>, E> Behavior<Command> create(
       CatalogRules<C, S, E> rules, Dependencies<S> dependencies) {
@@ -179,7 +189,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
     this.dependencies = dependencies;
     this.turn = new PeerTurn(dependencies.self());
     this.transfers = new CatalogTransfers<>(rules::bytesOf);
-    this.isComplete = dependencies.isJournalWhole();
+    this.completeness = Completeness.atStart(dependencies.isJournalWhole());
   }
 
   @Override
@@ -216,6 +226,8 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
         .onCommand(rules.changes(), this::onChange)
         .onCommand(PeersChanged.class, this::onPeersChanged)
         .onCommand(RingKnown.class, this::onRingKnown)
+        .onCommand(RingMissing.class, this::onRingMissing)
+        .onCommand(RingCreated.class, this::onRingCreated)
         .onCommand(Compare.class, this::onCompare)
         .onCommand(Entries.class, this::onEntries)
         .onCommand(EntriesStored.class, this::onEntriesStored)
@@ -248,19 +260,23 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
     timers.startTimerWithFixedDelay(new GossipDue(), GOSSIP_EVERY);
     pending.rounds().forEach(round -> await(round, TIMEOUT));
     transfers.rounds().forEach(round -> await(round, PAGE_TIMEOUT));
+    awaitConfirmation();
     publish(catalog);
+  }
+
+  private void awaitConfirmation() {
+    if (isWaiting()) timers.startSingleTimer(new PeersMissing(), CONFIRMATION_TIMEOUT);
   }
 
   private void publish(S catalog) {
-    if (isComplete) dependencies.published().accept(catalog);
-    else if (hasRing) timers.startSingleTimer(new PeersMissing(), PAGE_TIMEOUT);
+    if (completeness.isComplete()) dependencies.published().accept(catalog);
   }
 
-  private void complete(S catalog) {
-    if (isComplete) return;
-    isComplete = true;
-    timers.cancel(new PeersMissing());
-    publish(catalog);
+  private Effect<Adopted<E>, S> apply(S catalog, Completeness next) {
+    boolean wasComplete = completeness.isComplete();
+    completeness = next;
+    if (!wasComplete) publish(catalog);
+    return Effect().none();
   }
 
   private void onNotStored(JournalError reason) {
@@ -271,7 +287,10 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   private Effect<Adopted<E>, S> onChange(S catalog, C change) {
     ActorRef<Outcome> client = change.replyTo();
     CatalogRules.Decision<E> decision =
-        rules.decide(catalog, change, new CatalogRules.Status(hasRing, isComplete, peers));
+        rules.decide(
+            catalog,
+            change,
+            new CatalogRules.Status(completeness.hasRing(), completeness.isComplete(), peers));
     if (decision instanceof CatalogRules.Write<E> write) return write(write.entry(), client);
     if (decision instanceof CatalogRules.Resend<E> resend)
       sendToPeers(List.of(resend.entry()), client);
@@ -325,6 +344,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
             now -> {
               publish(now);
               confirm(received);
+              if (isWaiting()) compare(now, received.from());
             });
   }
 
@@ -359,12 +379,29 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   }
 
   private Effect<Adopted<E>, S> onCompare(S catalog, Compare compare) {
-    if (compare.digest() == catalog.digest()) complete(catalog);
-    else
+    if (compare.digest() != catalog.digest())
       transfers
           .begin(compare.replyTo().<Entries<E>>unsafeUpcast(), catalog::encoded)
           .ifPresent(this::send);
-    return Effect().none();
+    if (compare.waiting()) compare.replyTo().unsafeUpcast().tell(digest(catalog, false));
+    if (completeness.isComplete()) return Effect().none();
+    return apply(
+        catalog,
+        sender(compare)
+            .map(
+                peer ->
+                    completeness.onDigest(
+                        peer, compare.digest(), compare.partial(), catalog.digest()))
+            .orElse(completeness));
+  }
+
+  /** The message has no id, in any version. */
+  private Optional<NodeId> sender(Compare compare) {
+    String address = compare.replyTo().path().address().toString();
+    return peers.byId().values().stream()
+        .filter(peer -> peer.address().equals(address))
+        .map(Peers.Peer::id)
+        .findAny();
   }
 
   private void send(CatalogTransfers.Page<ActorRef<Entries<E>>, E> page) {
@@ -385,7 +422,8 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   }
 
   private void compareWithNewPeers(S catalog) {
-    if (rules.hasOnlyEarlierPeers(peers)) complete(catalog);
+    if (isWaiting() && rules.hasOnlyEarlierPeers(peers))
+      apply(catalog, completeness.onNothingToReceive());
     Set<NodeId> readers = new TreeSet<>(rules.readers(peers));
     compared.retainAll(readers);
     readers.removeAll(compared);
@@ -399,27 +437,47 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   }
 
   private void compare(S catalog, NodeId peer) {
-    ref(peer).tell(rules.compare(catalog.digest(), context.getSelf()));
+    ref(peer).tell(digest(catalog, isWaiting()));
+  }
+
+  private Compare digest(S catalog, boolean isWaiting) {
+    return rules.compare(catalog.digest(), context.getSelf(), completeness.isPartial(), isWaiting);
+  }
+
+  private boolean isWaiting() {
+    return completeness.hasRing() && !completeness.isComplete();
   }
 
   private Effect<Adopted<E>, S> onRingKnown(S catalog, RingKnown ring) {
-    boolean isFirst = !hasRing;
-    hasRing = true;
-    if (ring.isAlone()) complete(catalog);
-    else if (isFirst && !isComplete) publish(catalog);
+    boolean isFirst = !completeness.hasRing();
+    apply(catalog, completeness.onRing(ring.others(), catalog.digest()));
+    if (isFirst && isWaiting()) {
+      awaitConfirmation();
+      // Digests from before the ring have not counted.
+      compared.clear();
+      compareWithNewPeers(catalog);
+    }
     return Effect().none();
   }
 
+  private Effect<Adopted<E>, S> onRingMissing(S catalog, RingMissing missing) {
+    return apply(catalog, completeness.onNoRing());
+  }
+
+  private Effect<Adopted<E>, S> onRingCreated(S catalog, RingCreated created) {
+    return apply(catalog, completeness.onNothingToReceive());
+  }
+
   private Effect<Adopted<E>, S> onPeersMissing(S catalog, PeersMissing missing) {
-    context
-        .getLog()
-        .warn(
-            "{} may be incomplete: this node is new or its journal is damaged, and no peer"
-                + " confirmed them within {} s",
-            rules.subject(),
-            PAGE_TIMEOUT.toSeconds());
-    complete(catalog);
-    return Effect().none();
+    if (completeness.isPartial())
+      context
+          .getLog()
+          .warn(
+              "{} may be incomplete: the journal is new, damaged or restored, and no member has"
+                  + " confirmed them within {} s. The node rejects clients until one does",
+              rules.subject(),
+              CONFIRMATION_TIMEOUT.toSeconds());
+    return apply(catalog, completeness.onTimeout());
   }
 
   private ActorRef<Command> ref(NodeId peer) {

@@ -68,7 +68,8 @@ public interface CatalogRules<C extends CatalogKeeper.Change, S extends Catalog<
 
   CatalogKeeper.Entries<E> entries(List<E> entries, NodeId from, long round);
 
-  CatalogKeeper.Compare compare(long digest, ActorRef<CatalogKeeper.Command> replyTo);
+  CatalogKeeper.Compare compare(
+      long digest, ActorRef<CatalogKeeper.Command> replyTo, boolean isPartial, boolean isWaiting);
 
   CatalogKeeper.EntriesStored entriesStored(NodeId from, long round);
 }

@@ -178,7 +178,7 @@ final class ActorFactory {
             dependencies.stats()));
   }
 
-  Behavior<CatalogKeeper.Command> bucketKeeper() {
+  Behavior<CatalogKeeper.Command> bucketKeeper(CatalogProgress progress) {
     return BucketKeeper.create(
         new BucketKeeper.Dependencies(
             dependencies.directory().nodeId(),
@@ -188,6 +188,7 @@ final class ActorFactory {
             catalog -> {
               if (catalog.hasDataTypes()) use(Feature.DATA_TYPES);
               dependencies.view().publishCatalog(catalog);
+              progress.onPublished();
               guardian.tell(new NodeGuardian.BucketsPublished(catalog));
             }));
   }
@@ -198,7 +199,7 @@ final class ActorFactory {
     dependencies.view().publishFormat(feature.format());
   }
 
-  Behavior<CatalogKeeper.Command> accessKeeper() {
+  Behavior<CatalogKeeper.Command> accessKeeper(CatalogProgress progress) {
     return AccessKeeper.create(
         new AccessKeeper.Dependencies(
             dependencies.directory().nodeId(),
@@ -209,9 +210,10 @@ final class ActorFactory {
             journalSpace::isLow,
             dependencies.isJournalWhole(),
             new AccessPublisher(
-                dependencies.view(),
-                LevelFile.in(dependencies.settings().dataDirectory()),
-                blocking)));
+                    dependencies.view(),
+                    LevelFile.in(dependencies.settings().dataDirectory()),
+                    blocking)
+                .andThen(catalog -> progress.onPublished())));
   }
 
   Behavior<RingProtocol.Command> ringKeeper() {

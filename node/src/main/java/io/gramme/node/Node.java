@@ -20,6 +20,7 @@ import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FirstStart;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.journal.ControlJournal;
+import io.gramme.storage.journal.PartialMark;
 import io.gramme.tls.NodeTls;
 import io.gramme.transfer.Transfers;
 import java.security.SecureRandom;
@@ -109,7 +110,7 @@ public final class Node {
             peerClients,
             directory,
             hints,
-            journal.isWhole(),
+            journal.isWhole() && !new PartialMark(settings.dataDirectory()).isSet(),
             view,
             new NodeStats(System.nanoTime(), settings.requests().slowAbove()),
             random::nextLong,

@@ -26,10 +26,12 @@ import io.gramme.ringstate.RingState;
 import io.gramme.service.NodeView;
 import io.gramme.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.journal.PartialMark;
 import io.gramme.transfer.Transfers;
 import io.gramme.vnode.Fences;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -68,6 +70,9 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   record EndpointsPublished(PeerEndpoints endpoints) implements Command {}
 
+  /** An operator has created the ring of this node. */
+  record RingCreated() implements Command {}
+
   /** A test simulates a network partition. */
   record InjectPartition(Set<NodeId> peers) implements Command {}
 
@@ -80,7 +85,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
    * @param self this node's description of itself
    * @param peerClients the connections to the HTTP servers of other nodes
    * @param hints the directory of the hint store
-   * @param isJournalWhole whether the journal is neither damaged nor new
+   * @param isJournalWhole whether the journal is not new, damaged or restored
    * @param randomness returns 64 secure random bits per call
    * @param started receives the refs of the actors
    * @param restart restarts the actor system
@@ -108,10 +113,12 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<Admission.Command> admission,
       ActorRef<RingProtocol.Command> ring,
-      ActorRef<Transfers.Command> transfers) {}
+      ActorRef<Transfers.Command> transfers,
+      CatalogProgress catalogs) {}
 
   private final Dependencies dependencies;
   private final NetworkFaults faults;
+  private final CatalogProgress catalogs;
   private final Fences fences = new Fences();
   private final ActorRef<Coordinators.Command> coordinators;
   private final ActorRef<CatalogKeeper.Command> buckets;
@@ -147,6 +154,9 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     dependencies.view().publishClock(clock);
     dependencies.view().publishFormat(dependencies.directory().format());
     Executor blocking = context.getSystem().dispatchers().lookup(BLOCKING);
+    catalogs =
+        new CatalogProgress(
+            dependencies.view(), new PartialMark(settings.dataDirectory()), blocking);
     ActorFactory actors =
         new ActorFactory(dependencies, faults, clock, blocking, context.getSelf());
     var vnodes = start(actors.vnodes(fences), Vnodes.PATH);
@@ -155,8 +165,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     ActorRef<HintProtocol.Command> hints = hintBuffers.unsafeUpcast();
     coordinators = start(actors.coordinators(vnodes, hints), Coordinators.PATH);
     start(OversizedMessages.create(dependencies.stats()), "oversized-messages");
-    buckets = start(actors.bucketKeeper(), BucketKeeper.PATH);
-    access = start(actors.accessKeeper(), AccessKeeper.PATH);
+    buckets = start(actors.bucketKeeper(catalogs), BucketKeeper.PATH);
+    access = start(actors.accessKeeper(catalogs), AccessKeeper.PATH);
     ring = start(actors.ringKeeper(), RingKeeper.PATH);
     ComparedDisk disk =
         new ComparedDisk(
@@ -182,7 +192,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 vnodes,
                 admission,
                 ring,
-                transfers));
+                transfers,
+                catalogs));
   }
 
   @Override
@@ -194,6 +205,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         .onMessage(RingDeltaPublished.class, this::onRingDeltaPublished)
         .onMessage(BucketsPublished.class, this::onBucketsPublished)
         .onMessage(EndpointsPublished.class, this::onEndpointsPublished)
+        .onMessage(RingCreated.class, this::onRingCreated)
         .onMessage(ProbeReceived.class, this::onProbeReceived)
         .onMessage(InjectPartition.class, this::onInjectPartition)
         .onSignal(ChildFailed.class, this::onChildFailed)
@@ -228,9 +240,9 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     for (int partition = 0; partition < message.ring().partitions(); partition++)
       fences.adopt(partition, message.ring().stamp(partition));
     dependencies.view().publishRing(message.ring());
-    boolean isAlone = message.ring().participants().size() == 1;
-    buckets.tell(new CatalogKeeper.RingKnown(isAlone));
-    access.tell(new CatalogKeeper.RingKnown(isAlone));
+    Set<NodeId> others = new HashSet<>(message.ring().participants());
+    others.remove(dependencies.self().id());
+    tellCatalogs(new CatalogKeeper.RingKnown(Set.copyOf(others)));
     hintBuffers.tell(new HintBuffers.RingChanged(message.ring()));
     antiEntropy.tell(new AntiEntropy.RingChanged(message.ring()));
     transfers.tell(new Transfers.RingChanged(message.ring()));
@@ -244,8 +256,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     hintBuffers.tell(new HintBuffers.PeersChanged(message.peers()));
     antiEntropy.tell(new AntiEntropy.PeersChanged(message.peers()));
     transfers.tell(new Transfers.PeersChanged(message.peers()));
-    buckets.tell(new CatalogKeeper.PeersChanged(message.peers()));
-    access.tell(new CatalogKeeper.PeersChanged(message.peers()));
+    tellCatalogs(new CatalogKeeper.PeersChanged(message.peers()));
     ring.tell(new RingKeeper.PeersChanged(message.peers()));
     ringGossip.tell(new RingGossip.PeersChanged(message.peers()));
     return this;
@@ -253,6 +264,10 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   private Behavior<Command> onRingStatePublished(RingStatePublished message) {
     dependencies.view().publishState(message.state());
+    if (message.state().isBlank()) {
+      catalogs.onNoRing();
+      tellCatalogs(new CatalogKeeper.RingMissing());
+    }
     ringGossip.tell(new RingGossip.RingStateChanged(message.state()));
     return this;
   }
@@ -270,6 +285,16 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private Behavior<Command> onEndpointsPublished(EndpointsPublished message) {
     membership.tell(new PeerMonitor.EndpointsChanged(message.endpoints()));
     return this;
+  }
+
+  private Behavior<Command> onRingCreated(RingCreated message) {
+    tellCatalogs(new CatalogKeeper.RingCreated());
+    return this;
+  }
+
+  private void tellCatalogs(CatalogKeeper.Command message) {
+    buckets.tell(message);
+    access.tell(message);
   }
 
   private Behavior<Command> onInjectPartition(InjectPartition message) {

@@ -103,6 +103,10 @@ public final class NodeServices {
                 peerClients.client(),
                 peerClients.seeds(),
                 new TransferService(view, actors.transfers(), scheduler),
+                () -> {
+                  system.tell(new NodeGuardian.RingCreated());
+                  return actors.catalogs().whenComplete();
+                },
                 scheduler));
     backups =
         new BackupService(

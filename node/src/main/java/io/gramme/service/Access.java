@@ -27,6 +27,15 @@ import java.util.concurrent.CompletionStage;
  */
 public interface Access {
 
+  /** What a node has of the levels and users of its ring. */
+  enum Status {
+    /** The node has no ring. It may be a member that has lost its disk. */
+    NO_RING,
+    /** The node has a ring, or has not read its journal yet. The levels may be the strictest. */
+    UNKNOWN,
+    KNOWN
+  }
+
   /** The result of a check of credentials. */
   sealed interface Identification {}
 
@@ -57,6 +66,9 @@ public interface Access {
 
   /** What applies at this node now. */
   AccessCatalog catalog();
+
+  /** Whether {@link #catalog} has the levels and users of a ring. */
+  Status status();
 
   /**
    * Checks a name and its secret or password. The stage is usually complete when this method

@@ -75,6 +75,12 @@ public final class AccessService implements Access {
   }
 
   @Override
+  public Status status() {
+    if (view.isAccessKnown()) return Status.KNOWN;
+    return view.isStateRead() && view.state().isBlank() ? Status.NO_RING : Status.UNKNOWN;
+  }
+
+  @Override
   public CompletionStage<Identification> identify(String name, String secret, InetAddress address) {
     if (name.equals(User.OPERATOR.name()))
       return done(operator.accepts(secret) ? new Accepted(User.OPERATOR) : new Rejected());

@@ -35,6 +35,12 @@ public interface Admin {
 
   Readiness readiness();
 
+  /**
+   * Whether this node is a member of a ring, and has its users and bucket properties. Other nodes
+   * cannot say what exists in the ring; {@link #readiness} has the reason.
+   */
+  boolean isComplete();
+
   /** Statistics under the names of Riak. The values are numbers, texts or lists. */
   SortedMap<String, Object> stats();
 

@@ -46,9 +46,9 @@ public final class GossipedBuckets implements Buckets {
     return catalog().ofType(type);
   }
 
-  /** Until the catalog is read from disk, only the built-in types exist. */
+  /** Callers ask only a node that {@linkplain Admin#isComplete is complete}. */
   private BucketCatalog catalog() {
-    return view.catalog().orElse(BucketCatalog.EMPTY);
+    return view.catalog().orElseThrow();
   }
 
   @Override

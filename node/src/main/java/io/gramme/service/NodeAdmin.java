@@ -87,14 +87,19 @@ public final class NodeAdmin implements Admin {
   @Override
   public Readiness readiness() {
     List<String> reasons = new ArrayList<>();
-    if (!view.membershipStatus().mayServe()) reasons.add(waiting());
-    if (view.catalog().isEmpty() && (view.ring().isPresent() || !view.isStateRead())) {
-      reasons.add(
-          "the bucket properties are not read from disk yet, or not confirmed by another node");
+    boolean mayServe = view.membershipStatus().mayServe();
+    if (!mayServe) reasons.add(waiting());
+    if (mayServe || view.ring().isPresent()) {
+      if (view.catalog().isEmpty())
+        reasons.add("no other member has confirmed the users and bucket properties of this node");
+      if (!view.isSettled()) reasons.add("the node is looking for the other members of the ring");
     }
-    if (view.ring().isPresent() && !view.isSettled())
-      reasons.add("the node is looking for the other members of the ring");
     return new Readiness(reasons, warnings());
+  }
+
+  @Override
+  public boolean isComplete() {
+    return view.membershipStatus().mayServe() && view.catalog().isPresent();
   }
 
   private List<String> warnings() {

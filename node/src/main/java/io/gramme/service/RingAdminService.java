@@ -9,6 +9,7 @@ import io.gramme.ring.plan.Change;
 import io.gramme.ringstate.RingProtocol;
 import io.gramme.ringstate.SeedClient;
 import io.gramme.tls.NodeTls;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Scheduler;
 
@@ -25,6 +28,9 @@ import org.apache.pekko.actor.typed.Scheduler;
 public final class RingAdminService implements RingAdmin {
 
   private static final String NEXT = "next, on any member: plan, then commit";
+
+  /** Shorter than the time that the creator of a ring waits for a response. */
+  private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(1);
 
   /**
    * The collaborators of the service.
@@ -37,6 +43,7 @@ public final class RingAdminService implements RingAdmin {
    * @param client for nodes without a ring
    * @param seeds the client with which this node joins a ring
    * @param transfers of this node
+   * @param created reports that the ring is new; completes when the node has its empty catalogs
    * @param scheduler of the actor system
    */
   public record Dependencies(
@@ -48,6 +55,7 @@ public final class RingAdminService implements RingAdmin {
       NewNodeClient client,
       SeedClient seeds,
       TransferControl transfers,
+      Supplier<CompletionStage<?>> created,
       Scheduler scheduler) {}
 
   private final Dependencies dependencies;
@@ -75,7 +83,19 @@ public final class RingAdminService implements RingAdmin {
               if (result instanceof AdminResult.Done)
                 dependencies.view().tls().ifPresent(NodeTls::onRingCreated);
               return result;
-            });
+            })
+        .thenCompose(this::opened);
+  }
+
+  /** Waits until the node of a new ring serves, so that the next command is not rejected. */
+  private CompletionStage<AdminResult> opened(AdminResult result) {
+    if (!(result instanceof AdminResult.Done)) return done(result);
+    return dependencies
+        .created()
+        .get()
+        .thenApply(complete -> result)
+        .toCompletableFuture()
+        .completeOnTimeout(result, OPEN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override
@@ -286,7 +306,9 @@ public final class RingAdminService implements RingAdmin {
       byte[] snapshot = Base64.getDecoder().decode(text);
       return keeper
           .ask(replyTo -> new RingProtocol.Adopt(snapshot, replyTo))
-          .thenApply(reply -> reply.result(taken -> message("this node has accepted the ring")));
+          .thenApply(reply -> reply.result(taken -> message("this node has accepted the ring")))
+          // Only the node that creates a ring sends a charter.
+          .thenCompose(this::opened);
     }
     Optional<NodeDescriptor> newNode =
         tree.get("newcomer") instanceof Map<?, ?> descriptor

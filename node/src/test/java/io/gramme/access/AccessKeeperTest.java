@@ -83,7 +83,7 @@ class AccessKeeperTest {
     AccessCatalog changed = next(published);
     assertThat(changed.user("shop").orElseThrow().accepts("secret")).isTrue();
     kit.stop(keeper);
-    start(true);
+    start(true).tell(new RingKnown(Set.of()));
     assertThat(next(published)).isEqualTo(changed);
   }
 
@@ -255,7 +255,8 @@ class AccessKeeperTest {
   @Test
   void doesNotApplyEntriesOfIncompleteJournalBeforePeerConfirmsThem() {
     ActorRef<CatalogKeeper.Command> keeper = start(false);
-    keeper.tell(new RingKnown(false));
+    keeper.tell(new RingKnown(Set.of(BOB)));
+    keeper.tell(new PeersChanged(bob(false)));
     change(keeper, ADD_SHOP);
     assertThat(operator.expectMessageClass(Refused.class).reason()).contains("has not received");
     assertThat(published).isEmpty();
@@ -268,7 +269,7 @@ class AccessKeeperTest {
   void appliesEntriesOfNewNodeWhenAllPeersHaveReleasedVersion() {
     ActorRef<CatalogKeeper.Command> keeper = start(false);
     formats.put(BOB, RELEASED);
-    keeper.tell(new RingKnown(false));
+    keeper.tell(new RingKnown(Set.of(BOB)));
     keeper.tell(new PeersChanged(bob(true)));
     assertThat(next(published)).isEqualTo(AccessCatalog.EMPTY);
   }
@@ -279,8 +280,7 @@ class AccessKeeperTest {
     ActorRef<CatalogKeeper.Command> keeper = startAlone();
     kit.stop(keeper);
     long before = writerIds.get();
-    start(true);
-    next(published);
+    startAlone();
     assertThat(writerIds.get()).isEqualTo(before + 1);
   }
 
@@ -302,7 +302,7 @@ class AccessKeeperTest {
 
   private ActorRef<CatalogKeeper.Command> startAlone() {
     ActorRef<CatalogKeeper.Command> keeper = start(true);
-    keeper.tell(new RingKnown(true));
+    keeper.tell(new RingKnown(Set.of()));
     assertThat(next(published)).isEqualTo(AccessCatalog.EMPTY);
     return keeper;
   }

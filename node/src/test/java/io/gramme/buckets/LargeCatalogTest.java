@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.awaitility.Awaitility;
@@ -72,6 +73,7 @@ class LargeCatalogTest {
                   new BucketKeeper.Dependencies(
                       id, clock, () -> false, true, now -> catalog = now)),
               BucketKeeper.PATH);
+      keeper.tell(new CatalogKeeper.RingKnown(Set.of()));
     }
 
     void connectTo(Host other) {

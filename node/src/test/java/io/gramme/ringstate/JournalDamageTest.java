@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -191,6 +192,7 @@ class JournalDamageTest {
                       () -> false,
                       true,
                       now -> catalog = Optional.of(now))));
+      buckets.tell(new CatalogKeeper.RingKnown(Set.of()));
       ring =
           kit.spawn(
               RingKeeper.create(

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -180,9 +181,12 @@ class JournalErrorsTest {
 
   private ActorRef<CatalogKeeper.Command> startBuckets() {
     HybridClock clock = new HybridClock(() -> 1_000, 1_000);
-    return kit.spawn(
-        BucketKeeper.create(
-            new BucketKeeper.Dependencies(ANN, clock, isDiskFull::get, true, catalogs::add)));
+    ActorRef<CatalogKeeper.Command> keeper =
+        kit.spawn(
+            BucketKeeper.create(
+                new BucketKeeper.Dependencies(ANN, clock, isDiskFull::get, true, catalogs::add)));
+    keeper.tell(new CatalogKeeper.RingKnown(Set.of()));
+    return keeper;
   }
 
   private ActorRef<RingProtocol.Command> startRing() {

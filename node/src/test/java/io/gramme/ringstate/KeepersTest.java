@@ -147,7 +147,7 @@ class KeepersTest {
 
   @Test
   void publishesCatalogOfDamagedJournalWhenPeerConfirmsIt() {
-    ActorRef<CatalogKeeper.Command> keeper = startBuckets(kit, false);
+    ActorRef<CatalogKeeper.Command> keeper = startBesideBob(kit, false);
     keeper.tell(new Entries(List.of(FROM_BOB), BOB, 1));
     keeper.tell(new Compare(1, peer.getRef()));
     Entries mine = peer.receiveMessage();
@@ -158,29 +158,41 @@ class KeepersTest {
   }
 
   @Test
-  void publishesCatalogOfDamagedJournalAfterTimeoutWithoutPeer() {
+  void publishesOnlyCatalogOfWholeJournalAfterTimeoutWithoutPeer() {
+    assertThat(publishedAfterTimeout(false)).isEmpty();
+    assertThat(publishedAfterTimeout(true)).containsExactly(BucketCatalog.EMPTY);
+  }
+
+  private List<BucketCatalog> publishedAfterTimeout(boolean isJournalWhole) {
     ActorTestKit withoutTimers =
         ActorTestKit.create("alone", ManualTime.config().withFallback(CONFIG));
     try {
-      ActorRef<CatalogKeeper.Command> keeper = startBuckets(withoutTimers, false);
+      ActorRef<CatalogKeeper.Command> keeper = startBesideBob(withoutTimers, isJournalWhole);
       TestProbe<Entries> asker = withoutTimers.createTestProbe();
       keeper.tell(new Compare(1, asker.getRef()));
       asker.receiveMessage();
-      ManualTime.get(withoutTimers.system()).timePasses(Duration.ofSeconds(10));
-      keeper.tell(new CatalogKeeper.RingKnown(false));
+      assertThat(catalogs).isEmpty();
+      ManualTime.get(withoutTimers.system()).timePasses(Duration.ofMinutes(1));
       keeper.tell(new Compare(2, asker.getRef()));
       asker.receiveMessage();
-      assertThat(catalogs).isEmpty();
-      ManualTime.get(withoutTimers.system()).timePasses(Duration.ofSeconds(10));
-      assertThat(next(catalogs)).isEqualTo(BucketCatalog.EMPTY);
+      return List.copyOf(catalogs);
     } finally {
       withoutTimers.shutdownTestKit();
     }
   }
 
   @Test
+  void sendsItsDigestToPeerThatWaitsForIt() {
+    TestProbe<CatalogKeeper.Command> asker = kit.createTestProbe();
+    ActorRef<CatalogKeeper.Command> keeper = startBesideBob(kit, false);
+    long digest = BucketCatalog.EMPTY.digest();
+    keeper.tell(new Compare(digest, asker.getRef().narrow(), true, true));
+    asker.expectMessage(new Compare(digest, keeper.narrow(), true, false));
+  }
+
+  @Test
   void publishesCatalogOfNewNodeThatIsOnlyMember() {
-    startBuckets(kit, false).tell(new CatalogKeeper.RingKnown(true));
+    startBuckets(kit, false).tell(new CatalogKeeper.RingKnown(Set.of()));
     assertThat(next(catalogs)).isEqualTo(BucketCatalog.EMPTY);
   }
 
@@ -212,7 +224,18 @@ class KeepersTest {
   }
 
   private ActorRef<CatalogKeeper.Command> startBuckets() {
-    return startBuckets(kit, true);
+    ActorRef<CatalogKeeper.Command> keeper = startBuckets(kit, true);
+    keeper.tell(new CatalogKeeper.RingKnown(Set.of()));
+    return keeper;
+  }
+
+  /** The probes of the kit have the address of Bob. Cat is a member that does not respond. */
+  private ActorRef<CatalogKeeper.Command> startBesideBob(ActorTestKit kit, boolean isJournalWhole) {
+    ActorRef<CatalogKeeper.Command> keeper = startBuckets(kit, isJournalWhole);
+    Peers.Peer bob = new Peers.Peer(BOB, "pekko://" + kit.system().name(), false);
+    keeper.tell(new CatalogKeeper.RingKnown(Set.of(BOB, new NodeId("cat"))));
+    keeper.tell(new CatalogKeeper.PeersChanged(new Peers(Map.of(BOB, bob))));
+    return keeper;
   }
 
   private ActorRef<CatalogKeeper.Command> startBuckets(ActorTestKit kit, boolean isJournalWhole) {

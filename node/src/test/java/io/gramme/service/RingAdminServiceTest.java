@@ -52,7 +52,16 @@ class RingAdminServiceTest {
   private final RingAdminService service =
       new RingAdminService(
           new RingAdminService.Dependencies(
-              ANN, 16, 3, view, keeper.ref(), others, others, others, kit.scheduler()));
+              ANN,
+              16,
+              3,
+              view,
+              keeper.ref(),
+              others,
+              others,
+              others,
+              () -> CompletableFuture.completedStage(null),
+              kit.scheduler()));
 
   private static NodeDescriptor descriptor(String id) {
     return new NodeDescriptor(new NodeId(id), 100, "", id + ":8098", "d-" + id, 7);

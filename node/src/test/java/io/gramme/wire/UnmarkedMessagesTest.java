@@ -33,7 +33,7 @@ class UnmarkedMessagesTest {
       Admission: Ask ChangeBounds Observe
       AntiEntropy: BucketsChanged Compare PeersChanged RingChanged
       BucketKeeper: Change Reset
-      CatalogKeeper: PeersChanged RingKnown
+      CatalogKeeper: PeersChanged RingCreated RingKnown RingMissing
       Coordinators: ChangeLimits PeersChanged Read Write
       HintBuffers: DamageFound PeersChanged PendingRepairFound RingChanged TargetChanged TargetCounted
       HintProtocol: CreateHintedVersion RequireRepair

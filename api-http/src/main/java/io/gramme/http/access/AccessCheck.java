@@ -44,6 +44,13 @@ public final class AccessCheck {
       Response.text(503, "overloaded: the node cannot check users now; try again\n")
           .with("Retry-After", "1");
 
+  private static final Response CLOSED =
+      Response.text(
+              503,
+              "not ready: this node does not have the users and security levels of its ring, and"
+                  + " serves only the operator on its host; use another node\n")
+          .with("Retry-After", "1");
+
   private final Access access;
   private final Supplier<NodeLevel> nodes;
   private final Predicate<String> isMember;
@@ -72,6 +79,7 @@ public final class AccessCheck {
 
   /** Whether all clients may send all requests. Then no request needs a check. */
   public boolean isOff() {
+    if (access.status() != Access.Status.KNOWN) return false;
     SecurityLevels levels = access.catalog().levels();
     audit.evaluates(levels.access() != AccessLevel.OFF);
     return levels.access() == AccessLevel.OFF
@@ -84,11 +92,15 @@ public final class AccessCheck {
    * node has not seen lately.
    */
   public CompletionStage<Result> check(Request head) {
+    // The status is read first: the levels are published before it.
+    Access.Status status = access.status();
     AccessCatalog catalog = access.catalog();
     SecurityLevels levels = catalog.levels();
     Optional<Requirement> entry = RoutePermissions.of(head);
     Requirement needs = entry.orElse(Requirement.ANY_USER);
     if (needs.sender() == Sender.ANYONE) return allowed(head);
+    if (new ClosedNode(status, nodes.get()).requiresProof(head, needs))
+      return checkProof(head, needs);
     boolean isEnforced = levels.access() == AccessLevel.ENFORCE;
     Peer peer = head.client().peer();
     if (!peer.isEncrypted() && (isEnforced || levels.clients() == ClientLevel.REQUIRE)) {
@@ -109,6 +121,25 @@ public final class AccessCheck {
               Client client = new Caller.Identified(head.client(), caller, isObserver);
               return new Result(
                   head.with(head.body(), client), isBinding ? refusal : Optional.empty());
+            });
+  }
+
+  /** Accepts only a node with its certificate, and the operator with the secret of this start. */
+  private CompletionStage<Result> checkProof(Request head, Requirement needs) {
+    Peer peer = head.client().peer();
+    if (!peer.isEncrypted() && nodes.get() != NodeLevel.OFF)
+      return CompletableFuture.completedStage(new Result(head, Optional.of(CLOSED)));
+    return callerOf(head, peer, needs)
+        .thenApply(
+            caller -> {
+              boolean isProven =
+                  caller instanceof Caller.OfNode
+                      || caller instanceof Caller.Known known
+                          && known.proof() == Caller.Proof.OPERATOR;
+              Client client = new Caller.Identified(head.client(), caller, isProven);
+              return new Result(
+                  head.with(head.body(), client),
+                  isProven ? refusal(access.catalog(), caller, needs) : Optional.of(CLOSED));
             });
   }
 

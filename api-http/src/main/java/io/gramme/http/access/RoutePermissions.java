@@ -94,20 +94,26 @@ public final class RoutePermissions {
       case "riak" -> oldForm(head, path);
       // The target of OPTIONS *.
       case "*" -> Optional.of(Requirement.ANY_USER);
-      default -> system(head, path);
+      default -> system(head);
     };
   }
 
   /** The segments are joined again, because the router does not distinguish encoded slashes. */
-  private static Optional<Requirement> system(Request head, List<Segment> path) {
-    String name = path.stream().map(Segment::text).collect(Collectors.joining("/", "/", ""));
+  static String name(Request head) {
+    return head.target().segments().stream()
+        .map(Segment::text)
+        .collect(Collectors.joining("/", "/", ""));
+  }
+
+  private static Optional<Requirement> system(Request head) {
+    String name = name(head);
     return ROWS.stream()
         .filter(row -> row.matches(name))
         .findFirst()
         .map(row -> isRead(head) ? row.read() : row.change());
   }
 
-  private static boolean isRead(Request head) {
+  static boolean isRead(Request head) {
     return head.isRead() || head.method().equals("OPTIONS");
   }
 

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /** The routes of one port, and the host names for which it serves them. Thread-safe. */
 public final class PortRoutes {
 
-  private static final Set<String> DATA = Set.of("buckets", "types", "riak");
+  static final Set<String> DATA = Set.of("buckets", "types", "riak");
 
   /** The first path segments that clients may use. The star is the target of {@code OPTIONS *}. */
   private static final Set<String> CLIENTS = Set.of("", "*", "ping", "health", "openapi.json");

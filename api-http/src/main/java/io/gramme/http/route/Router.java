@@ -48,6 +48,11 @@ public final class Router {
 
   private static final String OLD_BUCKET_METHODS = "HEAD, GET, POST, PUT";
 
+  /** The beginnings of the paths, beside those of data, whose content belongs to the ring. */
+  private static final List<String> OF_THE_RING =
+      List.of("/admin/bucket-types", "/admin/users", "/admin/grants", "/admin/security");
+
+  private final Admin admin;
   private final Buckets buckets;
   private final ObjectResource objects;
   private final DataTypeResource dataTypes;
@@ -72,7 +77,7 @@ public final class Router {
       boolean hasPage,
       Limits limits,
       MemoryBudget memory) {
-    Admin admin = services.admin();
+    this.admin = services.admin();
     this.listing = new ListingResource(services.listing(), limits, memory.responses());
     this.buckets = services.buckets();
     this.objects = new ObjectResource(services.store(), limits);
@@ -112,7 +117,9 @@ public final class Router {
     if (problem.isPresent()) return DeferredResponse.now(problem.get());
     if (request.target() == RequestTarget.NO_PATH) return system.server(request);
     if (path.isEmpty()) return system.resources(request);
-    return switch (path.get(0).text()) {
+    String first = path.get(0).text();
+    if (PortRoutes.DATA.contains(first) && !admin.isComplete()) return system.incomplete();
+    return switch (first) {
       case "types" -> types(request, path);
       case "buckets" ->
           plain(request, path.subList(1, path.size()), Form.PLAIN, Bucket.DEFAULT_TYPE);
@@ -127,6 +134,8 @@ public final class Router {
 
   private DeferredResponse system(Request request, List<Segment> path) {
     String name = path.stream().map(Segment::text).collect(Collectors.joining("/", "/", ""));
+    if (!admin.isComplete() && OF_THE_RING.stream().anyMatch(name::startsWith))
+      return system.incomplete();
     String route = name.startsWith(OperatorsPage.PATH + "/") ? OperatorsPage.PATH : name;
     DeferredResponse deferred = table.getOrDefault(route, unknown -> notFound()).apply(request);
     return audit.changed(request, name, deferred);

@@ -1,5 +1,6 @@
 package io.gramme.http.system;
 
+import io.gramme.coordination.Refusal;
 import io.gramme.http.access.AccessCheck;
 import io.gramme.http.access.SecurityCounts;
 import io.gramme.http.admin.DeprecatedFields;
@@ -9,6 +10,7 @@ import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.MemoryBudget;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.object.RefusalResponse;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import io.gramme.model.Excerpt;
@@ -138,6 +140,13 @@ public final class SystemResource {
         });
   }
 
+  /** The response to a request for what this node cannot know yet. */
+  public DeferredResponse incomplete() {
+    List<String> reasons = admin.readiness().reasons();
+    String reason = reasons.isEmpty() ? "this node is starting" : reasons.get(0);
+    return DeferredResponse.now(new RefusalResponse(new Refusal.NotReady(reason)).response());
+  }
+
   /** {@code /openapi.json}: the description of all routes that Riak does not have. */
   public DeferredResponse openApi(Request request) {
     return read(request, () -> new Response(200, Response.JSON, List.of(), OPEN_API));
@@ -150,6 +159,7 @@ public final class SystemResource {
 
   /** {@code /admin/members}. */
   public DeferredResponse members(Request request) {
+    if (admin.ringEpoch() == 0) return incomplete();
     return read(request, () -> Response.json(200, admin.members()));
   }
 

@@ -10,6 +10,7 @@ import io.gramme.access.Permission;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.Network;
+import io.gramme.service.Access;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +57,65 @@ class AccessCheckTest {
     assertThat(check.isOff()).isFalse();
     access.levels(NodeLevel.OFF, ClientLevel.ACCEPT, AccessLevel.WATCH);
     assertThat(check.isOff()).isFalse();
+  }
+
+  private void forgetLevels(Access.Status status, NodeLevel nodes) {
+    access.levels(nodes, ClientLevel.ACCEPT, AccessLevel.OFF);
+    access.status(status);
+  }
+
+  @Test
+  void servesOnlyHealthChecksPeersAndOperatorUntilLevelsAreKnown() {
+    forgetLevels(Access.Status.UNKNOWN, NodeLevel.SPEAK);
+    assertThat(check.isOff()).isFalse();
+    for (String path : List.of(KEY, "/", "/admin/ring", "/metrics", "/internal/self", "/other"))
+      for (String method : List.of("GET", "POST")) {
+        assertThat(
+                refusal(Senders.request(method, path, false, ""))
+                    .orElseThrow()
+                    .header("Retry-After"))
+            .contains("1");
+        assertThat(status(Senders.request(method, path))).isEqualTo(503);
+        assertThat(status(Senders.request(method, path, Senders.as("shop")))).isEqualTo(503);
+      }
+    assertThat(status(Senders.request("GET", "/health/ready", false, ""))).isEqualTo(200);
+    assertThat(status(certified("/internal/self", "gramme:node:ann"))).isEqualTo(200);
+    assertThat(status(certified("/internal/replica", "gramme:node:new"))).isEqualTo(403);
+    assertThat(status(certified("/admin/ring", "gramme:node:ann"))).isEqualTo(503);
+    String commit = "/admin/ring/commit";
+    assertThat(status(Senders.request("POST", commit, Senders.as("operator")))).isEqualTo(200);
+    assertThat(
+            status(
+                Senders.request("POST", commit, "Authorization", Senders.basic("operator:wrong"))))
+        .isEqualTo(503);
+    assertThat(status(Senders.request("POST", commit, false, "", Senders.as("operator"))))
+        .isEqualTo(503);
+  }
+
+  @Test
+  void servesPeersWithoutCertificateWhereTheyCanHaveNone() {
+    forgetLevels(Access.Status.UNKNOWN, NodeLevel.ACCEPT);
+    assertThat(status(Senders.request("GET", "/internal/self", false, ""))).isEqualTo(200);
+    assertThat(status(Senders.request("POST", "/internal/ring", false, ""))).isEqualTo(503);
+    forgetLevels(Access.Status.UNKNOWN, NodeLevel.OFF);
+    assertThat(status(Senders.request("POST", "/internal/ring", false, ""))).isEqualTo(200);
+    assertThat(status(Senders.request("GET", "/admin/plan", false, ""))).isEqualTo(503);
+    assertThat(status(Senders.request("GET", "/admin/plan", false, "", Senders.as("operator"))))
+        .isEqualTo(200);
+  }
+
+  /** A member with a lost disk would pass a forged ring on to its peers. */
+  @Test
+  void acceptsOnlyCreateAndJoinFromStrangersAtNodeWithCertificateAndWithoutRing() {
+    forgetLevels(Access.Status.NO_RING, NodeLevel.SPEAK);
+    for (String path :
+        List.of("/internal/ring", "/internal/cut", "/admin/ring/changes", "/admin/transfers/pause"))
+      assertThat(status(Senders.request("POST", path))).as(path).isEqualTo(503);
+    assertThat(status(Senders.request("POST", "/internal/ring", true, "gramme:node:new")))
+        .isEqualTo(200);
+    assertThat(status(Senders.request("POST", "/admin/ring/create"))).isEqualTo(200);
+    assertThat(status(Senders.request("POST", "/admin/ring/join"))).isEqualTo(200);
+    assertThat(status(Senders.request("GET", "/internal/self"))).isEqualTo(200);
   }
 
   @Test

@@ -31,11 +31,23 @@ public final class FixedAccess implements Access {
   private volatile AccessCatalog catalog = AccessCatalog.EMPTY;
   private volatile NodeLevel nodes = NodeLevel.OFF;
 
+  private volatile Status status = Status.KNOWN;
+
   /** Sets the levels. */
   public void levels(NodeLevel ofNodes, ClientLevel clients, AccessLevel access) {
     nodes = ofNodes;
     catalog =
         new AccessCatalog(new SecurityLevels(clients, access), new HashMap<>(catalog.users()));
+  }
+
+  /** Sets what the node has of the levels and users. */
+  public void status(Status now) {
+    status = now;
+  }
+
+  @Override
+  public Status status() {
+    return status;
   }
 
   /** The level of the nodes. */
@@ -69,6 +81,8 @@ public final class FixedAccess implements Access {
 
   @Override
   public CompletionStage<Identification> identify(String name, String secret, InetAddress address) {
+    if (name.equals(User.OPERATOR.name()) && secret.equals(secretOf(name)))
+      return CompletableFuture.completedStage(new Accepted(User.OPERATOR));
     return CompletableFuture.completedStage(
         catalog
             .user(name)

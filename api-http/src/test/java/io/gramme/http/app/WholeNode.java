@@ -59,7 +59,6 @@ public final class WholeNode {
 
   private WholeNode(Path directory, String settings) throws Exception {
     int port = freePort();
-    address = "127.0.0.1:" + port;
     Config config =
         ConfigFactory.parseString(settings)
             .withFallback(
@@ -78,6 +77,7 @@ public final class WholeNode {
                         "gramme.artery.base-port",
                         ReservedPorts.next())))
             .withFallback(Configuration.load());
+    address = "127.0.0.1:" + config.getInt("gramme.http.port");
     RingHttpClient client = new RingHttpClient(probe);
     SteadyClock clock = Node.clock(config, clocks::latest);
     node =

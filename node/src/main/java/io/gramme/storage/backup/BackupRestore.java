@@ -17,6 +17,7 @@ import io.gramme.storage.files.FileThrottle;
 import io.gramme.storage.files.OwnerOnly;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.journal.JournalCopy;
+import io.gramme.storage.journal.PartialMark;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -34,7 +35,8 @@ import java.util.stream.Stream;
  *
  * <p>The restored directory has a new id and a new incarnation, so no dot is used twice. Its start
  * count exceeds all earlier ones, so peers accept it as the latest. A full repair is pending, so
- * its "not found" does not count until it was compared with its peers.
+ * its "not found" does not count until it was compared with its peers. Its users and bucket
+ * properties may be outdated, so the journal has a {@link PartialMark}.
  *
  * <p>The identity is written last. The node does not start on a database without an identity, so a
  * partial restore is never used.
@@ -72,6 +74,20 @@ public record BackupRestore(Path manifest, Path root) {
   }
 
   /**
+   * Lets the restored node serve with the users and bucket properties of its backup, without a
+   * confirmation by a member. No member has later ones after a restore of all nodes.
+   *
+   * @throws StorageFailedException if the disk fails
+   */
+  public void trustJournal() {
+    try {
+      new PartialMark(root).clear();
+    } catch (IOException e) {
+      throw new StorageFailedException("restoring " + root + ": " + e, e);
+    }
+  }
+
+  /**
    * Like {@link #restore}, but links the tables if possible, which needs no disk space. Only for
    * reading the records.
    */
@@ -95,6 +111,7 @@ public record BackupRestore(Path manifest, Path root) {
         requireUsable(backup);
         requireRepair(backup, startCount(backup, now));
         ReapMarkFile.create(root);
+        new PartialMark(root).set();
         writeIdentity(root.resolve("hints"), backup, startCount(backup, now), randomness);
         writeIdentity(root, backup, startCount(backup, now), randomness);
         Files.delete(root.resolve(MARKER));

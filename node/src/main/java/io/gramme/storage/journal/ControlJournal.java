@@ -48,17 +48,19 @@ public record ControlJournal(Path root, DataDirectory directory) {
    * Checks the files, and replaces a damaged journal. Call it before the journal is opened.
    *
    * @return whether the journal has every event that this node received from the ring; false for a
-   *     new directory
+   *     new directory. Then the {@link PartialMark} is set
    * @throws StorageFailedException if the files cannot be read or replaced
    */
   public boolean isWhole() {
     try {
       Path snapshots = root.resolve(JournalCopy.SNAPSHOTS);
       List<String> damages = new ArrayList<>();
+      if (isNew()) mark().set();
       journalDamage().ifPresent(damages::add);
       damages.addAll(
           new SnapshotFolder(snapshots)
               .check(new DamagedFolder(snapshots).asideName(directory.startCount())));
+      if (!damages.isEmpty()) mark().set();
       for (String damage : damages) LOG.error("The journal is damaged: {}", damage);
       if (!damages.isEmpty())
         LOG.error(
@@ -102,6 +104,7 @@ public record ControlJournal(Path root, DataDirectory directory) {
 
   /** Combines the undamaged entries of the copy and of the journal. The journal is newer. */
   private void makeSuccessor(DamagedFolder journal) throws IOException {
+    mark().set();
     Path successor = journal.successor();
     new DurableFolder(successor).delete();
     OwnerOnly.createDirectory(successor);
@@ -166,6 +169,10 @@ public record ControlJournal(Path root, DataDirectory directory) {
       LOG.warn("Cannot copy the journal to {}: {}", copy(), e.toString());
       next.delete();
     }
+  }
+
+  private PartialMark mark() {
+    return new PartialMark(root);
   }
 
   private Path journal() {

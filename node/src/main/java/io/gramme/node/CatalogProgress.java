@@ -1,0 +1,57 @@
+package io.gramme.node;
+
+import io.gramme.service.NodeView;
+import io.gramme.storage.journal.PartialMark;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Records on disk whether the node has the users and bucket properties of a ring. Thread-safe. */
+final class CatalogProgress {
+  private static final Logger LOG = LoggerFactory.getLogger(CatalogProgress.class);
+
+  private final NodeView view;
+  private final PartialMark mark;
+  private final Executor blocking;
+  private final CompletableFuture<Void> complete = new CompletableFuture<>();
+
+  CatalogProgress(NodeView view, PartialMark mark, Executor blocking) {
+    this.view = view;
+    this.mark = mark;
+    this.blocking = blocking;
+  }
+
+  /** The journal has no ring. Earlier versions set no mark for it. */
+  void onNoRing() {
+    blocking.execute(this::store);
+  }
+
+  /** One of the catalogs is in the view. */
+  void onPublished() {
+    if (!complete.isDone() && isComplete()) blocking.execute(this::store);
+  }
+
+  /** Completes when the node has both catalogs. */
+  CompletionStage<Void> whenComplete() {
+    return complete.minimalCompletionStage();
+  }
+
+  private boolean isComplete() {
+    return view.catalog().isPresent();
+  }
+
+  /** Stores the current state, so that two changes in a row cannot overtake each other. */
+  private synchronized void store() {
+    boolean isComplete = isComplete();
+    try {
+      if (isComplete) mark.clear();
+      else mark.set();
+    } catch (IOException e) {
+      LOG.error("Cannot record whether the journal is complete: {}", e.toString());
+    }
+    if (isComplete) complete.complete(null);
+  }
+}
