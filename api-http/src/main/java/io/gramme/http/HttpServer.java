@@ -25,6 +25,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -37,12 +39,16 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
  * @param settings the settings of the server
  * @param services the services of the node
  * @param certificates the certificate of the node; without one, the server accepts only plain HTTP
+ * @param ports the ports of the process
+ * @param isRestarting whether another server follows when the actor system ends
  */
 public record HttpServer(
     ActorSystem<?> system,
     HttpSettings settings,
     Services services,
-    Optional<Certificates> certificates) {
+    Optional<Certificates> certificates,
+    HttpPorts ports,
+    BooleanSupplier isRestarting) {
 
   /** The part of the shutdown timeout that is left for the delivery of the last responses. */
   private static final Duration DELIVERY_TIME = Duration.ofMillis(500);
@@ -53,7 +59,7 @@ public record HttpServer(
   /**
    * Starts to listen at the client port, and at the operator port if there is one. The stage fails
    * if an address is in use. At shutdown, the server first stops to accept connections and then
-   * waits for the requests in flight.
+   * waits for the requests in flight. At a restart, the ports stay open.
    *
    * @return the binding of the client port
    */
@@ -136,35 +142,52 @@ public record HttpServer(
       Optional<ServerTls> tls,
       PlainRequests plainRequests) {
     SlowRequests slow = services.admin().slowRequests();
-    return new Listener(system, settings.listener(), handler, tls, plainRequests, slow)
-        .bind(host.text(), port)
-        .thenApply(binding -> closedAtShutdown(binding, handler.inFlight()));
+    Listener listener =
+        new Listener(system, settings.listener(), handler, tls, plainRequests, slow);
+    return ports
+        .bind(listener, host, port)
+        .thenApply(binding -> endedWithSystem(binding, handler.inFlight()));
   }
 
   /**
-   * Waits for the requests in flight. Then each connection closes when it has sent its last
-   * response; the server does not wait for clients that leave their side open.
+   * Waits for the requests in flight, and responds with 503 to those that take too long. The server
+   * does not wait for clients that leave their side open. Only the first task asks whether the node
+   * restarts, so that both tasks agree.
    */
-  private Binding closedAtShutdown(Binding binding, RequestsInFlight inFlight) {
+  private Binding endedWithSystem(Binding binding, RequestsInFlight inFlight) {
+    AtomicBoolean isKept = new AtomicBoolean();
     CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
-    shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "http-unbind", binding::unbind);
+    shutdown.addTask(
+        CoordinatedShutdown.PhaseServiceUnbind(),
+        "http-unbind",
+        () -> {
+          isKept.set(isRestarting.getAsBoolean());
+          return isKept.get()
+              ? CompletableFuture.completedStage(Done.getInstance())
+              : binding.unbind();
+        });
     shutdown.addTask(
         CoordinatedShutdown.PhaseServiceRequestsDone(),
         "http-end",
-        () ->
-            inFlight
-                .whenFinished()
-                .toCompletableFuture()
-                .completeOnTimeout(
-                    null,
-                    settings.shutdownTimeout().minus(DELIVERY_TIME).toMillis(),
-                    TimeUnit.MILLISECONDS)
-                .thenCompose(finished -> binding.end())
-                .toCompletableFuture()
-                .completeOnTimeout(
-                    Done.getInstance(),
-                    settings.shutdownTimeout().toMillis(),
-                    TimeUnit.MILLISECONDS));
+        () -> {
+          Duration limit = settings.shutdownTimeout();
+          Duration forRequests = limit.minus(DELIVERY_TIME);
+          CompletableFuture.delayedExecutor(forRequests.toMillis(), TimeUnit.MILLISECONDS)
+              .execute(binding::giveUp);
+          // From now on, each response closes its connection.
+          CompletionStage<Void> finished = within(forRequests, inFlight.whenFinished(), null);
+          return within(
+              limit,
+              isKept.get() ? binding.pause() : finished.thenCompose(all -> binding.end()),
+              Done.getInstance());
+        });
     return binding;
+  }
+
+  private static <T> CompletionStage<T> within(
+      Duration limit, CompletionStage<T> stage, T otherwise) {
+    return stage
+        .toCompletableFuture()
+        .completeOnTimeout(otherwise, limit.toMillis(), TimeUnit.MILLISECONDS);
   }
 }

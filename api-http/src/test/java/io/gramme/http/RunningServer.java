@@ -63,7 +63,13 @@ final class RunningServer implements AutoCloseable {
   private final Optional<SSLContext> user = protection.map(Protection::user);
   private Optional<RawConnection> kept = Optional.empty();
 
-  private RunningServer(String overrides) {
+  private final String overrides;
+  private final HttpPorts ports;
+  private volatile boolean isRestarting;
+
+  private RunningServer(String overrides, HttpPorts ports) {
+    this.overrides = overrides;
+    this.ports = ports;
     Config config =
         ConfigFactory.parseString(
                 protection.map(Protection::certificate).orElse("gramme.tls.dir = \"\"\n")
@@ -82,7 +88,8 @@ final class RunningServer implements AutoCloseable {
 
   private Binding bound(Config config) {
     HttpSettings settings = HttpSettings.from(config);
-    return new HttpServer(system, settings, services(settings), certificates)
+    return new HttpServer(
+            system, settings, services(settings), certificates, ports, () -> isRestarting)
         .bind()
         .toCompletableFuture()
         .join();
@@ -103,11 +110,23 @@ final class RunningServer implements AutoCloseable {
   }
 
   static RunningServer start() {
-    return new RunningServer("");
+    return with("");
   }
 
   static RunningServer with(String overrides) {
-    return new RunningServer(overrides);
+    return new RunningServer(overrides, new HttpPorts());
+  }
+
+  /** Begins to end the actor system as a node does that restarts it. */
+  void beginRestart() {
+    isRestarting = true;
+    system.terminate();
+  }
+
+  /** The server of the next actor system, after {@link #beginRestart}. */
+  RunningServer next() {
+    close();
+    return new RunningServer(overrides, ports);
   }
 
   /** All paths in the table of routes. */

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -81,8 +82,9 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
    * @param subscriber receives the peers when one appears, disappears or moves
    * @param self receives this node's own answer to probes when it changes
    * @param lastAnswers receives the last answer of each peer when one changes
-   * @param ready runs once, when there is a ring and all reachable peers had time to detect this
-   *     node
+   * @param isNewRing whether the ring was created since this node started
+   * @param ready runs once, when there is a ring, all reachable peers had time to detect this node,
+   *     and the {@link ClusterWait} is over
    * @param restart restarts the actor system
    */
   public record Dependencies(
@@ -97,6 +99,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
       Consumer<Peers> subscriber,
       Consumer<ProbeAnswer> self,
       Consumer<SortedMap<NodeId, ProbeAnswer>> lastAnswers,
+      BooleanSupplier isNewRing,
       Runnable ready,
       Runnable restart) {}
 
@@ -130,6 +133,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
 
   private int turn;
   private int rounds;
+  private ClusterWait clusterWait = ClusterWait.NONE;
   private boolean isReady;
 
   public static Behavior<Command> create(Dependencies dependencies) {
@@ -235,7 +239,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
             now());
     apply(bootstrap.onProbes(results));
     publish();
-    checkReady();
+    checkReady(results);
     boolean isWhole = isReady && results.isWhole(bootstrap.clusterId());
     Duration pause =
         isWhole
@@ -246,11 +250,13 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   }
 
   /** A node with reachable peers is ready after one of them has accepted it. */
-  private void checkReady() {
+  private void checkReady(Bootstrap.ProbeResults results) {
     PeerEndpoints known = peerTable.endpoints();
     if (known.epoch() == 0 || isReady) return;
     boolean isAccepted = known.mayJoin() || published.reachable().isEmpty();
+    clusterWait = clusterWait.onProbes(results);
     if (++rounds < ROUNDS_BEFORE_READY || !isAccepted) return;
+    if (!clusterWait.isOver(results, bootstrap, dependencies.isNewRing().getAsBoolean())) return;
     isReady = true;
     dependencies.ready().run();
   }

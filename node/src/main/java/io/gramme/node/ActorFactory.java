@@ -284,6 +284,7 @@ final class ActorFactory {
               dependencies.view().publishProbeAnswers(answers);
               gossip.tell(new RingGossip.PeersAnswered(answers.values()));
             },
+            dependencies.view()::isNewRing,
             dependencies.view()::publishSettled,
             dependencies.restart()));
   }

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** One running node without its HTTP server: the data directory, the actors, and their services. */
@@ -78,6 +79,7 @@ public final class Node {
   private final DataDirectory directory;
   private final DataDirectory hints;
   private final ControlJournal journal;
+  private final NodeView view = new NodeView();
   private final ActorSystem<NodeGuardian.Command> system;
   private final NodeGuardian.ServiceRefs actors;
   private final NodeServices services;
@@ -92,7 +94,6 @@ public final class Node {
     this.directory = directory;
     this.hints = hints;
     journal = new ControlJournal(settings.dataDirectory(), directory);
-    NodeView view = new NodeView();
     view.publishTime(peerClients.clock());
     peerClients
         .tls()
@@ -246,7 +247,15 @@ public final class Node {
             });
   }
 
+  /** Whether the actors stop only to start again. */
+  public boolean isRestarting() {
+    return reason.get() == StopReason.RESTART;
+  }
+
+  /** A node that an operator stops does not start again. */
   private void restart() {
+    if (CoordinatedShutdown.get(system).getShutdownReason().isPresent()) return;
+    view.publishRestarting();
     reason.set(StopReason.RESTART);
     system.terminate();
   }

@@ -288,6 +288,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   }
 
   private Behavior<Command> onRingCreated(RingCreated message) {
+    dependencies.view().publishNewRing();
     tellCatalogs(new CatalogKeeper.RingCreated());
     return this;
   }

@@ -88,6 +88,7 @@ public final class NodeAdmin implements Admin {
   public Readiness readiness() {
     List<String> reasons = new ArrayList<>();
     boolean mayServe = view.membershipStatus().mayServe();
+    if (view.isRestarting()) reasons.add("the node restarts its actors");
     if (!mayServe) reasons.add(waiting());
     if (mayServe || view.ring().isPresent()) {
       if (view.catalog().isEmpty())

@@ -46,6 +46,8 @@ public final class NodeView {
   private volatile Peers peers = Peers.NONE;
   private volatile ProbeAnswer self;
   private volatile boolean isSettled;
+  private volatile boolean isRestarting;
+  private volatile boolean isNewRing;
   private volatile AntiEntropyView antiEntropy = AntiEntropyView.NONE;
   private volatile AdmissionView admission;
   private volatile HintsView hints = HintsView.NONE;
@@ -197,6 +199,24 @@ public final class NodeView {
     self = now;
   }
 
+  public void publishRestarting() {
+    isRestarting = true;
+  }
+
+  /** Whether the actors stop to start again. */
+  public boolean isRestarting() {
+    return isRestarting;
+  }
+
+  public void publishNewRing() {
+    isNewRing = true;
+  }
+
+  /** Whether the ring was created since the actors started. */
+  public boolean isNewRing() {
+    return isNewRing;
+  }
+
   public void publishSettled() {
     isSettled = true;
   }
@@ -281,7 +301,7 @@ public final class NodeView {
     return Optional.ofNullable(admission);
   }
 
-  /** Whether the peers have had time to find this node since it started. */
+  /** Whether the peers have had time to find this node, and to form one cluster with it. */
   public boolean isSettled() {
     return isSettled;
   }

@@ -167,7 +167,7 @@ class AccessKeeperTest {
     kit.stop(keeper);
     published.clear();
     keeper = start(true);
-    keeper.tell(new RingKnown(true));
+    keeper.tell(new RingKnown(Set.of()));
     assertThat(next(published).user("shop").orElseThrow().grants()).isEmpty();
     for (int i = 0; i < changes.size(); i++) perform(keeper, changes.get(i), 100 + i);
     assertThat(published).isEmpty();

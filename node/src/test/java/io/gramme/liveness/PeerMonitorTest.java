@@ -106,6 +106,7 @@ class PeerMonitorTest {
         peers -> {},
         hasBegun::complete,
         lastAnswers -> {},
+        () -> false,
         () -> {},
         () -> {});
   }

@@ -1,6 +1,7 @@
 package io.gramme.http.app;
 
 import io.gramme.config.ListeningAddress;
+import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpServer;
 import io.gramme.http.HttpSettings;
 import io.gramme.http.OperatorPort;
@@ -27,12 +28,14 @@ import org.slf4j.LoggerFactory;
  * @param clocks the clock differences of peers, which the server adds to the metrics
  * @param peers the client for other nodes
  * @param certificates the certificate of the node, if it has one
+ * @param ports stay open from one start of the node to the next
  */
 record FrontEnd(
     ReloadedSettings reload,
     PeerClocks clocks,
     HttpPeerProbe peers,
-    Optional<Certificates> certificates) {
+    Optional<Certificates> certificates,
+    HttpPorts ports) {
 
   private static final Logger LOG = LoggerFactory.getLogger(FrontEnd.class);
 
@@ -83,7 +86,9 @@ record FrontEnd(
                 new SecurityServices(nodeServices.access(), nodeServices.nodeLevels(), this::self),
                 reload,
                 metrics),
-            certificates);
+            certificates,
+            ports,
+            node::isRestarting);
     try {
       var binding = server.bind().toCompletableFuture().join();
       LOG.info("Serving HTTP at {}:{}", settings.host().inUrl(), binding.localAddress().getPort());

@@ -11,6 +11,7 @@ import io.gramme.config.HeapFraction;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.NodeSettings;
 import io.gramme.config.SettingRefusedException;
+import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpSettings;
 import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.http.probe.PeerClocks;
@@ -134,6 +135,7 @@ public final class Main {
       SteadyClock clock = Node.clock(config, clocks::latest);
       PeerVersions versions = new PeerVersions(http.operators());
       ReloadedSettings reload = new ReloadedSettings(config, Configuration::loadChecked);
+      FrontEnd frontEnd = new FrontEnd(reload, clocks, probe, certificates, new HttpPorts());
       Node.StopReason reason = Node.StopReason.RESTART;
       while (reason == Node.StopReason.RESTART) {
         Node node =
@@ -142,7 +144,7 @@ public final class Main {
                 new Node.PeerClients(
                     new RingProbe(probe, clocks, versions), client, client, client, clock, tls));
         LogSettings.name(String.valueOf(node.services().admin().self().get("id")));
-        new FrontEnd(reload, clocks, probe, certificates).open(node);
+        frontEnd.open(node);
         reason = node.whenEnded().toCompletableFuture().join();
       }
       return reason;

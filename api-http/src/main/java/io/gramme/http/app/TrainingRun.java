@@ -3,6 +3,7 @@ package io.gramme.http.app;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.config.Configuration;
+import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpSettings;
 import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.http.probe.PeerClocks;
@@ -136,7 +137,12 @@ public final class TrainingRun {
                 Optional.empty()));
     nodes.add(node);
     FrontEnd.requireFreePorts(http);
-    new FrontEnd(new ReloadedSettings(config, () -> config), clocks, probe, Optional.empty())
+    new FrontEnd(
+            new ReloadedSettings(config, () -> config),
+            clocks,
+            probe,
+            Optional.empty(),
+            new HttpPorts())
         .open(node);
   }
 

@@ -10,9 +10,9 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * connection continues as a stream of Pekko, with its first bytes. A connection without bytes takes
  * little memory here.
  *
+ * <p>It outlasts a restart of the actor system. Meanwhile plain requests receive 503, and encrypted
+ * ones wait for their stream.
+ *
  * <pre>
  *   accepted ──first bytes──▶ queued ──▶ starting ──▶ stream
  *      ▲ └──health check──▶ response
@@ -40,9 +43,6 @@ import org.slf4j.LoggerFactory;
 final class Acceptor implements Runnable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);
-
-  /** The number of streams that start at once. More would delay the requests in flight. */
-  private static final int MAX_STARTING = 64;
 
   /** The number of connections without a request, for each that may have one. They are cheap. */
   private static final int IDLE_PER_REQUEST = 8;
@@ -58,9 +58,8 @@ final class Acceptor implements Runnable {
   private final ServerSocketChannel server;
   private final Selector selector;
   private final ListenerSettings settings;
-  private final Responder responder;
   private final ResponseFormat format;
-  private final ActorRef streams;
+  private final StreamQueue streams;
   private final int maxIdle;
   private final int maxQueued;
   private final ByteBuffer buffer = ByteBuffer.allocate(FirstRequest.MAX_BYTES);
@@ -69,8 +68,7 @@ final class Acceptor implements Runnable {
   /** In the order of their last activity. */
   private final Set<NewConnection> idle = new LinkedHashSet<>();
 
-  private final Queue<NewConnection> queued = new ArrayDeque<>();
-  private int starting;
+  private Responder responder;
   private long checkedNanos = System.nanoTime();
   private boolean isOutOfFiles;
   private final CompletableFuture<Done> ended = new CompletableFuture<>();
@@ -94,7 +92,7 @@ final class Acceptor implements Runnable {
     this.settings = settings;
     this.responder = responder;
     this.format = format;
-    this.streams = streams;
+    this.streams = new StreamQueue(streams, this::execute);
     this.maxQueued = Math.max(Connections.RESERVE, settings.maxConnections());
     this.maxIdle = OpenFiles.newConnections(IDLE_PER_REQUEST * maxQueued);
     this.selector = Selector.open();
@@ -115,12 +113,30 @@ final class Acceptor implements Runnable {
     return (InetSocketAddress) server.getLocalAddress();
   }
 
-  private void started() {
-    execute(
+  /** Starts no more streams. The stage completes when the last one has started. */
+  CompletionStage<Done> pause() {
+    CompletableFuture<Done> paused = new CompletableFuture<>();
+    execute(() -> streams.pause(paused));
+    return paused;
+  }
+
+  /**
+   * Continues with the server of another actor system.
+   *
+   * @param starter a {@link StreamStarter}
+   */
+  CompletionStage<Void> resume(Responder next, ActorRef starter) {
+    return CompletableFuture.runAsync(
         () -> {
-          starting--;
-          startNext();
-        });
+          responder = next;
+          streams.resume(starter);
+        },
+        this::execute);
+  }
+
+  /** Takes an idle connection whose stream has ended. */
+  void take(ClientSocket socket) {
+    execute(() -> add(socket));
   }
 
   /** Stops to accept connections. The stage completes when the address is free. */
@@ -149,8 +165,7 @@ final class Acceptor implements Runnable {
     if (endingNanos == 0) return false;
     long now = System.nanoTime();
     boolean isWaiting =
-        starting > 0
-            || !queued.isEmpty()
+        streams.isBusy()
             || idle.stream().anyMatch(it -> now - it.sinceNanos() < REQUEST_LATENCY.toNanos());
     return !isWaiting || now - endingNanos > MAX_ENDING.toNanos();
   }
@@ -175,7 +190,7 @@ final class Acceptor implements Runnable {
     }
     Sockets.close(server);
     idle.forEach(NewConnection::close);
-    queued.forEach(NewConnection::close);
+    streams.close();
     Sockets.close(selector);
     ended.complete(Done.getInstance());
   }
@@ -195,7 +210,8 @@ final class Acceptor implements Runnable {
 
   private void accept(SelectionKey key) {
     try {
-      for (SocketChannel next = server.accept(); next != null; next = server.accept()) add(next);
+      for (SocketChannel next = server.accept(); next != null; next = server.accept())
+        add(new ClientSocket(next, Optional.empty()));
       isOutOfFiles = false;
     } catch (IOException e) {
       // The process may have too many open files. The next check accepts again.
@@ -206,12 +222,12 @@ final class Acceptor implements Runnable {
     }
   }
 
-  private void add(SocketChannel channel) throws IOException {
+  private void add(ClientSocket socket) {
     try {
-      idle.add(new NewConnection(channel, selector));
+      idle.add(new NewConnection(socket, selector));
     } catch (IOException e) {
       // The client has closed the connection.
-      channel.close();
+      Sockets.close(socket.channel());
     }
     if (idle.size() > maxIdle) closeOldest();
   }
@@ -258,31 +274,16 @@ final class Acceptor implements Runnable {
 
   private void enqueue(NewConnection connection) {
     idle.remove(connection);
-    if (queued.size() < maxQueued) {
-      connection.leave();
-      queued.add(connection);
-      startNext();
-    } else {
-      reject(connection);
-    }
+    if (streams.isPaused() && !connection.isEncrypted())
+      reject(connection, RejectedException.restarting());
+    else if (streams.size() < maxQueued) streams.add(connection);
+    else reject(connection, RejectedException.overloaded("this node has too many new connections"));
   }
 
-  private void reject(NewConnection connection) {
-    HttpResponse response =
-        responder.reject(
-            RejectedException.overloaded("this node has too many new connections").response());
+  private void reject(NewConnection connection, RejectedException reason) {
+    HttpResponse response = responder.reject(reason.response());
     if (connection.sendLast(format.bytes(response, false, true))) idle.add(connection);
     else connection.close();
-  }
-
-  private void startNext() {
-    while (starting < MAX_STARTING && !queued.isEmpty()) {
-      NewConnection next = queued.remove();
-      starting++;
-      streams.tell(
-          new StreamStarter.Start(next.channel(), next.bytes(), this::started),
-          ActorRef.noSender());
-    }
   }
 
   /** Ends connections whose time is over, and accepts again after a failure. */

@@ -10,6 +10,7 @@ public final class Binding {
   private final InetSocketAddress address;
   private final Acceptor acceptor;
   private final Connections connections;
+  private volatile boolean isPaused;
 
   Binding(InetSocketAddress address, Acceptor acceptor, Connections connections) {
     this.address = address;
@@ -20,6 +21,34 @@ public final class Binding {
   /** The address with its actual port, which differs from the setting if that is 0. */
   public InetSocketAddress localAddress() {
     return address;
+  }
+
+  Acceptor acceptor() {
+    return acceptor;
+  }
+
+  /**
+   * Takes the connections out of the actor system, and keeps the address open for {@link
+   * Listener#resume}. Idle connections stay open; the others end after their response.
+   *
+   * @return completes when no connection has a stream
+   */
+  public CompletionStage<Done> pause() {
+    isPaused = true;
+    return acceptor
+        .pause()
+        .thenCompose(paused -> connections.leave(acceptor::take))
+        .thenApply(left -> Done.getInstance());
+  }
+
+  /** Ends the thread of the acceptor, unless another actor system continues with it. */
+  void onSystemEnded() {
+    if (!isPaused) acceptor.end();
+  }
+
+  /** Responds with 503 to the requests in flight. */
+  public void giveUp() {
+    connections.giveUp();
   }
 
   /** Stops to accept connections. Open connections stay open. */

@@ -50,6 +50,7 @@ final class Connection implements Client {
   private volatile Supplier<Optional<String>> certificate = Optional::empty;
   private Optional<AsyncCallback<Order>> orders = Optional.empty();
   private long heldBytes;
+  private boolean isLeaving;
   private volatile Phase phase = Phase.IDLE;
   private volatile boolean isSending;
   private volatile boolean hasRequest;
@@ -74,6 +75,20 @@ final class Connection implements Client {
   void open(AsyncCallback<Order> callback) {
     orders = Optional.of(callback);
     all.add(this);
+  }
+
+  /** Marks an idle connection whose socket outlasts its stream. */
+  void leave() {
+    isLeaving = true;
+  }
+
+  boolean isLeaving() {
+    return isLeaving;
+  }
+
+  /** Passes the socket of a leaving connection on. */
+  void handOver(ClientSocket socket) {
+    all.handOver(socket);
   }
 
   /** Removes the closed connection. */

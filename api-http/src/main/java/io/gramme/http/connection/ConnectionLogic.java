@@ -85,7 +85,30 @@ final class ConnectionLogic extends GraphStageLogic {
     if (order == Order.FINISH) reader.finish();
     if (order == Order.CLOSE && !hasRequest) reader.close();
     if (order == Order.WATCH) watch();
+    if (order == Order.GIVE_UP) giveUp();
+    if (order == Order.LEAVE && isIdle()) {
+      connection.leave();
+      abort();
+    }
     readOn();
+  }
+
+  /** Whether the stage holds nothing of the connection, and waits for its next request. */
+  private boolean isIdle() {
+    return connection.phase() == Phase.IDLE
+        && !connection.isSending()
+        && reader.isBetweenRequests()
+        && hasBeenPulled(ports.fromClient);
+  }
+
+  private void giveUp() {
+    HttpResponse response = responder.reject(RejectedException.unfinished().response());
+    if (isResponding) {
+      reader.close();
+      send(Optional.of(response));
+    } else {
+      requests.giveUp(response);
+    }
   }
 
   /** Reads ahead once, to detect a disconnect. This suffices for clients that do not pipeline. */
@@ -181,6 +204,8 @@ final class ConnectionLogic extends GraphStageLogic {
 
   /** Sends a response, and reads ahead until the socket has accepted it. */
   private void send(Optional<HttpResponse> response) {
+    // The stage has given the request up.
+    if (!isResponding) return;
     isResponding = false;
     if (response.isEmpty()) {
       abort();

@@ -5,11 +5,14 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * The open connections of a listener, with their common limits. Thread-safe.
@@ -31,6 +34,10 @@ final class Connections {
     RESET,
     /** Reset the connection. */
     ABORT,
+    /** End the stream and keep the socket open, if the connection is idle. */
+    LEAVE,
+    /** Respond with 503 to the request in flight. */
+    GIVE_UP,
     /** Read ahead during the current request, to detect that the client disconnects. */
     WATCH
   }
@@ -46,6 +53,12 @@ final class Connections {
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean isEnding;
 
+  /** The number of connections whose stream has not begun to run. */
+  private final AtomicInteger expected = new AtomicInteger();
+
+  /** Receives the sockets of idle connections; empty until they leave. */
+  private volatile Optional<Consumer<ClientSocket>> successor = Optional.empty();
+
   // Guarded by this. The first connection of each set has been in it for the longest time.
   private final Set<Connection> idle = new LinkedHashSet<>();
   private final Set<Connection> closing = new LinkedHashSet<>();
@@ -60,9 +73,21 @@ final class Connections {
     this.maxConnections = OpenFiles.connections(settings.maxConnections());
   }
 
-  /** Adds a connection, and closes an idle one above the limit. */
+  /** Announces a call of {@link #add}, so that the end waits for that connection too. */
+  void expect() {
+    expected.incrementAndGet();
+  }
+
+  /** Ends {@link #expect}. */
+  void expectNoMore() {
+    expected.decrementAndGet();
+    checkEnded();
+  }
+
+  /** Adds an expected connection, and closes an idle one above the limit. */
   void add(Connection connection) {
     open.add(connection);
+    expectNoMore();
     if (isEnding) connection.order(Order.FINISH);
     makeRoom(connection);
   }
@@ -91,7 +116,12 @@ final class Connections {
       idle.remove(connection);
       closing.remove(connection);
     }
-    if (isEnding && open.isEmpty()) ended.complete(null);
+    checkEnded();
+  }
+
+  private void checkEnded() {
+    boolean isAwaited = isEnding || successor.isPresent();
+    if (isAwaited && expected.get() == 0 && open.isEmpty()) ended.complete(null);
   }
 
   /** Counts a request. Returns false, and counts nothing, at the limit. */
@@ -136,6 +166,8 @@ final class Connections {
    * @param nowNanos the time as {@link System#nanoTime}
    */
   void endOverdue(long nowNanos) {
+    // A connection that was busy at the last order may be idle now.
+    if (successor.isPresent()) orderAll(Order.LEAVE);
     for (Connection connection : open)
       if (nowNanos - connection.sinceNanos() > limit(connection).toNanos())
         connection.order(overdue(connection.phase()));
@@ -162,8 +194,29 @@ final class Connections {
   /** Closes each connection after its request in flight. Completes when all are closed. */
   CompletionStage<Void> end() {
     isEnding = true;
-    open.forEach(connection -> connection.order(Order.FINISH));
-    if (open.isEmpty()) ended.complete(null);
+    orderAll(Order.FINISH);
+    checkEnded();
     return ended;
+  }
+
+  /** Passes each connection on when it is idle. Completes when all have left or closed. */
+  CompletionStage<Void> leave(Consumer<ClientSocket> to) {
+    successor = Optional.of(to);
+    orderAll(Order.LEAVE);
+    checkEnded();
+    return ended;
+  }
+
+  void handOver(ClientSocket socket) {
+    successor.orElseThrow().accept(socket);
+  }
+
+  /** Responds with 503 to the requests in flight. */
+  void giveUp() {
+    orderAll(Order.GIVE_UP);
+  }
+
+  private void orderAll(Order order) {
+    open.forEach(connection -> connection.order(order));
   }
 }

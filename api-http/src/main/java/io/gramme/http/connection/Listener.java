@@ -4,7 +4,6 @@ import io.gramme.stats.SlowRequests;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.Optional;
@@ -34,9 +33,6 @@ import org.slf4j.LoggerFactory;
 public final class Listener {
 
   private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
-
-  /** A TLS handshake begins with this byte, and no HTTP request does. */
-  private static final byte HANDSHAKE = 0x16;
 
   private static final Duration CHECK_EVERY = Duration.ofMillis(500);
 
@@ -75,29 +71,48 @@ public final class Listener {
 
   /** Starts to listen. The stage fails if the address is in use. */
   public CompletionStage<Binding> bind(String host, int port) {
-    ExtendedActorSystem classic = (ExtendedActorSystem) Adapter.toClassic(system);
-    return Sockets.of(classic, settings.library().getSocketOptions())
-        .thenApplyAsync(sockets -> open(classic, sockets, new InetSocketAddress(host, port)));
+    return starter().thenApplyAsync(starter -> open(starter, new InetSocketAddress(host, port)));
   }
 
-  private Binding open(ExtendedActorSystem classic, Sockets sockets, InetSocketAddress address) {
-    ActorRef streams =
-        classic.systemActorOf(
-            Props.create(
-                StreamStarter.class,
-                () -> new StreamStarter((channel, first) -> serve(channel, first, sockets))),
-            "http-streams-" + UUID.randomUUID());
+  /**
+   * Takes over the address and the connections of a listener that has {@linkplain Binding#pause
+   * paused}.
+   */
+  public CompletionStage<Binding> resume(Binding paused) {
+    return starter()
+        .thenCompose(starter -> paused.acceptor().resume(responder, starter))
+        .thenApply(resumed -> bound(paused.localAddress(), paused.acceptor()));
+  }
+
+  private CompletionStage<ActorRef> starter() {
+    ExtendedActorSystem classic = (ExtendedActorSystem) Adapter.toClassic(system);
+    return Sockets.of(classic, settings.library().getSocketOptions())
+        .thenApply(
+            sockets ->
+                classic.systemActorOf(
+                    Props.create(
+                        StreamStarter.class,
+                        () -> new StreamStarter((socket, first) -> serve(socket, first, sockets))),
+                    "http-streams-" + UUID.randomUUID()));
+  }
+
+  private Binding open(ActorRef starter, InetSocketAddress address) {
     try {
-      Acceptor acceptor = new Acceptor(address, settings, responder, format, streams);
+      Acceptor acceptor = new Acceptor(address, settings, responder, format, starter);
       Thread thread = new Thread(acceptor, "gramme-http-acceptor");
       thread.setDaemon(true);
       thread.start();
-      system.getWhenTerminated().thenRun(acceptor::end);
-      endOverdueConnections();
-      return new Binding(acceptor.address(), acceptor, connections);
+      return bound(acceptor.address(), acceptor);
     } catch (IOException | UnresolvedAddressException e) {
       throw new CompletionException(e);
     }
+  }
+
+  private Binding bound(InetSocketAddress address, Acceptor acceptor) {
+    Binding binding = new Binding(address, acceptor, connections);
+    system.getWhenTerminated().thenRun(binding::onSystemEnded);
+    endOverdueConnections();
+    return binding;
   }
 
   private void endOverdueConnections() {
@@ -110,37 +125,53 @@ public final class Listener {
             system.executionContext());
   }
 
-  private void serve(SocketChannel channel, ByteString first, Sockets sockets) {
-    InetAddress client = channel.socket().getInetAddress();
+  private void serve(ClientSocket socket, ByteString first, Sockets sockets) {
+    InetAddress client = socket.channel().socket().getInetAddress();
+    connections.expect();
     try {
+      Optional<TlsChannel> encryption = socket.tls().or(() -> handshake(first));
       Connection connection = new Connection(connections, client, slow);
-      run(connection, first, Flow.fromGraph(new SocketStage(channel, sockets, connection.forRoom)));
+      SocketStage bytes =
+          new SocketStage(new ClientSocket(socket.channel(), encryption), sockets, connection);
+      run(connection, first, encryption, Flow.fromGraph(bytes));
     } catch (RuntimeException e) {
-      Sockets.close(channel);
+      connections.expectNoMore();
+      Sockets.close(socket.channel());
       // The listener continues with the next connection. A node that stops starts no streams.
       if (CoordinatedShutdown.get(system).getShutdownReason().isPresent()) return;
       LOG.warn("Connection of client {} closed: the server could not start its stream", client, e);
     }
   }
 
+  private Optional<TlsChannel> handshake(ByteString first) {
+    return tls.filter(it -> first.head() == NewConnection.HANDSHAKE)
+        .map(it -> new TlsChannel(it.newEngine()));
+  }
+
   private void run(
-      Connection connection, ByteString first, Flow<ByteString, ByteString, NotUsed> bytes) {
+      Connection connection,
+      ByteString first,
+      Optional<TlsChannel> encryption,
+      Flow<ByteString, ByteString, NotUsed> bytes) {
     PendingRequests requests = new PendingRequests(connection, responder);
-    boolean isTls = tls.isPresent() && first.head() == HANDSHAKE;
-    ByteString plain = isTls ? ByteString.emptyByteString() : first;
+    ByteString plain = encryption.isPresent() ? ByteString.emptyByteString() : first;
     ConnectionStage stage =
         new ConnectionStage(connection, requests, responder, format, settings, plain);
     Flow<HttpRequest, HttpResponse, NotUsed> responses =
         Flow.of(HttpRequest.class).mapAsync(1, requests::respond).map(requests::trackEnd);
     library
         .atop(BidiFlow.fromGraph(stage))
-        .join(isTls ? decrypted(connection, first, bytes) : bytes)
+        .join(encryption.map(it -> decrypted(connection, it, first, bytes)).orElse(bytes))
         .join(responses)
         .run(SystemMaterializer.get(system).materializer());
   }
 
   private Flow<ByteString, ByteString, NotUsed> decrypted(
-      Connection connection, ByteString first, Flow<ByteString, ByteString, NotUsed> bytes) {
-    return BidiFlow.fromGraph(new TlsStage(connection, tls.orElseThrow(), first)).join(bytes);
+      Connection connection,
+      TlsChannel channel,
+      ByteString first,
+      Flow<ByteString, ByteString, NotUsed> bytes) {
+    return BidiFlow.fromGraph(new TlsStage(connection, tls.orElseThrow(), channel, first))
+        .join(bytes);
   }
 }

@@ -7,9 +7,13 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import org.apache.pekko.util.ByteString;
 
-/** A connection that has no stream yet. Only the thread of the {@link Acceptor} uses it. */
+/** A connection that has no stream. Only the thread of the {@link Acceptor} uses it. */
 final class NewConnection {
 
+  /** A TLS handshake begins with this byte, and no HTTP request does. */
+  static final byte HANDSHAKE = 0x16;
+
+  private final ClientSocket socket;
   private final SocketChannel channel;
   private final SelectionKey key;
   private ByteString bytes = ByteString.emptyByteString();
@@ -17,14 +21,20 @@ final class NewConnection {
   private long sinceNanos = System.nanoTime();
 
   /** Registers the connection, so that the selector reports its bytes. */
-  NewConnection(SocketChannel channel, Selector selector) throws IOException {
-    this.channel = channel;
+  NewConnection(ClientSocket socket, Selector selector) throws IOException {
+    this.socket = socket;
+    this.channel = socket.channel();
     channel.configureBlocking(false);
     this.key = channel.register(selector, SelectionKey.OP_READ, this);
   }
 
-  SocketChannel channel() {
-    return channel;
+  ClientSocket socket() {
+    return socket;
+  }
+
+  /** Whether the client uses TLS. It must have sent a byte. */
+  boolean isEncrypted() {
+    return socket.tls().isPresent() || bytes.head() == HANDSHAKE;
   }
 
   /** The bytes of the first request so far. */

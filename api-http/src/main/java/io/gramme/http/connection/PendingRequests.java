@@ -34,6 +34,7 @@ final class PendingRequests {
   private final Client client;
   private final Responder responder;
   private final Queue<Pending> requests = new ArrayDeque<>(2);
+  private Optional<CompletableFuture<HttpResponse>> current = Optional.empty();
   private boolean isHead;
   private boolean isLastResponseWhole;
 
@@ -82,11 +83,27 @@ final class PendingRequests {
   CompletionStage<HttpResponse> respond(HttpRequest plain) {
     Pending request = requests.remove();
     isHead = request.isHead();
-    return request.response().apply(plain.entity());
+    CompletableFuture<HttpResponse> response = new CompletableFuture<>();
+    request
+        .response()
+        .apply(plain.entity())
+        .whenComplete(
+            (done, failure) -> {
+              if (failure == null) response.complete(done);
+              else response.completeExceptionally(failure);
+            });
+    current = Optional.of(response);
+    return response;
+  }
+
+  /** Gives the library this response, if it still waits for one. */
+  void giveUp(HttpResponse response) {
+    current.ifPresent(waiting -> waiting.complete(response));
   }
 
   /** Wraps a response, to detect the end of its body. */
   HttpResponse trackEnd(HttpResponse response) {
+    current = Optional.empty();
     ResponseEntity entity = response.entity();
     isLastResponseWhole = isHead || entity instanceof HttpEntity.Strict;
     if (isLastResponseWhole) return response;

@@ -27,6 +27,17 @@ final class RejectedException extends Exception {
     return new RejectedException(Response.text(503, text).with("Retry-After", "1"));
   }
 
+  /** A rejection while the node has no actor system. The request has had no effect. */
+  static RejectedException restarting() {
+    String text = "not ready: this node restarts its actors; try again, or at another node\n";
+    return new RejectedException(Response.text(503, text).with("Retry-After", "1"));
+  }
+
+  /** The end of a request that outlasts its node. It may have had its effect. */
+  static RejectedException unfinished() {
+    return new RejectedException(503, "request timed out: this node stops or restarts its actors");
+  }
+
   /** The response that the client receives before the connection closes. */
   Response response() {
     return response;

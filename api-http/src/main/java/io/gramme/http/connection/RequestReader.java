@@ -94,6 +94,11 @@ final class RequestReader {
     return head.isPresent() && isStarted;
   }
 
+  /** Whether the reader holds no part of a request, and accepts another. */
+  boolean isBetweenRequests() {
+    return !isClosed && head.isEmpty() && !heads.isInside() && input.isEmpty();
+  }
+
   /** The memory of the unread bytes. */
   long waitingBytes() {
     return input.isEmpty() ? 0 : input.bytes.length;

@@ -27,7 +27,7 @@ import scala.runtime.BoxedUnit;
  *
  * <p>Each direction ends on its own, and the socket closes after both. If the stage ends in any
  * other way, it resets the connection, so that the client does not take a part of a response for a
- * whole one.
+ * whole one. Only an idle connection that leaves its stream stays open.
  */
 final class SocketLogic extends GraphStageLogic {
 
@@ -39,7 +39,10 @@ final class SocketLogic extends GraphStageLogic {
   }
 
   private final SocketStage ports;
+  private final ClientSocket socket;
   private final SocketChannel channel;
+  private final ReleasableChannel selectable;
+  private final Connection connection;
   private final Sockets sockets;
   private final SocketWait forRoom;
 
@@ -50,12 +53,18 @@ final class SocketLogic extends GraphStageLogic {
   private ByteString unsent = ByteString.emptyByteString();
   private boolean isFinished;
 
-  SocketLogic(SocketStage ports, SocketChannel channel, Sockets sockets, SocketWait forRoom) {
+  /** Whether the other stages have asked for more, and so have taken all earlier bytes. */
+  private boolean isAllTaken;
+
+  SocketLogic(SocketStage ports, ClientSocket socket, Sockets sockets, Connection connection) {
     super(ports.shape());
     this.ports = ports;
-    this.channel = channel;
+    this.socket = socket;
+    this.channel = socket.channel();
+    this.selectable = new ReleasableChannel(channel);
+    this.connection = connection;
     this.sockets = sockets;
-    this.forRoom = forRoom;
+    this.forRoom = connection.forRoom;
     setHandlers(ports.toClient, ports.fromClient, new Ports());
   }
 
@@ -70,7 +79,7 @@ final class SocketLogic extends GraphStageLogic {
         () -> {
           channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
           sockets.options().forEach(option -> option.afterConnect(channel.socket()));
-          sockets.selector().register(channel, 0, self);
+          sockets.selector().register(selectable, 0, self);
         });
   }
 
@@ -99,6 +108,7 @@ final class SocketLogic extends GraphStageLogic {
         return;
       }
       received = ByteString.fromByteBuffer(buffer.flip());
+      if (received.nonEmpty()) isAllTaken = false;
     } finally {
       sockets.buffers().release(buffer);
     }
@@ -164,6 +174,15 @@ final class SocketLogic extends GraphStageLogic {
 
   @Override
   public void postStop() {
+    if (connection.isLeaving() && isAllTaken && unsent.isEmpty()) {
+      selectable.release();
+      connection.handOver(socket);
+    } else {
+      close();
+    }
+  }
+
+  private void close() {
     try {
       if (!isFinished && channel.isOpen()) channel.setOption(StandardSocketOptions.SO_LINGER, 0);
     } catch (IOException e) {
@@ -189,6 +208,7 @@ final class SocketLogic extends GraphStageLogic {
 
     @Override
     public void onPull() {
+      isAllTaken = received.isEmpty();
       deliver();
     }
 

@@ -1,6 +1,5 @@
 package io.gramme.http.connection;
 
-import java.nio.channels.SocketChannel;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.FlowShape;
 import org.apache.pekko.stream.Inlet;
@@ -23,18 +22,17 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
   final Outlet<ByteString> fromClient = Outlet.create("Socket.fromClient");
 
   private final FlowShape<ByteString, ByteString> shape = FlowShape.of(toClient, fromClient);
-  private final SocketChannel channel;
+  private final ClientSocket socket;
   private final Sockets sockets;
-  private final SocketWait forRoom;
+  private final Connection connection;
 
   /**
-   * @param channel a connected channel that does not block; the stage closes it
-   * @param forRoom counts the time in which the socket accepts no bytes
+   * @param socket the stage closes it, unless the connection leaves its stream
    */
-  SocketStage(SocketChannel channel, Sockets sockets, SocketWait forRoom) {
-    this.channel = channel;
+  SocketStage(ClientSocket socket, Sockets sockets, Connection connection) {
+    this.socket = socket;
     this.sockets = sockets;
-    this.forRoom = forRoom;
+    this.connection = connection;
   }
 
   @Override
@@ -44,6 +42,6 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
   @Override
   public GraphStageLogic createLogic(Attributes attributes) {
-    return new SocketLogic(this, channel, sockets, forRoom);
+    return new SocketLogic(this, socket, sockets, connection);
   }
 }

@@ -1,6 +1,5 @@
 package io.gramme.http.connection;
 
-import java.nio.channels.SocketChannel;
 import java.util.function.BiConsumer;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.util.ByteString;
@@ -17,14 +16,14 @@ final class StreamStarter extends AbstractActor {
    * @param first the bytes that were already read
    * @param started called once, also if the stream fails to start
    */
-  record Start(SocketChannel channel, ByteString first, Runnable started) {}
+  record Start(ClientSocket socket, ByteString first, Runnable started) {}
 
-  private final BiConsumer<SocketChannel, ByteString> streams;
+  private final BiConsumer<ClientSocket, ByteString> streams;
 
   /**
    * @param streams starts a stream with its first bytes, or closes the channel
    */
-  StreamStarter(BiConsumer<SocketChannel, ByteString> streams) {
+  StreamStarter(BiConsumer<ClientSocket, ByteString> streams) {
     this.streams = streams;
   }
 
@@ -35,7 +34,7 @@ final class StreamStarter extends AbstractActor {
 
   private void onStart(Start start) {
     try {
-      streams.accept(start.channel(), start.first());
+      streams.accept(start.socket(), start.first());
     } finally {
       start.started().run();
     }

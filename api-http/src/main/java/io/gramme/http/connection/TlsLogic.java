@@ -29,12 +29,13 @@ final class TlsLogic extends GraphStageLogic {
   /** The bytes that arrived before the stage; empty once they are decrypted. */
   private ByteString first;
 
-  TlsLogic(TlsStage ports, Connection connection, ServerTls tls, ByteString first) {
+  TlsLogic(
+      TlsStage ports, Connection connection, ServerTls tls, TlsChannel channel, ByteString first) {
     super(ports.shape());
     this.ports = ports;
     this.connection = connection;
     this.tls = tls;
-    this.channel = new TlsChannel(tls.newEngine());
+    this.channel = channel;
     this.first = first;
     setHandler(ports.fromClient, new FromClient());
     setHandler(ports.toServer, new ToServer());

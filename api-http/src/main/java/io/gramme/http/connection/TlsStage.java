@@ -27,14 +27,17 @@ final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteSt
       BidiShape.of(fromServer, toClient, fromClient, toServer);
   private final Connection connection;
   private final ServerTls tls;
+  private final TlsChannel channel;
   private final ByteString first;
 
   /**
+   * @param channel a new one, or that of an earlier stream of the connection
    * @param first the bytes of the client that the {@link Acceptor} has read
    */
-  TlsStage(Connection connection, ServerTls tls, ByteString first) {
+  TlsStage(Connection connection, ServerTls tls, TlsChannel channel, ByteString first) {
     this.connection = connection;
     this.tls = tls;
+    this.channel = channel;
     this.first = first;
   }
 
@@ -45,6 +48,6 @@ final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteSt
 
   @Override
   public GraphStageLogic createLogic(Attributes attributes) {
-    return new TlsLogic(this, connection, tls, first);
+    return new TlsLogic(this, connection, tls, channel, first);
   }
 }

@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.causality.SteadyClock;
 import io.gramme.config.Configuration;
+import io.gramme.http.HttpPorts;
 import io.gramme.http.OperatorPort;
 import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.http.probe.PeerClocks;
@@ -88,7 +89,8 @@ public final class WholeNode {
             new ReloadedSettings(config, () -> source.get().withFallback(config)),
             clocks,
             probe,
-            Optional.empty())
+            Optional.empty(),
+            new HttpPorts())
         .open(node);
   }
 
