@@ -23,7 +23,8 @@ final class Connections {
    * How requests reach a node.
    *
    * @param encryption the context for https; empty for http
-   * @param credentials the sender of the requests; without https, only the operator
+   * @param credentials the sender of the requests; without https, only the operator of a closed
+   *     node
    */
   record Security(Optional<SSLContext> encryption, Optional<Credentials> credentials) {
 
@@ -61,7 +62,7 @@ final class Connections {
    */
   private Security toLocal(LocalNode node) {
     boolean isEncrypted = options.isEncrypted(node.certificates().isPresent());
-    if (!isEncrypted && node.certificates().isEmpty())
+    if (!isEncrypted && node.certificates().isEmpty() && node.mayBeClosed())
       return new Security(Optional.empty(), node.operator());
     if (!isEncrypted || node.certificates().isEmpty()) return security(isEncrypted);
     Path folder = node.certificates().get();

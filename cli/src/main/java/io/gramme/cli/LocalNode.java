@@ -1,6 +1,7 @@
 package io.gramme.cli;
 
 import io.gramme.access.User;
+import io.gramme.storage.journal.PartialMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,11 @@ record LocalNode(String address, Optional<Path> certificates, Optional<Path> dat
   private static String normal(String node) {
     int colon = node.lastIndexOf(':');
     return LOOPBACK.contains(node.substring(0, colon)) ? node.substring(colon) : node;
+  }
+
+  /** Returns whether the node still waits for the users of a ring. */
+  boolean mayBeClosed() {
+    return data.filter(directory -> new PartialMark(directory).isSet()).isPresent();
   }
 
   /**

@@ -8,6 +8,7 @@ import io.gramme.storage.backup.BackupManifest;
 import io.gramme.storage.backup.BackupRepository;
 import io.gramme.storage.backup.NodeBackup;
 import io.gramme.storage.engine.StorageSettings;
+import io.gramme.storage.journal.PartialMark;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -102,6 +103,8 @@ class BackupCommandTest {
     assertThat(scratch.resolve("restored")).doesNotExist();
     assertThat(run("restore", "--whole-cluster", "--from", folder, "--data", data)).isZero();
     assertThat(run("restore", "--force", "--from", folder, "--data", data + "2")).isZero();
+    assertThat(new PartialMark(Path.of(data)).isSet()).as("no member knows more").isFalse();
+    assertThat(new PartialMark(Path.of(data + "2")).isSet()).as("members know more").isTrue();
     assertThat(run("restore", "--force", "--from", folder, "--data", data)).isEqualTo(1);
     assertThat(err.toString()).contains("is not empty");
   }

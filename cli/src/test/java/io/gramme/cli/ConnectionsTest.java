@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.gramme.storage.journal.PartialMark;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -150,6 +151,19 @@ class ConnectionsTest {
             Optional.of("http"), Optional.empty(), Optional.empty(), Optional.empty());
     get(client(Optional.of(local(address)), http), address);
     assertThat(received).containsExactly("nobody", "nobody");
+  }
+
+  @Test
+  void sendsSecretWithoutTlsOnlyToClosedNodeWithoutCertificate() throws Exception {
+    String address = serve(HttpServer.create(anyPort(), 0));
+    new PartialMark(run.resolve("data")).set();
+    LocalNode plain = new LocalNode(address, Optional.empty(), Optional.of(run.resolve("data")));
+    get(client(Optional.of(plain), ConnectionOptions.NONE), address);
+    ConnectionOptions http =
+        new ConnectionOptions(
+            Optional.of("http"), Optional.empty(), Optional.empty(), Optional.empty());
+    get(client(Optional.of(local(address)), http), address);
+    assertThat(received).containsExactly(OPERATOR, "nobody");
   }
 
   @Test
