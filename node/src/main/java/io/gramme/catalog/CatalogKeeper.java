@@ -128,7 +128,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   /** The time for a peer to store a page. */
   private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(10);
 
-  /** The time that a node with a whole journal waits for the changes since it stopped. */
+  /** The time that a node with a whole journal waits for a member to become reachable. */
   private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(5);
 
   private static final int SNAPSHOT_EVERY = 200;
@@ -477,7 +477,9 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
                   + " confirmed them within {} s. The node rejects clients until one does",
               rules.subject(),
               CONFIRMATION_TIMEOUT.toSeconds());
-    return apply(catalog, completeness.onTimeout());
+    apply(catalog, completeness.onTimeout(rules.readers(peers)));
+    if (!completeness.isPartial()) awaitConfirmation();
+    return Effect().none();
   }
 
   private ActorRef<Command> ref(NodeId peer) {

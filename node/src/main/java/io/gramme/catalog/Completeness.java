@@ -21,8 +21,13 @@ import java.util.Set;
  * @param stage what the node can say about its catalog
  * @param members the other members of the ring; empty without a ring
  * @param partialDigests the last digest of each member that has a partial catalog too
+ * @param timeouts the number of timeouts that have passed
  */
-record Completeness(Stage stage, Optional<Set<NodeId>> members, Map<NodeId, Long> partialDigests) {
+record Completeness(
+    Stage stage, Optional<Set<NodeId>> members, Map<NodeId, Long> partialDigests, int timeouts) {
+
+  /** The highest number of timeouts for which a whole journal waits for a reachable member. */
+  static final int MAX_TIMEOUTS = 6;
 
   enum Stage {
     /** The journal is new, damaged or restored. It may lack any entry. */
@@ -34,7 +39,7 @@ record Completeness(Stage stage, Optional<Set<NodeId>> members, Map<NodeId, Long
 
   static Completeness atStart(boolean isJournalWhole) {
     return new Completeness(
-        isJournalWhole ? Stage.WHOLE : Stage.PARTIAL, Optional.empty(), Map.of());
+        isJournalWhole ? Stage.WHOLE : Stage.PARTIAL, Optional.empty(), Map.of(), 0);
   }
 
   /** The journal has no ring, so its entries say nothing about the ring that comes later. */
@@ -49,12 +54,12 @@ record Completeness(Stage stage, Optional<Set<NodeId>> members, Map<NodeId, Long
   Completeness onRing(Set<NodeId> others, long own) {
     Map<NodeId, Long> digests = new HashMap<>(partialDigests);
     digests.keySet().retainAll(others);
-    return new Completeness(stage, Optional.of(others), digests).completeIfAllHave(own);
+    return new Completeness(stage, Optional.of(others), digests, timeouts).completeIfAllHave(own);
   }
 
   /** No member can have other entries: the ring is new, or its members store no such catalog. */
   Completeness onNothingToReceive() {
-    return new Completeness(Stage.COMPLETE, members, Map.of());
+    return new Completeness(Stage.COMPLETE, members, Map.of(), 0);
   }
 
   /**
@@ -69,12 +74,22 @@ record Completeness(Stage stage, Optional<Set<NodeId>> members, Map<NodeId, Long
     Map<NodeId, Long> digests = new HashMap<>(partialDigests);
     if (isPartial) digests.put(peer, digest);
     else digests.remove(peer);
-    return new Completeness(stage, members, digests).completeIfAllHave(own);
+    return new Completeness(stage, members, digests, timeouts).completeIfAllHave(own);
   }
 
-  /** No member has confirmed the catalog in time. */
-  Completeness onTimeout() {
-    return stage == Stage.WHOLE ? onNothingToReceive() : this;
+  /**
+   * No member has confirmed the catalog in time.
+   *
+   * @param reachable the peers that can send a digest
+   */
+  Completeness onTimeout(Set<NodeId> reachable) {
+    if (stage != Stage.WHOLE) return this;
+    boolean isExpected =
+        members.orElseThrow().stream()
+            .anyMatch(member -> reachable.contains(member) && !partialDigests.containsKey(member));
+    return isExpected && timeouts + 1 < MAX_TIMEOUTS
+        ? new Completeness(stage, members, partialDigests, timeouts + 1)
+        : onNothingToReceive();
   }
 
   boolean hasRing() {
@@ -97,6 +112,6 @@ record Completeness(Stage stage, Optional<Set<NodeId>> members, Map<NodeId, Long
   }
 
   private Completeness at(Stage next) {
-    return new Completeness(next, members, partialDigests);
+    return new Completeness(next, members, partialDigests, timeouts);
   }
 }

@@ -56,8 +56,19 @@ class CompletenessTest {
 
   @Test
   void endsOnlyWaitOfWholeJournalAtTimeout() {
-    assertThat(whole.onTimeout().isComplete()).isTrue();
-    assertThat(partial.onTimeout().isComplete()).isFalse();
+    assertThat(whole.onTimeout(Set.of()).isComplete()).isTrue();
+    assertThat(partial.onTimeout(Set.of()).isComplete()).isFalse();
+  }
+
+  @Test
+  void waitsLongerForReachableMemberThatCanConfirm() {
+    Completeness waiting = whole;
+    for (int i = 0; i < Completeness.MAX_TIMEOUTS; i++) {
+      assertThat(waiting.isComplete()).isFalse();
+      waiting = waiting.onTimeout(Set.of(BOB));
+    }
+    assertThat(waiting.isComplete()).isTrue();
+    assertThat(whole.onDigest(BOB, OTHER, true, OWN).onTimeout(Set.of(BOB)).isComplete()).isTrue();
   }
 
   @Test
