@@ -5,6 +5,7 @@ import io.gramme.causality.Context;
 import io.gramme.causality.HybridClock;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.LocalRecord.Write;
+import io.gramme.causality.RequestMarks;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.StateEdit;
 import io.gramme.coordination.ReadOptions;
@@ -164,7 +165,8 @@ final class MemoryStore implements KeyValue {
     StateEdit edit = OperationFormat.decode(update).toEdit(seen.seen());
     return before
         .update(
-            new LocalRecord.Update(update.type(), edit, seen.seen(), clock.now()),
+            new LocalRecord.Update(
+                update.type(), edit, seen.seen(), clock.now(), RequestMarks.Change.DROP_ALL),
             1,
             actors::nextLong)
         .record();
@@ -173,6 +175,8 @@ final class MemoryStore implements KeyValue {
   private synchronized WriteOutcome write(Key key, Context seen, Payload payload) {
     if (refused.containsKey(key)) return new WriteOutcome.Refused(refused.get(key));
     LocalRecord before = records.getOrDefault(key, LocalRecord.NONE);
+    if (payload instanceof Value value)
+      payload = value.expiring(value.expiry().writtenAt(wallMillis()));
     LocalRecord after =
         payload instanceof DataTypeUpdate update
             ? updated(before, seen, update)

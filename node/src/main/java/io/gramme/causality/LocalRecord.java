@@ -8,7 +8,6 @@ import io.gramme.model.DataType;
 import io.gramme.model.DataTypeState;
 import io.gramme.model.Payload;
 import io.gramme.model.Tombstone;
-import io.gramme.model.Value;
 import java.util.function.LongSupplier;
 
 /**
@@ -33,24 +32,21 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    * One write for the vnode that coordinates it.
    *
    * @param seen versions that the client has read; empty without a context
-   * @param payload value or tombstone; a lifetime counts from {@code fromMillis}
-   * @param time time of the coordinating node, later than all earlier ones
-   * @param fromMillis time of the write, in milliseconds since 1970
-   * @param vectorLimit maximum number of entries in the version's past; at least 1
+   * @param payload value with a fixed expiry time, or tombstone
+   * @param time time of the request
+   * @param vectorLimit maximum number of writer ids in the version's past; at least 1
+   * @param marks computes the version's marks from those of its past
    */
   public record Write(
-      VersionVector seen, Payload payload, HybridTime time, long fromMillis, int vectorLimit) {
+      VersionVector seen,
+      Payload payload,
+      HybridTime time,
+      int vectorLimit,
+      RequestMarks.Change marks) {
 
-    /** A write whose lifetime counts from {@code time}. */
+    /** A write without marks, for last-write-wins. */
     public Write(VersionVector seen, Payload payload, HybridTime time, int vectorLimit) {
-      this(seen, payload, time, time.millis(), vectorLimit);
-    }
-
-    /** The payload with a fixed expiry time, so that it is the same on all replicas. */
-    private Payload storedPayload() {
-      return payload instanceof Value value
-          ? value.expiring(value.expiry().writtenAt(fromMillis))
-          : payload;
+      this(seen, payload, time, vectorLimit, RequestMarks.Change.DROP_ALL);
     }
   }
 
@@ -59,9 +55,15 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    *
    * @param edit changes to the state; its removes name the versions that the client has read
    * @param seen versions that the client has read
-   * @param time time of the coordinating node, later than all earlier ones
+   * @param time time of the request
+   * @param marks computes the version's marks from those of the record
    */
-  public record Update(DataType type, StateEdit edit, VersionVector seen, HybridTime time) {}
+  public record Update(
+      DataType type,
+      StateEdit edit,
+      VersionVector seen,
+      HybridTime time,
+      RequestMarks.Change marks) {}
 
   /**
    * The result of a write.
@@ -86,8 +88,8 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    * Creates a version and merges it.
    *
    * <p>A write without a context supersedes the tombstones of this record if it has no other
-   * version. No value is lost, and a deleted key can be written without a conflict. Next to a
-   * value, tombstones stay siblings.
+   * version and they are earlier. No value is lost, and a deleted key can be written without a
+   * conflict. Next to a value, tombstones stay siblings.
    *
    * <p>The record's writer id is used again, except in two cases: another incarnation created it,
    * or a vector contains a higher counter than the record. Then the record has lost data, and only
@@ -95,19 +97,27 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    *
    * <p>The version's time is later than the times of all versions that the client has read,
    * whatever the clocks show. With last-write-wins, a version therefore never loses against one
-   * that it supersedes.
+   * that it supersedes. The time does not depend on the record: a write that runs late must not win
+   * over those that have overtaken it.
    *
    * @param incarnation current incarnation of the store
    * @param writerIds source of new writer ids
    */
   public Written write(Write write, long incarnation, LongSupplier writerIds) {
-    VersionVector seen =
-        write.seen().isEmpty() && siblings.isDeleted() ? siblings.seen() : write.seen();
+    VersionVector seen = isOverTombstones(write) ? siblings.seen() : write.seen();
     Dot dot = nextDot(canContinue(seen, incarnation), incarnation, writerIds);
-    HybridTime time = HybridTime.latest(write.time(), latestKnown(seen).next());
-    VersionVector past = seen.pruned(write.vectorLimit());
-    Version version = new Version(dot, time, past, write.storedPayload());
-    return new Written(with(version, incarnation), version, seen.size() - past.size());
+    HybridTime time = write.time().atLeastAfter(seen.latestTime());
+    VersionVector read = seen.withoutMarks();
+    VersionVector past = read.pruned(write.vectorLimit());
+    RequestMarks marks = write.marks().apply(seen.marks(), dot);
+    Version version = new Version(dot, time, past.withMarks(marks), write.payload());
+    return new Written(with(version, incarnation), version, read.size() - past.size());
+  }
+
+  private boolean isOverTombstones(Write write) {
+    return write.seen().isEmpty()
+        && siblings.isDeleted()
+        && siblings.latestTime().compareTo(write.time()) < 0;
   }
 
   /**
@@ -123,15 +133,18 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
     State before = siblings.state();
     boolean canContinue =
         canContinue(update.seen(), incarnation)
-            && before.root().pendingCounterOf(dots.writerId()) <= dots.counter();
+            && before.root().allPending().counterOf(dots.writerId()) <= dots.counter();
     Dot dot = nextDot(canContinue, incarnation, writerIds);
-    HybridTime time = HybridTime.latest(update.time(), latestKnown(update.seen()).next());
-    State after = before.apply(update.edit(), dot, time);
+    HybridTime time = update.time().atLeastAfter(update.seen().latestTime());
+    RequestMarks marks = update.marks().apply(before.seen().marks(), dot);
+    VersionVector past = before.seen().withMarks(marks);
+    State applied = new State(past, before.root()).apply(update.edit(), dot, time);
+    State after = update.type() == DataType.HLL ? applied : applied.withoutRemovedTwins();
     Payload payload =
         after.root().isEmpty()
             ? new Tombstone()
             : new DataTypeState(update.type(), after.exists(), Blob.wrap(after.encoded()));
-    Version version = new Version(dot, time, before.seen(), payload);
+    Version version = new Version(dot, time.atLeastAfter(siblings.latestTime()), past, payload);
     return new Updated(with(version, incarnation), version, before, after);
   }
 
@@ -148,12 +161,9 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
         policy);
   }
 
-  private HybridTime latestKnown(VersionVector seen) {
-    return HybridTime.latest(siblings.latestTime(), seen.latestTime());
-  }
-
   private boolean canContinue(VersionVector seen, long incarnation) {
     return dots.counter() > 0
+        && dots.counter() < RequestMark.MAX_COUNTER
         && dots.incarnation() == incarnation
         && seen.counterOf(dots.writerId()) <= dots.counter()
         && siblings.seen().counterOf(dots.writerId()) <= dots.counter();

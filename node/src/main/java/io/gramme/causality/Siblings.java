@@ -131,6 +131,45 @@ public record Siblings(List<Version> versions) {
     return seen;
   }
 
+  /** What a client that reads these siblings sends with its next write. */
+  public VersionVector context() {
+    VersionVector seen = seen();
+    RequestMarks marks = seen.marks();
+    RequestMarks bounded = marks.retained(RequestMarks.Limits.VALUE, 0);
+    return bounded == marks ? seen : seen.withMarks(bounded);
+  }
+
+  /**
+   * The writes that a remove from this convergent data type concerns. A remove of writes that have
+   * not arrived keeps their marks, so that it also finds their twins.
+   *
+   * @param context what the client has read
+   */
+  public VersionVector removedBy(VersionVector context) {
+    VersionVector read = context.withoutMarks();
+    if (read == context) return read;
+    VersionVector stored = seen();
+    boolean hasReadSketch =
+        dataType().filter(DataType.HLL::equals).isPresent()
+            && Twins.of(stored.join(context).marks()).addsOnlyTwins(stored, read);
+    return (hasReadSketch ? read.join(stored.withoutMarks()) : read).join(context.beyond(stored));
+  }
+
+  /**
+   * The siblings that a client receives: one version per request, see {@link Twins}. Replicas keep
+   * the others until a write with the {@link #context} of all supersedes them.
+   */
+  public Siblings distinct() {
+    if (versions.size() < 2 || dataType().isPresent()) return this;
+    Twins twins = Twins.of(seen().marks());
+    return twins.isEmpty() ? this : new Siblings(twins.distinct(versions));
+  }
+
+  /** The versions with an earlier time. */
+  public Siblings before(HybridTime time) {
+    return new Siblings(versions.stream().filter(it -> it.time().compareTo(time) < 0).toList());
+  }
+
   /** The latest time of all versions; {@link HybridTime#ZERO} if there is none. */
   public HybridTime latestTime() {
     HybridTime latest = HybridTime.ZERO;
@@ -165,10 +204,15 @@ public record Siblings(List<Version> versions) {
   }
 
   /**
-   * Whether there are versions but no value: all of them are tombstones, or their merged state does
-   * not exist.
+   * Whether there are versions but no value: all {@linkplain #distinct distinct} ones are
+   * tombstones, or their merged state does not exist.
    */
   public boolean isDeleted() {
+    boolean mayHideValues = size() > 1 && versions.stream().anyMatch(Version::isTombstone);
+    return (mayHideValues ? distinct() : this).hasNoValue();
+  }
+
+  private boolean hasNoValue() {
     boolean isState = false;
     for (Version version : versions) {
       if (version.payload() instanceof Value) return false;
@@ -188,8 +232,21 @@ public record Siblings(List<Version> versions) {
   /** The merged state of a key with a convergent data type. */
   public State state() {
     if (isEmpty()) return State.EMPTY;
+    if (size() == 1) return versions.get(0).state();
+    if (dataType().filter(DataType.HLL::equals).isEmpty())
+      return merged(versions).withoutRemovedTwins();
+    Twins twins = Twins.of(seen().marks());
+    // The dot of a sketch also contains all earlier elements, so only a whole state can be surplus.
+    List<Version> current = new ArrayList<>(versions);
+    current.removeIf(
+        it -> versions.stream().anyMatch(other -> twins.isBehind(it.seen(), other.seen())));
+    return new State(seen(), merged(current.isEmpty() ? versions : current).root());
+  }
+
+  private static State merged(List<Version> versions) {
     State merged = versions.get(0).state();
-    for (Version version : versions.subList(1, size())) merged = merged.merge(version.state());
+    for (Version version : versions.subList(1, versions.size()))
+      merged = merged.merge(version.state());
     return merged;
   }
 

@@ -34,8 +34,17 @@ public record State(VersionVector seen, StateNode root) {
    * @param time time of the write
    */
   State apply(StateEdit edit, Dot dot, HybridTime time) {
-    StateNode edited = new StateUpdate(seen, dot, time).apply(root, edit);
+    StateNode edited = new StateUpdate(seen, dot, time, seen.marks().dots()).apply(root, edit);
     return new State(seen.with(dot, time), edited);
+  }
+
+  /** The state in which a remove of one twin has removed all. */
+  State withoutRemovedTwins() {
+    if (!seen.hasMarks()) return this;
+    Twins twins = Twins.of(seen.join(root.allPending()).marks());
+    return twins.isEmpty()
+        ? this
+        : new State(seen, twins.withoutRemoved(root, seen, VersionVector.EMPTY));
   }
 
   /** Whether the key exists. */

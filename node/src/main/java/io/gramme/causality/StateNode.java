@@ -50,12 +50,11 @@ public record StateNode(
     return nodes;
   }
 
-  /** The highest counter of a writer id in a pending remove, here or below; 0 if there is none. */
-  long pendingCounterOf(long writerId) {
-    long highest = pending.counterOf(writerId);
-    for (StateNode child : below.values())
-      highest = Math.max(highest, child.pendingCounterOf(writerId));
-    return highest;
+  /** The writes for which a remove waits, here or below. */
+  VersionVector allPending() {
+    VersionVector all = pending;
+    for (StateNode child : below.values()) all = all.join(child.allPending());
+    return all;
   }
 
   void writeTo(ByteWriter out, WriterTable writers) {

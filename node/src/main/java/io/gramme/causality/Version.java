@@ -25,8 +25,9 @@ import java.util.OptionalLong;
  * second.
  *
  * @param dot name of the version
- * @param time time of its creation, by the clock of the coordinating node
- * @param past dots that the client had read; never contains the version's own dot
+ * @param time time of its request, see {@link WriteIdentity}
+ * @param past dots that the client had read; never contains the version's own dot, but may contain
+ *     its mark
  * @param payload value with its expiry time, tombstone, or state of a convergent data type
  */
 public record Version(Dot dot, HybridTime time, VersionVector past, Payload payload) {

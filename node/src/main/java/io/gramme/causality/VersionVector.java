@@ -6,25 +6,34 @@ import io.gramme.codec.MalformedBytesException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A set of dots without gaps: for each writer id, all dots from 1 to a counter (Parker et al. 1983;
- * Dynamo §4.4).
+ * Dynamo §4.4). It also carries the {@link RequestMarks} of its recent dots.
  *
- * @param entries one entry per writer id, in their unsigned order
+ * @param entries one entry per writer id and one per mark, in the unsigned order of their ids
  */
 public record VersionVector(List<Entry> entries) {
 
   /**
    * All dots of a writer id from 1 to {@code counter}.
    *
-   * @param time time of the newest of them; the oldest entries are pruned first
+   * @param time latest time among them; the oldest entries are pruned first
    */
   public record Entry(long writerId, long counter, HybridTime time) {
 
     public Entry {
       if (counter < 1)
         throw new IllegalArgumentException("the counter of an entry is at least 1, not " + counter);
+    }
+
+    /** A write that ran late has a higher counter, but an earlier time. */
+    private Entry join(Entry other) {
+      Entry higher = counter >= other.counter ? this : other;
+      HybridTime latest = HybridTime.latest(time, other.time);
+      return latest.equals(higher.time) ? higher : new Entry(writerId, higher.counter, latest);
     }
   }
 
@@ -56,7 +65,7 @@ public record VersionVector(List<Entry> entries) {
       Entry mine = entries.get(i);
       Entry theirs = other.entries.get(j);
       int order = Long.compareUnsigned(mine.writerId(), theirs.writerId());
-      if (order == 0) joined.add(mine.counter() >= theirs.counter() ? mine : theirs);
+      if (order == 0) joined.add(mine.join(theirs));
       else joined.add(order < 0 ? mine : theirs);
       if (order <= 0) i++;
       if (order >= 0) j++;
@@ -64,6 +73,38 @@ public record VersionVector(List<Entry> entries) {
     joined.addAll(entries.subList(i, entries.size()));
     joined.addAll(other.entries.subList(j, other.entries.size()));
     return new VersionVector(joined);
+  }
+
+  /** The requests that created the recent dots. */
+  public RequestMarks marks() {
+    if (!hasMarks()) return RequestMarks.NONE;
+    List<RequestMark> marks = new ArrayList<>(entries.size());
+    for (Entry entry : entries) if (RequestMark.isMark(entry)) marks.add(RequestMark.of(entry));
+    return new RequestMarks(marks);
+  }
+
+  /** The same dots with other marks. */
+  VersionVector withMarks(RequestMarks marks) {
+    if (marks.list().isEmpty()) return withoutMarks();
+    SortedMap<Long, Entry> byId = new TreeMap<>(Long::compareUnsigned);
+    for (RequestMark mark : marks.list()) {
+      Entry entry = mark.toEntry();
+      byId.put(entry.writerId(), entry);
+    }
+    for (Entry entry : entries) if (!RequestMark.isMark(entry)) byId.put(entry.writerId(), entry);
+    return new VersionVector(List.copyOf(byId.values()));
+  }
+
+  /** The same dots without marks. */
+  public VersionVector withoutMarks() {
+    return hasMarks()
+        ? new VersionVector(entries.stream().filter(it -> !RequestMark.isMark(it)).toList())
+        : this;
+  }
+
+  boolean hasMarks() {
+    for (Entry entry : entries) if (RequestMark.isMark(entry)) return true;
+    return false;
   }
 
   /**
@@ -80,13 +121,10 @@ public record VersionVector(List<Entry> entries) {
             .toList());
   }
 
-  /** The entries with dots that {@code other} does not contain. */
+  /** The entries and marks with dots that {@code other} does not contain. */
   public VersionVector beyond(VersionVector other) {
     if (isEmpty() || other.covers(this)) return EMPTY;
-    return new VersionVector(
-        entries.stream()
-            .filter(entry -> entry.counter() > other.counterOf(entry.writerId()))
-            .toList());
+    return new VersionVector(entries.stream().filter(entry -> !other.covers(entry)).toList());
   }
 
   /** Whether the vector contains the dot. */
@@ -96,21 +134,35 @@ public record VersionVector(List<Entry> entries) {
 
   /** Whether the vector contains all dots of {@code other}. */
   public boolean covers(VersionVector other) {
-    for (Entry entry : other.entries)
-      if (counterOf(entry.writerId()) < entry.counter()) return false;
+    for (Entry entry : other.entries) if (!covers(entry)) return false;
     return true;
+  }
+
+  private boolean covers(Entry entry) {
+    return RequestMark.isMark(entry)
+        ? covers(RequestMark.of(entry).dot())
+        : counterOf(entry.writerId()) >= entry.counter();
   }
 
   /** The highest counter of a writer id; 0 if there is none. */
   public long counterOf(long writerId) {
-    for (Entry entry : entries) if (entry.writerId() == writerId) return entry.counter();
+    int low = 0;
+    int high = entries.size() - 1;
+    while (low <= high) {
+      int middle = (low + high) >>> 1;
+      int order = Long.compareUnsigned(entries.get(middle).writerId(), writerId);
+      if (order == 0) return entries.get(middle).counter();
+      if (order < 0) low = middle + 1;
+      else high = middle - 1;
+    }
     return 0;
   }
 
   /** The latest time of all entries; {@link HybridTime#ZERO} if there is none. */
   public HybridTime latestTime() {
     HybridTime latest = HybridTime.ZERO;
-    for (Entry entry : entries) latest = HybridTime.latest(latest, entry.time());
+    for (Entry entry : entries)
+      if (!RequestMark.isMark(entry)) latest = HybridTime.latest(latest, entry.time());
     return latest;
   }
 

@@ -1,11 +1,13 @@
 package io.gramme.coordination;
 
+import io.gramme.causality.WriteIdentity;
 import io.gramme.coordination.CoordinationProtocol.ForwardedWrite;
 import io.gramme.coordination.CoordinationProtocol.WriteAnswered;
 import io.gramme.hints.HintProtocol;
 import io.gramme.model.NodeId;
 import io.gramme.vnode.VnodeProtocol;
 import java.util.Map;
+import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -14,11 +16,13 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param vnodes vnodes of each node with a known address, including this one
  * @param hints hint buffers of each node with a known address, including this one
  * @param coordinators coordinators of the other nodes
+ * @param withoutIdentities nodes of an earlier version, which cannot read the identity of a write
  */
 record ActorTransport(
     Map<NodeId, ActorRef<VnodeProtocol.Command>> vnodes,
     Map<NodeId, ActorRef<HintProtocol.Command>> hints,
     Map<NodeId, ActorRef<ForwardedWrite>> coordinators,
+    Set<NodeId> withoutIdentities,
     ActorRef<VnodeProtocol.Reply> replies,
     ActorRef<VnodeProtocol.Reply> ignoredReplies,
     ActorRef<WriteAnswered> forwardAnswers)
@@ -28,6 +32,7 @@ record ActorTransport(
     vnodes = Map.copyOf(vnodes);
     hints = Map.copyOf(hints);
     coordinators = Map.copyOf(coordinators);
+    withoutIdentities = Set.copyOf(withoutIdentities);
   }
 
   @Override
@@ -42,7 +47,9 @@ record ActorTransport(
 
   @Override
   public void forward(NodeId node, ForwardedWrite write) {
-    send(coordinators.get(node), write);
+    send(
+        coordinators.get(node),
+        withoutIdentities.contains(node) ? write.with(WriteIdentity.NONE) : write);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.gramme.coordination;
 
+import io.gramme.causality.WriteIdentity;
 import io.gramme.model.NodeId;
 import io.gramme.wire.WireMessage;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -16,7 +17,12 @@ public interface CoordinationProtocol {
    */
   record ForwardedWrite(
       long request, WritePlan plan, long deadlineMillis, ActorRef<WriteAnswered> replyTo)
-      implements Coordinators.Command, WireMessage {}
+      implements Coordinators.Command, WireMessage {
+
+    ForwardedWrite with(WriteIdentity identity) {
+      return new ForwardedWrite(request, plan.with(identity), deadlineMillis, replyTo);
+    }
+  }
 
   /** The outcome of a forwarded write. */
   record WriteAnswered(long request, NodeId from, WriteOutcome outcome) implements WireMessage {}

@@ -1,10 +1,12 @@
 package io.gramme.coordination;
 
 import io.gramme.causality.Context;
+import io.gramme.causality.HybridTime;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.codec.ByteReader;
 import io.gramme.codec.ByteWriter;
 import io.gramme.codec.MalformedBytesException;
@@ -27,7 +29,7 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 /**
  * The binary form of {@link CoordinationProtocol}. Peers depend on the manifests and on the order
  * of the fields. A message that gains a field gets a new manifest, and the old one stays readable:
- * {@code w} is a forwarded write without a replica set.
+ * {@code w} is a forwarded write without a replica set, and {@code W} one without an identity.
  */
 public final class CoordinationSerializer extends BinarySerializer<WireMessage> {
 
@@ -40,7 +42,8 @@ public final class CoordinationSerializer extends BinarySerializer<WireMessage> 
 
   @Override
   protected String letterOf(WireMessage message) {
-    if (message instanceof ForwardedWrite) return "W";
+    if (message instanceof ForwardedWrite write)
+      return write.plan().identity().isNone() ? "W" : "I";
     if (message instanceof WriteAnswered) return "a";
     throw new IllegalArgumentException(message.getClass() + " does not leave its node");
   }
@@ -51,6 +54,7 @@ public final class CoordinationSerializer extends BinarySerializer<WireMessage> 
       out.writeLong(write.request()).writeLong(write.deadlineMillis());
       writeRef(write.replyTo(), out);
       writePlan(write.plan(), out);
+      if (!write.plan().identity().isNone()) write.plan().identity().writeTo(out);
     } else {
       WriteAnswered answer = (WriteAnswered) message;
       out.writeLong(answer.request()).writeText(answer.from().value());
@@ -61,6 +65,7 @@ public final class CoordinationSerializer extends BinarySerializer<WireMessage> 
   @Override
   protected WireMessage read(String letter, ByteReader in) {
     return switch (letter) {
+      case "I" -> readForwardedWrite(in, true).with(WriteIdentity.readFrom(in));
       case "W" -> readForwardedWrite(in, true);
       case "w" -> readForwardedWrite(in, false);
       case "a" -> new WriteAnswered(in.readLong(), new NodeId(in.readText()), readOutcome(in));
@@ -111,6 +116,7 @@ public final class CoordinationSerializer extends BinarySerializer<WireMessage> 
         fallbacks,
         seen,
         payload,
+        WriteIdentity.NONE,
         needs,
         ReplicationPolicy.readFrom(in),
         VnodeSerializer.choice(Durability.values(), in.readByte()),
@@ -201,6 +207,10 @@ public final class CoordinationSerializer extends BinarySerializer<WireMessage> 
       out.writeByte(8);
     } else if (refusal instanceof Refusal.StateTooLarge it) {
       out.writeByte(9).writeVarLong(it.limitBytes());
+    } else if (refusal instanceof Refusal.WrongTime it) {
+      out.writeByte(11).writeLong(it.required().packed());
+    } else if (refusal instanceof Refusal.ContextOutdated) {
+      out.writeByte(12);
     } else {
       out.writeByte(10);
     }
@@ -225,6 +235,8 @@ public final class CoordinationSerializer extends BinarySerializer<WireMessage> 
       case 8 -> new Refusal.WrongDataType();
       case 9 -> new Refusal.StateTooLarge(in.readVarLong());
       case 10 -> new Refusal.OutcomeUnknown();
+      case 11 -> new Refusal.WrongTime(new HybridTime(in.readLong()));
+      case 12 -> new Refusal.ContextOutdated();
       default -> throw new MalformedBytesException("unknown refusal " + kind);
     };
   }

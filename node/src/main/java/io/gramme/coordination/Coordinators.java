@@ -134,6 +134,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
    * @param digestAboveBytes size above which all replicas but one may return a digest of a value
    * @param readRepairTimeout time for which a read waits for late answers after its reply
    * @param wallMillis the wall clock, for deadlines
+   * @param identities gives each write its time
    */
   public record Dependencies(
       NodeId self,
@@ -147,6 +148,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
       long digestAboveBytes,
       Duration readRepairTimeout,
       LongSupplier wallMillis,
+      WriteIdentities identities,
       NodeStats stats) {}
 
   private final Dependencies dependencies;
@@ -180,7 +182,8 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
                 HINT_GRACE),
             new ChangeLimits(
                 dependencies.requestsInFlightLimit(), dependencies.bytesInFlightLimit()),
-            new RunningRequests.Clocks(dependencies.wallMillis(), System::nanoTime),
+            new RunningRequests.Clocks(
+                dependencies.wallMillis(), System::nanoTime, dependencies.identities()),
             new Children(),
             transport(),
             dependencies.stats());
@@ -263,6 +266,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
     Map<NodeId, ActorRef<VnodeProtocol.Command>> vnodes = new HashMap<>();
     Map<NodeId, ActorRef<HintProtocol.Command>> hints = new HashMap<>();
     Map<NodeId, ActorRef<CoordinationProtocol.ForwardedWrite>> coordinators = new HashMap<>();
+    Set<NodeId> withoutIdentities = new HashSet<>();
     ActorSystem<?> system = getContext().getSystem();
     for (Peers.Peer peer : peers.byId().values()) {
       ActorRef<VnodeProtocol.Command> ref = PeerMonitor.ref(peer, Vnodes.PATH, system);
@@ -270,11 +274,18 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
           peer.id(), peer.acceptsBatches() ? BatchProtocol.batchingCommands(ref, system) : ref);
       hints.put(peer.id(), PeerMonitor.ref(peer, HintBuffers.PATH, system));
       coordinators.put(peer.id(), PeerMonitor.ref(peer, PATH, system));
+      if (!peer.acceptsIdentities()) withoutIdentities.add(peer.id());
     }
     vnodes.put(dependencies.self(), dependencies.vnodes());
     hints.put(dependencies.self(), dependencies.hints());
     return new ActorTransport(
-        vnodes, hints, coordinators, replies, system.ignoreRef(), forwardAnswers);
+        vnodes,
+        hints,
+        coordinators,
+        withoutIdentities,
+        replies,
+        system.ignoreRef(),
+        forwardAnswers);
   }
 
   /** The actors of requests are children of this one. */

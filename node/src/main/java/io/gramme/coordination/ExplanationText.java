@@ -29,6 +29,8 @@ final class ExplanationText {
       trace.note("refused", refused.from(), reason(refused.why()));
     else if (reply instanceof VnodeProtocol.VersionCreated created)
       trace.note("made it", created.from(), "now holds " + created(created.siblings(), plan));
+    else if (reply instanceof VnodeProtocol.LaterVersionFound)
+      trace.note("refused", reply.from(), "it stores a version with a later time");
     else trace.note("stored", reply.from(), "");
   }
 
@@ -58,7 +60,7 @@ final class ExplanationText {
     boolean isOverTombstones =
         plan.seen().isEmpty()
             && siblings.size() == 1
-            && !siblings.versions().get(0).past().isEmpty();
+            && !siblings.versions().get(0).past().withoutMarks().isEmpty();
     return versions(siblings) + (isOverTombstones ? ", which supersedes a deleted one" : "");
   }
 

@@ -2,6 +2,7 @@ package io.gramme.coordination;
 
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
+import io.gramme.causality.WriteIdentity;
 
 /** The outcome of a read. */
 public sealed interface ReadOutcome {
@@ -22,6 +23,22 @@ public sealed interface ReadOutcome {
    * @param context covers all siblings
    */
   record Found(Siblings siblings, Context context) implements ReadOutcome {
+
+    /**
+     * The context for the write that this read precedes. A copy of the request may run late, and
+     * must not replace what was written after another copy.
+     *
+     * @param identity identity that the client has fixed, or {@link WriteIdentity#NONE}
+     */
+    public Context contextFor(WriteIdentity identity) {
+      if (identity.isNone()) return context;
+      if (siblings.dataType().isPresent())
+        return siblings.seen().marks().contains(identity) ? Context.NONE : context;
+      Siblings earlier = siblings.before(identity.time());
+      return earlier.size() == siblings.size()
+          ? context
+          : new Context(earlier.context(), context.fastest());
+    }
 
     @Override
     public ReadOutcome asOf(long nowMillis) {

@@ -180,8 +180,8 @@ public sealed interface ReadRound {
         return progress.plan().waitsForAll() && progress.tally().isOpen()
             ? Step.to(this)
             : notFound();
-      Context context = new Context(merged.seen(), fastest().value());
-      return finish(merged, new ReadOutcome.Found(merged, context));
+      Context context = new Context(merged.context(), fastest().value());
+      return finish(merged, new ReadOutcome.Found(merged.distinct(), context));
     }
 
     private Step<ReadRound, ReadEffect> notFound() {

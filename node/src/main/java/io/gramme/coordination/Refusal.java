@@ -1,5 +1,6 @@
 package io.gramme.coordination;
 
+import io.gramme.causality.HybridTime;
 import io.gramme.model.NodeId;
 import io.gramme.quorum.Requirement;
 import io.gramme.quorum.Tally;
@@ -55,6 +56,8 @@ public sealed interface Refusal {
       case STATE_TOO_LARGE -> new StateTooLarge(rules.states().bytes());
       case TOO_MANY_PENDING_REMOVES ->
           new Overloaded("too many removes of this key wait for writes that are under way");
+      case CONTEXT_OUTDATED -> new ContextOutdated();
+      case REPEAT_TOO_LATE -> new OutcomeUnknown();
       case OVERLOADED -> new Overloaded("the replica's write queue is full");
       case HINTS_FULL -> new Overloaded("hint storage is full (gramme.hints.bytes-limit)");
       case DISK_FULL -> new Overloaded("the replica's disk is full");
@@ -70,6 +73,11 @@ public sealed interface Refusal {
         || this instanceof TimedOut
         || this instanceof RingChanged
         || this instanceof OutcomeUnknown;
+  }
+
+  /** Whether the reason concerns one node, and only for a moment. */
+  default boolean isTransient() {
+    return this instanceof NotReady || this instanceof Overloaded;
   }
 
   /** The deadline passed. The write may appear later. */
@@ -103,9 +111,21 @@ public sealed interface Refusal {
 
   /**
    * The node that coordinated an update failed before it responded. The update may have been
-   * applied, and a second attempt could count it twice.
+   * applied, and a second attempt could take effect too.
    */
   record OutcomeUnknown() implements Refusal {}
+
+  /**
+   * The origin of the write must give it another time: the key has a later version, or the clock of
+   * a client is wrong. Nothing was written.
+   */
+  record WrongTime(HybridTime required) implements Refusal {}
+
+  /**
+   * A remove concerns many writes that the replicas do not store any more, because the key was
+   * deleted and reaped since the client read it. Nothing was written.
+   */
+  record ContextOutdated() implements Refusal {}
 
   /** This node cannot serve requests yet: it is starting, or it has no ring. */
   record NotReady(String why) implements Refusal {}

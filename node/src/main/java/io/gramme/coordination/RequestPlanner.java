@@ -75,6 +75,7 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
             fallbacks(partition, replicas),
             seen.seen(),
             expiring(payload, options),
+            options.identity(),
             needs.all,
             policy(),
             sync == SyncOnWrite.ALL ? Durability.SYNC : bucket.durability(),

@@ -38,8 +38,9 @@ public final class RunningRequests<A> {
    *
    * @param wallMillis the wall clock, for deadlines
    * @param nanos a clock that never goes back, for response times
+   * @param identities gives each write its time
    */
-  public record Clocks(LongSupplier wallMillis, LongSupplier nanos) {}
+  public record Clocks(LongSupplier wallMillis, LongSupplier nanos, WriteIdentities identities) {}
 
   /** A request's actor, its permit, and the measurement of its first response. */
   private record Running<A>(
@@ -100,8 +101,13 @@ public final class RunningRequests<A> {
   }
 
   public void onWrite(Coordinators.Write write) {
+    Optional<Refusal> wrongTime = clocks.identities().refusal(write.plan().identity());
+    if (wrongTime.isPresent()) {
+      write.callback().accept(new WriteOutcome.Refused(wrongTime.get()));
+      return;
+    }
     Reach reach = router.reach();
-    WritePlan plan = write.plan().within(reach.reachable());
+    WritePlan plan = clocks.identities().identify(write.plan()).within(reach.reachable());
     NodeId self = settings.self();
     List<NodeId> candidates =
         CoordinatorChoice.candidates(plan, self, write.fastest(), write.sameZone(), reach);
@@ -123,17 +129,22 @@ public final class RunningRequests<A> {
   /**
    * Coordinates the write on this node or rejects it: a write is never forwarded twice. A fallback
    * coordinates even if it can reach a primary that the sender cannot reach. The primary then
-   * receives the version as any other replica does.
+   * receives the version as any other replica does. This node is the origin of a write from an
+   * earlier version, which sends no identity.
    */
   public void onForwardedWrite(ForwardedWrite write) {
     NodeId self = settings.self();
     Transport transport = router.transport();
+    boolean isFromEarlierVersion = write.plan().identity().isNone();
     admit(
-        write.plan(),
+        isFromEarlierVersion ? clocks.identities().identify(write.plan()) : write.plan(),
         write.plan().names(self) ? List.of(self) : List.of(),
         RequestTimeouts.ofForwarded(write.deadlineMillis(), adaptiveTimeout.current(), nowMillis()),
         Trace.NONE,
-        outcome -> transport.answer(write, new WriteAnswered(write.request(), self, outcome)),
+        outcome -> {
+          WriteOutcome readable = isFromEarlierVersion ? outcome.forEarlierVersion() : outcome;
+          transport.answer(write, new WriteAnswered(write.request(), self, readable));
+        },
         System.nanoTime());
   }
 
@@ -208,7 +219,10 @@ public final class RunningRequests<A> {
     }
     var request =
         new AdmittedRequest(++lastRequest, timeouts, permit.get(), router, trace, startNanos);
-    begin(request, host -> new WriteCoordinator(host, request, plan, candidates, callback));
+    begin(
+        request,
+        host ->
+            new WriteCoordinator(host, request, plan, candidates, clocks.identities(), callback));
   }
 
   private void begin(AdmittedRequest request, Function<RequestHost, Coordinator> coordinator) {

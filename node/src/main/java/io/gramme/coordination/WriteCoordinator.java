@@ -1,6 +1,7 @@
 package io.gramme.coordination;
 
 import io.gramme.causality.Siblings;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.hints.HintProtocol;
 import io.gramme.machine.Step;
 import io.gramme.model.Durability;
@@ -21,8 +22,8 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
 
   private final RequestHost host;
   private final AdmittedRequest request;
-  private final WritePlan plan;
   private final List<NodeId> candidates;
+  private final WriteIdentities identities;
   private final Consumer<WriteOutcome> callback;
   private final ReplicaRouter router;
   private final Transport transport;
@@ -31,6 +32,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
   private final RequestWaits waits;
   private final Optional<ReplicaTimes> times;
 
+  private WritePlan plan;
   private Reach reach;
   private WriteRound round;
 
@@ -51,11 +53,13 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
       AdmittedRequest request,
       WritePlan plan,
       List<NodeId> candidates,
+      WriteIdentities identities,
       Consumer<WriteOutcome> callback) {
     this.host = host;
     this.request = request;
     this.plan = plan;
     this.candidates = candidates;
+    this.identities = identities;
     this.callback = callback;
     router = request.router();
     transport = router.transport();
@@ -79,6 +83,10 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
     waits.awaited(reply.from());
     if (reply instanceof VnodeProtocol.Refused refused) {
       apply(round.onRefused(refused.from(), refused.why()));
+      return;
+    }
+    if (reply instanceof VnodeProtocol.LaterVersionFound later) {
+      apply(round.onLaterVersion(identities.after(later.time())));
       return;
     }
     times.ifPresent(it -> it.responded(reply.from()));
@@ -159,6 +167,12 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
   }
 
   @Override
+  public void changeIdentity(WriteIdentity identity) {
+    identities.clock().observe(identity.time());
+    plan = plan.with(identity);
+  }
+
+  @Override
   public void forward(NodeId to) {
     if (!router.hasRoomFor(to, request.number(), plan.payloadBytes(), request.deadlineMillis())) {
       var refused = new WriteOutcome.Refused(new Refusal.Overloaded(PEER_LIMIT + to));
@@ -171,7 +185,10 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
     transport.forward(
         to,
         new CoordinationProtocol.ForwardedWrite(
-            request.number(), plan, request.deadlineMillis(), transport.forwardAnswers()));
+            request.number(),
+            plan.with(plan.identity().relayed()),
+            request.deadlineMillis(),
+            transport.forwardAnswers()));
   }
 
   @Override
@@ -185,6 +202,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
             plan.key(),
             plan.seen(),
             plan.payload(),
+            plan.identity(),
             plan.policy(),
             durability,
             request.deadlineMillis(),
@@ -203,6 +221,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
             plan.key(),
             plan.seen(),
             plan.payload(),
+            plan.identity(),
             plan.policy(),
             durability,
             request.deadlineMillis(),

@@ -1,6 +1,7 @@
 package io.gramme.coordination;
 
 import io.gramme.causality.Siblings;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
 
@@ -18,6 +19,18 @@ public sealed interface WriteEffect {
    * @param self this node
    */
   void explain(Trace trace, NodeId self);
+
+  /** Use another identity for the copies that follow. */
+  record ChangeIdentity(WriteIdentity identity) implements WriteEffect {
+    @Override
+    public void performOn(Shell shell) {
+      shell.changeIdentity(identity);
+    }
+
+    /** The events before and after it state the reason and the result. */
+    @Override
+    public void explain(Trace trace, NodeId self) {}
+  }
 
   /** Forward the write to another coordinator. */
   record Forward(NodeId to) implements WriteEffect {
@@ -171,6 +184,8 @@ public sealed interface WriteEffect {
    * every shell performs it.
    */
   interface Shell {
+    void changeIdentity(WriteIdentity identity);
+
     void forward(NodeId to);
 
     void createVersion(Durability durability);

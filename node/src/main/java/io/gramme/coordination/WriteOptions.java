@@ -1,5 +1,6 @@
 package io.gramme.coordination;
 
+import io.gramme.causality.WriteIdentity;
 import io.gramme.model.Lifetime;
 import io.gramme.quorum.Quorum;
 import java.time.Duration;
@@ -16,6 +17,8 @@ import java.util.Optional;
  * @param syncOnWrite replicas that sync to disk before they acknowledge
  * @param timeout time until the client receives a refusal
  * @param lifetime time until the value expires; no effect on a delete
+ * @param identity time and name that the client has fixed; {@link WriteIdentity#NONE} lets this
+ *     node fix them
  * @param trace receives the events of the write; {@link Trace#NONE} for no explanation
  */
 public record WriteOptions(
@@ -26,6 +29,7 @@ public record WriteOptions(
     SyncOnWrite syncOnWrite,
     Duration timeout,
     Lifetime lifetime,
+    WriteIdentity identity,
     Trace trace) {
 
   /** The replicas that sync to disk before they acknowledge. */
@@ -59,17 +63,26 @@ public record WriteOptions(
       Quorum nodeConfirms,
       SyncOnWrite syncOnWrite,
       Duration timeout) {
-    this(w, pw, dw, nodeConfirms, syncOnWrite, timeout, Lifetime.DEFAULT, Trace.NONE);
+    this(
+        w,
+        pw,
+        dw,
+        nodeConfirms,
+        syncOnWrite,
+        timeout,
+        Lifetime.DEFAULT,
+        WriteIdentity.NONE,
+        Trace.NONE);
   }
 
   /** The options with another timeout. */
   public WriteOptions within(Duration other) {
-    return new WriteOptions(w, pw, dw, nodeConfirms, syncOnWrite, other, lifetime, trace);
+    return new WriteOptions(w, pw, dw, nodeConfirms, syncOnWrite, other, lifetime, identity, trace);
   }
 
   /** The options with another lifetime. */
   public WriteOptions lasting(Lifetime other) {
-    return new WriteOptions(w, pw, dw, nodeConfirms, syncOnWrite, timeout, other, trace);
+    return new WriteOptions(w, pw, dw, nodeConfirms, syncOnWrite, timeout, other, identity, trace);
   }
 
   /** Options that leave everything to the bucket. */

@@ -15,6 +15,14 @@ public sealed interface WriteOutcome {
     return this;
   }
 
+  /** The outcome in a form that nodes without the identities of writes can read. */
+  default WriteOutcome forEarlierVersion() {
+    return this instanceof Refused refused && refused.why() instanceof Refusal.ContextOutdated
+        ? new Refused(
+            new Refusal.Overloaded("the context is older than a delete: read the key again"))
+        : this;
+  }
+
   /**
    * Enough replicas store the version.
    *

@@ -2,6 +2,7 @@ package io.gramme.coordination;
 
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.VersionVector;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.model.DataTypeUpdate;
 import io.gramme.model.Durability;
 import io.gramme.model.Key;
@@ -22,6 +23,7 @@ import java.util.Set;
  * @param fallbacks nodes that may replace primaries, in the order of the preference list; empty
  *     with a strict quorum
  * @param seen versions that the client has read
+ * @param identity time and name of the request; {@link WriteIdentity#NONE} until a node fixes them
  * @param needs counts to reach
  * @param policy number of replicas and conflict resolution
  * @param durability durability of each replica's acknowledgement
@@ -35,6 +37,7 @@ public record WritePlan(
     List<NodeId> fallbacks,
     VersionVector seen,
     Payload payload,
+    WriteIdentity identity,
     List<Need> needs,
     ReplicationPolicy policy,
     Durability durability,
@@ -45,7 +48,7 @@ public record WritePlan(
     needs = List.copyOf(needs);
   }
 
-  /** A plan for a partition that does not move, without a ring stamp. */
+  /** A plan for a partition that does not move, without a ring stamp and an identity. */
   public WritePlan(
       Key key,
       int partition,
@@ -64,6 +67,7 @@ public record WritePlan(
         fallbacks,
         seen,
         payload,
+        WriteIdentity.NONE,
         needs,
         policy,
         durability,
@@ -82,8 +86,8 @@ public record WritePlan(
   }
 
   /**
-   * Whether another node may create the version too. An increment would count twice; a repeated
-   * value is at most a sibling.
+   * Whether another node may create the version too. Two copies of an increment would count twice;
+   * those of other writes count as one.
    */
   boolean isRepeatable() {
     return !(payload instanceof DataTypeUpdate update) || update.isRepeatable();
@@ -102,14 +106,29 @@ public record WritePlan(
   public WritePlan within(Set<NodeId> reachable) {
     FallbackSelection selection = new FallbackSelection(primaries(), fallbacks);
     if (selection.isWithinLimit()) return this;
-    List<NodeId> selected = selection.firstReachable(reachable);
+    return with(selection.firstReachable(reachable), payload, identity);
+  }
+
+  /** The plan for another copy of the write. */
+  public WritePlan with(WriteIdentity other) {
+    return other.equals(identity) ? this : with(fallbacks, payload, other);
+  }
+
+  /** The plan with everything that must be equal for all copies of the write. */
+  WritePlan identified(WriteIdentity fixed, Payload withExpiryTime) {
+    return with(fallbacks, withExpiryTime, fixed);
+  }
+
+  private WritePlan with(
+      List<NodeId> otherFallbacks, Payload otherPayload, WriteIdentity otherIdentity) {
     return new WritePlan(
         key,
         partition,
         replicas,
-        selected,
+        otherFallbacks,
         seen,
-        payload,
+        otherPayload,
+        otherIdentity,
         needs,
         policy,
         durability,

@@ -1,7 +1,9 @@
 package io.gramme.coordination;
 
 import io.gramme.causality.Context;
+import io.gramme.causality.HybridTime;
 import io.gramme.causality.Siblings;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.machine.Step;
 import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
@@ -24,10 +26,10 @@ import java.util.List;
  *
  * <p>One node creates the version, because its dot contains that node's writer id: a primary or, if
  * none can, a fallback for the first primary. The candidates are tried in order. If one rejects the
- * write, is lost or does not respond in time, the next one is tried. A retry may create two sibling
- * versions of one write, but loses none. An update that must not be applied twice goes to another
- * candidate only if the first one has rejected it. A candidate that knows a later ring than the
- * plan ends the round: a fallback must not create what the primary rejects.
+ * write, is lost or does not respond in time, the next one is tried. All receive the same {@link
+ * WriteIdentity}, so their versions count as one. An increment goes to another candidate only if
+ * the first one has rejected it. A candidate that knows a later ring than the plan ends the round:
+ * a fallback must not create what the primary rejects.
  */
 public sealed interface WriteRound {
 
@@ -38,6 +40,13 @@ public sealed interface WriteRound {
    * @param reach nodes that this write may ask
    */
   Step<WriteRound, WriteEffect> onVersionCreated(Siblings siblings, Reach reach);
+
+  /**
+   * This node has not created the version, because it stores a later one.
+   *
+   * @param required time that is late enough
+   */
+  Step<WriteRound, WriteEffect> onLaterVersion(HybridTime required);
 
   /** A replica or a hint buffer stored the version. */
   Step<WriteRound, WriteEffect> onStored(NodeId from);
@@ -72,15 +81,28 @@ public sealed interface WriteRound {
    */
   static Step<WriteRound, WriteEffect> begin(
       WritePlan plan, NodeId self, RecordRules rules, List<NodeId> candidates) {
-    return new Coordinating(new Constants(plan, self, rules), List.of(), candidates, false, false)
-        .tryNext(new Refusal.NotReady(NO_COORDINATOR));
+    return new Coordinating(
+            new Constants(plan, self, rules, false), List.of(), candidates, false, false)
+        .askNext(new Refusal.NotReady(NO_COORDINATOR));
   }
 
   /** Clients recognize this reason by its first words. */
   String NO_COORDINATOR = "no node that may coordinate writes of this key can be reached";
 
-  /** The values that all states share. */
-  record Constants(WritePlan plan, NodeId self, RecordRules rules) {
+  /**
+   * The values that all states share.
+   *
+   * @param hasSilentCandidate whether the round has passed over a node that may create the version
+   */
+  record Constants(WritePlan plan, NodeId self, RecordRules rules, boolean hasSilentCandidate) {
+
+    Constants with(WriteIdentity identity) {
+      return new Constants(plan.with(identity), self, rules, hasSilentCandidate);
+    }
+
+    Constants withSilentCandidate() {
+      return new Constants(plan, self, rules, true);
+    }
 
     WriteEffect createVersion() {
       Durability durability = plan.durabilityOf(0);
@@ -89,8 +111,11 @@ public sealed interface WriteRound {
           : new WriteEffect.CreateHintedVersion(plan.primaries().get(0), durability);
     }
 
+    /** A client begins anew after an overload, so that must mean that nothing was written. */
     WriteEffect.Reply refusal(Refusal why) {
-      return new WriteEffect.Reply(new WriteOutcome.Refused(why));
+      boolean isUncertain = hasSilentCandidate && why.isTransient();
+      return new WriteEffect.Reply(
+          new WriteOutcome.Refused(isUncertain ? new Refusal.NotReady(NO_COORDINATOR) : why));
     }
   }
 
@@ -137,10 +162,15 @@ public sealed interface WriteRound {
     }
 
     @Override
+    public Step<WriteRound, WriteEffect> onLaterVersion(HybridTime required) {
+      return wrongTime(constants.self(), new Refusal.WrongTime(required));
+    }
+
+    @Override
     public Step<WriteRound, WriteEffect> onLost(NodeId node) {
       if (node.equals(constants.self()) || !asked.contains(node)) return Step.to(this);
       return constants.plan().isRepeatable()
-          ? failed(node, new Refusal.NotReady(NO_COORDINATOR))
+          ? with(constants.withSilentCandidate()).failed(node, new Refusal.NotReady(NO_COORDINATOR))
           : finish(new Refusal.OutcomeUnknown());
     }
 
@@ -159,6 +189,7 @@ public sealed interface WriteRound {
     public Step<WriteRound, WriteEffect> onForwardAnswered(NodeId from, WriteOutcome outcome) {
       if (isAnswered || !asked.contains(from)) return Step.to(this);
       if (outcome instanceof WriteOutcome.Refused refused) {
+        if (refused.why() instanceof Refusal.WrongTime wrong) return wrongTime(from, wrong);
         boolean isNewest = asked.get(asked.size() - 1).equals(from);
         if (!isNewest || mayTryElsewhere(refused.why())) return failed(from, refused.why());
       }
@@ -170,12 +201,38 @@ public sealed interface WriteRound {
       if (isAnswered) return Step.to(new Finished());
       if (candidates.isEmpty() || !constants.plan().isRepeatable())
         return Step.to(new Coordinating(constants, asked, candidates, false, true));
-      return tryNext(new Refusal.NotReady(NO_COORDINATOR));
+      return with(constants.withSilentCandidate()).tryNext(new Refusal.NotReady(NO_COORDINATOR));
     }
 
     @Override
     public Step<WriteRound, WriteEffect> onDeadline() {
       return isAnswered ? Step.to(this) : answer(constants.refusal(new Refusal.TimedOut()));
+    }
+
+    /**
+     * Asks the node again with the later time, or lets the origin of the write do so. Once there is
+     * a second copy, the time is final, and the node counts as one that has rejected the write.
+     */
+    private Step<WriteRound, WriteEffect> wrongTime(NodeId node, Refusal.WrongTime wrong) {
+      WriteIdentity identity = constants.plan().identity();
+      if (isAnswered || !asked.contains(node) || identity.isRepeat())
+        return failed(node, new Refusal.NotReady(NO_COORDINATOR));
+      return switch (identity.attempt()) {
+        case FIRST -> {
+          WriteIdentity later = identity.correctedTo(wrong.required());
+          List<NodeId> again = new ArrayList<>(candidates);
+          again.add(0, node);
+          yield new Coordinating(constants.with(later), List.of(), again, false, false)
+              .askNext(wrong)
+              .after(new WriteEffect.ChangeIdentity(later));
+        }
+        case RELAYED -> finish(wrong);
+        case CORRECTED, REPEAT -> Step.to(this);
+      };
+    }
+
+    private Coordinating with(Constants others) {
+      return new Coordinating(others, asked, candidates, isAnswered, hasTimedOut);
     }
 
     private Step<WriteRound, WriteEffect> finish(Refusal why) {
@@ -200,7 +257,18 @@ public sealed interface WriteRound {
       return isNewest ? without.tryNext(why) : Step.to(without);
     }
 
+    /** Even a node that has rejected the write may have it in the log of its store. */
     private Step<WriteRound, WriteEffect> tryNext(Refusal ifNone) {
+      WriteIdentity identity = constants.plan().identity();
+      WriteIdentity repeat = identity.repeated();
+      if (candidates.isEmpty() || !constants.plan().isRepeatable() || repeat.equals(identity))
+        return askNext(ifNone);
+      return with(constants.with(repeat))
+          .askNext(ifNone)
+          .after(new WriteEffect.ChangeIdentity(repeat));
+    }
+
+    private Step<WriteRound, WriteEffect> askNext(Refusal ifNone) {
       if (candidates.isEmpty()) {
         return asked.isEmpty()
             ? Step.to(new Finished(), constants.refusal(ifNone))
@@ -218,8 +286,11 @@ public sealed interface WriteRound {
           new WriteEffect.StartTimeout());
     }
 
-    private static boolean mayTryElsewhere(Refusal why) {
-      return why instanceof Refusal.NotReady || why instanceof Refusal.Overloaded;
+    /** Another replica may store more, or an earlier candidate may still respond. */
+    private boolean mayTryElsewhere(Refusal why) {
+      return why.isTransient()
+          || why instanceof Refusal.ContextOutdated
+          || why instanceof Refusal.OutcomeUnknown && constants.plan().isRepeatable();
     }
   }
 
@@ -252,8 +323,8 @@ public sealed interface WriteRound {
         case REACHED ->
             answer(
                 new WriteOutcome.Written(
-                    progress.siblings(),
-                    new Context(progress.siblings().seen(), constants.self().value())));
+                    progress.siblings().distinct(),
+                    new Context(progress.siblings().context(), constants.self().value())));
         case OUT_OF_REACH -> outOfReach();
       };
     }
@@ -369,6 +440,11 @@ public sealed interface WriteRound {
 
     @Override
     default Step<WriteRound, WriteEffect> onVersionCreated(Siblings siblings, Reach reach) {
+      return Step.to(this);
+    }
+
+    @Override
+    default Step<WriteRound, WriteEffect> onLaterVersion(HybridTime required) {
       return Step.to(this);
     }
 

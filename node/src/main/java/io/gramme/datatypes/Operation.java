@@ -23,13 +23,18 @@ public sealed interface Operation {
    */
   StateEdit toEdit(VersionVector seen);
 
-  /** Whether the result is the same if the operation is applied twice. */
+  /** Whether two replicas may apply the operation. They would count an increment twice. */
   default boolean isRepeatable() {
     return true;
   }
 
   /** Whether the operation removes something, so that it needs what the client has read. */
   default boolean isRemoving() {
+    return false;
+  }
+
+  /** Whether the operation assigns a register, so that its time decides. */
+  default boolean isAssigning() {
     return false;
   }
 
@@ -84,6 +89,11 @@ public sealed interface Operation {
     @Override
     public StateEdit toEdit(VersionVector seen) {
       return content(StateEdit.change(new TimedText(text)));
+    }
+
+    @Override
+    public boolean isAssigning() {
+      return true;
     }
   }
 
@@ -150,6 +160,11 @@ public sealed interface Operation {
     @Override
     public boolean isRemoving() {
       return !removed.isEmpty() || updated.values().stream().anyMatch(Operation::isRemoving);
+    }
+
+    @Override
+    public boolean isAssigning() {
+      return updated.values().stream().anyMatch(Operation::isAssigning);
     }
 
     @Override

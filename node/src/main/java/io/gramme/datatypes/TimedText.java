@@ -15,7 +15,14 @@ record TimedText(Blob text) implements ContentChange {
   public SortedEntries<Dot, Blob> apply(SortedEntries<Dot, Blob> texts, Dot dot, HybridTime time) {
     ByteWriter out = ByteWriter.growing(Long.BYTES + text.size()).writeLong(time.packed());
     Blob payload = Blob.wrap(out.writeRaw(text.bytes()).toByteArray());
-    return SortedEntries.of(dot, payload);
+    // An assignment that runs late does not replace those that have overtaken it.
+    return texts
+        .only(other -> timeOf(texts.getOrDefault(other, payload)) > time.packed())
+        .with(SortedEntries.of(dot, payload));
+  }
+
+  private static long timeOf(Blob payload) {
+    return ByteReader.of(payload.bytes()).readLong();
   }
 
   /** The text with the latest time; the highest dot decides between equal times. */

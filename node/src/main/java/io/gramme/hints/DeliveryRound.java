@@ -176,7 +176,9 @@ public sealed interface DeliveryRound {
             RING_BEHIND,
             WRONG_DATA_TYPE,
             STATE_TOO_LARGE,
-            TOO_MANY_PENDING_REMOVES ->
+            TOO_MANY_PENDING_REMOVES,
+            CONTEXT_OUTDATED,
+            REPEAT_TOO_LATE ->
             next.with(new StopReason(stopReason.ending(), detail)).advance();
         case OVERLOADED, HINTS_FULL, DEADLINE_PASSED, DISK_FULL, STORE_FAILED ->
             next.stopping(Ending.REFUSED, detail).advance();

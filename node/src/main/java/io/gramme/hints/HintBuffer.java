@@ -168,6 +168,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
 
   private Behavior<Command> onCreateRequested(CreateRequested message) {
     CreateHintedVersion create = message.message();
+    dependencies.clock().observe(create.identity().time());
     HintPosition position = new HintPosition(create.partition(), create.key());
     TargetHints.Requester asker =
         new TargetHints.Requester(create.request(), create.deadlineMillis(), create.replyTo());
@@ -180,9 +181,8 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
               before -> {
                 var source =
                     new VersionSource(
-                        dependencies.clock().now(),
+                        create.identity(),
                         now(),
-                        dependencies.clock().expiryStartMillis(create.payload()),
                         dependencies.incarnation().getAsLong(),
                         dependencies.writerIds());
                 return dependencies

@@ -3,6 +3,7 @@ package io.gramme.hints;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.VersionVector;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.model.Durability;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
@@ -43,8 +44,7 @@ public interface HintProtocol {
 
   /**
    * Creates a new version in a hint, because no primary is reachable. Only a coordinator on the
-   * same node sends it. The response is {@link VnodeProtocol.VersionCreated} or {@link
-   * VnodeProtocol.Refused}.
+   * same node sends it. The responses are those of {@link VnodeProtocol.CreateVersion}.
    *
    * @param seen the versions that the client had read
    */
@@ -55,6 +55,7 @@ public interface HintProtocol {
       Key key,
       VersionVector seen,
       Payload payload,
+      WriteIdentity identity,
       ReplicationPolicy policy,
       Durability durability,
       long deadlineMillis,

@@ -1,5 +1,6 @@
 package io.gramme.hints;
 
+import io.gramme.causality.HybridTime;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
@@ -75,6 +76,9 @@ public record HintRules(HintSettings settings, RecordRules records) {
     record Store(Hint hint, RecordRules.Change.Store change) implements Decision {}
 
     record Refuse(Reason reason) implements Decision {}
+
+    /** See {@link RecordRules.Change.AskForLaterTime}. */
+    record AskForLaterTime(HybridTime stored) implements Decision {}
   }
 
   /** The hint that stands for "no hint". */
@@ -113,6 +117,8 @@ public record HintRules(HintSettings settings, RecordRules records) {
   private static Decision decision(Hint before, RecordRules.Change change, long nowMillis) {
     if (change instanceof RecordRules.Change.Refuse refused)
       return new Decision.Refuse(refused.why());
+    if (change instanceof RecordRules.Change.AskForLaterTime later)
+      return new Decision.AskForLaterTime(later.stored());
     var stored = (RecordRules.Change.Store) change;
     long since = Math.min(before.sinceMillis(), nowMillis);
     return new Decision.Store(new Hint(stored.record(), since), stored);

@@ -112,6 +112,14 @@ final class TargetHints {
     }
     Decision decision = decide.apply(found.orElseGet(() -> HintRules.empty(now())));
     if (decision instanceof Decision.Refuse refused) return refused(requester, refused.reason());
+    if (decision instanceof Decision.AskForLaterTime later) {
+      requester
+          .replyTo()
+          .tell(
+              new VnodeProtocol.LaterVersionFound(
+                  requester.request(), dependencies.self(), later.stored()));
+      return Optional.empty();
+    }
     Decision.Store stored = (Decision.Store) decision;
     Hint after = stored.hint();
     if (!usage.begin(position, bytes(position, found), HintRules.bytesOf(position.key(), after)))

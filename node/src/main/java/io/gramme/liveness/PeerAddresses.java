@@ -5,7 +5,7 @@ import io.gramme.model.NodeId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -156,19 +156,10 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
     return entry != null && entry.answeredMillis() >= millis;
   }
 
-  /** All peers, with the results of both tests for each entry. */
-  Peers peers(Predicate<Entry> isReachable, BiPredicate<NodeId, Entry> acceptsBatches) {
+  /** All peers, each as a function of its entry. */
+  Peers peers(BiFunction<NodeId, Entry, Peer> toPeer) {
     Map<NodeId, Peer> peers = new HashMap<>();
-    byId.forEach(
-        (id, entry) ->
-            peers.put(
-                id,
-                new Peer(
-                    id,
-                    entry.address(),
-                    isReachable.test(entry),
-                    false,
-                    acceptsBatches.test(id, entry))));
+    byId.forEach((id, entry) -> peers.put(id, toPeer.apply(id, entry)));
     return new Peers(peers);
   }
 }

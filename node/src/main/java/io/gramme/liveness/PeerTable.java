@@ -133,7 +133,23 @@ record PeerTable(
   /** The peers that are reachable from this node, and their addresses. */
   Peers peers(Function<PeerAddresses.Entry, ClusterReport> reports, long nowMillis) {
     return addresses.peers(
-        entry -> entry.isReachable(reports.apply(entry), nowMillis), this::acceptsBatches);
+        (id, entry) ->
+            new Peers.Peer(
+                id,
+                entry.address(),
+                entry.isReachable(reports.apply(entry), nowMillis),
+                false,
+                acceptsBatches(id, entry),
+                acceptsIdentities(id)));
+  }
+
+  /**
+   * A peer that has not answered yet counts as one that does. An earlier version drops such a
+   * write, which costs a timeout. A write without its identity could take effect twice.
+   */
+  private boolean acceptsIdentities(NodeId peer) {
+    ProbeAnswer last = lastAnswers.get(peer);
+    return last == null || last.formats().supports(Feature.WRITE_IDENTITIES);
   }
 
   /** Another start of the peer may have an earlier version. */

@@ -4,8 +4,8 @@ package io.gramme.model;
  * The time at which a value expires. An expired value reads as deleted.
  *
  * <p>A client specifies a duration {@link After} the write. The version then stores the time {@link
- * At} which the value expires, by the clock of the node that creates it. All replicas therefore use
- * the same time.
+ * At} which the value expires, by the clock of the node that receives the write. All replicas
+ * therefore use the same time.
  */
 public sealed interface Expiry {
 

@@ -9,6 +9,7 @@ import java.util.Arrays;
 public enum Feature {
   USERS("access", 1, "users and security levels"),
   BATCHES("batches", 1, "several messages in one frame"),
+  WRITE_IDENTITIES("identities", 1, "writes that take effect once"),
   DATA_TYPES("datatypes", 2, "bucket types with a datatype"),
   /** The only feature that depends on the settings of a node: it needs a certificate. */
   TLS("tls", 1, "encrypted connections");

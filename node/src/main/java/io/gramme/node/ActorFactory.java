@@ -11,6 +11,7 @@ import io.gramme.catalog.CatalogKeeper;
 import io.gramme.causality.HybridClock;
 import io.gramme.config.NodeSettings;
 import io.gramme.coordination.Coordinators;
+import io.gramme.coordination.WriteIdentities;
 import io.gramme.hints.HintBuffers;
 import io.gramme.hints.HintProtocol;
 import io.gramme.hints.HintRules;
@@ -175,6 +176,11 @@ final class ActorFactory {
             requests.digestAboveBytes(),
             requests.readRepairTimeout(),
             dependencies.peerClients().clock(),
+            new WriteIdentities(
+                clock,
+                dependencies.peerClients().clock(),
+                requests.clockTolerance().toMillis(),
+                new SplittableRandom(dependencies.randomness().getAsLong())::nextLong),
             dependencies.stats()));
   }
 

@@ -130,7 +130,9 @@ public final class CoordinatedKeyValue implements KeyValue {
               if (outcome instanceof ReadOutcome.Refused refused)
                 return writeRefused(refused.why());
               Context seen =
-                  outcome instanceof ReadOutcome.Found found ? found.context() : Context.NONE;
+                  outcome instanceof ReadOutcome.Found found
+                      ? found.contextFor(options.identity())
+                      : Context.NONE;
               return update(key, seen, operation, options);
             });
   }
@@ -152,7 +154,7 @@ public final class CoordinatedKeyValue implements KeyValue {
               if (outcome instanceof ReadOutcome.Refused refused)
                 return writeRefused(refused.why());
               if (outcome instanceof ReadOutcome.Found found && !found.siblings().isDeleted())
-                return delete(key, found.context(), options);
+                return delete(key, found.contextFor(options.identity()), options);
               return CompletableFuture.completedStage(new WriteOutcome.NothingToDelete());
             });
   }

@@ -6,10 +6,7 @@ import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.VersionVector;
-import io.gramme.datatypes.Operation;
-import io.gramme.datatypes.OperationFormat;
-import io.gramme.model.DataType;
-import io.gramme.model.DataTypeUpdate;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.model.Payload;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
@@ -65,6 +62,12 @@ public record RecordRules(
     }
 
     record Refuse(Reason why) implements Change {}
+
+    /**
+     * The record has a version that is not earlier than the write, see {@link
+     * WriteIdentity.Attempt#FIRST}.
+     */
+    record AskForLaterTime(HybridTime stored) implements Change {}
   }
 
   /** Creates a version in the replica that coordinates the write. */
@@ -74,66 +77,8 @@ public record RecordRules(
       Payload payload,
       ReplicationPolicy policy,
       VersionSource source) {
-    if (payload instanceof DataTypeUpdate update)
-      return update(record, seen, update, policy, source);
-    if (record.siblings().dataType().isPresent()) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
-    var written =
-        (seen.isEmpty() ? deletedOnceExpired(record, source.wallMillis()) : record)
-            .write(
-                new LocalRecord.Write(
-                    seen, payload, source.time(), source.expiryStartMillis(), vectorLimit),
-                source.incarnation(),
-                source.writerIds());
-    LocalRecord resolved = resolve(written.record().withPolicy(withKnownReplicas(record, policy)));
-    Siblings before = record.siblings();
-    Siblings after = resolved.siblings();
-    if (after.size() > siblingLimit && after.size() > before.size())
-      return new Change.Refuse(Reason.TOO_MANY_SIBLINGS);
-    if (after.size() > 1
-        && after.dataBytes() > objectBytesLimit
-        && after.dataBytes() > before.dataBytes())
-      return new Change.Refuse(Reason.OBJECT_TOO_LARGE);
-    int discarded = written.record().siblings().size() - resolved.siblings().size();
-    return new Change.Store(resolved, discarded, written.pruned(), 0);
-  }
-
-  /** Applies an update of a convergent data type in the replica that coordinates it. */
-  private Change update(
-      LocalRecord record,
-      VersionVector seen,
-      DataTypeUpdate update,
-      ReplicationPolicy policy,
-      VersionSource source) {
-    if (!accepts(record.siblings(), update.type()))
-      return new Change.Refuse(Reason.WRONG_DATA_TYPE);
-    Operation operation = OperationFormat.decode(update);
-    LocalRecord.Updated updated =
-        record.update(
-            new LocalRecord.Update(update.type(), operation.toEdit(seen), seen, source.time()),
-            source.incarnation(),
-            source.writerIds());
-    LocalRecord after = updated.record();
-    long bytes = after.siblings().dataBytes();
-    if (bytes > states.bytes() && bytes > record.siblings().dataBytes() && operation.isAdding())
-      return new Change.Refuse(Reason.STATE_TOO_LARGE);
-    int pending = operation.isRemoving() ? updated.after().pendingRemoves() : 0;
-    int added = pending == 0 ? 0 : Math.max(0, pending - updated.before().pendingRemoves());
-    if (pending > states.pendingRemoves() && added > 0)
-      return new Change.Refuse(Reason.TOO_MANY_PENDING_REMOVES);
-    return new Change.Store(after.withPolicy(withKnownReplicas(record, policy)), 0, 0, added);
-  }
-
-  private static boolean accepts(Siblings siblings, DataType type) {
-    return siblings.dataType().map(type::equals).orElse(siblings.values().findAny().isEmpty());
-  }
-
-  /**
-   * The record with tombstones if all its values have expired, else the record itself. A write
-   * without a context supersedes such values, because they read as deleted.
-   */
-  private static LocalRecord deletedOnceExpired(LocalRecord record, long wallMillis) {
-    LocalRecord now = record.asOf(wallMillis);
-    return now.siblings().isDeleted() ? now : record;
+    LocalRecord withPolicy = record.withPolicy(withKnownReplicas(record, policy));
+    return new VersionRules(this, withPolicy, seen, source).create(payload);
   }
 
   /**
@@ -176,28 +121,15 @@ public record RecordRules(
   /**
    * The values that make a new version unique.
    *
-   * @param time time of the node's clock
-   * @param wallMillis time for the expiry of values; {@code time} may be ahead of it
-   * @param expiryStartMillis time from which the lifetime of the value counts, see {@link
-   *     HybridClock#expiryStartMillis}
+   * @param identity time and name of the request
+   * @param wallMillis time for the expiry of values
    * @param incarnation current incarnation of the store
    * @param writerIds source of random writer ids
    */
   public record VersionSource(
-      HybridTime time,
-      long wallMillis,
-      long expiryStartMillis,
-      long incarnation,
-      LongSupplier writerIds) {
+      WriteIdentity identity, long wallMillis, long incarnation, LongSupplier writerIds) {}
 
-    /** A source whose lifetimes count from {@code wallMillis}. */
-    public VersionSource(
-        HybridTime time, long wallMillis, long incarnation, LongSupplier writerIds) {
-      this(time, wallMillis, wallMillis, incarnation, writerIds);
-    }
-  }
-
-  private static LocalRecord resolve(LocalRecord record) {
+  static LocalRecord resolve(LocalRecord record) {
     // Siblings of a convergent data type are parts of one value.
     return record.policy().reconciliation() == Reconciliation.LAST_WRITE_WINS
             && record.siblings().dataType().isEmpty()

@@ -42,6 +42,7 @@ import io.gramme.vnode.VnodeProtocol.CreateVersion;
 import io.gramme.vnode.VnodeProtocol.DigestRead;
 import io.gramme.vnode.VnodeProtocol.Get;
 import io.gramme.vnode.VnodeProtocol.KeyRead;
+import io.gramme.vnode.VnodeProtocol.LaterVersionFound;
 import io.gramme.vnode.VnodeProtocol.ListNames;
 import io.gramme.vnode.VnodeProtocol.Merge;
 import io.gramme.vnode.VnodeProtocol.Reason;
@@ -162,15 +163,15 @@ public final class Vnode extends AbstractBehavior<Command> {
   }
 
   private Behavior<Command> onCreateVersion(CreateVersion create) {
+    dependencies.clock().observe(create.identity().time());
     withRecord(
         create,
         create.key(),
         record -> {
           var source =
               new VersionSource(
-                  dependencies.clock().now(),
+                  create.identity(),
                   dependencies.wallMillis().getAsLong(),
-                  dependencies.clock().expiryStartMillis(create.payload()),
                   dependencies.incarnation().getAsLong(),
                   dependencies.writerIds());
           Change change =
@@ -419,6 +420,12 @@ public final class Vnode extends AbstractBehavior<Command> {
       Function<LocalRecord, Reply> done) {
     if (change instanceof Change.Refuse refused) {
       refuse(command, refused.why());
+      return;
+    }
+    if (change instanceof Change.AskForLaterTime later) {
+      command
+          .replyTo()
+          .tell(new LaterVersionFound(command.request(), dependencies.self(), later.stored()));
       return;
     }
     var stored = (Change.Store) change;

@@ -1,9 +1,11 @@
 package io.gramme.vnode;
 
+import io.gramme.causality.HybridTime;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.merkle.EntryDigest;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
@@ -120,8 +122,8 @@ public interface VnodeProtocol {
 
   /**
    * Creates and stores a version. Only a coordinator on the same node sends it, because the
-   * version's dot contains this replica's writer id. The response is {@link VersionCreated} or
-   * {@link Refused}.
+   * version's dot contains this replica's writer id. The response is {@link VersionCreated}, {@link
+   * LaterVersionFound} or {@link Refused}.
    *
    * @param seen versions that the client has read
    * @param policy number of replicas and conflict resolution from now on
@@ -133,6 +135,7 @@ public interface VnodeProtocol {
       Key key,
       VersionVector seen,
       Payload payload,
+      WriteIdentity identity,
       ReplicationPolicy policy,
       Durability durability,
       long deadlineMillis,
@@ -146,6 +149,7 @@ public interface VnodeProtocol {
         Key key,
         VersionVector seen,
         Payload payload,
+        WriteIdentity identity,
         ReplicationPolicy policy,
         Durability durability,
         long deadlineMillis,
@@ -157,6 +161,7 @@ public interface VnodeProtocol {
           key,
           seen,
           payload,
+          identity,
           policy,
           durability,
           deadlineMillis,
@@ -272,6 +277,7 @@ public interface VnodeProtocol {
       permits KeyRead,
           DigestRead,
           VersionCreated,
+          LaterVersionFound,
           Stored,
           Refused,
           NamesListed,
@@ -334,6 +340,13 @@ public interface VnodeProtocol {
    */
   record VersionCreated(long request, NodeId from, Siblings siblings) implements Reply {}
 
+  /**
+   * The replica has created no version, because the write needs a later time.
+   *
+   * @param time time of the latest version that the replica stores
+   */
+  record LaterVersionFound(long request, NodeId from, HybridTime time) implements Reply {}
+
   /** The versions are stored with the requested durability. */
   record Stored(long request, NodeId from) implements Reply {}
 
@@ -390,6 +403,10 @@ public interface VnodeProtocol {
     /** The state of a convergent data type would be too large. */
     STATE_TOO_LARGE,
     /** Too many removes of the key wait for writes that the replica has not seen. */
-    TOO_MANY_PENDING_REMOVES
+    TOO_MANY_PENDING_REMOVES,
+    /** The same, and those writes are too old to be under way. */
+    CONTEXT_OUTDATED,
+    /** So many updates have followed that the replica cannot tell whether an earlier copy ran. */
+    REPEAT_TOO_LATE
   }
 }

@@ -7,6 +7,7 @@ import io.gramme.FastTicks;
 import io.gramme.admission.FreeAdmission;
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
+import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
@@ -309,7 +310,16 @@ class AntiEntropyTest {
       Payload payload) {
     vnodes.tell(
         new CreateVersion(
-            1, partition, key, seen, payload, POLICY, Durability.OS, LATER, replies.getRef()));
+            1,
+            partition,
+            key,
+            seen,
+            payload,
+            Identities.atMillis(System.currentTimeMillis()),
+            POLICY,
+            Durability.OS,
+            LATER,
+            replies.getRef()));
     return replies.expectMessageClass(VersionCreated.class).siblings();
   }
 

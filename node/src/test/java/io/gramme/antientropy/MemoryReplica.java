@@ -1,6 +1,7 @@
 package io.gramme.antientropy;
 
 import io.gramme.causality.HybridTime;
+import io.gramme.causality.Identities;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
@@ -80,7 +81,7 @@ final class MemoryReplica {
   void write(Key key, Payload payload, ReplicationPolicy policy) {
     LocalRecord before = record(key);
     VersionSource source =
-        new VersionSource(HybridTime.ofMillis(++clock), clock, 1, random::nextLong);
+        new VersionSource(Identities.at(HybridTime.ofMillis(++clock)), clock, 1, random::nextLong);
     take(key, RULES.createVersion(before, before.siblings().seen(), payload, policy, source));
   }
 

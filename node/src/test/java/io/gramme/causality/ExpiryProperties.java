@@ -63,7 +63,7 @@ class ExpiryProperties {
 
     private void write(int replica) {
       LocalRecord record = records.get(replica);
-      Value value = Value.text("v").expiring(expiry());
+      Value value = Value.text("v").expiring(expiry().writtenAt(clock(replica)));
       var seen = random.nextBoolean() ? record.siblings().seen() : VersionVector.EMPTY;
       var write =
           new LocalRecord.Write(

@@ -20,21 +20,11 @@ class ExpiryTest {
   private static final String EXPIRING_HEX = "02c0843d0a746578742f706c61696e00046d696c6b";
 
   @Test
-  void computesExpiryTimeFromCoordinatorClock() {
+  void expiresAtEndOfLifetime() {
     Version version = created(new Expiry.After(60), HybridTime.ofMillis(NOW), VersionVector.EMPTY);
     assertThat(version.expiresMillis()).hasValue(NOW + 60_000);
     assertThat(version.hasExpired(NOW + 59_999)).isFalse();
     assertThat(version.hasExpired(NOW + 60_000)).isTrue();
-  }
-
-  /** A context from a node whose clock is years ahead changes only the version's time. */
-  @Test
-  void futureContextDoesNotDelayExpiry() {
-    HybridTime late = HybridTime.ofMillis(NOW * 1_000);
-    VersionVector seen = VersionVector.EMPTY.with(new Dot(9, 1), late);
-    Version version = created(new Expiry.After(60), HybridTime.ofMillis(NOW), seen);
-    assertThat(version.time()).isGreaterThan(late);
-    assertThat(version.expiresMillis()).hasValue(NOW + 60_000);
   }
 
   @Test
@@ -96,7 +86,8 @@ class ExpiryTest {
   }
 
   private static Version created(Expiry expiry, HybridTime time, VersionVector seen) {
-    var write = new LocalRecord.Write(seen, MILK.expiring(expiry), time, 50);
+    var write =
+        new LocalRecord.Write(seen, MILK.expiring(expiry.writtenAt(time.millis())), time, 50);
     return LocalRecord.NONE.write(write, 1, () -> 7).version();
   }
 }

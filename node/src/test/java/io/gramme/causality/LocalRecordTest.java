@@ -93,6 +93,12 @@ class LocalRecordTest {
   }
 
   @Test
+  void writeWithoutContextLeavesLaterTombstone() {
+    Written written = blindly(LocalRecord.NONE.merge(tombstone(8)), INCARNATION, FRESH);
+    assertThat(written.version().past()).isEqualTo(VersionVector.EMPTY);
+  }
+
+  @Test
   void writeWithoutContextLeavesTombstoneBesideValue() {
     LocalRecord both = one.merge(tombstone(5));
     Written written = blindly(both, INCARNATION, FRESH);
@@ -123,7 +129,7 @@ class LocalRecordTest {
 
   private static Written write(
       LocalRecord record, long incarnation, long fresh, VersionVector seen) {
-    Write write = new Write(seen, Value.text("x"), HybridTime.ofMillis(1), VECTOR_LIMIT);
+    Write write = new Write(seen, Value.text("x"), HybridTime.ofMillis(7), VECTOR_LIMIT);
     return record.write(write, incarnation, () -> fresh);
   }
 }

@@ -137,6 +137,9 @@ final class Simulation {
     Payload payload =
         random.nextInt(4) == 0 ? new Tombstone() : Value.text("v" + history.versions().size());
     HybridTime now = HybridTime.ofMillis(story.size() + replica.clockSkewMillis);
+    // The origin of a write corrects its time, unless the write runs late.
+    HybridTime stored = replica.disk.record().siblings().latestTime();
+    if (random.nextInt(4) > 0) now = now.atLeastAfter(stored);
     VersionVector seen = Context.decode(context.text()).seen();
     Written written =
         replica
@@ -144,7 +147,8 @@ final class Simulation {
             .record()
             .write(
                 new Write(seen, payload, now, vectorLimit), replica.incarnation, random::nextLong);
-    boolean isOverTombstones = seen.isEmpty() && replica.disk.holdsTombstonesAlone();
+    boolean isOverTombstones =
+        seen.isEmpty() && replica.disk.holdsTombstonesAlone() && stored.compareTo(now) < 0;
     Events known = isOverTombstones ? replica.disk.known() : context.seen();
     int number = history.add(written.version(), known);
     story.add(at + " makes " + number + " having seen " + known);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
+import io.gramme.causality.Identities;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
@@ -318,7 +319,7 @@ final class CoordinationSimulation {
         plan.payload(),
         plan.policy(),
         new RecordRules.VersionSource(
-            HybridTime.ofMillis(replica.clock), replica.clock, 1, random::nextLong));
+            Identities.at(HybridTime.ofMillis(replica.clock)), replica.clock, 1, random::nextLong));
   }
 
   RecordRules.Change merge(Replica replica, Siblings siblings) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.gramme.causality.Dot;
+import io.gramme.causality.HybridClock;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
@@ -89,6 +90,8 @@ class CoordinatorsTest {
                 16 << 10,
                 Duration.ofMillis(1),
                 () -> 1_000,
+                new WriteIdentities(
+                    new HybridClock(() -> 1_000, 10_000), () -> 1_000, 2_000, () -> 7),
                 stats)));
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.causality.Context;
 import io.gramme.causality.Dot;
+import io.gramme.causality.HybridClock;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
@@ -298,7 +299,13 @@ class ExplanationTest {
     return begin(
         host ->
             new WriteCoordinator(
-                host, request, writePlan(), candidates, outcome -> linesAtReply.addAll(lines())));
+                host,
+                request,
+                writePlan(),
+                candidates,
+                new WriteIdentities(
+                    new HybridClock(() -> 1_000, 10_000), () -> 1_000, 2_000, () -> 7),
+                outcome -> linesAtReply.addAll(lines())));
   }
 
   private ActorRef<RequestEvent> begin(Function<RequestHost, Coordinator> coordinator) {
@@ -336,6 +343,7 @@ class ExplanationTest {
             Map.of(ANN, vnodes.ref(), BOB, vnodes.ref(), CAT, vnodes.ref()),
             Map.of(ANN, hints.ref(), DAN, hints.ref()),
             Map.of(BOB, others.ref()),
+            Set.of(),
             kit.<VnodeProtocol.Reply>createTestProbe().ref(),
             kit.system().ignoreRef(),
             kit.<CoordinationProtocol.WriteAnswered>createTestProbe().ref()),

@@ -10,6 +10,7 @@ import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.coordination.ReadEffect.Ask;
 import io.gramme.coordination.ReadEffect.AskFallback;
 import io.gramme.coordination.WriteEffect.Replicate;
@@ -288,6 +289,7 @@ class MovingPartitionTest {
         List.of(EVE, FAY),
         VersionVector.EMPTY,
         Value.text("milk"),
+        WriteIdentity.NONE,
         List.of(needs),
         POLICY,
         Durability.OS,

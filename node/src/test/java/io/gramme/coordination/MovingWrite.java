@@ -4,6 +4,7 @@ import io.gramme.causality.Dot;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.coordination.TransferSimulation.Node;
 import io.gramme.machine.Step;
 import io.gramme.model.Durability;
@@ -71,6 +72,11 @@ final class MovingWrite implements WriteEffect.Shell {
         () -> {
           if (!isStopped) input.run();
         });
+  }
+
+  @Override
+  public void changeIdentity(WriteIdentity identity) {
+    throw new AssertionError("a write without an identity keeps it");
   }
 
   @Override

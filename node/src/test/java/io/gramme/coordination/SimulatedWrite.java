@@ -6,6 +6,7 @@ import io.gramme.causality.Dot;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.machine.Step;
 import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
@@ -97,6 +98,11 @@ final class SimulatedWrite implements WriteEffect.Shell {
         () -> {
           if (!isStopped) input.run();
         });
+  }
+
+  @Override
+  public void changeIdentity(WriteIdentity identity) {
+    throw new AssertionError("a write without an identity keeps it");
   }
 
   @Override

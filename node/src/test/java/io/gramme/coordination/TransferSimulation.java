@@ -1,12 +1,14 @@
 package io.gramme.coordination;
 
 import io.gramme.causality.HybridTime;
+import io.gramme.causality.Identities;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.model.Durability;
 import io.gramme.model.Key;
 import io.gramme.model.Member;
@@ -215,6 +217,7 @@ final class TransferSimulation {
             fallbacks(primary),
             anyContext(),
             Value.text("write " + writes.size()),
+            WriteIdentity.NONE,
             List.of(new Need(Requirement.W, writeQuorum)),
             POLICY,
             Durability.OS,
@@ -367,7 +370,7 @@ final class TransferSimulation {
         plan.payload(),
         POLICY,
         new RecordRules.VersionSource(
-            HybridTime.ofMillis(node.clock), node.clock, 1, random::nextLong));
+            Identities.at(HybridTime.ofMillis(node.clock)), node.clock, 1, random::nextLong));
   }
 
   /** Adds the context of an acknowledged write. */

@@ -230,7 +230,9 @@ class WriteRoundTest {
     lost(BOB);
     assertThat(step.effects()).containsExactly(new Forward(CAT), WAIT);
     answered(CAT, new Refusal.Overloaded("busy"));
-    assertThat(step.effects()).containsExactly(refused(new Refusal.Overloaded("busy")));
+    assertThat(step.effects())
+        .as("the lost candidate may have written")
+        .containsExactly(refused(new Refusal.NotReady(WriteRound.NO_COORDINATOR)));
     assertThat(step.next()).isEqualTo(new Finished());
   }
 

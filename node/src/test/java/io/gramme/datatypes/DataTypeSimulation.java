@@ -6,6 +6,7 @@ import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.PendingRemoves;
+import io.gramme.causality.RequestMarks;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.State;
 import io.gramme.causality.Version;
@@ -123,12 +124,18 @@ final class DataTypeSimulation {
 
   private void apply(Replica replica, RandomUpdate expected, Knowledge read) {
     LocalRecord before = replica.disk.record();
-    HybridTime now = HybridTime.ofMillis(clock + random.nextInt(10));
+    HybridTime now =
+        HybridTime.ofMillis(clock + random.nextInt(10))
+            .atLeastAfter(before.siblings().latestTime());
     VersionVector seen = read.siblings().seen();
     var written =
         before.update(
             new LocalRecord.Update(
-                DataType.MAP, sentTwice(expected.operation).toEdit(seen), seen, now),
+                DataType.MAP,
+                sentTwice(expected.operation).toEdit(seen),
+                seen,
+                now,
+                RequestMarks.Change.DROP_ALL),
             replica.incarnation,
             random::nextLong);
     Version version = written.version();

@@ -9,6 +9,7 @@ import io.gramme.admission.FreeAdmission;
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridClock;
 import io.gramme.causality.HybridTime;
+import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
@@ -405,6 +406,7 @@ class HintBuffersTest {
             CART,
             seen,
             Value.text(text),
+            Identities.atMillis(System.currentTimeMillis()),
             policy,
             Durability.SYNC,
             soon(),

@@ -51,6 +51,16 @@ class PeerTableTest {
         .containsExactly(false, true, false);
   }
 
+  @Test
+  void omitsIdentitiesOnlyForPeerThatReportedEarlierVersion() {
+    PeerTable released = TABLE.answered(answer(BOB, 1), 5);
+    PeerTable current = TABLE.answered(new ProbeAnswer(BOB, 1, address(BOB), "", 0), 5);
+    PeerTable unknown = TABLE.reported(new NodeStart(BOB, 2), "pekko://gramme@bob:2");
+    assertThat(List.of(released, current, unknown))
+        .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().acceptsIdentities())
+        .containsExactly(false, true, true);
+  }
+
   /** Operators must see a peer with another version, but no message must reach it. */
   @Test
   void storesAnswerButNoAddressForOtherWireFormat() {
@@ -204,7 +214,10 @@ class PeerTableTest {
   }
 
   private static Set<NodeId> peers(PeerTable peerTable) {
-    return peerTable.addresses().peers(seen -> true, (id, seen) -> false).reachable();
+    return peerTable
+        .addresses()
+        .peers((id, seen) -> new Peers.Peer(id, seen.address(), true))
+        .reachable();
   }
 
   private static ProbeAnswer answer(NodeId id, int wire) {

@@ -77,10 +77,7 @@ final class Hints {
     Item item = process.cluster().itemOf(create.key());
     VersionSource source =
         new VersionSource(
-            process.clock().now(),
-            now(),
-            process.machine().hintIncarnation(),
-            process.random()::bits);
+            create.identity(), now(), process.machine().hintIncarnation(), process.random()::bits);
     HintKey position = new HintKey(create.target(), item.number());
     Siblings hinted =
         disk().seen().getOrDefault(position, HintRules.empty(now())).record().siblings();

@@ -57,7 +57,7 @@ final class Replica {
     StoredReplica slot = process.machine().slot(item);
     RecordRules.VersionSource source =
         new RecordRules.VersionSource(
-            process.clock().now(),
+            create.identity(),
             process.machine().wallMillis(),
             slot.incarnation(),
             process.random()::bits);

@@ -7,6 +7,7 @@ import io.gramme.coordination.RequestEvent;
 import io.gramme.coordination.RequestHost;
 import io.gramme.coordination.RequestRunner;
 import io.gramme.coordination.RunningRequests;
+import io.gramme.coordination.WriteIdentities;
 import io.gramme.stats.NodeStats;
 import java.time.Duration;
 import java.util.HashMap;
@@ -47,7 +48,11 @@ final class Requests implements RequestActors<Requests.Actor> {
                 Duration.ofMillis(PeerView.SUSPICION_MILLIS),
                 HINT_GRACE),
             new Coordinators.ChangeLimits(REQUESTS_LIMIT, BYTES_LIMIT),
-            new RunningRequests.Clocks(process.machine()::wallMillis, this::nanos),
+            new RunningRequests.Clocks(
+                process.machine()::wallMillis,
+                this::nanos,
+                new WriteIdentities(
+                    process.clock(), process.machine()::wallMillis, 2_000, process.random()::bits)),
             this,
             messages,
             STATS);

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import io.gramme.FastTicks;
 import io.gramme.admission.FreeAdmission;
 import io.gramme.antientropy.AntiEntropy;
+import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.VersionVector;
@@ -356,6 +357,7 @@ class TransfersTest {
             key,
             VersionVector.EMPTY,
             Value.text("milk"),
+            Identities.atMillis(System.currentTimeMillis()),
             new ReplicationPolicy(replicas, Reconciliation.KEEP_SIBLINGS),
             Durability.OS,
             LATER,

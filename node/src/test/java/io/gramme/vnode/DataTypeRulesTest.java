@@ -3,6 +3,7 @@ package io.gramme.vnode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.causality.HybridTime;
+import io.gramme.causality.Identities;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
@@ -76,7 +77,8 @@ class DataTypeRulesTest {
   }
 
   private Change write(LocalRecord record, VersionVector seen, Payload payload) {
-    var source = new VersionSource(HybridTime.ofMillis(++now), now, 1, random::nextLong);
+    var source =
+        new VersionSource(Identities.at(HybridTime.ofMillis(++now)), now, 1, random::nextLong);
     return RULES.createVersion(record, seen, payload, POLICY, source);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridClock;
 import io.gramme.causality.HybridTime;
+import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
@@ -104,6 +105,7 @@ abstract class VnodeFixture {
         CART,
         seen,
         Value.text(text),
+        Identities.atMillis(NOW),
         new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS),
         Durability.SYNC,
         NOW,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
+import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
@@ -184,6 +185,7 @@ class VnodeListingTest {
                     key,
                     seen,
                     payload,
+                    Identities.atMillis(NOW),
                     new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS),
                     Durability.OS,
                     NOW,

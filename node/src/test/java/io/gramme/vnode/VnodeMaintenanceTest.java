@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
+import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
@@ -175,6 +176,7 @@ class VnodeMaintenanceTest extends VnodeFixture {
             CART,
             created.siblings().seen(),
             new Tombstone(),
+            Identities.atMillis(NOW),
             new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS),
             Durability.OS,
             NOW,
@@ -245,7 +247,8 @@ class VnodeMaintenanceTest extends VnodeFixture {
         7,
         CART,
         VersionVector.EMPTY,
-        Value.text("milk").expiring(new Expiry.After(seconds)),
+        Value.text("milk").expiring(new Expiry.After(seconds).writtenAt(NOW)),
+        Identities.atMillis(NOW),
         new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS),
         Durability.OS,
         NOW,

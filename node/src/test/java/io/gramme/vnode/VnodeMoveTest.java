@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
+import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
@@ -201,6 +202,7 @@ class VnodeMoveTest {
         CART,
         VersionVector.EMPTY,
         Value.text("milk"),
+        Identities.atMillis(NOW),
         policy(3),
         Durability.OS,
         NOW,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
+import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
@@ -175,6 +176,7 @@ class VnodeTest extends VnodeFixture {
             CART,
             VersionVector.EMPTY,
             new Tombstone(),
+            Identities.atMillis(NOW),
             one,
             Durability.OS,
             NOW,

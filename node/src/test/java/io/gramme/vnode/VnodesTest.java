@@ -3,6 +3,7 @@ package io.gramme.vnode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
@@ -117,6 +118,7 @@ class VnodesTest {
             CART,
             VersionVector.EMPTY,
             Value.text("milk"),
+            Identities.atMillis(1),
             new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS),
             Durability.OS,
             1,

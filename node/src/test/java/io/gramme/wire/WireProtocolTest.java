@@ -11,6 +11,7 @@ import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.coordination.CoordinationProtocol.ForwardedWrite;
 import io.gramme.coordination.CoordinationProtocol.WriteAnswered;
 import io.gramme.coordination.CoordinationSerializer;
@@ -161,6 +162,7 @@ class WireProtocolTest {
   private static final List<WireMessage> LOCAL =
       List.of(
           new VersionCreated(1, ANN, TWO),
+          new VnodeProtocol.LaterVersionFound(1, ANN, new HybridTime(7)),
           new TombstonesFound(1, ANN, List.of(), 0, Long.MAX_VALUE),
           new EntriesScrubbed(1, ANN, Blob.EMPTY, 0),
           new Expired(1, ANN, 2, true),
@@ -253,6 +255,11 @@ class WireProtocolTest {
                 new KeyRead(
                     3, ANN, COUNTER, new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS), true),
                 new ForwardedWrite(7, moving(plan(RICH)), 0, ANSWERS),
+                new ForwardedWrite(
+                    7,
+                    plan(RICH).with(WriteIdentity.first(new HybridTime(7), -1).repeated()),
+                    0,
+                    ANSWERS),
                 new WriteAnswered(
                     7, ANN, new WriteOutcome.Written(TWO, new Context(TWO.seen(), "bob"))),
                 new WriteAnswered(8, ANN, new WriteOutcome.NothingToDelete())));
@@ -276,7 +283,9 @@ class WireProtocolTest {
         new Refusal.RingChanged(),
         new Refusal.WrongDataType(),
         new Refusal.StateTooLarge(1L << 40),
-        new Refusal.OutcomeUnknown());
+        new Refusal.OutcomeUnknown(),
+        new Refusal.WrongTime(new HybridTime(7)),
+        new Refusal.ContextOutdated());
   }
 
   private static WritePlan moving(WritePlan plan) {
@@ -291,6 +300,7 @@ class WireProtocolTest {
         plan.fallbacks(),
         plan.seen(),
         plan.payload(),
+        WriteIdentity.NONE,
         plan.needs(),
         plan.policy(),
         plan.durability(),

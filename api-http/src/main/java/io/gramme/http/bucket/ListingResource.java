@@ -55,7 +55,7 @@ public final class ListingResource {
       boolean canStore = subject instanceof Listing.Keys;
       return DeferredResponse.now(Response.notAllowed(request, canStore ? KEY_METHODS : METHODS));
     }
-    Parameters parameters = new Parameters(request.query(), Integer.MAX_VALUE, limits);
+    Parameters parameters = new Parameters(request, Integer.MAX_VALUE, limits);
     Duration timeout = parameters.timeout();
     if (parameters.problem().isPresent()) return DeferredResponse.now(parameters.problem().get());
     ListedNames form = new ListedNames(subject, request.query().has("encoded", "true"));

@@ -4,7 +4,6 @@ import io.gramme.buckets.BucketProperties;
 import io.gramme.causality.Context;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.Refusal;
 import io.gramme.coordination.WriteOptions;
 import io.gramme.coordination.WriteOutcome;
 import io.gramme.datatypes.Operation;
@@ -110,7 +109,7 @@ public final class DataTypeResource {
       DataType type,
       BucketProperties properties,
       boolean hasContextHeader) {
-    Parameters parameters = new Parameters(request.query(), properties.replicas(), limits);
+    Parameters parameters = new Parameters(request, properties.replicas(), limits);
     ReadOptions options = parameters.reading();
     boolean hasContext = parameters.isSet("include_context", true);
     if (parameters.problem().isPresent()) return now(parameters.problem().get());
@@ -138,7 +137,7 @@ public final class DataTypeResource {
       DataType type,
       BucketProperties properties,
       Optional<String> location) {
-    Parameters parameters = new Parameters(request.query(), properties.replicas(), limits);
+    Parameters parameters = new Parameters(request, properties.replicas(), limits);
     ReadOptions reading = parameters.reading();
     WriteOptions writing = parameters.writing();
     boolean hasContext = parameters.isSet("include_context", true);
@@ -186,7 +185,7 @@ public final class DataTypeResource {
                 return Response.noContent(Response.JSON);
               var siblings = found.siblings().merge(written.siblings());
               return document.found(
-                  siblings, new Context(siblings.seen(), found.context().fastest()));
+                  siblings, new Context(siblings.context(), found.context().fastest()));
             });
   }
 
@@ -194,7 +193,7 @@ public final class DataTypeResource {
     if (!(outcome instanceof WriteOutcome.Refused refused))
       return Response.noContent(Response.JSON);
     return !operation.isRepeatable() && refused.why().mayBeApplied()
-        ? new RefusalResponse(new Refusal.OutcomeUnknown()).response()
+        ? RefusalResponse.incrementUnknown()
         : new RefusalResponse(refused.why()).response();
   }
 

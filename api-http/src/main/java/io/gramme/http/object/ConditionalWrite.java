@@ -39,7 +39,8 @@ record ConditionalWrite(
             .get(key, reading)
             .thenCompose(
                 outcome -> {
-                  WriteConditions.Result result = conditions.evaluate(outcome, store.nowMillis());
+                  WriteConditions.Result result =
+                      conditions.evaluate(outcome, options.identity(), store.nowMillis());
                   if (result instanceof WriteConditions.Fails fails) return done(fails.response());
                   Duration remaining = options.timeout().minusNanos(System.nanoTime() - startNanos);
                   if (remaining.toMillis() < 1) return done(RefusalResponse.timedOut());

@@ -51,7 +51,7 @@ public final class ObjectResource {
           Response.text(400, "a key has at most " + Key.MAX_NAME_BYTES + " bytes\n"));
     Key key = new Key(path.toBucket(), name.bytes());
     Trace trace = Explanation.traceOf(request);
-    Parameters parameters = new Parameters(request.query(), properties.replicas(), limits, trace);
+    Parameters parameters = new Parameters(request, properties.replicas(), limits, trace);
     DeferredResponse deferred = deferred(request, path, key, parameters);
     return trace.isOn() ? explained(deferred, request, trace) : deferred;
   }
@@ -87,7 +87,7 @@ public final class ObjectResource {
   /** Stores a value under a new random key. The response contains the path of the key. */
   public DeferredResponse create(Request request, BucketPath path, BucketProperties properties) {
     Trace trace = Explanation.traceOf(request);
-    Parameters parameters = new Parameters(request.query(), properties.replicas(), limits, trace);
+    Parameters parameters = new Parameters(request, properties.replicas(), limits, trace);
     String name = Tag.random().text();
     Key key = new Key(path.toBucket(), Segment.decode(name).bytes());
     DeferredResponse deferred =

@@ -1,5 +1,6 @@
 package io.gramme.http.object;
 
+import io.gramme.causality.WriteIdentity;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOptions.Flag;
 import io.gramme.coordination.Trace;
@@ -7,16 +8,18 @@ import io.gramme.coordination.WriteOptions;
 import io.gramme.coordination.WriteOptions.SyncOnWrite;
 import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Query;
+import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.Excerpt;
 import io.gramme.model.Lifetime;
 import io.gramme.quorum.Quorum;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the query parameters of one request. It stores the first problem, which the caller must
- * check afterwards.
+ * Reads the options in the query and the headers of one request. It stores the first problem, which
+ * the caller must check afterwards.
  */
 public final class Parameters {
 
@@ -24,6 +27,7 @@ public final class Parameters {
       " query parameter must be an integer or one of the following words:"
           + " 'one', 'quorum' or 'all'\n";
 
+  private final Request request;
   private final Query query;
   private final int replicas;
   private final Limits limits;
@@ -34,17 +38,18 @@ public final class Parameters {
   /**
    * @param replicas the N of the bucket, the maximum of each quorum
    */
-  public Parameters(Query query, int replicas, Limits limits) {
-    this(query, replicas, limits, Trace.NONE);
+  public Parameters(Request request, int replicas, Limits limits) {
+    this(request, replicas, limits, Trace.NONE);
   }
 
   /**
    * @param replicas the N of the bucket, the maximum of each quorum
    * @param trace the trace of the request
    */
-  Parameters(Query query, int replicas, Limits limits, Trace trace) {
+  Parameters(Request request, int replicas, Limits limits, Trace trace) {
     this.trace = trace;
-    this.query = query;
+    this.request = request;
+    this.query = request.query();
     this.replicas = replicas;
     this.limits = limits;
   }
@@ -79,7 +84,17 @@ public final class Parameters {
         syncOnWrite(),
         timeout(),
         Lifetime.DEFAULT,
+        identity(),
         trace);
+  }
+
+  private WriteIdentity identity() {
+    List<String> lines = request.headerLines(WriteHeader.NAME);
+    if (lines.isEmpty()) return WriteIdentity.NONE;
+    Optional<WriteIdentity> identity =
+        lines.size() == 1 ? WriteHeader.parse(lines.get(0)) : Optional.empty();
+    if (identity.isEmpty()) malformed(WriteHeader.invalid());
+    return identity.orElse(WriteIdentity.NONE);
   }
 
   /** The options of the read that precedes a delete. The default of {@code r} is {@code rw}. */
@@ -106,6 +121,7 @@ public final class Parameters {
         options.syncOnWrite(),
         options.timeout(),
         options.lifetime(),
+        options.identity(),
         options.trace());
   }
 

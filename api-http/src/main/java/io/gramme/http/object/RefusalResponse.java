@@ -12,6 +12,12 @@ public record RefusalResponse(Refusal refusal) {
 
   private static final String RETRY_AFTER = "Retry-After";
 
+  /** The response to an increment that failed after a replica may have stored it. */
+  public static Response incrementUnknown() {
+    return Response.text(
+        503, "the increment may have been applied; read the value before you retry\n");
+  }
+
   static Response timedOut() {
     return Response.text(503, "request timed out\n");
   }
@@ -75,7 +81,21 @@ public record RefusalResponse(Refusal refusal) {
               + " bytes (gramme.limits.state-bytes); divide it among several keys\n");
     if (refusal instanceof Refusal.OutcomeUnknown)
       return Response.text(
-          503, "the increment may have been applied; read the value before you retry\n");
+          503, "the update may have been applied; read the value before you retry\n");
+    if (refusal instanceof Refusal.ContextOutdated)
+      return Response.text(
+          412,
+          "the context is older than a delete of the key, and nothing was changed; read the key"
+              + " again, and send the context of that read\n");
+    if (refusal instanceof Refusal.WrongTime wrong)
+      return Response.text(
+              503,
+              "not ready: the time in "
+                  + WriteHeader.NAME
+                  + " is too early, or far from the ring's; try again with that in "
+                  + WriteHeader.TIME
+                  + "\n")
+          .with(WriteHeader.TIME, Long.toString(wrong.required().micros()));
     throw new IllegalStateException("no response exists for this refusal: " + refusal);
   }
 

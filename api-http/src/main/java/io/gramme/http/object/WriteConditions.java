@@ -1,6 +1,7 @@
 package io.gramme.http.object;
 
 import io.gramme.causality.Context;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.coordination.ReadOutcome;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
@@ -71,9 +72,10 @@ record WriteConditions(Request request, Conditions conditions) {
   /**
    * Compares the conditions with the result of the read.
    *
+   * @param identity identity of the write, if the client has fixed it
    * @param nowMillis the time since 1970
    */
-  Result evaluate(ReadOutcome outcome, long nowMillis) {
+  Result evaluate(ReadOutcome outcome, WriteIdentity identity, long nowMillis) {
     if (outcome instanceof ReadOutcome.Refused refused)
       return new Fails(new RefusalResponse(refused.why()).response());
     if (!(outcome instanceof ReadOutcome.Found found)) {
@@ -86,15 +88,15 @@ record WriteConditions(Request request, Conditions conditions) {
     if (found.siblings().isDeleted())
       return conditions.has(Field.IF_MATCH)
           ? failed(Field.IF_MATCH)
-          : new Holds(found.context(), false);
-    return evaluateValue(found, nowMillis);
+          : new Holds(found.contextFor(identity), false);
+    return evaluateValue(found, identity, nowMillis);
   }
 
   /**
    * Evaluates the conditions for an existing value. A date has no effect if there is an {@code
    * If-Match} (RFC 9110, section 13.2.2).
    */
-  private Result evaluateValue(ReadOutcome.Found found, long nowMillis) {
+  private Result evaluateValue(ReadOutcome.Found found, WriteIdentity identity, long nowMillis) {
     ShownState state = new ShownState(found.siblings(), found.context(), nowMillis);
     if (conditions.has(Field.IF_MATCH)) {
       if (!conditions.tags(Field.IF_MATCH).hasStrongly(state.tags())) return failed(Field.IF_MATCH);
@@ -106,7 +108,7 @@ record WriteConditions(Request request, Conditions conditions) {
     }
     return conditions.tags(Field.IF_NONE_MATCH).findWeakly(state.tags()).isPresent()
         ? failed(Field.IF_NONE_MATCH)
-        : new Holds(found.context(), true);
+        : new Holds(found.contextFor(identity), true);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.gramme.causality.HybridTime;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.VersionVector;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.datatypes.DataValue;
 import io.gramme.datatypes.Operation;
 import io.gramme.datatypes.OperationFormat;
@@ -65,7 +66,12 @@ public class SetBench {
   }
 
   private LocalRecord updated(LocalRecord record, DataTypeUpdate update) {
-    var source = new VersionSource(HybridTime.ofMillis(1_000), 1_000, 1, random::nextLong);
+    var source =
+        new VersionSource(
+            WriteIdentity.first(HybridTime.ofMillis(1_000), random.nextLong()),
+            1_000,
+            1,
+            random::nextLong);
     Change change =
         RULES.createVersion(record, VersionVector.EMPTY, update, Samples.POLICY, source);
     return ((Change.Store) change).record();

@@ -1,0 +1,43 @@
+package io.gramme.http.object;
+
+import io.gramme.causality.HybridTime;
+import io.gramme.causality.WriteIdentity;
+import io.gramme.causality.WriteIdentity.Attempt;
+import io.gramme.http.exchange.Response;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The header in which a client fixes the identity of a write that it may repeat. */
+final class WriteHeader {
+
+  static final String NAME = "X-Gramme-Write";
+
+  /** The header of a refusal that names the time for the next attempt. */
+  static final String TIME = "X-Gramme-Write-Time";
+
+  private static final Pattern FORM =
+      Pattern.compile("([0-9]{1,18}) ([0-9a-fA-F]{1,10}) (first|corrected|repeat)");
+  private static final Map<String, Attempt> ATTEMPTS =
+      Map.of("first", Attempt.RELAYED, "corrected", Attempt.CORRECTED, "repeat", Attempt.REPEAT);
+
+  private WriteHeader() {}
+
+  /** The identity in the text of the header; empty if the text is invalid. */
+  static Optional<WriteIdentity> parse(String text) {
+    Matcher parts = FORM.matcher(text.strip());
+    if (!parts.matches()) return Optional.empty();
+    HybridTime time = HybridTime.ofMicros(Long.parseLong(parts.group(1)));
+    long nonce = Long.parseLong(parts.group(2), 16);
+    return Optional.of(new WriteIdentity(time, nonce, ATTEMPTS.get(parts.group(3))));
+  }
+
+  static Response invalid() {
+    return Response.text(
+        400,
+        NAME
+            + " must be one line with the microseconds since 1970, up to 10 hexadecimal digits,"
+            + " and first, corrected or repeat\n");
+  }
+}

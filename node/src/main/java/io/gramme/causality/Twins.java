@@ -1,0 +1,95 @@
+package io.gramme.causality;
+
+import io.gramme.causality.SortedEntries.Builder;
+import io.gramme.causality.VersionVector.Entry;
+import io.gramme.model.Blob;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The dots of a key that copies of one request have created. These rules make them count as one
+ * write. They apply after replicas have merged, so a merge stays a function of dots alone.
+ *
+ * @param copies for each twin, all dots of its request
+ */
+record Twins(Map<Dot, Set<Dot>> copies) {
+
+  static Twins of(RequestMarks marks) {
+    Map<Dot, Set<Dot>> copies = new HashMap<>();
+    for (Set<Dot> dots : marks.twins()) for (Dot dot : dots) copies.put(dot, dots);
+    return new Twins(copies);
+  }
+
+  boolean isEmpty() {
+    return copies.isEmpty();
+  }
+
+  /**
+   * The siblings that are values or tombstones, with one version per request. A version is omitted
+   * if a write has replaced its twin. Of twins that are all siblings, the lowest dot stays.
+   */
+  List<Version> distinct(List<Version> versions) {
+    List<Version> distinct = new ArrayList<>(versions.size());
+    for (Version version : versions) if (!isSurplus(version.dot(), versions)) distinct.add(version);
+    // Only forged contexts can name each other in a circle.
+    return distinct.isEmpty() ? versions : distinct;
+  }
+
+  private boolean isSurplus(Dot dot, List<Version> versions) {
+    for (Dot twin : twinsOf(dot)) {
+      if (twin.compareTo(dot) < 0) return true;
+      if (versions.stream().noneMatch(version -> version.dot().equals(twin))) return true;
+    }
+    return false;
+  }
+
+  /**
+   * A node of a state, and all below it, without the dots whose twins were removed or replaced. All
+   * copies of an update put their dots on the same nodes, so a missing one was there before.
+   *
+   * @param seen writes that the state reflects
+   * @param pendingAbove removed writes for which the nodes above wait
+   */
+  StateNode withoutRemoved(StateNode node, VersionVector seen, VersionVector pendingAbove) {
+    VersionVector pending = pendingAbove.join(node.pending());
+    Predicate<Dot> isGone =
+        twin -> seen.covers(twin) ? !node.dots().containsKey(twin) : pending.covers(twin);
+    Builder<Blob, StateNode> below = new Builder<>(node.below().size());
+    node.below()
+        .forEach(
+            (name, child) -> {
+              StateNode rest = withoutRemoved(child, seen, pending);
+              if (!rest.isEmpty()) below.add(name, rest);
+            });
+    SortedEntries<Blob, StateNode> children = below.build();
+    SortedEntries<Dot, Blob> dots =
+        node.dots().only(dot -> twinsOf(dot).stream().noneMatch(isGone));
+    // The dot also stands for the updates that have created the nodes below.
+    boolean isNeeded = dots.isEmpty() && children.values().stream().anyMatch(StateNode::exists);
+    return new StateNode(isNeeded ? node.dots() : dots, node.pending(), children);
+  }
+
+  private Set<Dot> twinsOf(Dot dot) {
+    return copies.getOrDefault(dot, Set.of());
+  }
+
+  /** Whether {@code other} has seen each write of {@code one}, or a twin of it, and more. */
+  boolean isBehind(VersionVector one, VersionVector other) {
+    return addsOnlyTwins(one, other) && !addsOnlyTwins(other, one);
+  }
+
+  /** Whether {@code other} has seen each write of {@code one}, or a twin of it. */
+  boolean addsOnlyTwins(VersionVector one, VersionVector other) {
+    for (Entry entry : one.withoutMarks().beyond(other).entries()) {
+      for (long n = other.counterOf(entry.writerId()) + 1; n <= entry.counter(); n++) {
+        Set<Dot> twins = twinsOf(new Dot(entry.writerId(), n));
+        if (twins.stream().noneMatch(other::covers)) return false;
+      }
+    }
+    return true;
+  }
+}

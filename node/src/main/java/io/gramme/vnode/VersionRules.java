@@ -1,0 +1,159 @@
+package io.gramme.vnode;
+
+import io.gramme.causality.HybridTime;
+import io.gramme.causality.LocalRecord;
+import io.gramme.causality.Reconciliation;
+import io.gramme.causality.RequestMarks;
+import io.gramme.causality.RequestMarks.Limits;
+import io.gramme.causality.Siblings;
+import io.gramme.causality.Version;
+import io.gramme.causality.VersionVector;
+import io.gramme.causality.WriteIdentity;
+import io.gramme.datatypes.Operation;
+import io.gramme.datatypes.OperationFormat;
+import io.gramme.model.DataType;
+import io.gramme.model.DataTypeUpdate;
+import io.gramme.model.Payload;
+import io.gramme.vnode.RecordRules.Change;
+import io.gramme.vnode.RecordRules.VersionSource;
+import io.gramme.vnode.VnodeProtocol.Reason;
+import java.time.Duration;
+
+/**
+ * The decision of the replica that coordinates one copy of a write. If the record shows that
+ * another copy has run, the replica creates no version. It stores the record again, so that the
+ * coordinator replicates and acknowledges the earlier one.
+ *
+ * @param record stored record, with the replication policy of the write
+ * @param seen versions that the client has read
+ */
+record VersionRules(
+    RecordRules limits, LocalRecord record, VersionVector seen, VersionSource source) {
+
+  /** After this time, a write that a replica lacks is not under way any more. */
+  private static final long UNDER_WAY_MILLIS = Duration.ofSeconds(15).toMillis();
+
+  Change create(Payload payload) {
+    return payload instanceof DataTypeUpdate update ? update(update) : write(payload);
+  }
+
+  private Change write(Payload payload) {
+    Siblings before = record.siblings();
+    if (before.dataType().isPresent()) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
+    // With last-write-wins, the time alone keeps a late copy from winning.
+    boolean isMarked = record.policy().reconciliation() == Reconciliation.KEEP_SIBLINGS;
+    RequestMarks stored = isMarked ? before.seen().marks() : RequestMarks.NONE;
+    if (stored.contains(identity()) || !isMarked && hasCopyOf(payload)) return unchanged();
+    if (needsLaterTime()) return laterVersion();
+    RequestMarks.Change marks =
+        isMarked ? marking(Limits.VALUE, false) : RequestMarks.Change.DROP_ALL;
+    var write =
+        new LocalRecord.Write(seen, payload, identity().time(), limits.vectorLimit(), marks);
+    var written =
+        (seen.isEmpty() ? deletedOnceExpired() : record)
+            .write(write, source.incarnation(), source.writerIds());
+    LocalRecord resolved = RecordRules.resolve(written.record());
+    Siblings after = resolved.siblings();
+    if (after.size() > limits.siblingLimit() && after.size() > before.size())
+      return new Change.Refuse(Reason.TOO_MANY_SIBLINGS);
+    if (after.size() > 1
+        && after.dataBytes() > limits.objectBytesLimit()
+        && after.dataBytes() > before.dataBytes())
+      return new Change.Refuse(Reason.OBJECT_TOO_LARGE);
+    int discarded = written.record().siblings().size() - after.size();
+    // As a pruned vector, a dropped mark can leave a false sibling but loses no version.
+    boolean mayBeFalse = identity().isRepeat() && stored.mayHaveDropped(identity(), Limits.VALUE);
+    return new Change.Store(resolved, discarded, written.pruned() + (mayBeFalse ? 1 : 0), 0);
+  }
+
+  private Change update(DataTypeUpdate update) {
+    if (!accepts(update.type())) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
+    Operation operation = OperationFormat.decode(update);
+    RequestMarks stored = record.siblings().seen().marks();
+    if (stored.contains(identity())) return unchanged();
+    if (update.isRepeatable() && mayUndoRemove(stored))
+      return new Change.Refuse(Reason.REPEAT_TOO_LATE);
+    if (operation.isAssigning() && needsLaterTime()) return laterVersion();
+    // An increment has no second copy, so it needs a mark only to record its removes.
+    RequestMarks.Change marks =
+        update.isRepeatable() || operation.isRemoving()
+            ? marking(Limits.DATA_TYPE, operation.isRemoving())
+            : (inherited, dot) -> inherited.retained(Limits.DATA_TYPE, identity().time().millis());
+    VersionVector read = record.siblings().removedBy(seen);
+    LocalRecord.Updated updated =
+        record.update(
+            new LocalRecord.Update(
+                update.type(), operation.toEdit(read), read, identity().time(), marks),
+            source.incarnation(),
+            source.writerIds());
+    return withinLimits(operation, updated);
+  }
+
+  private Change withinLimits(Operation operation, LocalRecord.Updated updated) {
+    long bytes = updated.record().siblings().dataBytes();
+    StateLimits states = limits.states();
+    if (bytes > states.bytes() && bytes > record.siblings().dataBytes() && operation.isAdding())
+      return new Change.Refuse(Reason.STATE_TOO_LARGE);
+    int pending = operation.isRemoving() ? updated.after().pendingRemoves() : 0;
+    int added = pending == 0 ? 0 : Math.max(0, pending - updated.before().pendingRemoves());
+    if (pending <= states.pendingRemoves() || added == 0)
+      return new Change.Store(updated.record(), 0, 0, added);
+    long sinceMillis = source.wallMillis() - UNDER_WAY_MILLIS;
+    boolean areUnderWay =
+        seen.withoutMarks().beyond(updated.before().seen()).entries().stream()
+            .allMatch(missing -> missing.time().millis() >= sinceMillis);
+    return new Change.Refuse(
+        areUnderWay ? Reason.TOO_MANY_PENDING_REMOVES : Reason.CONTEXT_OUTDATED);
+  }
+
+  private RequestMarks.Change marking(Limits marks, boolean isRemove) {
+    return (inherited, dot) ->
+        inherited.retained(marks, identity().time().millis()).with(identity(), dot, isRemove);
+  }
+
+  /** Whether an earlier copy may have run without a trace, and a remove may have seen it. */
+  private boolean mayUndoRemove(RequestMarks stored) {
+    return identity().isRepeat()
+        && stored.mayHaveDropped(identity(), Limits.DATA_TYPE)
+        && stored.hasRemoveAfter(identity());
+  }
+
+  private boolean hasCopyOf(Payload payload) {
+    HybridTime time = identity().time().atLeastAfter(seen.latestTime());
+    for (Version version : record.siblings().versions())
+      if (version.time().equals(time) && version.payload().equals(payload)) return true;
+    return false;
+  }
+
+  /** A version that the client has read needs no correction: the new one is later in any case. */
+  private boolean needsLaterTime() {
+    HybridTime time = identity().time().atLeastAfter(seen.latestTime());
+    return identity().isCorrectable() && time.compareTo(record.siblings().latestTime()) <= 0;
+  }
+
+  private Change laterVersion() {
+    return new Change.AskForLaterTime(record.siblings().latestTime());
+  }
+
+  private Change unchanged() {
+    return new Change.Store(record, 0, 0, 0);
+  }
+
+  private boolean accepts(DataType type) {
+    Siblings siblings = record.siblings();
+    return siblings.dataType().map(type::equals).orElse(siblings.values().findAny().isEmpty());
+  }
+
+  /**
+   * The record with tombstones if all its values have expired, else the record itself. A write
+   * without a context supersedes such values, because they read as deleted.
+   */
+  private LocalRecord deletedOnceExpired() {
+    LocalRecord now = record.asOf(source.wallMillis());
+    return now.siblings().isDeleted() ? now : record;
+  }
+
+  private WriteIdentity identity() {
+    return source.identity();
+  }
+}

@@ -1,0 +1,197 @@
+package io.gramme.vnode;
+
+import static io.gramme.causality.Reconciliation.KEEP_SIBLINGS;
+import static io.gramme.causality.Reconciliation.LAST_WRITE_WINS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.causality.HybridTime;
+import io.gramme.causality.Reconciliation;
+import io.gramme.causality.VersionVector;
+import io.gramme.causality.WriteIdentity;
+import io.gramme.model.Expiry;
+import io.gramme.model.Payload;
+import io.gramme.model.Tombstone;
+import io.gramme.model.Value;
+import io.gramme.vnode.RecordRules.Change;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Two replicas run copies of one request for a value. One of them runs late. */
+class RepeatedWriteTest {
+
+  private static final Value OLD = Value.text("old");
+  private static final Value NEW = Value.text("new");
+
+  private final Random random = new Random(1);
+  private long nowMillis = 1_700_000_000_000L;
+  private RuledReplica paused;
+  private RuledReplica running;
+  private WriteIdentity first;
+
+  @ParameterizedTest
+  @EnumSource
+  void returnsOneVersionWhenBothCopiesRun(Reconciliation reconciliation) {
+    repeatOld(reconciliation);
+    paused.run(first, OLD);
+    assertThat(afterExchange()).containsExactly(OLD);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void keepsOverwriteWhenFirstCopyRunsLate(Reconciliation reconciliation) {
+    repeatOld(reconciliation);
+    running.run(request(), running.context(), NEW);
+    paused.run(first, OLD);
+    assertThat(afterExchange()).containsExactly(NEW);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void keepsDeleteWhenFirstCopyRunsLate(Reconciliation reconciliation) {
+    repeatOld(reconciliation);
+    running.run(request(), running.context(), new Tombstone());
+    paused.run(first, OLD);
+    paused.exchange(running);
+    assertThat(paused.siblings().isDeleted()).isTrue();
+  }
+
+  /** A write without a context supersedes tombstones, but not one that has replaced it. */
+  @ParameterizedTest
+  @EnumSource
+  void keepsDeleteThatArrivesBeforeFirstCopyRuns(Reconciliation reconciliation) {
+    repeatOld(reconciliation);
+    running.run(request(), running.context(), new Tombstone());
+    paused.exchange(running);
+    paused.run(first, OLD);
+    assertThat(paused.siblings().isDeleted()).isTrue();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void keepsOverwriteOfFirstCopyWhenRepeatRunsLate(Reconciliation reconciliation) {
+    begin(reconciliation);
+    running.run(first, OLD);
+    for (int i = 0; i < 30; i++) running.run(request(), running.context(), NEW);
+    paused.run(first.repeated(), OLD);
+    assertThat(afterExchange()).containsExactly(NEW);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void keepsOverwriteAfterManyWritesAndDays(Reconciliation reconciliation) {
+    repeatOld(reconciliation);
+    for (int i = 0; i < 500; i++) {
+      nowMillis += 3_600_000;
+      running.run(request(), running.context(), NEW);
+    }
+    paused.run(first, OLD);
+    assertThat(afterExchange()).containsExactly(NEW);
+  }
+
+  @Test
+  void keepsWriteThatIsConcurrentWithLateCopy() {
+    repeatOld(KEEP_SIBLINGS);
+    running.run(request(), running.context(), NEW);
+    paused.run(first, OLD);
+    paused.run(request(), Value.text("other"));
+    assertThat(afterExchange()).containsExactlyInAnyOrder(NEW, Value.text("other"));
+  }
+
+  @Test
+  void supersedesOmittedCopyWithContextOfRead() {
+    repeatOld(KEEP_SIBLINGS);
+    paused.run(first, OLD);
+    paused.exchange(running);
+    assertThat(running.siblings().size()).isEqualTo(2);
+    running.run(request(), running.context(), NEW);
+    assertThat(running.siblings().size()).isEqualTo(1);
+  }
+
+  @Test
+  void createsNoVersionWhenRecordHasOtherCopy() {
+    repeatOld(KEEP_SIBLINGS);
+    paused.exchange(running);
+    assertThat(paused.run(first, OLD)).isInstanceOf(Change.Store.class);
+    assertThat(paused.siblings()).isEqualTo(running.siblings());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void staysExpiredWhenFirstCopyRunsLate(Reconciliation reconciliation) {
+    begin(reconciliation);
+    Value expiring = OLD.expiring(new Expiry.At(nowMillis + 1_000));
+    running.run(first.repeated(), expiring);
+    paused.run(first, expiring);
+    paused.receive(running.siblings().asOf(nowMillis + 1_000));
+    assertThat(paused.siblings().asOf(nowMillis + 1_000).isDeleted()).isTrue();
+  }
+
+  /** The request failed, so the writer of the new value has read nothing. */
+  @Test
+  void losesAgainstLaterWriteWithoutContext() {
+    begin(LAST_WRITE_WINS);
+    paused.run(request(), NEW);
+    paused.run(first.repeated(), OLD);
+    assertThat(afterExchange()).containsExactly(NEW);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void asksOriginForLaterTimeWhenItsClockIsBehind(Reconciliation reconciliation) {
+    begin(reconciliation);
+    WriteIdentity ahead = request();
+    running.run(ahead, new Tombstone());
+    assertThat(running.run(first, NEW)).isEqualTo(new Change.AskForLaterTime(ahead.time()));
+    running.run(first.correctedTo(ahead.time().next()), NEW);
+    assertThat(afterExchange()).containsExactly(NEW);
+  }
+
+  @Test
+  void boundsContextOfKeyThatIsWrittenOften() {
+    begin(KEEP_SIBLINGS);
+    for (int i = 0; i < 500; i++) running.run(request(), running.context(), NEW);
+    assertThat(running.context().size()).isEqualTo(1 + 32);
+    nowMillis += 60_000;
+    running.run(request(), running.context(), NEW);
+    assertThat(running.context().size()).isEqualTo(1 + 8 + 1);
+  }
+
+  @Test
+  void addsNoMarksWithLastWriteWins() {
+    repeatOld(LAST_WRITE_WINS);
+    running.run(request(), running.context(), NEW);
+    assertThat(running.context().size()).isEqualTo(1);
+  }
+
+  @Test
+  void countsRepeatWhoseMarkMayBeDroppedAsPruning() {
+    begin(KEEP_SIBLINGS);
+    for (int i = 0; i < 40; i++) running.run(request(), running.context(), NEW);
+    Change change = running.run(first.repeated(), VersionVector.EMPTY, OLD);
+    assertThat(((Change.Store) change).pruned()).isEqualTo(1);
+  }
+
+  private void begin(Reconciliation reconciliation) {
+    paused = new RuledReplica(reconciliation, 2);
+    running = new RuledReplica(reconciliation, 3);
+    first = request();
+  }
+
+  private void repeatOld(Reconciliation reconciliation) {
+    begin(reconciliation);
+    running.run(first.repeated(), OLD);
+  }
+
+  private WriteIdentity request() {
+    return WriteIdentity.first(HybridTime.ofMillis(++nowMillis), random.nextLong());
+  }
+
+  private List<Payload> afterExchange() {
+    paused.exchange(running);
+    assertThat(paused.siblings()).isEqualTo(running.siblings());
+    return paused.siblings().distinct().versions().stream().map(it -> it.payload()).toList();
+  }
+}
