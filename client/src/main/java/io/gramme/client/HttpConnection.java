@@ -167,6 +167,7 @@ final class HttpConnection extends DefaultBHttpClientConnection {
         new BasicClassicHttpRequest(prepared.method(), (HttpHost) null, prepared.path());
     request.addHeader(host);
     for (Header each : prepared.headers()) request.addHeader(each);
+    if (prepared.identity().isPresent()) request.addHeader(prepared.identity().get().header());
     if (prepared.body().length > 0 || prepared.method().equals("PUT")) {
       request.addHeader("Content-Length", prepared.body().length);
       request.setEntity(new ByteArrayEntity(prepared.body(), null));

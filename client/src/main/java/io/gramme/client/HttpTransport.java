@@ -176,7 +176,7 @@ final class HttpTransport implements Transport, AutoCloseable {
       throws IOException {
     idle.closeStale(node);
     try {
-      return exchangeFirst(node, prepared, deadline).repeated();
+      return exchangeFirst(node, prepared.repeated(), deadline).repeated();
     } catch (NotSentException e) {
       throw new IOException("the connection ended, and a new one failed", e);
     }

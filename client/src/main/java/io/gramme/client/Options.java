@@ -104,10 +104,10 @@ public record Options(
   }
 
   /**
-   * Retries writes without a context even if an earlier attempt may have succeeded. If the bucket
-   * keeps siblings, this can leave two with equal bytes, which reads return as one. If it keeps the
-   * last write, this can replace a later write of another client. Without this option, the client
-   * only retries if no node can have received the write.
+   * Also retries a write or delete without a context if a node may have performed it. It takes
+   * effect once, except on nodes that ignore its identity: there, a second execution can replace a
+   * later write of another client. Without this option, the client only retries if no node can have
+   * performed the write.
    */
   public Options repeatingBlindWrites() {
     return new Options(reading, writing, saying, true);

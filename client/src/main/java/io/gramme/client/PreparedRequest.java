@@ -1,6 +1,7 @@
 package io.gramme.client;
 
 import java.util.List;
+import java.util.Optional;
 import org.apache.hc.core5.http.Header;
 
 /**
@@ -12,6 +13,7 @@ import org.apache.hc.core5.http.Header;
  * @param body empty if there is none
  * @param maxAnswerBytes the highest accepted size of a response
  * @param isRepeatable whether the request may be performed twice
+ * @param identity time and name of a write; empty for a read, and before the first attempt
  */
 record PreparedRequest(
     String method,
@@ -19,13 +21,40 @@ record PreparedRequest(
     List<Header> headers,
     byte[] body,
     int maxAnswerBytes,
-    boolean isRepeatable) {
+    boolean isRepeatable,
+    Optional<WriteIdentity> identity) {
 
   static final byte[] NO_BODY = {};
+
+  /** A request before its first attempt. */
+  PreparedRequest(
+      String method,
+      String path,
+      List<Header> headers,
+      byte[] body,
+      int maxAnswerBytes,
+      boolean isRepeatable) {
+    this(method, path, headers, body, maxAnswerBytes, isRepeatable, Optional.empty());
+  }
 
   /** A GET request. */
   static PreparedRequest get(String path, List<Header> headers, int maxAnswerBytes) {
     return new PreparedRequest("GET", path, headers, NO_BODY, maxAnswerBytes, true);
+  }
+
+  PreparedRequest with(WriteIdentity other) {
+    return new PreparedRequest(
+        method, path, headers, body, maxAnswerBytes, isRepeatable, Optional.of(other));
+  }
+
+  /** The request for an attempt after one that may have an effect. */
+  PreparedRequest repeated() {
+    return identity.isEmpty() ? this : with(identity.get().repeated());
+  }
+
+  /** Whether this is a write whose time may still change. */
+  boolean isFirstAttempt() {
+    return identity.isPresent() && identity.get().attempt() == WriteIdentity.Attempt.FIRST;
   }
 
   /** Whether the request only reads. */

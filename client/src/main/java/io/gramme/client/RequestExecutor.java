@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
@@ -31,6 +32,7 @@ final class RequestExecutor {
   private final RingRefresher ring;
   private final ClientStats.Counters counters;
   private final SuspectNodes suspects = new SuspectNodes();
+  private final RingClock clock = RingClock.ofMachine();
   private final ReadLatencies readLatencies;
   private final Semaphore hedges = new Semaphore(MAX_HEDGES_IN_FLIGHT);
   private final int firstTurn = ThreadLocalRandom.current().nextInt();
@@ -81,9 +83,13 @@ final class RequestExecutor {
   /** One request with its retries. */
   private final class Operation implements Consumer<HedgedAttempt> {
 
-    private final PreparedRequest prepared;
     private final Route route;
     private final long begun = System.nanoTime();
+
+    /** Changes only for writes, which have one thread. */
+    private PreparedRequest prepared;
+
+    private boolean mayBeStored;
 
     Operation(PreparedRequest prepared, Route route) {
       this.prepared = prepared;
@@ -95,6 +101,7 @@ final class RequestExecutor {
       try {
         if (Thread.interrupted()) throw new InterruptedException();
         isBegun = true;
+        identify();
         Outcome outcome = attemptWithAccess(0);
         Response response =
             outcome instanceof Outcome.Answered answered ? answered.response() : retried(outcome);
@@ -119,8 +126,17 @@ final class RequestExecutor {
         if (outcome instanceof Outcome.Broken broken) throw broken.cause();
         if (Thread.interrupted()) throw new InterruptedException();
         attempts = retry(attempts, (Outcome.Failed) outcome);
+        mayBeStored |= attempts.mayHaveSucceeded();
+        identify();
         outcome = attemptWithAccess(attempts.made());
       }
+    }
+
+    /** A write keeps its identity from the first attempt that may have an effect. */
+    private void identify() {
+      if (prepared.isRead()) return;
+      prepared =
+          mayBeStored ? prepared.repeated() : prepared.with(WriteIdentity.first(clock.next()));
     }
 
     /**
@@ -173,7 +189,7 @@ final class RequestExecutor {
     private Outcome sent(Endpoint node, Deadline deadline) {
       counters.attempts.increment();
       try {
-        Response response = transport.send(node, prepared, deadline);
+        Response response = exchange(node, deadline);
         if (response.isRefusal()) suspects.failed(node, System.nanoTime());
         else if (!response.isUnavailable()) suspects.succeeded(node);
         Optional<String> epoch = response.header(RingRefresher.EPOCH_HEADER);
@@ -188,6 +204,22 @@ final class RequestExecutor {
         // On a thread of the client, the error would be lost.
         return new Outcome.Broken(new IllegalStateException("the request could not be sent", e));
       }
+    }
+
+    /** If the node rejects the time of a first attempt, sends it again with the node's time. */
+    private Response exchange(Endpoint node, Deadline deadline) throws IOException {
+      long sentNanos = System.nanoTime();
+      Response response = transport.send(node, prepared, deadline);
+      Optional<String> date = response.header("date");
+      if (date.isPresent()) clock.onResponse(date.get(), System.nanoTime() - sentNanos);
+      // A replica whose store fails reports an overload, but its log may contain the write.
+      if (!prepared.isRead() && response.isOverloaded()) mayBeStored = true;
+      OptionalLong required = WriteIdentity.requiredMicros(response);
+      if (required.isEmpty() || response.isRepeated() || !prepared.isFirstAttempt())
+        return response;
+      clock.onWrittenAt(required.getAsLong());
+      prepared = prepared.with(prepared.identity().orElseThrow().correctedTo(required.getAsLong()));
+      return exchange(node, Deadline.in(timeout()));
     }
 
     /** Pauses before the next attempt, or throws the failure of the operation. */

@@ -60,6 +60,10 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
         || text.startsWith(NOT_READY) && !text.startsWith(NOT_REACHED);
   }
 
+  boolean isOverloaded() {
+    return status == 503 && text().startsWith(OVERLOADED);
+  }
+
   /** Whether the node does not know the user, or the user has no permission. */
   boolean isDenied() {
     return status == 401 || status == 403;

@@ -63,6 +63,26 @@ class FiveNodesTest {
     JVMS.all().forEach(NodeProcess::awaitNoHints);
   }
 
+  /** The paused node runs the requests in its sockets after others have replaced their values. */
+  @Test
+  void keepsWhatReplacedWritesThatPausedNodeRunsLate() {
+    NodeProcess paused = JVMS.node(5);
+    String sets = "{\"props\":{\"datatype\":\"set\"}}";
+    NodeResponse created = StoreClient.retrying(() -> paused.client().post("/types/sets", sets));
+    assertThat(created.status()).as("%s", created).isEqualTo(204);
+    try (Overwrites overwrites = new Overwrites("late", JVMS.all())) {
+      overwrites.run("warm-");
+      long retries = overwrites.retries();
+      paused.pause();
+      overwrites.run("paused-");
+      paused.resume();
+      assertThat(overwrites.retries()).as("the client repeats requests").isGreaterThan(retries);
+      JVMS.awaitSettled();
+      JVMS.all().forEach(NodeProcess::awaitNoHints);
+      overwrites.assertReplaced("paused-");
+    }
+  }
+
   /** Nodes also list partitions that they do not replicate. */
   @Test
   void listsAllKeysAtEveryNodeForEachNumberOfReplicas() {

@@ -1,6 +1,8 @@
 package io.gramme.multijvm;
 
 import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ThrowingRunnable;
@@ -28,6 +30,11 @@ record Waiting(String what) {
   /** Waits until a condition holds. */
   void until(Condition condition) {
     withDeadline().ignoreExceptions().until(condition::holds);
+  }
+
+  /** Waits until a result is accepted, and returns it. */
+  <T> T until(Callable<T> result, Predicate<T> isAccepted) {
+    return withDeadline().ignoreExceptions().until(result, isAccepted);
   }
 
   /** Waits until assertions pass. */
