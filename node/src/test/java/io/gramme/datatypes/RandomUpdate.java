@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -31,12 +32,19 @@ public final class RandomUpdate {
   private final RandomGenerator random;
 
   public RandomUpdate(RandomGenerator random) {
+    this(random, () -> "text " + random.nextInt(3));
+  }
+
+  /**
+   * @param text supplies the text, if the update assigns the register
+   */
+  public RandomUpdate(RandomGenerator random, Supplier<String> text) {
     this.random = random;
     SortedMap<Field, Operation> updated = new TreeMap<>();
     SortedSet<Field> removedFields = new TreeSet<>();
     if (isChosen()) updated.put(field("tags_set"), set(List.of("tags_set"), "x", "y"));
     if (isChosen()) updated.put(field("paid_flag"), flag());
-    if (isChosen()) updated.put(field("name_register"), register());
+    if (isChosen()) updated.put(field("name_register"), register(text.get()));
     if (isChosen()) updated.put(field("visits_counter"), counter());
     if (isChosen()) updated.put(field("home_map"), nested());
     for (String name : List.of("tags_set", "visits_counter", "name_register", "home_map")) {
@@ -53,6 +61,17 @@ public final class RandomUpdate {
     removed.add(removedPath);
   }
 
+  private RandomUpdate(RandomGenerator random, String... elements) {
+    this.random = random;
+    puts.put(List.of(), "");
+    operation = set(List.of(), elements);
+  }
+
+  /** A random update of a key that is a set. */
+  public static RandomUpdate ofSet(RandomGenerator random) {
+    return new RandomUpdate(random, "x", "y", "z");
+  }
+
   /** The delete of the key. */
   public static RandomUpdate delete() {
     return new RandomUpdate(new Operation.Delete(), List.of());
@@ -60,6 +79,16 @@ public final class RandomUpdate {
 
   public Operation operation() {
     return operation;
+  }
+
+  /** The texts that the update puts, by path. */
+  public Map<List<String>, String> puts() {
+    return puts;
+  }
+
+  /** Whether the update removes a path or a node above it. */
+  public boolean removes(List<String> path) {
+    return removed.contains(path) || isBelowRemoved(path);
   }
 
   /** Whether the update removes a node above a path. */
@@ -96,8 +125,7 @@ public final class RandomUpdate {
     return new SetFlag(isEnabled);
   }
 
-  private Operation register() {
-    String text = "text " + random.nextInt(3);
+  private Operation register(String text) {
     puts.put(List.of("name_register", ""), text);
     return new Assign(Blob.utf8(text));
   }

@@ -40,7 +40,7 @@ public final class TrueUpdates {
   private static final Comparator<List<String>> BY_PATH = Comparator.comparing(List::toString);
 
   /** The path of the only counter. */
-  static final List<String> COUNTER = List.of("visits_counter", "");
+  public static final List<String> COUNTER = List.of("visits_counter", "");
 
   private final Map<Dot, Update> updates = new HashMap<>();
 
@@ -91,8 +91,13 @@ public final class TrueUpdates {
 
   /** What a map shows, in the form of {@link #value}. */
   public static Map<List<String>, String> shownBy(State map) {
+    return shownBy(DataType.MAP, map);
+  }
+
+  /** What a set or a map shows, in the form of {@link #value}. */
+  public static Map<List<String>, String> shownBy(DataType type, State state) {
     Map<List<String>, String> value = new TreeMap<>(BY_PATH);
-    collect(List.of(), DataType.MAP, map.root(), value);
+    collect(List.of(), type, state.root(), value);
     return value;
   }
 

@@ -101,8 +101,10 @@ final class Availability {
           item.number(), "I3: a write fails although W nodes are reachable: " + what);
   }
 
-  /** Whether the client exceeded a limit. */
+  /** Whether the client exceeded a limit, or must read the key again. */
   static boolean isOfTheClient(Refusal why) {
-    return why instanceof Refusal.TooManySiblings || why instanceof Refusal.ObjectTooLarge;
+    return why instanceof Refusal.TooManySiblings
+        || why instanceof Refusal.ObjectTooLarge
+        || why instanceof Refusal.ContextOutdated;
   }
 }

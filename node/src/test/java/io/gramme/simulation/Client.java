@@ -3,33 +3,35 @@ package io.gramme.simulation;
 import io.gramme.causality.Context;
 import io.gramme.causality.Events;
 import io.gramme.causality.Siblings;
-import io.gramme.causality.VersionVector;
 import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.WriteOutcome;
-import io.gramme.coordination.WritePlan;
 import io.gramme.datatypes.RandomUpdate;
-import io.gramme.model.Expiry;
-import io.gramme.model.NodeId;
+import io.gramme.model.DataType;
 import io.gramme.model.Tombstone;
 import io.gramme.model.Value;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Reads and writes one key after another, with contexts, and retries on other nodes. */
+/**
+ * Reads and writes, with contexts, and retries on other nodes. It often stays with a key and a
+ * node, so that it writes what it has just read, and writes again after a failure.
+ */
 final class Client {
 
   static final long TIMEOUT_MILLIS = 2_000;
 
-  private static final int MAX_TRIES = 4;
+  /** The time after which the client stops waiting: the node may have stopped. */
+  static final long SILENCE_MILLIS = TIMEOUT_MILLIS + 500;
 
-  /** Longer than any history, so that no value may expire. */
-  private static final int LIFETIME_SECONDS = 3_600;
+  static final int MAX_TRIES = 4;
 
   private static final int MAX_THINKING_MILLIS = 500;
+  private static final int MAX_SKEW_MILLIS = 1_500;
 
   /** The context of the client, and the writes that it has read. */
-  private record Known(Context context, Events seen) {
+  record Known(Context context, Events seen) {
     static final Known NOTHING = new Known(Context.NONE, Events.NONE);
   }
 
@@ -38,10 +40,14 @@ final class Client {
   private final RandomSource random;
   private final Workload workload;
   private final Availability availability;
+  private final Optional<ClientClock> clock;
   private final Map<Integer, Known> known = new HashMap<>();
 
-  /** The number of the current attempt. Responses to earlier ones are ignored. */
+  /** The number of the current read. Responses to earlier ones are ignored. */
   private long attempt;
+
+  private Item lastItem;
+  private Machine lastMachine;
 
   Client(
       int number,
@@ -54,6 +60,11 @@ final class Client {
     this.random = random;
     this.workload = workload;
     this.availability = availability;
+    long skewMillis = random.chance(500) ? 0 : random.between(-MAX_SKEW_MILLIS, MAX_SKEW_MILLIS);
+    clock =
+        random.chance(400) ? Optional.of(new ClientClock(cluster, skewMillis)) : Optional.empty();
+    lastItem = random.any(cluster.scenario().items());
+    lastMachine = cluster.machine(random.any(cluster.scenario().nodes()));
   }
 
   /** Starts the next operation after a pause, if any is left. */
@@ -66,31 +77,38 @@ final class Client {
   }
 
   private void operate() {
-    Item item = random.any(cluster.scenario().items());
+    if (random.chance(400)) lastItem = random.any(cluster.scenario().items());
+    Item item = lastItem;
     int chance = random.below(100);
     if (chance < 40) read(item, MAX_TRIES);
-    else if (chance < 75) write(item, value(item), knownOf(item), MAX_TRIES);
-    else if (chance < 85) write(item, value(item), Known.NOTHING, MAX_TRIES);
-    else write(item, deletion(item), chance < 98 ? knownOf(item) : Known.NOTHING, MAX_TRIES);
+    else if (chance < 75) write(item, () -> value(item), knownOf(item));
+    else if (chance < 85) write(item, () -> value(item), Known.NOTHING);
+    else write(item, () -> deletion(item), chance < 98 ? knownOf(item) : Known.NOTHING);
   }
 
   private Known knownOf(Item item) {
     return known.getOrDefault(item.number(), Known.NOTHING);
   }
 
+  /** A value, or a text of a register, that no other request has. */
   private Content value(Item item) {
-    if (item.isMap()) return update(new RandomUpdate(random.random()));
-    Value value = Value.text("client " + number + ", write " + workload.nextTag());
-    return Content.of(
-        item.number() % 2 == 0 ? value : value.expiring(new Expiry.After(LIFETIME_SECONDS)));
+    String text = "client " + number + ", write " + workload.nextTag();
+    if (item.type().isEmpty()) return Content.of(Value.text(text).expiring(item.expiry()));
+    return update(
+        item.type().get(),
+        item.type().get() == DataType.SET
+            ? RandomUpdate.ofSet(random.random())
+            : new RandomUpdate(random.random(), () -> text));
   }
 
   private Content deletion(Item item) {
-    return item.isMap() ? update(RandomUpdate.delete()) : Content.of(new Tombstone());
+    return item.type()
+        .map(type -> update(type, RandomUpdate.delete()))
+        .orElse(Content.of(new Tombstone()));
   }
 
-  private Content update(RandomUpdate update) {
-    Content content = Content.of(update);
+  private Content update(DataType type, RandomUpdate update) {
+    Content content = Content.of(type, update);
     return cluster.has(PlantedFault.REPEAT_INCREMENTS) ? content.repeatable() : content;
   }
 
@@ -115,7 +133,7 @@ final class Client {
                     availability.onReadRefused(item, isRequired, now, refused.why());
                     retry(current, tries, () -> read(item, tries - 1));
                   } else {
-                    check(item, outcome, earlier, health);
+                    check(item, outcome.asOf(machine.wallMillis()), earlier, health);
                     next();
                   }
                 }));
@@ -132,61 +150,35 @@ final class Client {
     boolean isComparable = siblings.isEmpty() || health.isUnchangedUntil(cluster.healthOf(item));
     boolean isPromised =
         item.settings().guaranteesReadYourWrites() && !cluster.scenario().changesReplicas();
-    if (isPromised && isComparable) history.checkFresh(siblings, earlier);
+    if (isPromised && isComparable)
+      history.checkFresh(
+          siblings, siblings.isEmpty() ? Events.NONE : knownOf(item).seen(), earlier);
   }
 
-  private void remember(Item item, Siblings siblings, Context context) {
+  void remember(Item item, Siblings siblings, Context context) {
     Events seen = cluster.oracle().of(item).returned(siblings, context);
     known.put(item.number(), new Known(context, seen));
   }
 
-  private void write(Item item, Content content, Known with, int tries) {
-    Machine machine = anyMachine();
-    note(item, "writes, having seen", with.seen(), "at", machine.id());
-    long now = cluster.timeline().nowMillis();
-    boolean isRequired = availability.mustAccept(item, machine);
-    long current =
-        startTimeout(
-            () -> {
-              availability.onRefused(item, isRequired, now, "no answer");
-              next();
-            });
-    if (!machine.isUp()) retry(current, tries, () -> write(item, content, with, tries - 1));
-    VersionVector seen = with.context().seen();
-    cluster
-        .oracle()
-        .of(item)
-        .sent(content.payload(), new PendingWrite(!seen.isEmpty(), with.seen(), content.update()));
-    WritePlan plan = cluster.writePlan(item, machine.replicas(item), seen, content.payload());
-    machine.deliver(
-        process ->
-            process.write(
-                plan,
-                with.context().fastest(),
-                Duration.ofMillis(TIMEOUT_MILLIS),
-                outcome -> {
-                  if (current != attempt) return;
-                  if (outcome instanceof WriteOutcome.Written written) {
-                    note(item, "has written");
-                    remember(item, written.siblings(), written.context());
-                    next();
-                  } else {
-                    note(item, "is refused the write:", outcome);
-                    boolean isOurFault =
-                        outcome instanceof WriteOutcome.Refused refused
-                            && Availability.isOfTheClient(refused.why());
-                    if (!isOurFault)
-                      availability.onRefused(item, isRequired, now, outcome.toString());
-                    int triesLeft = mayRepeat(content, outcome) ? tries : 0;
-                    retry(current, triesLeft, () -> write(item, content, with, tries - 1));
-                  }
-                }));
+  private void write(Item item, Supplier<Content> contents, Known with) {
+    new ClientWrite(this, item, contents, with).begin();
   }
 
-  /** Whether a second attempt cannot count an increment twice. */
-  private static boolean mayRepeat(Content content, WriteOutcome outcome) {
-    return Content.isRepeatable(content.payload())
-        || outcome instanceof WriteOutcome.Refused refused && !refused.why().mayBeApplied();
+  Cluster cluster() {
+    return cluster;
+  }
+
+  RandomSource random() {
+    return random;
+  }
+
+  Availability availability() {
+    return availability;
+  }
+
+  /** Present if the client fixes the identities of its writes. */
+  Optional<ClientClock> clock() {
+    return clock;
   }
 
   /** Ends the attempt after a timeout: the node may have stopped. */
@@ -195,7 +187,7 @@ final class Client {
     cluster
         .timeline()
         .after(
-            TIMEOUT_MILLIS + MAX_THINKING_MILLIS,
+            SILENCE_MILLIS,
             () -> {
               if (current == attempt) onTimeout.run();
             });
@@ -209,12 +201,12 @@ final class Client {
     attempt++;
   }
 
-  private Machine anyMachine() {
-    NodeId node = random.any(cluster.scenario().nodes());
-    return cluster.machine(node);
+  Machine anyMachine() {
+    if (random.chance(700)) lastMachine = cluster.machine(random.any(cluster.scenario().nodes()));
+    return lastMachine;
   }
 
-  private void note(Item item, String what, Object... details) {
+  void note(Item item, String what, Object... details) {
     Object[] all = new Object[details.length + 1];
     all[0] = "client " + number;
     for (int i = 0; i < details.length; i++) {

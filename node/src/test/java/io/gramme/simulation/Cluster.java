@@ -27,13 +27,17 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** The simulated machines, their network, and the oracle of one history. */
 final class Cluster {
 
+  private static final long EPOCH_MILLIS = 1_700_000_000_000L;
+
   private final Scenario scenario;
   private final Timeline timeline;
   private final Trace trace;
   private final Network network;
   private final Oracle oracle;
+  private final Stalls stalls;
   private final TreeMap<NodeId, Machine> machines = new TreeMap<>();
   private final Map<ActorRef<?>, NodeProcess> processes = new IdentityHashMap<>();
+  private long latestClockMillis;
 
   Cluster(Scenario scenario, Timeline timeline, Trace trace, RandomSource random) {
     this.scenario = scenario;
@@ -41,6 +45,7 @@ final class Cluster {
     this.trace = trace;
     this.network = new Network(timeline, random.split());
     this.oracle = new Oracle(this);
+    this.stalls = new Stalls(this, random.split());
     for (NodeId node : scenario.nodes())
       machines.put(node, new Machine(node, this, random.split()));
   }
@@ -63,6 +68,24 @@ final class Cluster {
 
   Oracle oracle() {
     return oracle;
+  }
+
+  Stalls stalls() {
+    return stalls;
+  }
+
+  /** The true time, which no node knows. */
+  long trueMillis() {
+    return EPOCH_MILLIS + timeline.nowMillis();
+  }
+
+  /** The latest time that any process or client has read from its clock. */
+  long latestClockMillis() {
+    return latestClockMillis;
+  }
+
+  void onClockRead(long millis) {
+    latestClockMillis = Math.max(latestClockMillis, millis);
   }
 
   Collection<Machine> machines() {

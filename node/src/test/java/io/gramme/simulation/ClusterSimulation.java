@@ -22,9 +22,16 @@ final class ClusterSimulation {
    *
    * @param required writes that had to succeed, by I3
    * @param reaped tombstones that were reaped
+   * @param repeats versions that are not the first of their request
    */
   record Totals(
-      int writes, int acknowledged, int required, int reaped, long events, long virtualMillis) {}
+      int writes,
+      int acknowledged,
+      int required,
+      int reaped,
+      int repeats,
+      long events,
+      long virtualMillis) {}
 
   private static final long MAX_RUN_MILLIS = 1_000_000;
   private static final long MAX_REPAIR_MILLIS = 1_000_000;
@@ -131,6 +138,7 @@ final class ClusterSimulation {
             cluster.oracle().acknowledged(),
             availability.required(),
             cluster.oracle().reaped(),
+            cluster.oracle().repeats(),
             timeline.events(),
             timeline.nowMillis()));
   }

@@ -25,6 +25,7 @@ class ClusterSimulationTest {
     int acknowledged = 0;
     int required = 0;
     int reaped = 0;
+    int repeats = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
       Verdict verdict = ClusterSimulation.run(Scenario.of(Options.of(seed, OPERATIONS)));
       if (!verdict.isGood()) {
@@ -35,11 +36,13 @@ class ClusterSimulationTest {
       writes += verdict.figures().writes();
       acknowledged += verdict.figures().acknowledged();
       required += verdict.figures().required();
+      repeats += verdict.figures().repeats();
       reaped += verdict.figures().reaped();
     }
     assertThat(writes).isGreaterThan(40 * SEEDS);
     assertThat(acknowledged).isGreaterThan(30 * SEEDS);
     assertThat(required).isGreaterThan(SEEDS);
+    assertThat(repeats).isGreaterThan(SEEDS);
     assertThat(reaped).isGreaterThan(SEEDS / 2);
   }
 

@@ -5,12 +5,13 @@ import io.gramme.datatypes.RandomUpdate;
 import io.gramme.model.DataType;
 import io.gramme.model.DataTypeUpdate;
 import io.gramme.model.Payload;
+import io.gramme.model.Value;
 import java.util.Optional;
 
 /**
- * What a client sends: a value, a tombstone, or an operation on a map.
+ * What a client sends: a value, a tombstone, or an operation on a set or a map.
  *
- * @param update expected effect on a map; no node receives it
+ * @param update expected effect on a set or a map; no node receives it
  */
 record Content(Payload payload, Optional<RandomUpdate> update) {
 
@@ -18,9 +19,8 @@ record Content(Payload payload, Optional<RandomUpdate> update) {
     return new Content(payload, Optional.empty());
   }
 
-  static Content of(RandomUpdate update) {
-    return new Content(
-        OperationFormat.encode(DataType.MAP, update.operation()), Optional.of(update));
+  static Content of(DataType type, RandomUpdate update) {
+    return new Content(OperationFormat.encode(type, update.operation()), Optional.of(update));
   }
 
   /** The same content, which nodes may apply several times. */
@@ -30,7 +30,13 @@ record Content(Payload payload, Optional<RandomUpdate> update) {
         : this;
   }
 
-  /** Whether the result is the same if several nodes apply it. */
+  @Override
+  public String toString() {
+    if (payload instanceof Value value) return value.data().text() + ", " + value.expiry();
+    return update.map(it -> it.operation().toString()).orElse("a delete");
+  }
+
+  /** Whether a node may send it to several coordinators. */
   static boolean isRepeatable(Payload payload) {
     return !(payload instanceof DataTypeUpdate update) || update.isRepeatable();
   }

@@ -1,6 +1,5 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.Siblings;
 import io.gramme.hints.HintProtocol.CreateHintedVersion;
 import io.gramme.hints.HintProtocol.StoreHint;
 import io.gramme.hints.HintRules;
@@ -62,51 +61,63 @@ final class Hints {
   /** Stores a hint for a target. */
   void store(StoreHint store, Runnable stored, Consumer<Reason> refused) {
     process.clock().observe(store.siblings().latestTime());
+    if (process.replica().isExpired(store.deadlineMillis())) {
+      refused.accept(Reason.DEADLINE_PASSED);
+      return;
+    }
+    HintKey position = new HintKey(store.target(), process.cluster().itemOf(store.key()).number());
     change(
-        new HintKey(store.target(), process.cluster().itemOf(store.key()).number()),
+        position,
         store.durability(),
-        store.deadlineMillis(),
-        before -> rules.merge(before, store.siblings(), store.policy(), now()),
+        rules.merge(hint(position), store.siblings(), store.policy(), now()),
         after -> stored,
         refused);
   }
 
   /** Creates a version as a hint for a target. */
-  void createVersion(
-      CreateHintedVersion create, Consumer<Siblings> created, Consumer<Reason> refused) {
+  void createVersion(CreateHintedVersion create, Replica.Creation result) {
+    process.clock().observe(create.identity().time());
+    if (process.replica().isExpired(create.deadlineMillis())) {
+      result.refused(Reason.DEADLINE_PASSED);
+      return;
+    }
     Item item = process.cluster().itemOf(create.key());
-    VersionSource source =
-        new VersionSource(
-            create.identity(), now(), process.machine().hintIncarnation(), process.random()::bits);
     HintKey position = new HintKey(create.target(), item.number());
-    Siblings hinted =
-        disk().seen().getOrDefault(position, HintRules.empty(now())).record().siblings();
+    Hint before = hint(position);
+    VersionSource source =
+        process
+            .replica()
+            .source(create.identity(), before.record(), process.machine().hintIncarnation());
+    Decision decision =
+        rules.createVersion(before, create.seen(), create.payload(), create.policy(), source);
+    if (decision instanceof Decision.AskForLaterTime later) {
+      result.laterVersionFound(later.stored());
+      return;
+    }
     change(
         position,
         create.durability(),
-        create.deadlineMillis(),
-        before ->
-            rules.createVersion(before, create.seen(), create.payload(), create.policy(), source),
+        decision,
         after -> {
-          process.replica().recordVersion(item, create.payload(), hinted, after.record());
-          return () -> created.accept(after.record().siblings());
+          process
+              .replica()
+              .recordVersion(
+                  item, create.payload(), create.seen(), source, before.record(), after.record());
+          return () -> result.created(after.record().siblings());
         },
-        refused);
+        result::refused);
+  }
+
+  private Hint hint(HintKey position) {
+    return disk().seen().getOrDefault(position, HintRules.empty(now()));
   }
 
   private void change(
       HintKey position,
       Durability durability,
-      long deadline,
-      Function<Hint, Decision> decide,
+      Decision decision,
       Function<Hint, Runnable> done,
       Consumer<Reason> refused) {
-    if (process.replica().isExpired(deadline)) {
-      refused.accept(Reason.DEADLINE_PASSED);
-      return;
-    }
-    Hint before = disk().seen().getOrDefault(position, HintRules.empty(now()));
-    Decision decision = decide.apply(before);
     if (decision instanceof Decision.Refuse refusal) {
       refused.accept(refusal.reason());
       return;
@@ -167,7 +178,7 @@ final class Hints {
    */
   void remove(HintKey position) {
     process.note(item(position), "deletes a hint for", position.target());
-    Hint gone = disk().seen().getOrDefault(position, HintRules.empty(now()));
+    Hint gone = hint(position);
     process.cluster().oracle().hintRemoved(item(position), gone.record().siblings());
     disk().delete(position, Durability.SYNC, NoListener.INSTANCE);
   }

@@ -2,20 +2,31 @@ package io.gramme.simulation;
 
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
+import io.gramme.model.DataType;
 import io.gramme.model.Durability;
+import io.gramme.model.Expiry;
 import io.gramme.model.Key;
+import java.util.Optional;
 
 /**
  * One key of a history, with the properties of its bucket.
  *
  * @param number number of the key, from 0
- * @param isMap whether the key has the convergent data type {@code map}
+ * @param type convergent data type of the key, if it has one
+ * @param expiry expiry of its values
  */
-record Item(int number, Key key, int partition, BucketSettings settings, boolean isMap) {
+record Item(
+    int number,
+    Key key,
+    int partition,
+    BucketSettings settings,
+    Optional<DataType> type,
+    Expiry expiry) {
 
-  /** The key with the data type {@code map}, whose siblings are never discarded. */
-  Item asMap() {
-    return new Item(number, key, partition, settings.keepingSiblings(), true);
+  /** The key with a convergent data type, whose siblings are never discarded. */
+  Item as(DataType other) {
+    return new Item(
+        number, key, partition, settings.keepingSiblings(), Optional.of(other), Expiry.NEVER);
   }
 
   /**

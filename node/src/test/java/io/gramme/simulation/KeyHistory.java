@@ -7,16 +7,15 @@ import io.gramme.causality.Siblings;
 import io.gramme.causality.TrueHistory;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
-import io.gramme.datatypes.RandomUpdate;
+import io.gramme.coordination.WriteOutcome.Written;
 import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
-import io.gramme.model.Payload;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,19 +29,20 @@ final class KeyHistory {
   private final Item item;
   private final boolean vectorsNameEverything;
   private final TrueHistory history = new TrueHistory();
-  private final MapHistory updates = new MapHistory();
+  private final RequestHistory requests;
+  private final Optional<UpdateHistory> updates;
   private final Map<Durability, TreeMap<NodeId, Events>> everStored =
       new EnumMap<>(Durability.class);
-  private final Map<Payload, PendingWrite> sent = new IdentityHashMap<>();
-  private final Map<Siblings, Integer> createdWith = new IdentityHashMap<>();
   private Events acknowledged = Events.NONE;
   private final TreeMap<NodeId, Events> synced = new TreeMap<>();
   private Events reaped = Events.NONE;
 
   KeyHistory(Item item, boolean vectorsNameEverything) {
     this.item = item;
-    // The past of a map is never pruned.
-    this.vectorsNameEverything = vectorsNameEverything || item.isMap();
+    this.requests = new RequestHistory(item);
+    this.updates = item.type().map(UpdateHistory::new);
+    // The past of a convergent data type is never pruned.
+    this.vectorsNameEverything = vectorsNameEverything || updates.isPresent();
     for (Durability durability : Durability.values()) everStored.put(durability, new TreeMap<>());
   }
 
@@ -59,63 +59,43 @@ final class KeyHistory {
     return history.numbersOf(siblings);
   }
 
-  /** Records that a client sends a write. Each request has a payload object of its own. */
-  void sent(Payload payload, PendingWrite write) {
-    sent.put(payload, write);
+  RequestHistory requests() {
+    return requests;
   }
 
   /**
    * Records the version that a node creates for a request.
    *
    * @param before versions that the node stored before
-   * @param after versions that the node stores now, and returns to its coordinator
-   * @return the number of the version
    */
-  int created(Payload request, Version version, Siblings before, Siblings after) {
-    PendingWrite write = sent.get(request);
-    Events seen = write.hasContext() ? write.seen() : seenWithoutContext(before);
-    int number =
-        write
-            .update()
-            .map(update -> updated(version, update, before, write.seen()))
-            .orElseGet(() -> created(version, seen));
-    createdWith.put(after, number);
-    return number;
-  }
-
-  /** The number of the version whose creation returned this object. */
-  int createdWith(Siblings siblings) {
-    return createdWith.get(siblings);
+  void created(ClientRequest request, Version version, Siblings before) {
+    Events seen =
+        request.hasContext() ? request.seenVersions() : seenWithoutContext(before, version);
+    Events past = updates.isPresent() ? coveredBy(before) : seen;
+    add(version, past);
+    requests.created(request, version);
+    updates.ifPresent(
+        it ->
+            it.add(
+                version,
+                request,
+                Set.copyOf(dotsOf(past)),
+                Set.copyOf(dotsOf(request.seenVersions()))));
   }
 
   /** Records a new version. It fails if the dot was used before. */
-  private int created(Version version, Events seen) {
+  private void add(Version version, Events seen) {
     try {
-      return history.add(version, seen);
+      history.add(version, seen);
     } catch (AssertionError e) {
       throw broken("I2: the dot " + version.dot() + " is used twice");
     }
   }
 
-  /**
-   * Records an update of a map. It fails if the dot was used before, or if an increment counts
-   * twice.
-   *
-   * @param before versions that the coordinator stored before; the new version supersedes them
-   * @param read writes that the client had read
-   */
-  private int updated(Version version, RandomUpdate update, Siblings before, Events read) {
-    Events past = coveredBy(before);
-    int number = created(version, past);
-    if (!updates.add(version, update, dotsOf(past), dotsOf(read)))
-      throw broken("update " + number + " has an increment that was applied before");
-    return number;
-  }
-
-  private Set<Dot> dotsOf(Events events) {
-    Set<Dot> dots = new HashSet<>();
-    for (int number : events.toArray()) dots.add(history.versions().get(number).dot());
-    return dots;
+  private List<Dot> dotsOf(Events events) {
+    return Arrays.stream(events.toArray())
+        .mapToObj(it -> history.versions().get(it).dot())
+        .toList();
   }
 
   /** Records that a disk stores siblings with at least this durability. */
@@ -128,24 +108,31 @@ final class KeyHistory {
   }
 
   /**
-   * Records that a client received an acknowledgement.
+   * Records that a node acknowledges a request. One of its copies must be on enough disks.
    *
-   * @param count number of disks that must have stored the write
+   * @param count number of disks that must have stored it with the durability
+   * @param syncedCount number of disks that must have synced it
    */
-  void acknowledge(int number, Durability durability, int count) {
-    long stored =
-        everStored.get(durability).values().stream().filter(all -> all.contains(number)).count();
-    if (stored < count)
+  void acknowledge(
+      ClientRequest request, Written written, Durability durability, int count, int syncedCount) {
+    Events returned =
+        coveredBy(written.siblings()).and(known(written.siblings(), written.context().seen()));
+    for (int copy : requests.copiesOf(Events.NONE.and(request.number()), returned).toArray()) {
+      if (disksWith(copy, durability) < count || disksWith(copy, Durability.SYNC) < syncedCount)
+        continue;
+      acknowledged = acknowledged.and(copy);
+      return;
+    }
+    // With last-write-wins, two deletes with the same time are one version.
+    boolean isSameDelete =
+        !item.settings().keepsSiblings() && request.isDelete() && written.siblings().isDeleted();
+    if (!isSameDelete || requests.isApplied(request))
       throw broken(
-          "I1: write "
-              + number
-              + " is acknowledged as on "
-              + count
-              + " disks, "
-              + durability
-              + ", and was on "
-              + stored);
-    acknowledged = acknowledged.and(number);
+          "I1: " + request + " is acknowledged before " + count + " disks have it, " + durability);
+  }
+
+  private long disksWith(int number, Durability durability) {
+    return everStored.get(durability).values().stream().filter(all -> all.contains(number)).count();
   }
 
   /** The writes that these siblings preserve: themselves and all that they supersede. */
@@ -212,19 +199,20 @@ final class KeyHistory {
 
   /** The writes whose values a client can read. */
   private Events visible(Siblings siblings) {
-    if (item.isMap()) return history.numbersOf(MapHistory.visible(siblings));
-    return history.numbersOf(new Siblings(siblings.values().toList()));
+    if (updates.isPresent()) return history.numbersOf(UpdateHistory.visible(siblings));
+    return history.numbersOf(new Siblings(siblings.distinct().values().toList()));
   }
 
   /**
    * The writes that a write without a context supersedes: the tombstones of the coordinator, if it
-   * has no other version.
+   * has no other version and they are earlier.
    *
    * @param held versions that the coordinator stores
    */
-  private Events seenWithoutContext(Siblings held) {
-    boolean areAlone = held.versions().stream().allMatch(Version::isTombstone);
-    return areAlone ? knownThrough(held, held.seen()) : Events.NONE;
+  private Events seenWithoutContext(Siblings held, Version version) {
+    boolean areAlone = held.distinct().versions().stream().allMatch(Version::isTombstone);
+    boolean areEarlier = held.latestTime().compareTo(version.time()) < 0;
+    return areAlone && areEarlier ? known(held, held.seen()) : Events.NONE;
   }
 
   /**
@@ -233,28 +221,58 @@ final class KeyHistory {
    * @return all writes that the client now knows
    */
   Events returned(Siblings siblings, Context context) {
-    checkSiblings("a reader", siblings);
-    checkClaims(siblings, context.seen());
-    return knownThrough(siblings, context.seen());
+    checkReader("a reader", siblings, context.seen());
+    return known(siblings, context.seen());
+  }
+
+  /** Checks the siblings of a replica, and what a reader of them would receive. */
+  void checkStored(String holder, Siblings siblings) {
+    checkMaximal(holder, siblings);
+    checkReader(holder, siblings.distinct(), siblings.context());
+  }
+
+  private void checkReader(String holder, Siblings shown, VersionVector context) {
+    checkMaximal(holder, shown);
+    checkClaims(shown, context);
+    checkDeleted(holder, shown);
+    Events known = known(shown, context);
+    if (updates.isPresent()) {
+      Optional<String> wrong = updates.get().wrongValue(shown, dotsOf(known));
+      if (wrong.isPresent()) throw broken("I8: " + holder + " shows " + wrong.get());
+    } else if (item.settings().keepsSiblings() && vectorsNameEverything) {
+      requests.checkShown(
+          holder, visible(shown), known.without(history.maximal(known)).and(reaped));
+    } else {
+      requests.checkShown(holder, visible(shown), reaped);
+    }
   }
 
   /** Checks that a context covers only writes that a reader of these siblings knows. */
   void checkClaims(Siblings siblings, VersionVector context) {
-    if (!item.settings().keepsSiblings()) return;
-    Events known = history.knownThrough(history.numbersOf(siblings));
+    Events known = known(siblings, context);
     Events claimed = history.claimedBy(context);
     if (!known.containsAll(claimed))
       throw broken("I2: a context claims " + claimed + ", its reader is shown " + known);
   }
 
-  /** With last-write-wins, a returned version also stands for all earlier ones. */
-  private Events knownThrough(Siblings returned, VersionVector claimed) {
-    Events known = history.knownThrough(history.numbersOf(returned));
-    return item.settings().keepsSiblings() ? known : known.and(history.claimedBy(claimed));
+  /**
+   * The versions that a reader knows: those that it receives, those that they supersede, and other
+   * copies of their requests in its context. With last-write-wins, a version also stands for all
+   * that it has discarded.
+   */
+  private Events known(Siblings shown, VersionVector context) {
+    Events known = history.knownThrough(history.numbersOf(shown));
+    Events claimed = history.claimedBy(context);
+    if (!item.settings().keepsSiblings()) return known.and(claimed);
+    while (true) {
+      Events copies = requests.copiesOf(requests.requestsOf(known), claimed.without(known));
+      if (copies.isEmpty()) return known;
+      known = known.and(history.knownThrough(copies));
+    }
   }
 
   /** Checks that the siblings are exactly the writes that do not supersede each other. */
-  void checkSiblings(String holder, Siblings siblings) {
+  private void checkMaximal(String holder, Siblings siblings) {
     Events held = history.numbersOf(siblings);
     Events maximal = history.maximal(held);
     if (vectorsNameEverything && !held.equals(maximal))
@@ -262,21 +280,15 @@ final class KeyHistory {
           "I2: " + holder + " holds " + held + ", of which the true siblings are " + maximal);
     if (!item.settings().keepsSiblings() && siblings.size() > 1)
       throw broken("the last write should win, and " + holder + " holds " + held);
-    if (item.isMap())
-      updates
-          .wrongValue(siblings, dotsOf(coveredBy(siblings)))
-          .ifPresent(
-              value -> {
-                throw broken(holder + " shows " + value);
-              });
-    checkDeleted(holder, siblings);
   }
 
-  /** Checks that a read returned all writes that were acknowledged before it began. */
-  void checkFresh(Siblings siblings, Events earlier) {
-    Events missing = earlier.without(coveredBy(siblings)).without(reaped);
+  /** Checks that a read returned all requests that were acknowledged before it began. */
+  void checkFresh(Siblings siblings, Events known, Events earlier) {
+    Events returned = requests.requestsOf(coveredBy(siblings).and(known).and(reaped));
+    Events missing = requests.requestsOf(earlier).without(returned);
     if (!missing.isEmpty())
-      throw broken("a read with R + W > N misses " + missing + ", acknowledged before it began");
+      throw broken(
+          "a read with R + W > N misses the requests " + missing + ", acknowledged before");
   }
 
   /** Checks at the end that version vectors order each pair of writes correctly. */

@@ -31,7 +31,6 @@ import java.util.function.Consumer;
 /** The parts of a node that survive its process: its id, disks and clock. */
 final class Machine implements OwnDisk {
 
-  private static final long EPOCH_MILLIS = 1_700_000_000_000L;
   private static final long MAX_DRIFT_MILLIS = 10_000;
   private static final long JUMP_TIMEOUT_MILLIS = 60_000;
 
@@ -156,17 +155,15 @@ final class Machine implements OwnDisk {
 
   /** The time that the process uses. */
   long wallMillis() {
-    return cluster.has(PlantedFault.FOLLOW_MACHINE_CLOCK) ? machineMillis() : clock.getAsLong();
+    long millis =
+        cluster.has(PlantedFault.FOLLOW_MACHINE_CLOCK) ? machineMillis() : clock.getAsLong();
+    cluster.onClockRead(millis);
+    return millis;
   }
 
   /** The time of the machine's clock. */
   private long machineMillis() {
-    return trueMillis() + skewMillis + jumpMillis;
-  }
-
-  /** The true time, which no node knows. */
-  long trueMillis() {
-    return EPOCH_MILLIS + cluster.timeline().nowMillis();
+    return cluster.trueMillis() + skewMillis + jumpMillis;
   }
 
   void checkClock() {

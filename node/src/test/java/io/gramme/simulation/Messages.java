@@ -1,5 +1,6 @@
 package io.gramme.simulation;
 
+import io.gramme.causality.HybridTime;
 import io.gramme.causality.Siblings;
 import io.gramme.coordination.CoordinationProtocol.ForwardedWrite;
 import io.gramme.coordination.CoordinationProtocol.WriteAnswered;
@@ -33,17 +34,13 @@ final class Messages implements Transport {
 
   @Override
   public void sendToVnode(NodeId node, VnodeProtocol.Command command) {
-    process.send(
+    sendToStore(
         node,
         there -> {
           var response = new Response(there, command.request(), command.replyTo());
           if (command instanceof VnodeProtocol.Get get) get(there, get, response);
           else if (command instanceof VnodeProtocol.Merge merge) merge(there, merge, response);
-          else
-            there
-                .replica()
-                .createVersion(
-                    (VnodeProtocol.CreateVersion) command, response::created, response::refused);
+          else there.replica().createVersion((VnodeProtocol.CreateVersion) command, response);
         });
   }
 
@@ -80,7 +77,7 @@ final class Messages implements Transport {
 
   @Override
   public void sendToHints(NodeId node, HintProtocol.Command command) {
-    process.send(
+    sendToStore(
         node,
         there -> {
           if (command instanceof HintProtocol.StoreHint store) storeHint(there, store);
@@ -110,10 +107,15 @@ final class Messages implements Transport {
 
   private void createHintedVersion(NodeProcess there, HintProtocol.CreateHintedVersion create) {
     var response = new Response(there, create.request(), create.replyTo());
-    there.hints().createVersion(create, response::created, response::refused);
+    there.hints().createVersion(create, response);
   }
 
-  /** Pekko never repeats a message, and only updates that must not count twice rely on that. */
+  private void sendToStore(NodeId node, Consumer<NodeProcess> message) {
+    process.send(
+        node, there -> there.cluster().stalls().stepOfVnode(there, () -> message.accept(there)));
+  }
+
+  /** Pekko never repeats a message. Increments and the correction of a time rely on that. */
   @Override
   public void forward(NodeId node, ForwardedWrite write) {
     Item item = process.cluster().itemOf(write.plan().key());
@@ -121,10 +123,9 @@ final class Messages implements Transport {
     Consumer<NodeProcess> message =
         there -> {
           there.note(item, "receives a write from", process.id());
-          there.requests().onForwardedWrite(write);
+          there.step(() -> there.requests().onForwardedWrite(write));
         };
-    if (Content.isRepeatable(write.plan().payload())) process.send(node, message);
-    else process.sendOnce(node, message);
+    process.sendOnce(node, message);
   }
 
   @Override
@@ -150,7 +151,7 @@ final class Messages implements Transport {
   }
 
   /** The response of a process to one message of this one. */
-  private final class Response {
+  private final class Response implements Replica.Creation {
 
     private final NodeProcess there;
     private final long request;
@@ -174,7 +175,8 @@ final class Messages implements Transport {
       send(new VnodeProtocol.DigestRead(request, there.id(), digest, found.dataBytes()));
     }
 
-    void created(Siblings siblings) {
+    @Override
+    public void created(Siblings siblings) {
       send(new VnodeProtocol.VersionCreated(request, there.id(), siblings));
     }
 
@@ -182,7 +184,13 @@ final class Messages implements Transport {
       send(new VnodeProtocol.Stored(request, there.id()));
     }
 
-    void refused(Reason why) {
+    @Override
+    public void laterVersionFound(HybridTime time) {
+      send(new VnodeProtocol.LaterVersionFound(request, there.id(), time));
+    }
+
+    @Override
+    public void refused(Reason why) {
       send(new VnodeProtocol.Refused(request, there.id(), why));
     }
 

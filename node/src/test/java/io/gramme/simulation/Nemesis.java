@@ -27,7 +27,8 @@ final class Nemesis {
     BLINK,
     JUMP,
     MOVE,
-    OLD_DISK
+    OLD_DISK,
+    STALL
   }
 
   private static final int MIN_PAUSE_MILLIS = 300;
@@ -58,12 +59,12 @@ final class Nemesis {
 
   /** When something last became worse or better. */
   long lastChangeMillis() {
-    return lastChangeMillis;
+    return Math.max(lastChangeMillis, cluster.stalls().lastEndMillis());
   }
 
   /** When something last became worse or better, except that a node was wrongly suspected. */
   long lastHarmMillis() {
-    return lastHarmMillis;
+    return Math.max(lastHarmMillis, cluster.stalls().lastEndMillis());
   }
 
   void begin() {
@@ -97,6 +98,8 @@ final class Nemesis {
         all.forEach(each -> each.jump(millis));
         later(() -> all.forEach(each -> each.jump(0)));
       }
+      case STALL ->
+          cluster.stalls().allowFor(random.between(MIN_PAUSE_MILLIS, MAX_DURATION_MILLIS));
       case MOVE -> move();
       case OLD_DISK -> machine.exchangeDisk();
       case SKEW -> machine.skew(random.between(-MAX_SKEW_MILLIS, MAX_SKEW_MILLIS));
@@ -183,6 +186,7 @@ final class Nemesis {
   void end() {
     isOver = true;
     cluster.trace().note(Trace.EVERYTHING, "all faults end");
+    cluster.stalls().allowFor(0);
     cluster.network().heal();
     cluster.network().setConditions(Network.Conditions.GOOD);
     for (Machine machine : cluster.machines()) {

@@ -81,7 +81,7 @@ final class NodeProcess {
       LocalRecord after =
           rules.expire(before, machine.wallMillis() - EXPIRY_MARGIN_MILLIS).record();
       if (after == before) continue;
-      oracleOf(item).checkExpired(before.siblings(), machine.trueMillis());
+      oracleOf(item).checkExpired(before.siblings(), cluster.trueMillis());
       slot.put(after, Durability.OS, Hints.NoListener.INSTANCE);
     }
   }
@@ -179,12 +179,10 @@ final class NodeProcess {
     if (!(outcome instanceof WriteOutcome.Written written)) return;
     Item item = cluster.itemOf(plan.key());
     KeyHistory history = oracleOf(item);
-    int number = history.createdWith(written.siblings());
     int required = Math.min(plan.primaries().size(), item.settings().write());
-    note(item, "acknowledges", number);
-    history.acknowledge(number, plan.durability(), required);
-    if (plan.syncedReplicas() > 0)
-      history.acknowledge(number, Durability.SYNC, plan.syncedReplicas());
+    ClientRequest request = history.requests().of(plan.payload());
+    note(item, "acknowledges request", request.number());
+    history.acknowledge(request, written, plan.durability(), required, plan.syncedReplicas());
   }
 
   void onSuspected(NodeId node) {
@@ -224,6 +222,11 @@ final class NodeProcess {
   /** Responds to the process that sent the request, not to a later one. */
   void answer(NodeProcess asker, Runnable message) {
     cluster.network().send(id(), asker.id(), () -> asker.machine.deliver(asker, message));
+  }
+
+  /** Runs a step of a request, perhaps after a pause. */
+  void step(Runnable step) {
+    cluster.stalls().step(this, step);
   }
 
   /** Schedules an event in this process. */

@@ -10,7 +10,8 @@ import java.util.List;
  * Records the exact history of all keys and checks the invariants. No acknowledged write is lost
  * (I1). Siblings are exactly the concurrent versions, and no dot is used twice (I2). Replicas
  * converge, and hints and range repairs drain (I4). Deleted keys stay deleted, and tombstones are
- * reaped only after all replicas have confirmed them (I7). {@link Availability} checks I3.
+ * reaped only after all replicas have confirmed them (I7). {@link Availability} checks I3, and
+ * {@link RequestHistory} I8.
  */
 final class Oracle {
 
@@ -38,6 +39,10 @@ final class Oracle {
 
   int acknowledged() {
     return histories.stream().mapToInt(all -> all.acknowledged().toArray().length).sum();
+  }
+
+  int repeats() {
+    return histories.stream().mapToInt(all -> all.requests().repeats()).sum();
   }
 
   int reaped() {
@@ -139,7 +144,7 @@ final class Oracle {
   /** Checks all invariants after the faults have ended and the repairs had time. */
   void checkEnd() {
     for (Machine machine : cluster.machines()) {
-      long wrong = machine.wallMillis() - machine.trueMillis();
+      long wrong = machine.wallMillis() - cluster.trueMillis();
       if (Math.abs(wrong) > MAX_WRONG_MILLIS)
         throw new InvariantBrokenException(
             Trace.EVERYTHING, "at the end the time of " + machine.id() + " is off by ms " + wrong);
@@ -158,7 +163,7 @@ final class Oracle {
         Events lost = history.lostWithout(history.coveredBy(held));
         if (!lost.isEmpty())
           throw history.broken("I1: acknowledged, but at the end not at " + replica + ": " + lost);
-        history.checkSiblings(replica + " at the end", held);
+        history.checkStored(replica + " at the end", held);
       }
       if (hasTombstone(item)) throw history.broken("I7: a tombstone is never reaped");
       history.checkEveryPair();

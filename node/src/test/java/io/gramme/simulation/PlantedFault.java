@@ -56,7 +56,10 @@ enum PlantedFault {
   IGNORE_FORMER_REPLICAS("I7: .*", 337, Kind.BLINK),
 
   /** An increment is sent to the next coordinator after a timeout. */
-  REPEAT_INCREMENTS("update .* has an increment that was applied before", 1),
+  REPEAT_INCREMENTS("I8: .* has an increment that was applied before", 1),
+
+  /** The replica that runs a copy of a request gives it a time and a name of its own. */
+  EACH_COPY_HAS_ITS_OWN_IDENTITY("I8: .*", 1),
 
   /** A key counts as deleted only if each of its siblings is. */
   CHECK_DELETED_SIBLINGS_SEPARATELY("I7: a tombstone is never reaped", 237);
@@ -95,9 +98,14 @@ enum PlantedFault {
     return MAX_SEEDS;
   }
 
-  /** Whether some keys must be maps to reveal it. */
-  boolean needsMaps() {
-    return compareTo(REPEAT_INCREMENTS) >= 0;
+  /** Whether some keys must be sets or maps to reveal it. */
+  boolean needsDataTypes() {
+    return this == REPEAT_INCREMENTS || this == CHECK_DELETED_SIBLINGS_SEPARATELY;
+  }
+
+  /** Whether tombstones must be reaped to reveal it. */
+  boolean needsReaping() {
+    return pattern.startsWith("I7");
   }
 
   /** Whether an operator must change {@code n_val} to reveal it. */

@@ -1,11 +1,13 @@
 package io.gramme.simulation;
 
 import io.gramme.causality.Dot;
+import io.gramme.causality.HybridTime;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
+import io.gramme.causality.WriteIdentity;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.Durability;
 import io.gramme.model.Payload;
@@ -13,6 +15,7 @@ import io.gramme.storage.WriteFailure;
 import io.gramme.storage.WriteListener;
 import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.RecordRules.Change;
+import io.gramme.vnode.RecordRules.VersionSource;
 import io.gramme.vnode.VnodeProtocol.CreateVersion;
 import io.gramme.vnode.VnodeProtocol.MergeCause;
 import io.gramme.vnode.VnodeProtocol.Reason;
@@ -47,26 +50,36 @@ final class Replica {
     else found.found(record(item).siblings(), isVerified);
   }
 
+  /** Receives the result of a request to create a version. */
+  interface Creation {
+    void created(Siblings siblings);
+
+    void laterVersionFound(HybridTime time);
+
+    void refused(Reason why);
+  }
+
   /** Creates and stores a version. */
-  void createVersion(CreateVersion create, Consumer<Siblings> created, Consumer<Reason> refused) {
+  void createVersion(CreateVersion create, Creation result) {
+    process.clock().observe(create.identity().time());
+    Consumer<Reason> refused = result::refused;
     if (isExpired(create.deadlineMillis())) {
       refused.accept(Reason.DEADLINE_PASSED);
       return;
     }
     Item item = process.cluster().itemOf(create.key());
     StoredReplica slot = process.machine().slot(item);
-    RecordRules.VersionSource source =
-        new RecordRules.VersionSource(
-            create.identity(),
-            process.machine().wallMillis(),
-            slot.incarnation(),
-            process.random()::bits);
     LocalRecord before = slot.record();
+    var source = source(create.identity(), before, slot.incarnation());
     Change change =
         rules.createVersion(
             before, seen(create, before.siblings()), create.payload(), create.policy(), source);
     if (change instanceof Change.Refuse refusal) {
       refused.accept(refusal.why());
+      return;
+    }
+    if (change instanceof Change.AskForLaterTime later) {
+      result.laterVersionFound(later.stored());
       return;
     }
     Optional<WriteFailure> refusal = slot.refusal();
@@ -79,8 +92,8 @@ final class Replica {
         process.has(PlantedFault.IGNORE_FORMER_REPLICAS)
             ? stored.withPolicy(create.policy())
             : stored;
-    recordVersion(item, create.payload(), before.siblings(), record);
-    store(slot, record, create.durability(), () -> created.accept(record.siblings()), refused);
+    recordVersion(item, create.payload(), create.seen(), source, before, record);
+    store(slot, record, create.durability(), () -> result.created(record.siblings()), refused);
   }
 
   /** The versions that the client has read, or too many with a planted fault. */
@@ -89,15 +102,47 @@ final class Replica {
     return coversTooMuch && create.seen().isEmpty() ? tombstones(before).seen() : create.seen();
   }
 
-  /**
-   * Records a new version in the oracle.
-   *
-   * @param before versions that the coordinator stored before
-   */
-  void recordVersion(Item item, Payload request, Siblings before, LocalRecord record) {
-    int number =
-        process.oracleOf(item).created(request, version(record), before, record.siblings());
-    process.note(item, "makes", number);
+  /** What makes a new version unique. With a planted fault, a copy is not known as one. */
+  VersionSource source(WriteIdentity identity, LocalRecord before, long incarnation) {
+    HybridTime stored = before.siblings().latestTime();
+    WriteIdentity used =
+        process.has(PlantedFault.EACH_COPY_HAS_ITS_OWN_IDENTITY)
+            ? WriteIdentity.first(
+                process.clock().now().atLeastAfter(stored), process.random().bits())
+            : identity;
+    return new VersionSource(
+        used, process.machine().wallMillis(), incarnation, process.random()::bits);
+  }
+
+  /** Records a new version in the oracle, unless the record had a copy of the request before. */
+  void recordVersion(
+      Item item,
+      Payload payload,
+      VersionVector seen,
+      VersionSource source,
+      LocalRecord before,
+      LocalRecord after) {
+    KeyHistory history = process.oracleOf(item);
+    ClientRequest request = history.requests().of(payload);
+    if (after.dots().equals(before.dots())) {
+      process.note(item, "already has request", request.number());
+      return;
+    }
+    Dot dot = new Dot(after.dots().writerId(), after.dots().counter());
+    // Last-write-wins discards a late copy at once.
+    HybridTime time = source.identity().time().atLeastAfter(seen.latestTime());
+    Version version =
+        after.siblings().versions().stream()
+            .filter(it -> it.dot().equals(dot))
+            .findFirst()
+            .orElseGet(() -> new Version(dot, time, seen, payload));
+    process.note(
+        item,
+        "makes, for request, at",
+        history.writes(),
+        request.number(),
+        version.time().millis());
+    history.created(request, version, before.siblings().asOf(source.wallMillis()));
   }
 
   /** Merges the versions of another replica. */
@@ -239,14 +284,6 @@ final class Replica {
   private static LocalRecord withoutTombstonesBesideValues(LocalRecord record) {
     Siblings values = new Siblings(record.siblings().values().toList());
     return values.isEmpty() ? record : new LocalRecord(values, record.dots(), record.policy());
-  }
-
-  private static Version version(LocalRecord record) {
-    Dot dot = new Dot(record.dots().writerId(), record.dots().counter());
-    return record.siblings().versions().stream()
-        .filter(version -> version.dot().equals(dot))
-        .findFirst()
-        .orElseThrow();
   }
 
   static Reason reason(WriteFailure why) {

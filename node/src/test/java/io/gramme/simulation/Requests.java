@@ -52,7 +52,10 @@ final class Requests implements RequestActors<Requests.Actor> {
                 process.machine()::wallMillis,
                 this::nanos,
                 new WriteIdentities(
-                    process.clock(), process.machine()::wallMillis, 2_000, process.random()::bits)),
+                    process.clock(),
+                    process.machine()::wallMillis,
+                    Replica.CLOCK_TOLERANCE_MILLIS,
+                    process.random()::bits)),
             this,
             messages,
             STATS);
@@ -73,7 +76,7 @@ final class Requests implements RequestActors<Requests.Actor> {
 
   @Override
   public void tell(Actor actor, RequestEvent event) {
-    process.after(0, () -> actor.runner.on(event));
+    process.after(0, () -> process.step(() -> actor.runner.on(event)));
   }
 
   @Override

@@ -2,7 +2,9 @@ package io.gramme.simulation;
 
 import io.gramme.causality.Reconciliation;
 import io.gramme.config.NodeSettings.HintSettings;
+import io.gramme.model.DataType;
 import io.gramme.model.Durability;
+import io.gramme.model.Expiry;
 import io.gramme.model.Key;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
@@ -14,6 +16,7 @@ import io.gramme.vnode.RecordRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The parameters of a history. Each history has a random subset of the faults and settings, because
@@ -71,8 +74,8 @@ record Scenario(
   private static final int ENOUGH = 1_000;
   private static final long AMPLE_BYTES = 1 << 20;
 
-  /** A separate random source for the selection of maps. */
-  private static final long MAPS = 0x6d617073;
+  /** Longer than any history, so that no value may expire. */
+  private static final int LONG_LIFETIME_SECONDS = 3_600;
 
   private static final List<String> NAMES =
       List.of("ann", "bob", "cat", "dan", "eve", "fay", "gus", "hal", "ida");
@@ -86,14 +89,14 @@ record Scenario(
     return new Scenario(
         options.seed(),
         ring,
-        withMaps(items(ring, random), options),
+        withDataTypes(items(ring, random), options, random),
         options.operations(),
         random.between(2, 6),
         kinds(options, random),
         badConditions(random),
         new RecordRules(vectorLimit, random.chance(800) ? 50 : 4, 1 << 20),
         hints(random),
-        pause(random),
+        pause(options, random),
         random.chance(options.fault() == PlantedFault.REAP_WITH_HINTS_OUTSTANDING ? 900 : 150),
         options.fault() == PlantedFault.NONE
             ? random.chance(300)
@@ -121,8 +124,8 @@ record Scenario(
         Duration.ofSeconds(2));
   }
 
-  private static Pause pause(RandomSource random) {
-    return random.chance(500)
+  private static Pause pause(Options options, RandomSource random) {
+    return random.chance(500) || options.fault().needsReaping()
         ? new Pause(random.between(30, 100), random.between(15_000, 45_000))
         : new Pause(ENOUGH, 0);
   }
@@ -145,19 +148,24 @@ record Scenario(
     for (int number = 0; number < count; number++) {
       BucketSettings settings = random.any(allSettings);
       Key key = Key.of(settings.bucket(), "key" + number);
-      items.add(new Item(number, key, ring.partitionOf(key), settings, false));
+      items.add(
+          new Item(number, key, ring.partitionOf(key), settings, Optional.empty(), expiry(random)));
     }
     return List.copyOf(items);
   }
 
-  /** Half of the keys in half of the histories are maps. Planted faults keep their histories. */
-  private static List<Item> withMaps(List<Item> items, Options options) {
-    RandomSource random = new RandomSource(options.seed() ^ MAPS);
-    boolean hasMaps =
-        options.fault() == PlantedFault.NONE ? random.chance(500) : options.fault().needsMaps();
-    return hasMaps
-        ? items.stream().map(item -> random.chance(500) ? item.asMap() : item).toList()
-        : items;
+  private static Expiry expiry(RandomSource random) {
+    if (random.chance(500)) return Expiry.NEVER;
+    return new Expiry.After(random.chance(700) ? LONG_LIFETIME_SECONDS : random.between(1, 5));
+  }
+
+  /** Half of the keys in half of the histories are maps or sets. */
+  private static List<Item> withDataTypes(List<Item> items, Options options, RandomSource random) {
+    if (!random.chance(500) && !options.fault().needsDataTypes()) return items;
+    List<DataType> types = List.of(DataType.MAP, DataType.MAP, DataType.SET);
+    return items.stream()
+        .map(item -> random.chance(500) ? item.as(random.any(types)) : item)
+        .toList();
   }
 
   private static BucketSettings settings(String bucket, int nodes, RandomSource random) {
@@ -187,15 +195,10 @@ record Scenario(
         true);
   }
 
-  /** Newer kinds have their own random source, so that earlier seeds keep their histories. */
   private static List<Kind> kinds(Options options, RandomSource random) {
     List<Kind> kinds = new ArrayList<>();
-    RandomSource others = new RandomSource(~options.seed());
-    for (Kind kind : Kind.values()) {
-      boolean isLast = kind.compareTo(Kind.JUMP) >= 0;
-      boolean isChosen = (isLast ? others : random).chance(450);
-      if (isChosen && !(isLast && options.fault() != PlantedFault.NONE)) kinds.add(kind);
-    }
+    for (Kind kind : Kind.values())
+      if (random.chance(kind == Kind.STALL ? 700 : 450)) kinds.add(kind);
     return options.fault().kinds().isEmpty() ? List.copyOf(kinds) : options.fault().kinds();
   }
 

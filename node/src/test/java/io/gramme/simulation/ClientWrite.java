@@ -1,0 +1,158 @@
+package io.gramme.simulation;
+
+import io.gramme.causality.WriteIdentity;
+import io.gramme.coordination.Refusal;
+import io.gramme.coordination.WriteOutcome;
+import io.gramme.coordination.WritePlan;
+import io.gramme.coordination.WriteRound;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * One write of a client, with its attempts at several nodes. For a plain HTTP client, each attempt
+ * is a request with a content of its own. A client with a clock follows the protocol of the Java
+ * client: all attempts are one request, whose identity is final once one may have had an effect.
+ */
+final class ClientWrite {
+
+  private final Client client;
+  private final Cluster cluster;
+  private final Item item;
+  private final Supplier<Content> contents;
+  private final Client.Known known;
+  private final RequestHistory requests;
+  private final Optional<ClientClock> clock;
+  private Content content;
+  private WriteIdentity identity = WriteIdentity.NONE;
+  private boolean mayHaveSucceeded;
+  private int attemptsLeft = Client.MAX_TRIES;
+
+  /** The attempt whose response the client waits for. */
+  private Optional<Attempt> awaited = Optional.empty();
+
+  /**
+   * @param isRequired whether the write must succeed if no fault follows
+   */
+  private record Attempt(
+      Machine machine,
+      Content content,
+      WriteIdentity identity,
+      long sentMillis,
+      boolean isRequired) {}
+
+  ClientWrite(Client client, Item item, Supplier<Content> contents, Client.Known known) {
+    this.client = client;
+    this.cluster = client.cluster();
+    this.item = item;
+    this.contents = contents;
+    this.known = known;
+    this.requests = cluster.oracle().of(item).requests();
+    this.clock = client.clock();
+    this.content = contents.get();
+  }
+
+  void begin() {
+    clock.ifPresent(it -> record(content, it, it.millis()));
+    attempt();
+  }
+
+  private void record(Content sent, Object origin, long clockMillis) {
+    boolean hasContext = !known.context().seen().isEmpty();
+    ClientRequest request = requests.began(sent, hasContext, known.seen(), origin, clockMillis);
+    client.note(item, "begins", request, "having seen", known.seen(), sent);
+  }
+
+  private void attempt() {
+    if (mayHaveSucceeded) identity = identity.repeated();
+    else if (clock.isPresent())
+      identity = WriteIdentity.first(clock.get().next(), client.random().bits()).relayed();
+    Machine machine = client.anyMachine();
+    if (machine.isUp()) send(machine);
+    else retry();
+  }
+
+  private void send(Machine machine) {
+    boolean isRequired = client.availability().mustAccept(item, machine);
+    Attempt attempt =
+        new Attempt(machine, content, identity, cluster.timeline().nowMillis(), isRequired);
+    awaited = Optional.of(attempt);
+    client.note(item, "writes at", machine.id(), identity.isNone() ? "" : identity);
+    cluster.timeline().after(Client.SILENCE_MILLIS, () -> onSilence(attempt));
+    machine.deliver(process -> process.step(() -> receive(process, attempt)));
+  }
+
+  private void receive(NodeProcess process, Attempt attempt) {
+    Machine machine = process.machine();
+    Content sent = attempt.content();
+    if (clock.isEmpty()) record(sent, process, machine.wallMillis());
+    WritePlan plan =
+        cluster.writePlan(item, machine.replicas(item), known.context().seen(), sent.payload());
+    process.write(
+        plan.with(attempt.identity()),
+        known.context().fastest(),
+        Duration.ofMillis(Client.TIMEOUT_MILLIS),
+        outcome -> {
+          if (clock.isEmpty()) answered(sent, process);
+          if (stopAwaiting(attempt)) onOutcome(attempt, outcome.asOf(machine.wallMillis()));
+        });
+  }
+
+  private boolean stopAwaiting(Attempt attempt) {
+    boolean isAwaited = awaited.filter(it -> it == attempt).isPresent();
+    if (isAwaited) awaited = Optional.empty();
+    return isAwaited;
+  }
+
+  private void onSilence(Attempt attempt) {
+    if (!stopAwaiting(attempt)) return;
+    client.availability().onRefused(item, attempt.isRequired(), attempt.sentMillis(), "no answer");
+    mayHaveSucceeded = true;
+    retry();
+  }
+
+  private void onOutcome(Attempt attempt, WriteOutcome outcome) {
+    if (outcome instanceof WriteOutcome.Written written) {
+      client.remember(item, written.siblings(), written.context());
+      end();
+      return;
+    }
+    Refusal why = ((WriteOutcome.Refused) outcome).why();
+    client.note(item, "is refused the write:", why);
+    if (why instanceof Refusal.WrongTime wrong && identity.isCorrectable()) {
+      clock.orElseThrow().onWrittenAt(wrong.required());
+      identity = identity.correctedTo(wrong.required());
+      send(attempt.machine());
+    } else if (Availability.isOfTheClient(why)) {
+      end();
+    } else {
+      client
+          .availability()
+          .onRefused(item, attempt.isRequired(), attempt.sentMillis(), why.toString());
+      mayHaveSucceeded |=
+          why.mayBeApplied() || why.equals(new Refusal.NotReady(WriteRound.NO_COORDINATOR));
+      retry();
+    }
+  }
+
+  private void retry() {
+    boolean mayCountTwice = mayHaveSucceeded && !Content.isRepeatable(content.payload());
+    if (--attemptsLeft == 0 || mayCountTwice) {
+      end();
+      return;
+    }
+    if (clock.isEmpty()) content = contents.get();
+    cluster.timeline().after(client.random().between(1, 50), this::attempt);
+  }
+
+  private void end() {
+    clock.ifPresent(it -> answered(content, it));
+    client.next();
+  }
+
+  private void answered(Content sent, Object origin) {
+    ClientRequest request = requests.of(sent.payload());
+    client.note(item, "ends", request);
+    requests.ended(request, origin, cluster.latestClockMillis());
+  }
+}
