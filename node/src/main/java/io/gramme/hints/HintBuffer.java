@@ -75,6 +75,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
   private final HintUsage usage;
   private final ActorRef<HintBuffers.Command> ref;
   private final TargetHints targetHints;
+  private final BufferPorts ports;
   private final HintDelivery delivery;
   private long delivered;
   private HintsView.Target published = HintsView.Target.NONE;
@@ -98,20 +99,18 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
             usage,
             hint -> ref.tell(new HintBuffers.DamageFound(hint, self)),
             self);
-    delivery =
-        new HintDelivery(
+    ports =
+        new BufferPorts(
             dependencies,
             target,
-            new HintDelivery.Buffer(
+            targetHints,
+            new BufferPorts.Refs(
                 context.getSystem(),
+                ref,
+                self,
                 context.messageAdapter(Admission.Answer.class, AdmissionAnswered::new),
-                context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new),
-                targetHints::current,
-                targetHints::remove,
-                targetHints.damaged()::onSkipped,
-                (request, partition) ->
-                    ref.tell(new HintBuffers.PendingRepairFound(target, partition, request, self))),
-            count());
+                context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new)));
+    delivery = new HintDelivery(dependencies.rules(), target, ports, count());
   }
 
   /**
@@ -239,7 +238,8 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
     targetHints.rewriteUncertain();
     targetHints.damaged().onTick();
     targetHints.recount();
-    delivery.onView(tick.view(), tick.peers());
+    ports.onPeers(tick.peers());
+    delivery.onView(tick.view());
     delivery.onTick(usage.hints());
     HintsView.Target view =
         new HintsView.Target(

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -125,6 +126,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
 
   private final Dependencies dependencies;
   private final HintBudget budget;
+  private final RangeRepairEffects repairEffects;
   private final RangeRepairs rangeRepairs;
   private final Map<NodeId, ActorRef<HintBuffer.Command>> buffers = new HashMap<>();
   private final SortedMap<NodeId, HintsView.Target> targets = new TreeMap<>();
@@ -161,12 +163,18 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
     this.dependencies = dependencies;
     this.budget = new HintBudget(dependencies.rules().settings().bytesLimit());
     ActorRef<Command> self = context.getSelf();
-    this.rangeRepairs =
-        new RangeRepairs(
+    this.repairEffects =
+        new RangeRepairEffects(
             context,
             dependencies,
             (range, number, isWritten) -> self.tell(new RepairWritten(range, number, isWritten)),
             (range, number) -> self.tell(new RangeRepaired(range, number)));
+    this.rangeRepairs =
+        new RangeRepairs(
+            repairEffects.stored(),
+            repairEffects,
+            dependencies.rules().settings().scanEvery(),
+            dependencies.stats());
     try {
       uncounted.addAll(dependencies.store().targets());
       uncounted.forEach(this::buffer);
@@ -316,6 +324,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
 
   private Behavior<Command> onPeersChanged(PeersChanged message) {
     peers = message.peers();
+    repairEffects.onPeersChanged(peers);
     sendToBuffers();
     return this;
   }
@@ -366,7 +375,8 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   }
 
   private Behavior<Command> onTickDue(TickDue message) {
-    view().ifPresent(view -> rangeRepairs.onTick(view, peers));
+    long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    view().ifPresent(view -> rangeRepairs.onTick(view, nowMillis));
     sendToBuffers();
     HintsView view =
         new HintsView(

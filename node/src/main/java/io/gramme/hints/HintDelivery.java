@@ -1,79 +1,73 @@
 package io.gramme.hints;
 
 import io.gramme.admission.Admission;
-import io.gramme.admission.WorkKind;
 import io.gramme.hints.DeliveryRound.Ending;
 import io.gramme.hints.DeliveryRound.Finished;
 import io.gramme.hints.DeliveryRound.StopReason;
 import io.gramme.hints.DeliveryWindow.Bounds;
 import io.gramme.hints.DeliveryWindow.Progress;
 import io.gramme.hints.HintRules.ClusterView;
-import io.gramme.liveness.PeerMonitor;
-import io.gramme.liveness.Peers;
 import io.gramme.machine.Step;
 import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
 import io.gramme.storage.HintStore.Hint;
 import io.gramme.storage.HintStore.HintVisitor;
-import io.gramme.storage.HintStore.Skipped;
 import io.gramme.storage.engine.StorageClosedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.MergeCause;
-import io.gramme.vnode.Vnodes;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
- * Delivers the hints of one target in repeated passes. It performs the effects of {@link
- * DeliveryRound}, and is used only by the buffer actor of the target.
+ * Delivers the hints of one target in repeated passes of {@link DeliveryRound}. It acts only
+ * through its ports, so {@link HintBuffer} and the cluster simulation run the same code. Not
+ * thread-safe.
  */
-final class HintDelivery implements DeliveryEffect.Shell {
+public final class HintDelivery implements DeliveryEffect.Shell {
 
   /**
    * The node deletes a hint after delivery, so the delivered record must survive a loss of power.
    */
   private static final Durability DURABILITY = Durability.SYNC;
 
-  /**
-   * The parts of a buffer that a delivery uses.
-   *
-   * @param grants receives the responses of admission control
-   * @param replies receives the responses of replicas
-   * @param current reads the stored hint
-   * @param removal removes a hint that {@link #check} has just compared
-   * @param skipped receives the unreadable hints of a scan
-   * @param repairRecorder records on disk that the target needs a range repair
-   */
-  record Buffer(
-      ActorSystem<?> system,
-      ActorRef<Admission.Answer> grants,
-      ActorRef<VnodeProtocol.Reply> replies,
-      Function<HintPosition, Optional<Hint>> current,
-      Consumer<HintPosition> removal,
-      Consumer<Skipped> skipped,
-      RepairRecorder repairRecorder) {}
+  /** The hints of the target, the other nodes and the clocks. */
+  public interface Ports {
 
-  /**
-   * Records that the target needs a repair of a partition. The result arrives at {@link
-   * #onRepairRecorded} with the same request number.
-   */
-  @FunctionalInterface
-  interface RepairRecorder {
+    /** Requests a slice. The response arrives at {@link #onAdmission}. */
+    void askSlice();
+
+    /** Visits the readable hints after a position, in order. It throws the store's exceptions. */
+    void scan(HintCursor from, HintVisitor visitor);
+
+    Optional<Hint> current(HintPosition position);
+
+    /** Removes a hint that {@link #current} has just returned. */
+    void remove(HintPosition position);
+
+    void send(NodeId to, VnodeProtocol.Merge merge);
+
+    /** Receives the responses of replicas, for {@link #onReply}. */
+    ActorRef<VnodeProtocol.Reply> replies();
+
+    /** Records a range repair on disk. The result arrives at {@link #onRepairRecorded}. */
     void requireRepair(long request, int partition);
+
+    /** The wall clock, in milliseconds since 1970. */
+    long wallMillis();
+
+    /** A clock that never goes back. */
+    long steadyMillis();
+
+    /** A random number from 0 to 1. */
+    double chance();
   }
 
-  private final HintBuffers.Dependencies dependencies;
+  private final HintRules rules;
   private final NodeId target;
-  private final Buffer buffer;
+  private final Ports ports;
   private Optional<ClusterView> view = Optional.empty();
-  private Peers peers = Peers.NONE;
   private DeliveryPlan plan;
   private DeliveryRound round =
       new Finished(new StopReason(Ending.COMPLETE, ""), new Progress(0, 0, 0));
@@ -84,16 +78,15 @@ final class HintDelivery implements DeliveryEffect.Shell {
   /**
    * @param oldestMillis the earliest time at which a hint may have been stored
    */
-  HintDelivery(
-      HintBuffers.Dependencies dependencies, NodeId target, Buffer buffer, long oldestMillis) {
-    this.dependencies = dependencies;
+  public HintDelivery(HintRules rules, NodeId target, Ports ports, long oldestMillis) {
+    this.rules = rules;
     this.target = target;
-    this.buffer = buffer;
+    this.ports = ports;
     this.oldestMillis = oldestMillis;
     this.oldestOfPass = oldestMillis;
     this.plan =
         DeliveryPlan.begin(
-            dependencies.rules().settings().scanEvery().toMillis(), millis(), random());
+            rules.settings().scanEvery().toMillis(), ports.steadyMillis(), ports.chance());
     updateNextAttempt();
   }
 
@@ -102,21 +95,20 @@ final class HintDelivery implements DeliveryEffect.Shell {
    *
    * @param sinceMillis the time of the oldest version in the hint
    */
-  void onHintStored(long sinceMillis) {
+  public void onHintStored(long sinceMillis) {
     oldestMillis = Math.min(oldestMillis, sinceMillis);
     oldestOfPass = Math.min(oldestOfPass, sinceMillis);
   }
 
   /** The reachable nodes or the ring may have changed. */
-  void onView(ClusterView currentView, Peers currentPeers) {
+  public void onView(ClusterView currentView) {
     boolean hasOpportunity =
         view.isEmpty()
             || currentView.reaches(target) && !view.get().reaches(target)
             || !currentView.ring().id().equals(view.get().ring().id());
-    peers = currentPeers;
     view = Optional.of(currentView);
     if (hasOpportunity) {
-      plan = plan.onOpportunity(millis(), random());
+      plan = plan.onOpportunity(ports.steadyMillis(), ports.chance());
       updateNextAttempt();
     }
     apply(round.onReachable(currentView.reachable()));
@@ -127,39 +119,41 @@ final class HintDelivery implements DeliveryEffect.Shell {
    *
    * @param hints the number of hints of the target
    */
-  void onTick(long hints) {
-    apply(round.onTime(millis()));
+  public void onTick(long hints) {
+    apply(round.onTime(ports.steadyMillis()));
     if (isDelivering()) return;
-    if (hints == 0) oldestMillis = wallMillis();
+    if (hints == 0) oldestMillis = ports.wallMillis();
     boolean isDue =
         hints > 0
-            && plan.isDue(millis())
+            && plan.isDue(ports.steadyMillis())
             && view.isPresent()
-            && dependencies.rules().mayDeliver(target, oldestMillis, view.get(), wallMillis());
+            && rules.mayDeliver(target, oldestMillis, view.get(), ports.wallMillis());
     if (!isDue) return;
-    oldestOfPass = wallMillis();
-    var settings = dependencies.rules().settings();
+    oldestOfPass = ports.wallMillis();
+    var settings = rules.settings();
     Bounds bounds =
         new Bounds(settings.window(), settings.windowBytes(), settings.timeout().toMillis());
-    apply(DeliveryRound.begin(bounds, ((Finished) round).progress().lastRequest(), millis()));
+    apply(
+        DeliveryRound.begin(
+            bounds, ((Finished) round).progress().lastRequest(), ports.steadyMillis()));
   }
 
   /**
    * Admission control responded. After a refusal the round requests a slice again when its timeout
    * has passed.
    */
-  void onAdmission(Admission.Answer answer) {
+  public void onAdmission(Admission.Answer answer) {
     if (answer instanceof Admission.Granted) apply(round.onGranted());
   }
 
-  void onReply(VnodeProtocol.Reply reply) {
+  public void onReply(VnodeProtocol.Reply reply) {
     if (reply instanceof VnodeProtocol.Stored) apply(round.onStored(reply.request()));
     if (reply instanceof VnodeProtocol.Refused refused)
       apply(round.onRefused(refused.request(), refused.why()));
   }
 
   /** The write that records a range repair ended. */
-  void onRepairRecorded(long request, boolean isWritten) {
+  public void onRepairRecorded(long request, boolean isWritten) {
     apply(round.onRepairRecorded(request, isWritten));
   }
 
@@ -191,14 +185,15 @@ final class HintDelivery implements DeliveryEffect.Shell {
 
   private void onEnded(Finished finished) {
     Ending ending = finished.stopReason().ending();
-    plan = plan.onEnded(ending, finished.progress().confirmed(), millis(), random());
+    plan =
+        plan.onEnded(ending, finished.progress().confirmed(), ports.steadyMillis(), ports.chance());
     if (ending == Ending.COMPLETE) oldestMillis = oldestOfPass;
     updateNextAttempt();
   }
 
   @Override
   public void askSlice() {
-    dependencies.admission().tell(new Admission.Ask(WorkKind.HANDOFF, buffer.grants()));
+    ports.askSlice();
   }
 
   @Override
@@ -210,57 +205,44 @@ final class HintDelivery implements DeliveryEffect.Shell {
             maxHints,
             bytes,
             (position, hint) ->
-                dependencies.rules().recipient(target, position, hint, view.get(), wallMillis()));
+                rules.recipient(target, position, hint, view.get(), ports.wallMillis()));
     try {
-      buffer.skipped().accept(scan(from, reader));
+      ports.scan(from, reader);
     } catch (StoreDamagedException | StorageFailedException | StorageClosedException e) {
       apply(round.onUnreadable(String.valueOf(e.getMessage())));
       return;
     }
     oldestOfPass = Math.min(oldestOfPass, reader.oldestMillis());
-    apply(round.onPage(reader.page(), millis()));
-  }
-
-  private Skipped scan(HintCursor from, HintVisitor visitor) {
-    if (!(from instanceof HintCursor.After after))
-      return dependencies.store().forEach(target, visitor);
-    HintPosition position = after.position();
-    return dependencies.store().forEachAfter(target, position.partition(), position.key(), visitor);
+    apply(round.onPage(reader.page(), ports.steadyMillis()));
   }
 
   @Override
   public void send(long request, AddressedHint hint) {
     var record = hint.hint().record();
-    ref(hint.to().node())
-        .tell(
-            new VnodeProtocol.Merge(
-                request,
-                hint.position().partition(),
-                hint.position().key(),
-                record.siblings(),
-                record.policy(),
-                MergeCause.HANDOFF,
-                DURABILITY,
-                wallMillis() + dependencies.rules().settings().timeout().toMillis(),
-                buffer.replies()));
-  }
-
-  private ActorRef<VnodeProtocol.Command> ref(NodeId to) {
-    if (to.equals(dependencies.self())) return dependencies.vnodes();
-    return PeerMonitor.ref(peers, to, Vnodes.PATH, buffer.system());
+    ports.send(
+        hint.to().node(),
+        new VnodeProtocol.Merge(
+            request,
+            hint.position().partition(),
+            hint.position().key(),
+            record.siblings(),
+            record.policy(),
+            MergeCause.HANDOFF,
+            DURABILITY,
+            ports.wallMillis() + rules.settings().timeout().toMillis(),
+            ports.replies()));
   }
 
   @Override
   public void requireRepair(long request, int partition) {
-    buffer.repairRecorder().requireRepair(request, partition);
+    ports.requireRepair(request, partition);
   }
 
   @Override
   public void check(long request, AddressedHint hint) {
     boolean isUnchanged =
-        buffer
-            .current()
-            .apply(hint.position())
+        ports
+            .current(hint.position())
             .filter(stored -> HintRules.isUnchanged(hint.hint(), stored))
             .isPresent();
     apply(round.onChecked(request, isUnchanged));
@@ -268,23 +250,10 @@ final class HintDelivery implements DeliveryEffect.Shell {
 
   @Override
   public void remove(AddressedHint hint) {
-    buffer.removal().accept(hint.position());
+    ports.remove(hint.position());
   }
 
   private void updateNextAttempt() {
-    nextAttemptMillis = wallMillis() + Math.max(0, plan.nextMillis() - millis());
-  }
-
-  private long wallMillis() {
-    return dependencies.wallMillis().getAsLong();
-  }
-
-  /** The time of a monotonic clock. */
-  private static long millis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
-
-  private static double random() {
-    return ThreadLocalRandom.current().nextDouble();
+    nextAttemptMillis = ports.wallMillis() + Math.max(0, plan.nextMillis() - ports.steadyMillis());
   }
 }

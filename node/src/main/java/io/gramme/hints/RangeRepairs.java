@@ -2,15 +2,11 @@ package io.gramme.hints;
 
 import io.gramme.hints.HintRules.ClusterView;
 import io.gramme.hints.RangeRepairPlan.Range;
-import io.gramme.liveness.Peers;
 import io.gramme.machine.Step;
 import io.gramme.model.NodeId;
 import io.gramme.stats.Metric;
-import io.gramme.storage.WriteFailure;
-import io.gramme.storage.WriteListener;
-import io.gramme.storage.engine.StorageClosedException;
-import io.gramme.storage.engine.StoreDamagedException;
-import io.gramme.storage.files.StorageFailedException;
+import io.gramme.stats.NodeStats;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,75 +14,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorRefResolver;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Requests range repairs from targets. It performs the effects of {@link RangeRepairPlan}, and is
- * used only by the actor {@link HintBuffers}. The results of writes and the responses of targets
- * arrive in other threads.
+ * The pending range repairs of a node, and the callers that wait until they are on disk. It acts
+ * only through its shell, so {@link HintBuffers} and the cluster simulation run the same code. Not
+ * thread-safe.
  */
-final class RangeRepairs implements RangeRepairPlan.Shell {
+public final class RangeRepairs {
 
-  /** The path of a peer's anti-entropy actor. */
-  private static final String ANTI_ENTROPY_PATH = "/user/anti-entropy";
-
-  private static final Logger LOG = LoggerFactory.getLogger(RangeRepairs.class);
-
-  /** Receives the result of a write, in the thread of the storage writer. */
-  @FunctionalInterface
-  interface Written {
-    void ended(Range range, long number, boolean isWritten);
-  }
-
-  private final ActorContext<?> context;
-  private final HintBuffers.Dependencies dependencies;
-  private final Written written;
-  private final ObjLongConsumer<Range> repaired;
-  private final Map<Long, ActorRef<HintProtocol.RangeRepaired>> requests = new HashMap<>();
+  private final RangeRepairPlan.Shell shell;
+  private final Duration scanEvery;
+  private final NodeStats stats;
   private final Map<Range, List<Consumer<Boolean>>> listeners = new HashMap<>();
-  private RangeRepairPlan plan = RangeRepairPlan.NONE;
-  private Peers peers = Peers.NONE;
-  private long lastScanMillis;
+  private RangeRepairPlan plan;
+  private long nextScanMillis = Long.MIN_VALUE;
 
   /**
-   * @param written receives the results of writes, in another thread
-   * @param repaired receives the range and the number of each completed request, in another thread
+   * @param stored the repairs that are on disk
    */
-  RangeRepairs(
-      ActorContext<?> context,
-      HintBuffers.Dependencies dependencies,
-      Written written,
-      ObjLongConsumer<Range> repaired) {
-    this.context = context;
-    this.dependencies = dependencies;
-    this.written = written;
-    this.repaired = repaired;
-    this.lastScanMillis = millis() - dependencies.rules().settings().scanEvery().toMillis();
-    try {
-      plan = RangeRepairPlan.of(dependencies.store().pendingRepairs());
-    } catch (StoreDamagedException | StorageFailedException | StorageClosedException e) {
-      context
-          .getLog()
-          .error(
-              "Cannot read the pending range repairs. The targets stay unrepaired until their next"
-                  + " full comparison",
-              e);
-    }
+  public RangeRepairs(
+      RangeRepairPlan stored, RangeRepairPlan.Shell shell, Duration scanEvery, NodeStats stats) {
+    this.plan = stored;
+    this.shell = shell;
+    this.scanEvery = scanEvery;
+    this.stats = stats;
   }
 
   /** A target missed a write without a hint. */
-  void onMissed(Range range) {
-    if (!plan.repairs().containsKey(range))
-      dependencies.stats().count(Metric.RANGE_REPAIRS_REQUIRED);
+  public void onMissed(Range range) {
+    if (!plan.repairs().containsKey(range)) stats.count(Metric.RANGE_REPAIRS_REQUIRED);
     apply(plan.onMissed(range));
   }
 
@@ -95,7 +52,7 @@ final class RangeRepairs implements RangeRepairPlan.Shell {
    *
    * @param listener receives once whether the repair is recorded on disk
    */
-  void onMissed(Range range, Consumer<Boolean> listener) {
+  public void onMissed(Range range, Consumer<Boolean> listener) {
     if (!plan.isWritten(range))
       listeners.computeIfAbsent(range, any -> new ArrayList<>()).add(listener);
     onMissed(range);
@@ -132,7 +89,7 @@ final class RangeRepairs implements RangeRepairPlan.Shell {
   }
 
   /** A write ended. */
-  void onWritten(Range range, long number, boolean isWritten) {
+  public void onWritten(Range range, long number, boolean isWritten) {
     plan = plan.onWritten(range, number, isWritten);
     boolean isRecorded = plan.isWritten(range);
     List<Consumer<Boolean>> waiting = listeners.remove(range);
@@ -140,123 +97,30 @@ final class RangeRepairs implements RangeRepairPlan.Shell {
   }
 
   /** A target has completed a request. */
-  void onRepaired(Range range, long number) {
+  public void onRepaired(Range range, long number) {
     boolean wasPending = plan.repairs().containsKey(range);
     apply(plan.onRepaired(range, number));
-    if (wasPending && !plan.repairs().containsKey(range))
-      dependencies.stats().count(Metric.RANGES_REPAIRED);
+    if (wasPending && !plan.repairs().containsKey(range)) stats.count(Metric.RANGES_REPAIRED);
   }
 
-  /** A periodic tick, which scans the pending repairs at the configured interval. */
-  void onTick(ClusterView view, Peers currentPeers) {
-    peers = currentPeers;
-    long now = millis();
-    if (now - lastScanMillis < dependencies.rules().settings().scanEvery().toMillis()) return;
-    lastScanMillis = now;
+  /**
+   * A periodic tick, which scans the pending repairs at the configured interval.
+   *
+   * @param nowMillis time of a clock that never goes back
+   */
+  public void onTick(ClusterView view, long nowMillis) {
+    if (nowMillis < nextScanMillis) return;
+    nextScanMillis = nowMillis + scanEvery.toMillis();
     apply(plan.onScan(view.ring().participants()::contains, view.reachable()));
   }
 
-  SortedMap<NodeId, SortedSet<Integer>> byTarget() {
+  /** The partitions with pending repairs, by target. */
+  public SortedMap<NodeId, SortedSet<Integer>> byTarget() {
     return plan.byTarget();
   }
 
   private void apply(Step<RangeRepairPlan, RangeRepairPlan.Effect> step) {
     plan = step.next();
-    step.effects().forEach(effect -> effect.performOn(this));
-  }
-
-  @Override
-  public void write(Range range, long number) {
-    dependencies
-        .store()
-        .requireRepair(range.target(), range.partition(), new WriteResult(range, number));
-  }
-
-  private final class WriteResult implements WriteListener {
-
-    private final Range range;
-    private final long number;
-
-    WriteResult(Range range, long number) {
-      this.range = range;
-      this.number = number;
-    }
-
-    @Override
-    public void stored() {
-      written.ended(range, number, true);
-    }
-
-    @Override
-    public void failed(WriteFailure reason) {
-      written.ended(range, number, false);
-    }
-  }
-
-  /** A response contains no request number, so each request has its own actor for it. */
-  @Override
-  public void ask(Range range, long number) {
-    ActorRef<HintProtocol.RangeRepaired> replyTo =
-        requests.computeIfAbsent(
-            number, any -> context.spawnAnonymous(responseActor(range, number)));
-    address(range.target())
-        .forEach(
-            address ->
-                ActorRefResolver.get(context.getSystem())
-                    .<HintProtocol.RepairRange>resolveActorRef(address + ANTI_ENTROPY_PATH)
-                    .tell(new HintProtocol.RepairRange(range.partition(), replyTo)));
-  }
-
-  private Behavior<HintProtocol.RangeRepaired> responseActor(Range range, long number) {
-    return Behaviors.receiveMessage(
-        answer -> {
-          if (answer.from().equals(range.target()) && answer.partition() == range.partition())
-            repaired.accept(range, number);
-          return Behaviors.same();
-        });
-  }
-
-  private List<String> address(NodeId target) {
-    if (target.equals(dependencies.self()))
-      return List.of(context.getSystem().address().toString());
-    return peers.peer(target).map(peer -> List.of(peer.address())).orElse(List.of());
-  }
-
-  @Override
-  public void stopWaiting(long number) {
-    ActorRef<HintProtocol.RangeRepaired> request = requests.remove(number);
-    if (request != null) context.stop(request);
-  }
-
-  @Override
-  public void completeRepair(Range range) {
-    dependencies
-        .store()
-        .completeRepair(range.target(), range.partition(), new CompletionResult(range));
-  }
-
-  /** If the deletion fails, the repair runs again after the next start. */
-  private final class CompletionResult implements WriteListener {
-
-    private final Range range;
-
-    CompletionResult(Range range) {
-      this.range = range;
-    }
-
-    @Override
-    public void stored() {}
-
-    @Override
-    public void failed(WriteFailure reason) {
-      LOG.warn(
-          "Cannot delete the completed repair of {}, which runs again after the next start: {}",
-          range,
-          reason);
-    }
-  }
-
-  private static long millis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    step.effects().forEach(effect -> effect.performOn(shell));
   }
 }

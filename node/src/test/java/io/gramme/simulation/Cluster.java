@@ -11,6 +11,8 @@ import io.gramme.quorum.Requirement;
 import io.gramme.quorum.Tally.Need;
 import io.gramme.simulation.Item.BucketSettings;
 import io.gramme.simulation.Properties.Setting;
+import io.gramme.stats.NodeStats;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,6 +28,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /** The simulated machines, their network, and the oracle of one history. */
 final class Cluster {
+
+  /** No decision depends on statistics, so all processes share them. */
+  static final NodeStats STATS = new NodeStats(0, Duration.ofDays(1));
 
   private static final long EPOCH_MILLIS = 1_700_000_000_000L;
 

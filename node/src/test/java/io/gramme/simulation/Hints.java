@@ -3,7 +3,9 @@ package io.gramme.simulation;
 import io.gramme.hints.HintProtocol.CreateHintedVersion;
 import io.gramme.hints.HintProtocol.StoreHint;
 import io.gramme.hints.HintRules;
+import io.gramme.hints.HintRules.ClusterView;
 import io.gramme.hints.HintRules.Decision;
+import io.gramme.hints.RangeRepairs;
 import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
 import io.gramme.storage.HintStore.Hint;
@@ -32,7 +34,7 @@ final class Hints {
   Hints(NodeProcess process) {
     this.process = process;
     this.rules = new HintRules(process.cluster().scenario().hints(), process.rules());
-    this.rangeRepairs = new RangeRepairs(process);
+    this.rangeRepairs = new Repairs(process).pending();
   }
 
   void begin() {
@@ -41,7 +43,7 @@ final class Hints {
   }
 
   private void tick() {
-    rangeRepairs.onTick();
+    rangeRepairs.onTick(view(), process.cluster().timeline().nowMillis());
     for (Delivery delivery : deliveries.values()) delivery.onTick();
     process.after(TICK_MILLIS, this::tick);
   }
@@ -54,8 +56,8 @@ final class Hints {
     return rangeRepairs;
   }
 
-  void onReachable() {
-    deliveries.values().forEach(Delivery::onReachable);
+  ClusterView view() {
+    return new ClusterView(process.cluster().scenario().ring(), process.reachable());
   }
 
   /** Stores a hint for a target. */

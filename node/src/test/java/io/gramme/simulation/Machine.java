@@ -280,7 +280,7 @@ final class Machine implements OwnDisk {
    * after a restart.
    */
   boolean hasRangeRepairs() {
-    return process.stream().anyMatch(one -> !one.hints().rangeRepairs().isEmpty());
+    return process.stream().anyMatch(one -> !one.hints().rangeRepairs().byTarget().isEmpty());
   }
 
   boolean isUp() {

@@ -6,6 +6,7 @@ import io.gramme.coordination.CoordinationProtocol.ForwardedWrite;
 import io.gramme.coordination.CoordinationProtocol.WriteAnswered;
 import io.gramme.coordination.Transport;
 import io.gramme.hints.HintProtocol;
+import io.gramme.hints.RangeRepairPlan.Range;
 import io.gramme.model.NodeId;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.MergeCause;
@@ -21,7 +22,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 final class Messages implements Transport {
 
-  private static final ActorRef<Reply> REPLIES = TestInbox.<Reply>create().getRef();
+  static final ActorRef<Reply> REPLIES = TestInbox.<Reply>create().getRef();
   private static final ActorRef<Reply> IGNORED = TestInbox.<Reply>create().getRef();
 
   private final NodeProcess process;
@@ -83,7 +84,7 @@ final class Messages implements Transport {
           if (command instanceof HintProtocol.StoreHint store) storeHint(there, store);
           else if (command instanceof HintProtocol.GetHints get) getHints(there, get);
           else if (command instanceof HintProtocol.RequireRepair repair)
-            there.hints().rangeRepairs().onMissed(repair.target(), repair.partition());
+            there.hints().rangeRepairs().onMissed(new Range(repair.target(), repair.partition()));
           else createHintedVersion(there, (HintProtocol.CreateHintedVersion) command);
         });
   }

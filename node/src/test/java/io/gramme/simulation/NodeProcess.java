@@ -203,7 +203,6 @@ final class NodeProcess {
   private void onReachable() {
     requests.onPeersChanged();
     comparisons.onReachable();
-    hints.onReachable();
     reaper.onReachable();
   }
 

@@ -42,9 +42,6 @@ final class PartitionReaper implements ReapEffect.Shell {
   private long begunMillis;
   private long timerNumber;
 
-  /** Negative numbers, which no range repair uses. */
-  private long lastComparison;
-
   PartitionReaper(
       NodeProcess process,
       int partition,
@@ -119,7 +116,7 @@ final class PartitionReaper implements ReapEffect.Shell {
 
   @Override
   public void compare() {
-    process.comparisons().repair(partition, process, --lastComparison, this::compared);
+    process.comparisons().repair(partition, this, this::compared);
   }
 
   private void compared() {

@@ -8,7 +8,6 @@ import io.gramme.coordination.RequestHost;
 import io.gramme.coordination.RequestRunner;
 import io.gramme.coordination.RunningRequests;
 import io.gramme.coordination.WriteIdentities;
-import io.gramme.stats.NodeStats;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,9 +23,6 @@ final class Requests implements RequestActors<Requests.Actor> {
   private static final Duration HINT_GRACE = Duration.ofSeconds(4);
   private static final int REQUESTS_LIMIT = 1_000;
   private static final long BYTES_LIMIT = 1L << 40;
-
-  /** No decision depends on statistics, so all processes share them. */
-  private static final NodeStats STATS = new NodeStats(0, Duration.ofDays(1));
 
   private final NodeProcess process;
   private final Messages messages;
@@ -58,7 +54,7 @@ final class Requests implements RequestActors<Requests.Actor> {
                     process.random()::bits)),
             this,
             messages,
-            STATS);
+            Cluster.STATS);
   }
 
   RunningRequests<Actor> running() {

@@ -1,12 +1,13 @@
 package io.gramme.simulation;
 
+import io.gramme.antientropy.AntiEntropy;
 import io.gramme.antientropy.ReplicaPair;
+import io.gramme.antientropy.ReplicaVerification;
+import io.gramme.antientropy.RequestedComparisons;
 import io.gramme.antientropy.SessionOutcome;
 import io.gramme.antientropy.SessionScheduler;
 import io.gramme.model.NodeId;
-import io.gramme.vnode.VerifiedReplicas;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,24 +19,18 @@ final class Sessions {
   private static final SessionScheduler.Settings SETTINGS =
       new SessionScheduler.Settings(Duration.ofSeconds(15), 4, Duration.ofMillis(500));
 
-  /**
-   * A node that waits for the comparison of a partition. A repeated request has the same number.
-   */
-  private record Waiter(
-      int partition, long since, NodeProcess requester, long number, Runnable then) {
-
-    boolean isSame(int itsPartition, NodeProcess process, long itsNumber) {
-      return partition == itsPartition && requester == process && number == itsNumber;
-    }
-  }
-
   private final NodeProcess process;
   private final SessionScheduler scheduler;
-  private final List<Waiter> waiters = new ArrayList<>();
+  private final RequestedComparisons requested;
+  private final ReplicaVerification verification;
 
   Sessions(NodeProcess process) {
     this.process = process;
     this.scheduler = new SessionScheduler(process.id(), SETTINGS);
+    this.requested = new RequestedComparisons(scheduler);
+    var noFullRepairs = new AntiEntropy.RepairLog(List::of, start -> {});
+    this.verification =
+        new ReplicaVerification(scheduler, process.machine().verified(), noFullRepairs);
   }
 
   void begin() {
@@ -44,7 +39,7 @@ final class Sessions {
   }
 
   private void tick() {
-    scheduler.primaryPartitions().forEach(this::checkVerified);
+    verification.checkAll();
     beginAll();
     process.after(TICK_MILLIS, this::tick);
   }
@@ -63,11 +58,8 @@ final class Sessions {
   }
 
   /** Reports to a node when this replica has been compared after the request. */
-  void repair(int partition, NodeProcess requester, long number, Runnable then) {
-    waiters.removeIf(waiter -> waiter.isSame(partition, requester, number));
-    waiters.add(
-        new Waiter(partition, scheduler.requestComparison(partition), requester, number, then));
-    answerWaiters();
+  void repair(int partition, Object requester, Runnable then) {
+    requested.add(partition, requester, 0, then);
     beginAll();
   }
 
@@ -83,25 +75,9 @@ final class Sessions {
     if (!outcome.equalAtStart())
       process.noteEverywhere("has compared with", pair.peer(), outcome.ending().name());
     scheduler.onEnded(pair, outcome, now(), process.random().random());
-    checkVerified(pair.partition());
-    answerWaiters();
+    verification.check(pair.partition());
+    requested.replyToEnded();
     beginAll();
-  }
-
-  private void answerWaiters() {
-    for (Waiter waiter : List.copyOf(waiters)) {
-      if (!scheduler.isComparedSince(waiter.partition(), waiter.since())) continue;
-      waiters.remove(waiter);
-      waiter.then().run();
-    }
-  }
-
-  /** Reports losses to the scheduler, and completed repairs to the replica. */
-  private void checkVerified(int partition) {
-    VerifiedReplicas verified = process.machine().verified();
-    int count = verified.lossCount(partition);
-    if (!verified.isVerified(partition) && scheduler.onUnverified(partition, count))
-      verified.markVerified(partition, count);
   }
 
   private long now() {

@@ -1,0 +1,89 @@
+package io.gramme.simulation;
+
+import io.gramme.hints.RangeRepairPlan;
+import io.gramme.hints.RangeRepairPlan.Range;
+import io.gramme.hints.RangeRepairs;
+import io.gramme.model.Durability;
+import io.gramme.model.NodeId;
+import io.gramme.storage.WriteFailure;
+import io.gramme.storage.WriteListener;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The real {@link RangeRepairs} of a process, with a simulated disk and network. */
+final class Repairs implements RangeRepairPlan.Shell {
+
+  /** Each request has an actor of its own for the response. */
+  private record Request(NodeProcess process, long number) {}
+
+  private final NodeProcess process;
+  private final RangeRepairs pending;
+
+  Repairs(NodeProcess process) {
+    this.process = process;
+    SortedMap<NodeId, SortedSet<Integer>> stored = new TreeMap<>();
+    for (Range range : process.machine().rangeRepairs().seen().keySet()) {
+      stored.computeIfAbsent(range.target(), any -> new TreeSet<>()).add(range.partition());
+    }
+    Duration scanEvery = process.cluster().scenario().hints().scanEvery();
+    this.pending = new RangeRepairs(RangeRepairPlan.of(stored), this, scanEvery, Cluster.STATS);
+  }
+
+  RangeRepairs pending() {
+    return pending;
+  }
+
+  @Override
+  public void write(Range range, long number) {
+    process.noteEverywhere("requires a range repair of", range.target(), range.partition());
+    process
+        .machine()
+        .rangeRepairs()
+        .put(
+            range,
+            true,
+            Durability.SYNC,
+            new WriteListener() {
+              @Override
+              public void stored() {
+                written(range, number, true);
+              }
+
+              @Override
+              public void failed(WriteFailure why) {
+                written(range, number, false);
+              }
+            });
+  }
+
+  private void written(Range range, long number, boolean isWritten) {
+    process.after(0, () -> pending.onWritten(range, number, isWritten));
+  }
+
+  @Override
+  public void ask(Range range, long number) {
+    process.send(
+        range.target(),
+        there ->
+            there
+                .comparisons()
+                .repair(
+                    range.partition(),
+                    new Request(process, number),
+                    () -> there.answer(process, () -> pending.onRepaired(range, number))));
+  }
+
+  @Override
+  public void stopWaiting(long number) {
+    process.noteEverywhere("cancels request", number);
+  }
+
+  @Override
+  public void completeRepair(Range range) {
+    process.noteEverywhere("has repaired", range.target(), range.partition());
+    process.machine().rangeRepairs().delete(range, Durability.OS, Hints.NoListener.INSTANCE);
+  }
+}
