@@ -26,6 +26,7 @@ final class ClientWrite {
   private Content content;
   private WriteIdentity identity = WriteIdentity.NONE;
   private boolean mayHaveSucceeded;
+  private boolean isIdentityFinal;
   private int attemptsLeft = Client.MAX_TRIES;
 
   /** The attempt whose response the client waits for. */
@@ -64,7 +65,7 @@ final class ClientWrite {
   }
 
   private void attempt() {
-    if (mayHaveSucceeded) identity = identity.repeated();
+    if (isIdentityFinal) identity = identity.repeated();
     else if (clock.isPresent())
       identity = WriteIdentity.first(clock.get().next(), client.random().bits()).relayed();
     Machine machine = client.anyMachine();
@@ -108,6 +109,7 @@ final class ClientWrite {
     if (!stopAwaiting(attempt)) return;
     client.availability().onRefused(item, attempt.isRequired(), attempt.sentMillis(), "no answer");
     mayHaveSucceeded = true;
+    isIdentityFinal = true;
     retry();
   }
 
@@ -129,10 +131,14 @@ final class ClientWrite {
       client
           .availability()
           .onRefused(item, attempt.isRequired(), attempt.sentMillis(), why.toString());
-      mayHaveSucceeded |=
-          why.mayBeApplied() || why.equals(new Refusal.NotReady(WriteRound.NO_COORDINATOR));
+      mayHaveSucceeded |= !isUnperformed(why);
+      isIdentityFinal |= mayHaveSucceeded || why instanceof Refusal.Overloaded;
       retry();
     }
+  }
+
+  private static boolean isUnperformed(Refusal why) {
+    return !why.mayBeApplied() && !why.equals(new Refusal.NotReady(WriteRound.NO_COORDINATOR));
   }
 
   private void retry() {

@@ -110,17 +110,24 @@ final class KeyHistory {
   /**
    * Records that a node acknowledges a request. One of its copies must be on enough disks.
    *
+   * @param held versions that are on some disk now. A fault may have destroyed a copy since its
+   *     replicas responded, because the oracle protects only acknowledged ones
    * @param count number of disks that must have stored it with the durability
    * @param syncedCount number of disks that must have synced it
    */
   void acknowledge(
-      ClientRequest request, Written written, Durability durability, int count, int syncedCount) {
+      ClientRequest request,
+      Written written,
+      Events held,
+      Durability durability,
+      int count,
+      int syncedCount) {
     Events returned =
         coveredBy(written.siblings()).and(known(written.siblings(), written.context().seen()));
     for (int copy : requests.copiesOf(Events.NONE.and(request.number()), returned).toArray()) {
       if (disksWith(copy, durability) < count || disksWith(copy, Durability.SYNC) < syncedCount)
         continue;
-      acknowledged = acknowledged.and(copy);
+      if (held.contains(copy)) acknowledged = acknowledged.and(copy);
       return;
     }
     // With last-write-wins, two deletes with the same time are one version.

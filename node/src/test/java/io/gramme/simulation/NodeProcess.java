@@ -182,7 +182,13 @@ final class NodeProcess {
     int required = Math.min(plan.primaries().size(), item.settings().write());
     ClientRequest request = history.requests().of(plan.payload());
     note(item, "acknowledges request", request.number());
-    history.acknowledge(request, written, plan.durability(), required, plan.syncedReplicas());
+    history.acknowledge(
+        request,
+        written,
+        cluster.oracle().held(history),
+        plan.durability(),
+        required,
+        plan.syncedReplicas());
   }
 
   void onSuspected(NodeId node) {

@@ -67,9 +67,14 @@ final class Oracle {
   /** Checks that each acknowledged write is on some disk. */
   void checkHeld() {
     for (KeyHistory history : histories) {
-      Events lost = history.lostWithout(covered(history, NONE));
+      Events lost = history.lostWithout(held(history));
       if (!lost.isEmpty()) throw history.broken("I1: acknowledged, but on no disk: " + lost);
     }
+  }
+
+  /** The writes of a key that are on some disk, or superseded there. */
+  Events held(KeyHistory history) {
+    return covered(history, NONE);
   }
 
   private static final NodeId NONE = new NodeId("none");

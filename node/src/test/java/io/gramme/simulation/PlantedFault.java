@@ -11,7 +11,7 @@ enum PlantedFault {
   ACKNOWLEDGE_BEFORE_STORING("I1: .*", 1),
 
   /** A node uses its old counter although its disk has lost writes. */
-  REUSE_DOT_AFTER_LOST_TAIL("I2: the dot .* is used twice", 66),
+  REUSE_DOT_AFTER_LOST_TAIL("I2: the dot .* is used twice", 1, Kind.KILL, Kind.POWER),
 
   /** A hint is deleted when it is sent, before its target stores it. */
   REMOVE_HINT_ON_SENDING("I1: .*", 2),
@@ -35,7 +35,7 @@ enum PlantedFault {
   BLIND_WRITE_COVERS_A_TOMBSTONE_BESIDE_A_VALUE("I2: .*", 1),
 
   /** A read repair omits a sibling. */
-  READ_DROPS_A_SIBLING("I[12]: .*", 11, Kind.STORM, Kind.BLINK, Kind.ALONE),
+  READ_DROPS_A_SIBLING("I[12]: .*", 1, Kind.STORM, Kind.BLINK, Kind.ALONE),
 
   /** The "not found" of a node with a new disk counts before it is repaired. */
   WIPED_REPLICA_IS_VERIFIED("a read with R \\+ W > N misses .*", 5, Kind.WIPE),
@@ -47,13 +47,13 @@ enum PlantedFault {
   ASK_NO_SEEDS("I4: .*", 1, Kind.MOVE),
 
   /** A node continues with a disk from before a tombstone was reaped. */
-  OUTDATED_DISK_COUNTS("I7: .*", 29, Kind.OLD_DISK),
+  OUTDATED_DISK_COUNTS("I7: .*", 1, Kind.OLD_DISK),
 
   /** A request fails instead of asking nodes that seem to be down. */
   IGNORE_SUSPECTED_NODES("a read fails although .*", 1, Kind.BLINK),
 
   /** After a lower {@code n_val}, deletes and reaping ignore the former replicas of a key. */
-  IGNORE_FORMER_REPLICAS("I7: .*", 337, Kind.BLINK),
+  IGNORE_FORMER_REPLICAS("I7: .*", 1, Kind.BLINK),
 
   /** An increment is sent to the next coordinator after a timeout. */
   REPEAT_INCREMENTS("I8: .* has an increment that was applied before", 1),
@@ -62,7 +62,7 @@ enum PlantedFault {
   EACH_COPY_HAS_ITS_OWN_IDENTITY("I8: .*", 1),
 
   /** A key counts as deleted only if each of its siblings is. */
-  CHECK_DELETED_SIBLINGS_SEPARATELY("I7: a tombstone is never reaped", 237);
+  CHECK_DELETED_SIBLINGS_SEPARATELY("I7: a tombstone is never reaped", 1);
 
   private static final int MAX_SEEDS = 1_500;
 

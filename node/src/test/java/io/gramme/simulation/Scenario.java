@@ -130,6 +130,11 @@ record Scenario(
         : new Pause(ENOUGH, 0);
   }
 
+  /** The interval of comparisons that no repair requests. Frequent ones would hide some faults. */
+  Duration antiEntropyEvery() {
+    return Duration.ofSeconds(fault.needsChangedReplicas() ? 120 : 15);
+  }
+
   /** Whether no hint is rejected for lack of space. */
   boolean hasRoomForHints() {
     return hints.bytesLimit() == AMPLE_BYTES;

@@ -16,8 +16,6 @@ import java.util.Set;
 final class Sessions {
 
   private static final long TICK_MILLIS = 500;
-  private static final SessionScheduler.Settings SETTINGS =
-      new SessionScheduler.Settings(Duration.ofSeconds(15), 4, Duration.ofMillis(500));
 
   private final NodeProcess process;
   private final SessionScheduler scheduler;
@@ -26,7 +24,9 @@ final class Sessions {
 
   Sessions(NodeProcess process) {
     this.process = process;
-    this.scheduler = new SessionScheduler(process.id(), SETTINGS);
+    Duration every = process.cluster().scenario().antiEntropyEvery();
+    var settings = new SessionScheduler.Settings(every, 4, Duration.ofMillis(500));
+    this.scheduler = new SessionScheduler(process.id(), settings);
     this.requested = new RequestedComparisons(scheduler);
     var noFullRepairs = new AntiEntropy.RepairLog(List::of, start -> {});
     this.verification =
