@@ -47,6 +47,9 @@ class ControlMessagesTest {
     List<ControlMessage> all =
         List.of(
             new Compare(-1, kit.<Entries>createTestProbe().getRef()),
+            new Compare(-1, kit.<Entries>createTestProbe().getRef(), true, false),
+            new AccessKeeper.Compare(
+                -1, kit.<AccessKeeper.Entries>createTestProbe().getRef(), false, true),
             new EntriesStored(BOB, 3),
             new Entries(List.of(), ANN, 1),
             new Adopted(List.of()),
