@@ -73,7 +73,7 @@ final class ClientProgram implements AutoCloseable {
   }
 
   /**
-   * Accepts connection resets by a stopping node. The released version can reset a request that
+   * Accepts connection resets by a stopping node. The first release can reset a request that
    * arrives in its last moment, and the client must not repeat a blind write then.
    */
   void acceptResetsBy(NodeProcess node) {

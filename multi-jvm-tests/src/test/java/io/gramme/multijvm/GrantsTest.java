@@ -39,56 +39,7 @@ class GrantsTest {
     return issued;
   }
 
-  /**
-   * A user.
-   *
-   * @param secret that the node has created
-   */
-  private record User(String name, String secret) {
-
-    private static final User NOBODY = new User("nobody", "");
-    private static final String OPERATOR = "\"observe\",\"operate\",\"secure\"";
-
-    StoreClient at(NodeProcess node) {
-      return node.client().as(name, secret, TRUSTED);
-    }
-
-    NodeResponse get(NodeProcess node, String path) {
-      return at(node).send(at(node).request(path).GET());
-    }
-
-    /** Adds a user with permissions. */
-    User add(String other, String permissions) {
-      NodeProcess node = JVMS.node(1);
-      NodeResponse added = at(node).post("/admin/users", "{\"name\":\"" + other + "\"}");
-      assertThat(added.status()).as("%s", added).isEqualTo(200);
-      NodeResponse granted =
-          at(node)
-              .post(
-                  "/admin/grants",
-                  "{\"user\":\"%s\",\"permissions\":[%s],\"on\":\"any\"}"
-                      .formatted(other, permissions));
-      assertThat(granted.status()).as("%s", granted).isEqualTo(200);
-      return new User(other, added.body().replaceFirst(".*\"secret\":\"([^\"]+)\".*", "$1"));
-    }
-
-    void remove(NodeProcess node, String other) {
-      NodeResponse removed = at(node).post("/admin/users/remove", "{\"name\":\"" + other + "\"}");
-      assertThat(removed.status()).as("%s", removed).isEqualTo(200);
-    }
-
-    /** Changes a level as soon as no member prevents it. */
-    void change(String level) {
-      Waiting.that(level)
-          .untilAsserted(
-              () -> {
-                NodeResponse response = at(JVMS.node(2)).post("/admin/security", level);
-                assertThat(response.status()).as("%s", response).isEqualTo(200);
-              });
-    }
-  }
-
-  private static ClientSettings settings(User user) {
+  private static ClientSettings settings(RingUser user) {
     return ClientSettings.of(
             JVMS.all().stream()
                 .map(node -> "https://" + node.client().address())
@@ -98,7 +49,7 @@ class GrantsTest {
   }
 
   /** The browser asks for the name and the secret of a user, and sends them from then on. */
-  private static void assertShowsPageTo(User user) {
+  private static void assertShowsPageTo(RingUser user) {
     String page = JVMS.node(1).client().address() + "/ui";
     try (Browser browser = Browser.start()) {
       browser.open("http://" + page);
@@ -114,16 +65,16 @@ class GrantsTest {
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void enforcesGrantsWithoutAFailedRequest() {
-    User operator = User.NOBODY.add("ops", User.OPERATOR);
-    User shop = operator.add("shop", "\"get\",\"put\",\"delete\"");
-    User guest = operator.add("guest", "\"get\"");
+    RingUser operator = RingUser.unknown(TRUSTED).add(JVMS.node(1), "ops", RingUser.OPERATOR);
+    RingUser shop = operator.add(JVMS.node(1), "shop", "\"get\",\"put\",\"delete\"");
+    RingUser guest = operator.add(JVMS.node(1), "guest", "\"get\"");
     try (ClientProgram program = ClientProgram.begin("granted", settings(shop))) {
       program.awaitMore(SOME);
-      operator.change("{\"clients\":\"require\"}");
-      operator.change("{\"access\":\"watch\"}");
+      operator.change(JVMS.node(2), "{\"clients\":\"require\"}");
+      operator.change(JVMS.node(2), "{\"access\":\"watch\"}");
       program.awaitMore(SOME);
       // Helpers of this test have sent requests without a user.
-      operator.change("{\"access\":\"enforce\",\"force\":true}");
+      operator.change(JVMS.node(2), "{\"access\":\"enforce\",\"force\":true}");
       program.awaitMore(SOME);
 
       for (NodeProcess node : JVMS.all()) {
@@ -137,8 +88,8 @@ class GrantsTest {
       for (NodeProcess node : JVMS.all())
         assertThat(guest.get(node, PAGE).status()).as("%s", node).isEqualTo(401);
 
-      operator.change("{\"access\":\"off\"}");
-      operator.change("{\"clients\":\"accept\"}");
+      operator.change(JVMS.node(2), "{\"access\":\"off\"}");
+      operator.change(JVMS.node(2), "{\"clients\":\"accept\"}");
       program.awaitMore(SOME);
       program.closeAndCheck(JVMS.all());
     }
@@ -148,11 +99,11 @@ class GrantsTest {
   void refusesRemovedUserSoonAfterPartition() {
     NodeProcess first = JVMS.node(1);
     NodeProcess third = JVMS.node(3);
-    User operator = User.NOBODY.add("admin", User.OPERATOR);
-    User visitor = operator.add("visitor", "\"get\"");
-    operator.change("{\"clients\":\"require\"}");
-    operator.change("{\"access\":\"watch\"}");
-    operator.change("{\"access\":\"enforce\",\"force\":true}");
+    RingUser operator = RingUser.unknown(TRUSTED).add(JVMS.node(1), "admin", RingUser.OPERATOR);
+    RingUser visitor = operator.add(JVMS.node(1), "visitor", "\"get\"");
+    operator.change(JVMS.node(2), "{\"clients\":\"require\"}");
+    operator.change(JVMS.node(2), "{\"access\":\"watch\"}");
+    operator.change(JVMS.node(2), "{\"access\":\"enforce\",\"force\":true}");
     StoreClient here = operator.at(first);
     StoreClient there = operator.at(third);
     StoreClient visit = visitor.at(third);
@@ -170,8 +121,8 @@ class GrantsTest {
     Waiting.that("the removed user is refused").until(() -> status(visit) == 401);
     assertThat(Duration.ofNanos(System.nanoTime() - reconnected)).isLessThan(SOON);
 
-    operator.change("{\"access\":\"off\"}");
-    operator.change("{\"clients\":\"accept\"}");
+    operator.change(JVMS.node(2), "{\"access\":\"off\"}");
+    operator.change(JVMS.node(2), "{\"clients\":\"accept\"}");
   }
 
   /** The number of nodes that a node reaches, with itself. */

@@ -3,35 +3,42 @@ package io.gramme.multijvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The released version of the program, which nodes run before an upgrade. {@code
- * scripts/lib/build-released} builds it once from the history of this repository. The system
- * property {@code gramme.released} can name another built source tree.
+ * The released versions of the program, which nodes run before an upgrade. {@code
+ * scripts/lib/build-released} builds each once from the history of this repository, which can take
+ * a minute.
  */
 final class ReleasedVersion {
 
+  private static final String FIRST = "a6217bf";
+  private static final String LATEST = "55467287";
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
   private ReleasedVersion() {}
 
-  /** The classes. The first call can take a minute. */
+  /**
+   * The latest release, or the built source tree in the system property {@code gramme.released}.
+   */
   static NodeClasses classes() {
     String given = System.getProperty("gramme.released", "");
-    return NodeClasses.ofTree(given.isEmpty() ? build() : Path.of(given));
+    return NodeClasses.ofTree(given.isEmpty() ? build(LATEST) : Path.of(given));
   }
 
-  private static Path build() {
+  /** The first release, which has no data types, certificates or users. */
+  static NodeClasses classesOfFirst() {
+    return NodeClasses.ofTree(build(FIRST));
+  }
+
+  private static Path build(String commit) {
+    List<String> command = new ArrayList<>(List.of("scripts/lib/build-released", commit));
     // Surefire sets the local repository of the Maven process that runs this test.
     String repository = System.getProperty("localRepository", "");
+    if (!repository.isEmpty()) command.add("-Dmaven.repo.local=" + repository);
     ProcessBuilder build =
-        new ProcessBuilder(
-                repository.isEmpty()
-                    ? List.of("scripts/lib/build-released")
-                    : List.of("scripts/lib/build-released", "-Dmaven.repo.local=" + repository))
-            .directory(ROOT.toFile())
-            .redirectErrorStream(true);
+        new ProcessBuilder(command).directory(ROOT.toFile()).redirectErrorStream(true);
     build.environment().put("JAVA_HOME", System.getProperty("java.home"));
     try {
       Process process = build.start();

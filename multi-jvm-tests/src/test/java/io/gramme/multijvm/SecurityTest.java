@@ -40,11 +40,7 @@ class SecurityTest {
     for (IssuedCertificates each : List.of(certificates, next)) each.issue("n1", "n2", "n3");
     try (Registers registers = Registers.begin("levels", nodes);
         ClientProgram plain = ClientProgram.begin("plain", nodes)) {
-      for (NodeProcess node : nodes) {
-        // The released version can reset a request that arrives in its last moment.
-        plain.acceptResetsBy(node);
-        restart(node, certificates.at(node.id()).toString());
-      }
+      for (NodeProcess node : nodes) restart(node, certificates.at(node.id()).toString());
       try (ClientProgram encrypted = ClientProgram.begin("encrypted", https())) {
         change("speak");
         // By the steps of SECURITY.md.

@@ -1,180 +1,171 @@
 package io.gramme.multijvm;
 
+import static io.gramme.multijvm.RollingUpgrade.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Upgrades a cluster of the released version node by node under load. Each version reads the data,
- * messages and HTTP responses of the other.
+ * Upgrades a ring of the latest release node by node under load. Then each node goes back: one
+ * under load, one with hints on its disk, and one while the ring enforces grants. Each version
+ * reads the data, journals, messages and HTTP responses of the other.
  */
 class UpgradeTest {
 
-  /**
-   * Short intervals, so that nodes reap tombstones and compare replicas while both versions run.
-   */
+  private static final IssuedCertificates CERTIFICATES = certificates();
+
   @RegisterExtension
   static final Jvms JVMS =
-      Jvms.three(
+      RollingUpgrade.ring(
               "upgrade",
-              "gramme.ring.partitions = 16",
-              "gramme.hints.bytes-limit = 64 KiB",
-              "gramme.anti-entropy.every = 10s",
-              "gramme.tombstones { grace = 10s, settle = 2s, look-every = 1s }",
-              "gramme.expiry { look-every = 1s, margin = 1s }")
+              // After this time, a released node repeats a forwarded update, which counts twice.
+              "gramme.requests.replica-timeout = 5s",
+              // Plain requests of the test count as those of a proxy that encrypts.
+              "gramme.http.plain-from = [\"127.0.0.0/8\"]",
+              "gramme.tls.dir = \"" + CERTIFICATES.folder() + "/nodes/\"${gramme.node.id}")
           .running(ReleasedVersion::classes);
 
-  /** More changes than the 200 after which the bucket properties have a snapshot. */
-  private static final int PROPERTY_CHANGES = 210;
-
-  /** Each change is two events in the ring's journal, which has a snapshot after 100 events. */
-  private static final int STAGED_CHANGES = 55;
-
-  private static final int SOME = 40;
-
-  private static final String VISITS = "/types/counters/buckets/pages/datatypes/home";
+  private static final String ABSENT = "/buckets/pages/keys/absent";
 
   private final NodeClasses released = ReleasedVersion.classes();
   private final NodeClasses thisVersion = NodeClasses.ofThisBuild();
   private final NodeProcess first = JVMS.node(1);
   private final NodeProcess second = JVMS.node(2);
   private final NodeProcess third = JVMS.node(3);
-  private final List<SampleData> samples = new ArrayList<>();
+  private final RollingUpgrade upgrade = new RollingUpgrade(JVMS);
+  private final List<SampleUpdates> updates = new ArrayList<>();
+  private final List<RingUser> readers = new ArrayList<>();
+  private final List<RingUser> removedUsers = new ArrayList<>();
+  private RingUser operator;
+
+  private static IssuedCertificates certificates() {
+    IssuedCertificates issued =
+        IssuedCertificates.create(Path.of("target", "nodes", "upgrade-ca").toAbsolutePath());
+    issued.issue("n1", "n2", "n3");
+    return issued;
+  }
 
   @Test
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void losesNoWriteDuringUpgradeAndDowngradeUntilDataTypesExist() {
-    fillJournals();
+  void losesNothingWhileNodesAreUpgradedAndGoBack() {
+    operator = RingUser.unknown(CERTIFICATES.trusted()).add(first, "ops", RingUser.OPERATOR);
+    // At the level "require", only members may read single replicas.
+    operator.change(first, "{\"nodes\":\"speak\"}");
+    upgrade.fillJournals();
     write("released", third);
+    updates.add(SampleUpdates.create("forwarded", 1, JVMS.all()));
     try (Registers registers = Registers.begin("upgrade", JVMS.all());
         ClientProgram program = ClientProgram.begin("upgraded-program", JVMS.all())) {
-      replace(first, thisVersion, registers, program);
+      upgrade.replace(first, thisVersion, registers, program);
       write("today", first);
-      write("released-beside-today", second);
-      assertRefusesDataType(first, "n2, n3");
-      assertReadEverywhere();
+      updateEverywhere();
+      upgrade.assertReadEverywhere();
 
-      replace(second, thisVersion, registers, program);
-      replace(third, thisVersion, registers, program);
-      replace(first, released, registers, program);
-      write("released-again", first);
-      write("today-again", second);
-      assertReadEverywhere();
+      upgrade.replace(second, thisVersion, registers, program);
+      upgrade.replace(third, thisVersion, registers, program);
+      upgrade.fillJournals();
+      write("only-today", second);
+      updateEverywhere();
+
+      upgrade.replace(second, released, registers, program);
+      write("released-again", second);
+      updateEverywhere();
 
       program.closeAndCheck(JVMS.all());
       registers.closeAndCheck(JVMS);
     }
-    assertRefusesDataType(second, "n1");
-    install(first, thisVersion);
-    JVMS.startAll();
-    assertCounts();
-    assertStaysOut(second);
+    goBackWithHints();
+    goBackWhileGrantsAreEnforced();
     for (NodeProcess node : JVMS.all()) node.assertReadsAllMessages();
   }
 
-  private static NodeResponse createCounters(NodeProcess node) {
-    return node.client().post("/types/counters", "{\"props\":{\"datatype\":\"counter\"}}");
+  /** Creates objects, data types and users through one node. */
+  private void write(String name, NodeProcess writer) {
+    upgrade.write(name, writer);
+    List<NodeProcess> nodes = new ArrayList<>(JVMS.all());
+    Collections.swap(nodes, 0, nodes.indexOf(writer));
+    updates.add(SampleUpdates.create(name, 3, nodes));
+    readers.add(operator.add(writer, name + "-reader", "\"get\""));
+    removedUsers.add(operator.add(writer, name + "-visitor", "\"get\""));
+    operator.remove(writer, name + "-visitor");
   }
 
-  private static void assertRefusesDataType(NodeProcess node, String earlier) {
-    NodeResponse refused = createCounters(node);
-    assertThat(refused.status()).as("%s", refused).isEqualTo(409);
-    assertThat(refused.body().strip()).endsWith(": " + earlier);
+  private void updateEverywhere() {
+    for (SampleUpdates each : updates) {
+      each.updateAt(JVMS.all());
+      JVMS.clients().forEach(each::assertReadBy);
+    }
   }
 
-  /** All members have this version, so data types work. */
-  private void assertCounts() {
-    Waiting.that("all members support data types")
-        .until(() -> createCounters(first).status() == 204);
-    for (NodeProcess node : JVMS.all()) increment(node);
-    awaitVisits(3);
-  }
+  /** The released version delivers the hints that this version has stored. */
+  private void goBackWithHints() {
+    SampleUpdates missed = updates.get(updates.size() - 1);
+    first.awaitNoHints();
+    assertThat(third.stop()).as("exit code of %s", third).isZero();
+    JVMS.awaitSettled();
+    missed.updateAt(List.of(first));
+    Waiting.that(first + " has a hint for each key")
+        .until(() -> first.metric("gramme_hints") >= SampleUpdates.VALUES);
 
-  /** The released version cannot read data types: neither on its disk nor from its peers. */
-  private void assertStaysOut(NodeProcess node) {
-    install(node, released);
-    node.start();
-    assertThat(node.jvm().exitCode()).as("exit code of %s", node).isNotZero();
-    assertThat(node.jvm().output()).contains("has the disk format 2");
-
-    node.disk().wipe();
-    node.start();
-    Waiting.that(first + " rejects " + node)
-        .until(
-            () -> first.jvm().output().contains("node " + node.id() + " has an earlier version"));
-    Waiting.that(first + " reaches only " + third)
-        .until(() -> Jvms.reaches(first, Set.of(first.id(), third.id())));
-    increment(first);
-
-    install(node, thisVersion);
+    install(first, released);
+    first.start();
+    JVMS.awaitSettled();
+    Waiting.that(first + " has found its hints")
+        .until(() -> first.metric("gramme_hints") >= SampleUpdates.VALUES);
     JVMS.startAll();
-    node.awaitVerified();
-    awaitVisits(4);
+    first.awaitNoHints();
+    assertThat(first.metric("gramme_hints_delivered_total"))
+        .isGreaterThanOrEqualTo(SampleUpdates.VALUES);
+    JVMS.all().forEach(NodeProcess::awaitVerified);
+    JVMS.clients().forEach(missed::assertReadBy);
+    upgrade.assertReadEverywhere();
   }
 
-  private static void increment(NodeProcess node) {
-    NodeResponse response = node.client().post(VISITS, "1");
-    assertThat(response.status()).as("%s at %s", response, node).isEqualTo(204);
+  /** The last node goes back, misses nothing of the levels and users, and is upgraded again. */
+  private void goBackWhileGrantsAreEnforced() {
+    operator.change(third, "{\"nodes\":\"require\"}");
+    operator.change(third, "{\"clients\":\"require\"}");
+    operator.change(third, "{\"access\":\"watch\"}");
+    operator.change(third, "{\"access\":\"enforce\",\"force\":true}");
+    JVMS.all().forEach(this::assertEnforces);
+
+    restart(third, released);
+    RingUser leaving = readers.remove(0);
+    operator.remove(third, leaving.name());
+    removedUsers.add(leaving);
+    restart(third, thisVersion);
   }
 
-  private static void awaitVisits(int expected) {
-    Waiting.that("all nodes count " + expected)
-        .until(
-            () ->
-                JVMS.all().stream()
-                    .allMatch(node -> node.client().object(VISITS).get("value").equals(expected)));
-  }
-
-  /** Makes enough changes that the journals of each node contain snapshots and later events. */
-  private void fillJournals() {
-    StoreClient client = first.client();
-    for (int i = 0; i < PROPERTY_CHANGES; i++) {
-      NodeResponse changed = client.putProperties("changed", "{\"color\":\"" + i + "\"}");
-      assertThat(changed.isAcknowledged()).as("%s", changed).isTrue();
-    }
-    String change = "{\"change\":\"capacity\",\"node\":\"n2\",\"capacity\":200}";
-    for (int i = 0; i < STAGED_CHANGES; i++) {
-      assertThat(client.post("/admin/ring/changes", change).status()).isEqualTo(200);
-      assertThat(client.send(client.request("/admin/ring/changes").DELETE()).status())
-          .isEqualTo(200);
-    }
-  }
-
-  private void write(String type, NodeProcess writer) {
-    samples.add(SampleData.write(type, writer));
-  }
-
-  private void assertReadEverywhere() {
-    for (SampleData data : samples) {
-      for (NodeProcess node : JVMS.all()) {
-        data.assertReadAt(node);
-        data.assertListedAt(node);
-      }
-      data.awaitReaped(new Replicas(JVMS.all()));
-    }
-  }
-
-  private void replace(
-      NodeProcess node, NodeClasses version, Registers registers, ClientProgram program) {
-    if (version == thisVersion) program.acceptResetsBy(node);
+  private void restart(NodeProcess node, NodeClasses version) {
     install(node, version);
-    registers.awaitMore(SOME);
-    program.awaitMore(SOME);
-    JVMS.startAll();
-    node.awaitVerified();
-    registers.awaitMore(SOME);
-    program.awaitMore(SOME);
+    node.start();
+    node.awaitServing();
+    assertEnforces(node);
+    StoreClient client = operator.at(node);
+    Waiting.that(node + " reaches all members")
+        .untilAsserted(
+            () ->
+                assertThat(client.list("/admin/members"))
+                    .allMatch(member -> Boolean.TRUE.equals(member.get("reachable"))));
+    for (SampleUpdates each : updates) each.assertReadBy(readers.get(0).at(node));
   }
 
-  /** Stops a node, which then has another version. */
-  private static void install(NodeProcess node, NodeClasses version) {
-    assertThat(node.stop()).as("exit code of %s", node).isZero();
-    node.install(version);
+  private void assertEnforces(NodeProcess node) {
+    assertThat(node.client().send(node.client().request(ABSENT).GET()).status()).isEqualTo(401);
+    for (RingUser user : removedUsers)
+      assertThat(user.get(node, ABSENT).status()).as("%s at %s", user.name(), node).isEqualTo(401);
+    for (RingUser user : readers) {
+      assertThat(StoreClient.retrying(() -> user.get(node, ABSENT)).status())
+          .as("%s at %s", user.name(), node)
+          .isEqualTo(404);
+      assertThat(user.get(node, "/admin/members").status()).isEqualTo(403);
+    }
   }
 }
