@@ -341,6 +341,8 @@ class ReadmeTest {
   @Test
   @Order(21)
   void runsEveryDocumentedCommandThatMeasuresNothing() {
+    // SoakTest runs the soak itself.
+    run.typed("scripts/soak --help");
     List<Document> pages =
         Document.all(ROOT).stream().filter(page -> !MEASURING_PAGES.contains(page.name())).toList();
     assertThat(run.scripts())
