@@ -11,22 +11,22 @@ enum PlantedFault {
   ACKNOWLEDGE_BEFORE_STORING("I1: .*", 1),
 
   /** A node uses its old counter although its disk has lost writes. */
-  REUSE_DOT_AFTER_LOST_TAIL("I2: the dot .* is used twice", 1, Kind.KILL, Kind.POWER),
+  REUSE_DOT_AFTER_LOST_TAIL("I2: the dot .* is used twice", 50, Kind.KILL, Kind.POWER),
 
   /** A hint is deleted when it is sent, before its target stores it. */
-  REMOVE_HINT_ON_SENDING("I1: .*", 2),
+  REMOVE_HINT_ON_SENDING("I1: .*", 1),
 
   /** A hint is deleted although it has changed since it was sent. */
   REMOVE_CHANGED_HINT("I1: .*", 28, Kind.BLINK, Kind.SLOW, Kind.PAUSE),
 
   /** A node reports that it has no hints although it has some. */
-  REAP_WITH_HINTS_OUTSTANDING("I7: .*", 3, Kind.BLINK, Kind.SLOW, Kind.PAUSE),
+  REAP_WITH_HINTS_OUTSTANDING("I7: .*", 1, Kind.BLINK, Kind.SLOW, Kind.PAUSE),
 
   /** A tombstone is reaped without confirmation from the replicas. */
-  REAP_UNCONFIRMED("I7: .*", 4),
+  REAP_UNCONFIRMED("I7: .*", 2),
 
   /** No node stores hints. */
-  NO_FALLBACKS("I3: .*", 6),
+  NO_FALLBACKS("I3: .*", 20),
 
   /** A merge of a value and a concurrent delete keeps only the value. */
   MERGE_DROPS_A_TOMBSTONE("I[12]: .*", 1),
@@ -35,34 +35,34 @@ enum PlantedFault {
   BLIND_WRITE_COVERS_A_TOMBSTONE_BESIDE_A_VALUE("I2: .*", 1),
 
   /** A read repair omits a sibling. */
-  READ_DROPS_A_SIBLING("I[12]: .*", 1, Kind.STORM, Kind.BLINK, Kind.ALONE),
+  READ_DROPS_A_SIBLING("I[12]: .*", 15, Kind.STORM, Kind.BLINK, Kind.ALONE),
 
   /** The "not found" of a node with a new disk counts before it is repaired. */
   WIPED_REPLICA_IS_VERIFIED("a read with R \\+ W > N misses .*", 5, Kind.WIPE),
 
   /** A node follows every jump of the machine's clock. */
-  FOLLOW_MACHINE_CLOCK("I1: a value is deleted .* before it expires", 1, Kind.JUMP),
+  FOLLOW_MACHINE_CLOCK("I1: a value is deleted .* before it expires", 2, Kind.JUMP),
 
   /** A node does not look for missing members at its seeds. */
   ASK_NO_SEEDS("I4: .*", 1, Kind.MOVE),
 
   /** A node continues with a disk from before a tombstone was reaped. */
-  OUTDATED_DISK_COUNTS("I7: .*", 1, Kind.OLD_DISK),
+  OUTDATED_DISK_COUNTS("I7: .*", 11, Kind.OLD_DISK),
 
   /** A request fails instead of asking nodes that seem to be down. */
   IGNORE_SUSPECTED_NODES("a read fails although .*", 1, Kind.BLINK),
 
   /** After a lower {@code n_val}, deletes and reaping ignore the former replicas of a key. */
-  IGNORE_FORMER_REPLICAS("I7: .*", 1, Kind.BLINK),
+  IGNORE_FORMER_REPLICAS("I7: .*", 3, Kind.BLINK),
 
   /** An increment is sent to the next coordinator after a timeout. */
-  REPEAT_INCREMENTS("I8: .* has an increment that was applied before", 1),
+  REPEAT_INCREMENTS("I8: .* has an increment that was applied before", 4),
 
   /** The replica that runs a copy of a request gives it a time and a name of its own. */
   EACH_COPY_HAS_ITS_OWN_IDENTITY("I8: .*", 1),
 
   /** A key counts as deleted only if each of its siblings is. */
-  CHECK_DELETED_SIBLINGS_SEPARATELY("I7: a tombstone is never reaped", 1);
+  CHECK_DELETED_SIBLINGS_SEPARATELY("I7: a tombstone is never reaped", 21);
 
   private static final int MAX_SEEDS = 1_500;
 
