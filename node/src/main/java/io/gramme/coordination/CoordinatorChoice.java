@@ -10,6 +10,11 @@ public final class CoordinatorChoice {
 
   private CoordinatorChoice() {}
 
+  /** The candidates of a forwarded write: it is never forwarded twice. */
+  static List<NodeId> ofForwarded(WritePlan plan, NodeId self) {
+    return plan.names(self) ? List.of(self) : List.of();
+  }
+
   /** The candidates without a preference for a zone. */
   public static List<NodeId> candidates(
       WritePlan plan, NodeId self, String fastest, Set<NodeId> reachable) {

@@ -138,7 +138,7 @@ public final class RunningRequests<A> {
     boolean isFromEarlierVersion = write.plan().identity().isNone();
     admit(
         isFromEarlierVersion ? clocks.identities().identify(write.plan()) : write.plan(),
-        write.plan().names(self) ? List.of(self) : List.of(),
+        CoordinatorChoice.ofForwarded(write.plan(), self),
         RequestTimeouts.ofForwarded(write.deadlineMillis(), adaptiveTimeout.current(), nowMillis()),
         Trace.NONE,
         outcome -> {

@@ -10,7 +10,6 @@ import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
-import io.gramme.causality.VersionVector;
 import io.gramme.model.Durability;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
@@ -29,9 +28,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Reads and writes of one key on three to six nodes, with the real rounds, record rules and hints.
@@ -39,7 +36,7 @@ import java.util.function.Consumer;
  * replicas and hint buffers reject requests, timeouts pass at any time, and nodes restart with
  * their disks but without their requests.
  */
-final class CoordinationSimulation {
+final class CoordinationSimulation extends RoundSimulation {
 
   static final Key CART = Key.of("carts", "ann");
   static final RecordRules RULES = new RecordRules(50, 20, 1 << 20);
@@ -57,9 +54,6 @@ final class CoordinationSimulation {
     Reason.DEADLINE_PASSED
   };
 
-  /** An event at a node. It is lost if the node is down by then. */
-  private record Message(NodeId at, boolean isLocal, Runnable effect) {}
-
   /** The record on one disk, and the durability of each version. */
   static final class Replica {
     LocalRecord record = LocalRecord.NONE;
@@ -67,14 +61,6 @@ final class CoordinationSimulation {
     long clock;
   }
 
-  /**
-   * Identifies a hint.
-   *
-   * @param isCounted whether a fallback stores it; a local hint does not count toward the quorum
-   */
-  record HintName(NodeId node, NodeId primary, boolean isCounted) {}
-
-  final Random random;
   final List<NodeId> nodes = new ArrayList<>();
   final List<NodeId> primaries;
   final List<NodeId> fallbacks;
@@ -89,17 +75,9 @@ final class CoordinationSimulation {
   final Reconciliation reconciliation;
   final int readQuorum;
   final int writeQuorum;
-  final List<Version> acknowledged = new ArrayList<>();
-  final List<SimulatedWrite> writes = new ArrayList<>();
-  final List<SimulatedRead> reads = new ArrayList<>();
-  final List<String> log = new ArrayList<>();
-
-  private final Set<NodeId> down = new HashSet<>();
-  private final List<Message> inFlight = new ArrayList<>();
-  private final List<VersionVector> contexts = new ArrayList<>(List.of(VersionVector.EMPTY));
 
   CoordinationSimulation(long seed) {
-    random = new Random(seed);
+    super(seed);
     int count = 3 + random.nextInt(4);
     for (String name : List.of("ann", "bob", "cat", "dan", "eve", "fay").subList(0, count)) {
       NodeId node = new NodeId(name);
@@ -123,20 +101,20 @@ final class CoordinationSimulation {
       int chance = random.nextInt(24);
       if (chance < 3) write();
       else if (chance < 5) read();
-      else if (chance == 5) stop(any(nodes));
+      else if (chance == 5) crash(any(nodes));
       else if (chance == 6) restart(any(nodes));
       else if (chance == 7) markUnreachable(any(nodes), any(nodes));
       else if (chance < 10) letSomeTimePass();
-      else deliverAny();
+      else network.deliverAny();
     }
     for (int i = 0; i < MAX_TICKS; i++) {
-      while (!inFlight.isEmpty()) deliverAny();
+      network.deliverAll();
       List.copyOf(writes).forEach(write -> timePasses(write, random.nextInt(3) == 0));
       reads.forEach(SimulatedRead::onTimeout);
     }
     List.copyOf(writes).forEach(SimulatedWrite::onDeadline);
     for (int i = 0; i < MAX_TICKS; i++) {
-      while (!inFlight.isEmpty()) deliverAny();
+      network.deliverAll();
       List.copyOf(writes).forEach(SimulatedWrite::onTimeout);
     }
     reads.forEach(SimulatedRead::onDeadline);
@@ -153,25 +131,15 @@ final class CoordinationSimulation {
     else write.onTimeout();
   }
 
-  /** Whether only primaries serve requests, so that R and W overlap. */
-  boolean isStrict() {
-    return fallbacks.isEmpty();
-  }
-
   private void write() {
     NodeId primary = any(nodes);
-    if (down.contains(primary)) return;
-    SimulatedWrite write = new SimulatedWrite(this, primary, false, (outcome, version) -> {});
-    writes.add(write);
-    String fastest = random.nextInt(3) == 0 ? any(primaries).value() : "";
-    WritePlan plan = plan();
-    write.begin(
-        plan, CoordinatorChoice.candidates(plan, primary, fastest, Set.of(), reach(primary)));
+    if (network.down().contains(primary)) return;
+    write(primary, plan(), random.nextInt(3) == 0 ? any(primaries).value() : "");
   }
 
   private void read() {
     NodeId primary = any(nodes);
-    if (down.contains(primary)) return;
+    if (network.down().contains(primary)) return;
     ReadPlan plan =
         new ReadPlan(
             CART,
@@ -182,9 +150,7 @@ final class CoordinationSimulation {
             policy(),
             random.nextBoolean(),
             false);
-    SimulatedRead read = new SimulatedRead(this, primary, plan);
-    reads.add(read);
-    read.begin();
+    new SimulatedRead(this, primary, plan).begin();
   }
 
   private WritePlan plan() {
@@ -211,18 +177,18 @@ final class CoordinationSimulation {
     return 1 + random.nextInt(primaries.size());
   }
 
-  private void stop(NodeId node) {
-    if (down.size() + 1 == nodes.size() || !down.add(node)) return;
+  private void crash(NodeId node) {
+    if (network.down().size() + 1 == nodes.size() || network.down().contains(node)) return;
     log.add(node + " stops");
-    writes.stream().filter(each -> each.primary.equals(node)).forEach(SimulatedWrite::stop);
-    reads.stream().filter(each -> each.coordinator.equals(node)).forEach(SimulatedRead::stop);
+    stop(node);
     for (NodeId other : nodes) {
       if (random.nextBoolean()) markUnreachable(other, node);
     }
   }
 
   private void restart(NodeId node) {
-    if (down.remove(node)) log.add(node + " is back");
+    if (network.down().contains(node)) log.add(node + " is back");
+    network.start(node);
     for (NodeId other : nodes) {
       Set<NodeId> more = new HashSet<>(reach(other).reachable());
       more.add(node);
@@ -230,7 +196,7 @@ final class CoordinationSimulation {
     }
   }
 
-  /** The nodes that a node may ask. */
+  @Override
   Reach reach(NodeId node) {
     return reach.get(node);
   }
@@ -245,42 +211,68 @@ final class CoordinationSimulation {
     }
     reach.put(of, before.without(about));
     log.add(of + " has lost " + about);
-    List.copyOf(writes).stream()
-        .filter(it -> it.primary.equals(of))
-        .forEach(it -> it.onLost(about));
-    reads.stream().filter(it -> it.coordinator.equals(of)).forEach(it -> it.onLost(about));
+    writesAt(of).forEach(it -> it.onLost(about));
+    readsAt(of).forEach(it -> it.onLost(about));
   }
 
   private void suspect(NodeId of, NodeId about) {
     reach.put(of, reach(of).suspecting(about));
     log.add(of + " suspects " + about);
-    List.copyOf(writes).stream()
-        .filter(it -> it.primary.equals(of))
-        .forEach(it -> it.onSuspected(about));
-    reads.stream().filter(it -> it.coordinator.equals(of)).forEach(it -> it.onSuspected(about));
+    writesAt(of).forEach(it -> it.onSuspected(about));
+    readsAt(of).forEach(it -> it.onSuspected(about));
   }
 
-  /**
-   * Schedules an event at another node. Events within a node happen exactly once, unless the node
-   * stops.
-   */
-  void send(NodeId from, NodeId to, Runnable effect) {
-    inFlight.add(new Message(to, from.equals(to), effect));
+  @Override
+  RecordRules rules() {
+    return RULES;
   }
 
-  private void deliverAny() {
-    if (inFlight.isEmpty()) return;
-    Message next = inFlight.remove(random.nextInt(inFlight.size()));
-    if (down.contains(next.at()) || !next.isLocal() && random.nextInt(10) == 0) return;
-    next.effect().run();
-    if (!next.isLocal() && random.nextInt(10) == 0) inFlight.add(next);
+  @Override
+  boolean isFenced(NodeId node, long stamp) {
+    return false;
   }
 
-  Replica hint(NodeId node, NodeId primary, boolean isCounted) {
-    return hints.computeIfAbsent(new HintName(node, primary, isCounted), name -> new Replica());
+  @Override
+  Siblings storedAt(NodeId node) {
+    return disks.get(node).record.siblings();
   }
 
-  /** The versions of all hints on a node, as a read of a fallback returns them. */
+  @Override
+  boolean isVerified(NodeId node) {
+    return !unverified.contains(node);
+  }
+
+  @Override
+  void createVersion(NodeId node, WritePlan plan, Durability durability, Response response) {
+    store(disks.get(node), createVersion(disks.get(node), plan), durability, response);
+  }
+
+  @Override
+  void createHintedVersion(
+      HintName name, WritePlan plan, Durability durability, Response response) {
+    store(hint(name), createVersion(hint(name), plan), durability, response);
+  }
+
+  @Override
+  void merge(NodeId node, Siblings siblings, Durability durability, Response response) {
+    store(disks.get(node), merge(disks.get(node), siblings), durability, response);
+  }
+
+  @Override
+  void storeHint(HintName name, Siblings siblings, Durability durability, Response response) {
+    store(hint(name), merge(hint(name), siblings), durability, response);
+  }
+
+  @Override
+  void requireRepair(NodeId primary) {
+    requiredRepairs.add(primary);
+  }
+
+  private Replica hint(HintName name) {
+    return hints.computeIfAbsent(name, any -> new Replica());
+  }
+
+  @Override
   Siblings hintsAt(NodeId node) {
     Siblings all = Siblings.NONE;
     for (var each : hints.entrySet()) {
@@ -292,42 +284,36 @@ final class CoordinationSimulation {
   }
 
   /** Stores the result of a decision, or rejects it at random. */
-  void store(
-      Replica replica,
-      RecordRules.Change change,
-      Durability durability,
-      Consumer<LocalRecord> done,
-      Consumer<Reason> refused) {
+  private void store(
+      Replica replica, RecordRules.Change change, Durability durability, Response response) {
     if (change instanceof RecordRules.Change.Refuse refuse) {
-      refused.accept(refuse.why());
+      response.refused().accept(refuse.why());
     } else if (random.nextInt(10) == 0) {
-      refused.accept(REFUSALS[random.nextInt(REFUSALS.length)]);
+      response.refused().accept(REFUSALS[random.nextInt(REFUSALS.length)]);
     } else {
       replica.record = ((RecordRules.Change.Store) change).record();
       for (Version version : replica.record.siblings().versions()) {
         replica.kept.merge(version.dot(), durability, (a, b) -> a.compareTo(b) > 0 ? a : b);
       }
-      done.accept(replica.record);
+      response.stored().accept(replica.record);
     }
   }
 
-  RecordRules.Change createVersion(Replica replica, WritePlan plan) {
+  /** Each version is a write of its own here. The cluster simulation checks copies of requests. */
+  private RecordRules.Change createVersion(Replica replica, WritePlan plan) {
     replica.clock += 1 + random.nextInt(5);
+    HybridTime stored = replica.record.siblings().latestTime();
+    HybridTime time = HybridTime.ofMillis(replica.clock).atLeastAfter(stored);
     return RULES.createVersion(
         replica.record,
         plan.seen(),
         plan.payload(),
         plan.policy(),
-        new RecordRules.VersionSource(
-            Identities.at(HybridTime.ofMillis(replica.clock)), replica.clock, 1, random::nextLong));
+        new RecordRules.VersionSource(Identities.at(time), replica.clock, 1, random::nextLong));
   }
 
-  RecordRules.Change merge(Replica replica, Siblings siblings) {
+  private RecordRules.Change merge(Replica replica, Siblings siblings) {
     return RULES.merge(replica.record, siblings, policy(), MergeCause.WRITE);
-  }
-
-  void merge(VersionVector context) {
-    contexts.add(context);
   }
 
   /** Whether a primary has the version, a hint for it exists, or a range repair is recorded. */
@@ -359,7 +345,9 @@ final class CoordinationSimulation {
   }
 
   /** Counts each slot once, by its primary or by a hint on another node. */
-  void checkAcknowledged(WritePlan plan, Version version) {
+  @Override
+  void checkAcknowledged(WritePlan plan, Version version, Siblings returned) {
+    assertThat(contains(returned, version)).isTrue();
     for (Need need : plan.needs()) {
       long count =
           primaries.stream().filter(primary -> counts(plan, need, primary, version)).count();
@@ -386,7 +374,11 @@ final class CoordinationSimulation {
     return replica.kept.values().stream().anyMatch(kept -> kept.compareTo(least) >= 0);
   }
 
-  <T> T any(List<T> all) {
-    return all.get(random.nextInt(all.size()));
+  /** R and W overlap if only primaries serve requests. */
+  @Override
+  void checkRead(ReadPlan plan, Siblings read, List<Version> earlier) {
+    if (!fallbacks.isEmpty()) return;
+    for (Version version : earlier)
+      assertThat(contains(read, version)).as("%s is read after %s", version.dot(), log).isTrue();
   }
 }

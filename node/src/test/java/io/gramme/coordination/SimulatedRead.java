@@ -12,19 +12,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** A real {@link ReadRound} on a node of a {@link CoordinationSimulation}. */
+/** A real {@link ReadRound} on a node of a {@link RoundSimulation}. */
 final class SimulatedRead implements ReadEffect.Shell {
 
   final NodeId coordinator;
   final List<ReadOutcome> outcomes = new ArrayList<>();
 
-  private final CoordinationSimulation simulation;
+  private final RoundSimulation simulation;
   private final ReadPlan plan;
   private final List<Version> expectedVersions;
+
+  /** The replicas that were unverified when they responded. */
+  private final List<NodeId> unverified = new ArrayList<>();
+
   private ReadRound round;
   private boolean isStopped;
 
-  SimulatedRead(CoordinationSimulation simulation, NodeId coordinator, ReadPlan plan) {
+  SimulatedRead(RoundSimulation simulation, NodeId coordinator, ReadPlan plan) {
     this.simulation = simulation;
     this.coordinator = coordinator;
     this.plan = plan;
@@ -32,6 +36,7 @@ final class SimulatedRead implements ReadEffect.Shell {
   }
 
   void begin() {
+    simulation.reads.add(this);
     apply(
         simulation.random.nextBoolean()
             ? ReadRound.beginWithDigests(plan, simulation.reach(coordinator))
@@ -70,39 +75,33 @@ final class SimulatedRead implements ReadEffect.Shell {
 
   @Override
   public void ask(NodeId primary) {
-    boolean isVerified = !simulation.unverified.contains(primary);
-    ask(primary, () -> simulation.disks.get(primary).record.siblings(), isVerified);
+    ask(primary, false);
   }
 
   /** Some values are small and are returned without a digest. */
   @Override
   public void askForDigest(NodeId primary) {
-    if (simulation.random.nextInt(4) == 0) {
-      ask(primary);
-      return;
-    }
-    simulation.send(
-        coordinator,
-        primary,
-        () -> {
-          Siblings found = simulation.disks.get(primary).record.siblings();
-          boolean isVerified = !simulation.unverified.contains(primary);
-          simulation.send(primary, coordinator, () -> onAnswer(primary, found, isVerified));
-        });
+    ask(primary, simulation.random.nextInt(4) > 0);
+  }
+
+  private void ask(NodeId primary, boolean isLarge) {
+    simulation.network.send(coordinator, primary, false, () -> respond(primary, isLarge));
+  }
+
+  private void respond(NodeId primary, boolean isLarge) {
+    Siblings found = simulation.storedAt(primary);
+    boolean isVerified = simulation.isVerified(primary);
+    if (!isVerified) unverified.add(primary);
+    if (isFenced(primary)) input(primary, () -> round.onRingChanged(primary));
+    else if (isLarge && !found.isEmpty())
+      input(primary, () -> round.onDigest(primary, VnodeProtocol.DigestRead.of(plan.key(), found)));
+    else input(primary, () -> round.onAnswer(primary, found, isVerified));
   }
 
   @Override
   public void askSuspected(NodeId primary) {
     assertThat(plan.primaries()).contains(primary);
     askForDigest(primary);
-  }
-
-  private void onAnswer(NodeId primary, Siblings found, boolean isVerified) {
-    if (isStopped) return;
-    apply(
-        found.isEmpty()
-            ? round.onAnswer(primary, found, isVerified)
-            : round.onDigest(primary, VnodeProtocol.DigestRead.of(plan.key(), found)));
   }
 
   @Override
@@ -113,27 +112,27 @@ final class SimulatedRead implements ReadEffect.Shell {
   @Override
   public void askFallback(NodeId fallback) {
     assertThat(plan.fallbacks()).contains(fallback);
-    ask(fallback, () -> simulation.hintsAt(fallback), false);
+    simulation.network.send(
+        coordinator,
+        fallback,
+        () -> {
+          Siblings found = simulation.hintsAt(fallback);
+          input(fallback, () -> round.onAnswer(fallback, found, false));
+        });
   }
 
-  private void ask(NodeId node, Supplier<Siblings> held, boolean isVerified) {
-    simulation.send(
+  private void input(NodeId from, Supplier<Step<ReadRound, ReadEffect>> step) {
+    simulation.network.send(
+        from,
         coordinator,
-        node,
         () -> {
-          Siblings found = held.get();
-          simulation.send(
-              node,
-              coordinator,
-              () -> {
-                if (!isStopped) apply(round.onAnswer(node, found, isVerified));
-              });
+          if (!isStopped) apply(step.get());
         });
   }
 
   @Override
   public void ignoreNotFound(NodeId primary) {
-    assertThat(simulation.unverified).contains(primary);
+    assertThat(unverified).contains(primary);
   }
 
   @Override
@@ -142,29 +141,24 @@ final class SimulatedRead implements ReadEffect.Shell {
     assertThat(outcomes).as("answers to one client").hasSize(1);
     if (outcome instanceof ReadOutcome.Refused) return;
     Siblings read = outcome instanceof ReadOutcome.Found found ? found.siblings() : Siblings.NONE;
-    if (outcome instanceof ReadOutcome.Found found) simulation.merge(found.context().seen());
-    if (!simulation.isStrict()) return;
-    for (Version version : expectedVersions) {
-      assertThat(simulation.contains(read, version))
-          .as("%s is read after %s", version.dot(), simulation.log)
-          .isTrue();
-    }
+    if (outcome instanceof ReadOutcome.Found found) simulation.contexts.add(found.context().seen());
+    simulation.checkRead(plan, read, expectedVersions);
   }
 
   @Override
   public void repair(NodeId primary, Siblings siblings, boolean isLate) {
     assertThat(plan.primaries()).as("repaired node").contains(primary);
-    simulation.send(
+    simulation.network.send(
         coordinator,
         primary,
+        false,
         () -> {
-          CoordinationSimulation.Replica replica = simulation.disks.get(primary);
-          simulation.store(
-              replica,
-              simulation.merge(replica, siblings),
-              Durability.OS,
-              stored -> {},
-              refused -> {});
+          if (!isFenced(primary))
+            simulation.merge(primary, siblings, Durability.OS, RoundSimulation.Response.IGNORED);
         });
+  }
+
+  private boolean isFenced(NodeId primary) {
+    return simulation.isFenced(primary, plan.replicas().stamp());
   }
 }

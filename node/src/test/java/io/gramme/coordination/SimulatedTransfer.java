@@ -74,14 +74,14 @@ final class SimulatedTransfer {
   private void compareWith(NodeId id) {
     Node other = simulation.node(id);
     Phase asked = phase;
-    simulation.send(
-        node,
-        other,
+    simulation.network.send(
+        node.id,
+        other.id,
         () -> {
           Siblings found = other.record.siblings();
-          simulation.send(
-              other,
-              node,
+          simulation.network.send(
+              other.id,
+              node.id,
               () -> {
                 TransferSimulation.merge(node, found);
                 if (phase == asked && life == node.life) done.add(id);
@@ -101,14 +101,14 @@ final class SimulatedTransfer {
   private void fence(NodeId id) {
     Node other = simulation.node(id);
     long stamp = node.ring.stamp(simulation.partition);
-    simulation.send(
-        node,
-        other,
+    simulation.network.send(
+        node.id,
+        other.id,
         () -> {
           if (!other.fences.raise(simulation.partition, stamp)) return;
-          simulation.send(
-              other,
-              node,
+          simulation.network.send(
+              other.id,
+              node.id,
               () -> {
                 if (phase == Phase.FENCING && life == node.life) done.add(id);
               });

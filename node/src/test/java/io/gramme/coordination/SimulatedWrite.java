@@ -7,14 +7,18 @@ import io.gramme.causality.LocalRecord;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.WriteIdentity;
+import io.gramme.coordination.RoundSimulation.HintName;
+import io.gramme.coordination.RoundSimulation.Response;
 import io.gramme.machine.Step;
 import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
+import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** A real {@link WriteRound} on a node of a {@link CoordinationSimulation}. */
+/** A real {@link WriteRound} on a node of a {@link RoundSimulation}. */
 final class SimulatedWrite implements WriteEffect.Shell {
 
   /** Receives the outcome of a forwarded write. */
@@ -22,13 +26,18 @@ final class SimulatedWrite implements WriteEffect.Shell {
     void onAnswer(WriteOutcome outcome, Optional<Version> version);
   }
 
-  final NodeId primary;
+  final NodeId coordinator;
   final List<WriteOutcome> outcomes = new ArrayList<>();
   final List<NodeId> attempted = new ArrayList<>();
 
-  private final CoordinationSimulation simulation;
+  private final RoundSimulation simulation;
+  private final WritePlan plan;
+  private final List<NodeId> candidates;
   private final boolean isForwarded;
   private final Callback callback;
+
+  /** Whether the versions take long to reach the other replicas. */
+  private final boolean isSlow;
 
   /** The version that this node created and its round replicates. */
   Optional<Version> replicated = Optional.empty();
@@ -38,23 +47,28 @@ final class SimulatedWrite implements WriteEffect.Shell {
   /** The version of the coordinator whose response is being processed. */
   private Optional<Version> createdByOther = Optional.empty();
 
-  private WritePlan plan;
-  private List<NodeId> candidates;
   private WriteRound round;
   private boolean isStopped;
 
   SimulatedWrite(
-      CoordinationSimulation simulation, NodeId primary, boolean isForwarded, Callback callback) {
+      RoundSimulation simulation,
+      NodeId coordinator,
+      WritePlan plan,
+      List<NodeId> candidates,
+      Callback callback,
+      boolean isForwarded) {
     this.simulation = simulation;
-    this.primary = primary;
-    this.isForwarded = isForwarded;
+    this.coordinator = coordinator;
+    this.plan = plan;
+    this.candidates = candidates;
     this.callback = callback;
+    this.isForwarded = isForwarded;
+    this.isSlow = simulation.random.nextInt(3) == 0;
   }
 
-  void begin(WritePlan writePlan, List<NodeId> possible) {
-    plan = writePlan;
-    candidates = possible;
-    apply(WriteRound.begin(plan, primary, CoordinationSimulation.RULES, candidates));
+  void begin() {
+    simulation.writes.add(this);
+    apply(WriteRound.begin(plan, coordinator, simulation.rules(), candidates));
   }
 
   /** The node has stopped, so its client receives no response. */
@@ -92,9 +106,9 @@ final class SimulatedWrite implements WriteEffect.Shell {
   }
 
   private void input(NodeId from, Runnable input) {
-    simulation.send(
+    simulation.network.send(
         from,
-        primary,
+        coordinator,
         () -> {
           if (!isStopped) input.run();
         });
@@ -109,68 +123,62 @@ final class SimulatedWrite implements WriteEffect.Shell {
   public void forward(NodeId to) {
     assertThat(isForwarded).as("a write is forwarded at most once").isFalse();
     attempted.add(to);
-    simulation.send(primary, to, () -> arrive(to));
+    simulation.network.send(coordinator, to, () -> arrive(to));
   }
 
   private void arrive(NodeId there) {
-    SimulatedWrite remote =
-        new SimulatedWrite(
-            simulation,
-            there,
-            true,
-            (outcome, onCreated) ->
-                input(
-                    there,
-                    () -> {
-                      createdByOther = onCreated;
-                      apply(round.onForwardAnswered(there, outcome));
-                      createdByOther = Optional.empty();
-                    }));
-    simulation.writes.add(remote);
-    remote.begin(plan, plan.names(there) ? List.of(there) : List.of());
+    Callback answer =
+        (outcome, theirs) -> input(there, () -> onForwardAnswered(there, outcome, theirs));
+    List<NodeId> itself = CoordinatorChoice.ofForwarded(plan, there);
+    new SimulatedWrite(simulation, there, plan, itself, answer, true).begin();
+  }
+
+  private void onForwardAnswered(NodeId from, WriteOutcome outcome, Optional<Version> theirs) {
+    createdByOther = theirs;
+    apply(round.onForwardAnswered(from, outcome));
+    createdByOther = Optional.empty();
   }
 
   @Override
   public void createVersion(Durability durability) {
-    createVersion(simulation.disks.get(primary), durability);
+    attempted.add(coordinator);
+    var response = new Response(this::onCreated, refusedBy(coordinator));
+    ask(
+        coordinator,
+        false,
+        response,
+        () -> simulation.createVersion(coordinator, plan, durability, response));
   }
 
   @Override
   public void createHintedVersion(NodeId absent, Durability durability) {
-    assertThat(plan.fallbacks()).as("node that creates a hinted version").contains(primary);
-    createVersion(simulation.hint(primary, absent, true), durability);
-  }
-
-  private void createVersion(CoordinationSimulation.Replica where, Durability durability) {
-    attempted.add(primary);
-    simulation.send(
-        primary,
-        primary,
-        () ->
-            simulation.store(
-                where,
-                simulation.createVersion(where, plan),
-                durability,
-                this::onCreated,
-                why -> input(primary, () -> apply(round.onRefused(primary, why)))));
+    assertThat(plan.fallbacks()).as("node that creates a hinted version").contains(coordinator);
+    attempted.add(coordinator);
+    var hint = new HintName(coordinator, absent, true);
+    var response = new Response(this::onCreated, refusedBy(coordinator));
+    simulation.network.send(
+        coordinator,
+        coordinator,
+        () -> simulation.createHintedVersion(hint, plan, durability, response));
   }
 
   private void onCreated(LocalRecord stored) {
     Dot dot = new Dot(stored.dots().writerId(), stored.dots().counter());
     version = stored.siblings().versions().stream().filter(v -> v.dot().equals(dot)).findFirst();
-    simulation.log.add(primary + " makes " + dot);
+    simulation.log.add(coordinator + " makes " + dot);
     input(
-        primary,
+        coordinator,
         () -> {
           if (round instanceof WriteRound.Coordinating) replicated = version;
-          apply(round.onVersionCreated(stored.siblings(), simulation.reach(primary)));
+          apply(round.onVersionCreated(stored.siblings(), simulation.reach(coordinator)));
         });
   }
 
   @Override
   public void replicate(NodeId to, Siblings siblings, Durability durability) {
-    assertThat(to).isNotEqualTo(primary);
-    store(to, simulation.disks.get(to), siblings, durability);
+    assertThat(to).isNotEqualTo(coordinator);
+    Response response = responseOf(to);
+    ask(to, isSlow, response, () -> simulation.merge(to, siblings, durability, response));
   }
 
   @Override
@@ -181,38 +189,57 @@ final class SimulatedWrite implements WriteEffect.Shell {
 
   @Override
   public void sendToLearner(NodeId learner, Siblings siblings, Durability durability) {
-    throw new AssertionError("no partition moves here");
+    assertThat(plan.replicas().learners()).contains(learner);
+    ask(
+        learner,
+        isSlow,
+        Response.IGNORED,
+        () -> simulation.merge(learner, siblings, durability, Response.IGNORED));
   }
 
   @Override
   public void sendHint(NodeId fallback, NodeId absent, Siblings siblings, Durability durability) {
     assertThat(plan.fallbacks()).as("fallback").contains(fallback).doesNotContain(absent);
-    assertThat(fallback).isNotEqualTo(primary);
-    store(fallback, simulation.hint(fallback, absent, true), siblings, durability);
+    assertThat(fallback).isNotEqualTo(coordinator);
+    storeHint(new HintName(fallback, absent, true), siblings, durability);
   }
 
   @Override
   public void storeLocalHint(NodeId absent, Siblings siblings, Durability durability) {
-    store(primary, simulation.hint(primary, absent, false), siblings, durability);
+    storeHint(new HintName(coordinator, absent, false), siblings, durability);
   }
 
-  private void store(
-      NodeId at, CoordinationSimulation.Replica where, Siblings siblings, Durability durability) {
-    simulation.send(
-        primary,
-        at,
-        () ->
-            simulation.store(
-                where,
-                simulation.merge(where, siblings),
-                durability,
-                stored -> input(at, () -> apply(round.onStored(at))),
-                why -> input(at, () -> apply(round.onRefused(at, why)))));
+  private void storeHint(HintName hint, Siblings siblings, Durability durability) {
+    simulation.network.send(
+        coordinator,
+        hint.node(),
+        () -> simulation.storeHint(hint, siblings, durability, responseOf(hint.node())));
+  }
+
+  /** Sends a request to a replica, which rejects stamps below its fence. */
+  private void ask(NodeId to, boolean isLate, Response response, Runnable admitted) {
+    simulation.network.send(
+        coordinator,
+        to,
+        isLate,
+        () -> {
+          if (simulation.isFenced(to, plan.replicas().stamp()))
+            response.refused().accept(Reason.RING_CHANGED);
+          else admitted.run();
+        });
+  }
+
+  private Response responseOf(NodeId node) {
+    return new Response(stored -> input(node, () -> apply(round.onStored(node))), refusedBy(node));
+  }
+
+  private Consumer<Reason> refusedBy(NodeId node) {
+    return why -> input(node, () -> apply(round.onRefused(node, why)));
   }
 
   @Override
   public void requireRepair(NodeId absent) {
-    simulation.requiredRepairs.add(absent);
+    simulation.requireRepair(absent);
   }
 
   /** The simulation decides when the timeout passes. */
@@ -225,12 +252,11 @@ final class SimulatedWrite implements WriteEffect.Shell {
     assertThat(outcomes).as("answers to one client").hasSize(1);
     assertThat(candidates).as("tried in order, each once").startsWith(array(attempted));
     if (outcome instanceof WriteOutcome.Written written) {
-      simulation.log.add(primary + " says written");
+      simulation.log.add(coordinator + " says written");
       Version acknowledged = createdByOther.or(() -> version).orElseThrow();
-      simulation.checkAcknowledged(plan, acknowledged);
-      assertThat(simulation.contains(written.siblings(), acknowledged)).isTrue();
+      simulation.checkAcknowledged(plan, acknowledged, written.siblings());
       if (!isForwarded) simulation.acknowledged.add(acknowledged);
-      simulation.merge(written.context().seen());
+      simulation.contexts.add(written.context().seen());
     }
     callback.onAnswer(outcome, version);
   }

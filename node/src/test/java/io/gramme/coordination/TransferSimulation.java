@@ -1,5 +1,7 @@
 package io.gramme.coordination;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.Identities;
 import io.gramme.causality.LocalRecord;
@@ -23,6 +25,7 @@ import io.gramme.ring.TransferMarks;
 import io.gramme.vnode.Fences;
 import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.VnodeProtocol.MergeCause;
+import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -30,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
@@ -44,7 +46,7 @@ import java.util.stream.LongStream;
  * move, which this simulation does not test. If a fallback replaced a replica that rejects a
  * request, the simulation would fail.
  */
-final class TransferSimulation {
+final class TransferSimulation extends RoundSimulation {
 
   /** The planted faults that the simulation must detect. */
   enum Fault {
@@ -62,9 +64,6 @@ final class TransferSimulation {
   private static final List<String> NAMES = List.of("ann", "bob", "cat", "dan", "eve", "fay");
   private static final int STEPS = 150;
   private static final int MAX_ROUNDS = 50;
-
-  /** An event at a node. An event within a node is lost if its process restarts. */
-  private record Message(Node at, boolean isLocal, int life, int notBefore, Runnable effect) {}
 
   /**
    * A membership change. All simulations share some of them, because the assignment of partitions
@@ -119,29 +118,23 @@ final class TransferSimulation {
     }
   }
 
-  final Random random;
   final Fault fault;
   final int partition;
   final Map<NodeId, Node> nodes = new LinkedHashMap<>();
-  final List<Version> acknowledged = new ArrayList<>();
   final List<String> stale = new ArrayList<>();
-  final List<MovingWrite> writes = new ArrayList<>();
-  final List<MovingRead> reads = new ArrayList<>();
 
   private final boolean isStrict;
   private final int writeQuorum;
-
-  private final List<Message> inFlight = new ArrayList<>();
-  private final List<VersionVector> contexts = new ArrayList<>(List.of(VersionVector.EMPTY));
   private final Ring before;
   private final Ring after;
-  private boolean isQuiet;
   private int now;
 
   TransferSimulation(long seed, Fault fault) {
-    random = new Random(seed);
+    super(seed);
     this.fault = fault;
     isStrict = random.nextBoolean();
+    network.setLossy(isStrict);
+    network.setMaxDelaySteps(STEPS / 2);
     writeQuorum = 1 + random.nextInt(3);
     Change change = Change.SOME.get(random.nextInt(Change.SOME.size()));
     before = change.before();
@@ -169,19 +162,20 @@ final class TransferSimulation {
     for (; now < STEPS; now++) {
       if (now == STEPS / 10) merge(any(), after);
       step();
+      network.nextStep();
     }
-    isQuiet = true;
-    now = Integer.MAX_VALUE;
+    network.setLossy(false);
+    network.setMaxDelaySteps(0);
     for (int i = 0; i < MAX_ROUNDS && !isSettledEverywhere(); i++) {
       nodes.values().forEach(from -> nodes.values().forEach(to -> merge(to, from.ring)));
       nodes.values().forEach(this::advance);
-      deliverAll();
+      network.deliverAll();
     }
-    List.copyOf(writes).forEach(MovingWrite::onDeadline);
-    reads.forEach(MovingRead::onDeadline);
-    deliverAll();
+    List.copyOf(writes).forEach(SimulatedWrite::onDeadline);
+    reads.forEach(SimulatedRead::onDeadline);
+    network.deliverAll();
     read();
-    deliverAll();
+    network.deliverAll();
     return this;
   }
 
@@ -194,7 +188,7 @@ final class TransferSimulation {
     else if (chance == 17) restart(any());
     else if (chance == 18) drop(any());
     else timePasses();
-    for (int i = random.nextInt(24); i > 0; i--) deliverAny();
+    for (int i = random.nextInt(24); i > 0; i--) network.deliverAny();
   }
 
   boolean isSettledEverywhere() {
@@ -207,8 +201,6 @@ final class TransferSimulation {
 
   private void write() {
     Node primary = any();
-    MovingWrite write = new MovingWrite(this, primary, (outcome, version) -> {});
-    writes.add(write);
     WritePlan plan =
         new WritePlan(
             CART,
@@ -222,7 +214,7 @@ final class TransferSimulation {
             POLICY,
             Durability.OS,
             0);
-    write.begin(plan, CoordinatorChoice.candidates(plan, primary.id, "", nodes.keySet()));
+    write(primary.id, plan, "");
   }
 
   /** Most writes have no context, so that lost versions stay lost. */
@@ -244,9 +236,7 @@ final class TransferSimulation {
             POLICY,
             random.nextBoolean(),
             false);
-    MovingRead read = new MovingRead(this, primary, plan);
-    reads.add(read);
-    read.begin();
+    new SimulatedRead(this, primary.id, plan).begin();
   }
 
   private ReplicaSet replicas(Node primary) {
@@ -263,7 +253,7 @@ final class TransferSimulation {
   private void gossip() {
     Ring received = any().ring;
     Node to = any();
-    if (now < to.isolatedFrom) send(any(), to, () -> merge(to, received));
+    if (now < to.isolatedFrom) network.send(any().id, to.id, () -> merge(to, received));
   }
 
   /** Merges a ring change. The node raises its fences before it uses the new ring. */
@@ -302,8 +292,8 @@ final class TransferSimulation {
     node.fences.adopt(partition, node.ring.stamp(partition));
     node.transfer = Optional.empty();
     merge(node, node.ring);
-    writes.stream().filter(write -> write.primary == node).forEach(MovingWrite::stop);
-    reads.stream().filter(read -> read.coordinator == node).forEach(MovingRead::stop);
+    stop(node.id);
+    network.start(node.id);
   }
 
   /** Deletes the record of a former replica after the partition has settled. */
@@ -318,51 +308,78 @@ final class TransferSimulation {
     if (!reads.isEmpty()) reads.get(random.nextInt(reads.size())).onTimeout();
   }
 
-  /** Schedules an event at another node. Events within a node end with its process. */
-  void send(Node from, Node to, Runnable effect) {
-    send(from, to, random.nextInt(10) == 0, effect);
+  @Override
+  RecordRules rules() {
+    return RULES;
   }
 
-  private void send(Node from, Node to, boolean isSlow, Runnable effect) {
-    int delay = isQuiet || !isSlow ? 0 : random.nextInt(STEPS / 2);
-    inFlight.add(new Message(to, from == to, to.life, now + delay, effect));
+  @Override
+  Reach reach(NodeId node) {
+    return Reach.of(nodes.keySet());
   }
 
-  private void deliverAll() {
-    while (!inFlight.isEmpty()) deliverAny();
+  @Override
+  boolean isFenced(NodeId node, long stamp) {
+    return stamp < node(node).fences.minStamp(partition);
   }
 
-  private void deliverAny() {
-    if (inFlight.isEmpty()) return;
-    int any = random.nextInt(inFlight.size());
-    if (inFlight.get(any).notBefore() > now) return;
-    Message next = inFlight.remove(any);
-    boolean isSafe = next.isLocal() || !isStrict || isQuiet;
-    if (next.isLocal() && next.life() != next.at().life) return;
-    if (!isSafe && random.nextInt(10) == 0) return;
-    next.effect().run();
-    if (!isSafe && random.nextInt(10) == 0) inFlight.add(next);
+  @Override
+  Siblings storedAt(NodeId node) {
+    return node(node).record.siblings();
   }
 
-  /** Sends a request to a replica, which rejects stamps below its fence. */
-  void ask(Node from, Node to, long stamp, Consumer<Node> admitted, Runnable moved) {
-    ask(from, to, stamp, false, admitted, moved);
+  @Override
+  boolean isVerified(NodeId node) {
+    return node(node).isVerified;
   }
 
-  /** Sends the request, possibly with a long delay. */
-  void ask(
-      Node from, Node to, long stamp, boolean isSlow, Consumer<Node> admitted, Runnable moved) {
-    send(
-        from,
-        to,
-        isSlow,
-        () -> {
-          if (stamp < to.fences.minStamp(partition)) send(to, from, moved);
-          else admitted.accept(to);
-        });
+  @Override
+  Siblings hintsAt(NodeId node) {
+    return node(node).hints;
   }
 
-  RecordRules.Change createVersion(Node node, WritePlan plan) {
+  @Override
+  void createVersion(NodeId id, WritePlan plan, Durability durability, Response response) {
+    Node node = node(id);
+    node.record = ((RecordRules.Change.Store) createVersion(node, plan)).record();
+    response.stored().accept(node.record);
+  }
+
+  /** It is requested only if no primary accepts the write, which is no fault of the ring here. */
+  @Override
+  void createHintedVersion(
+      HintName hint, WritePlan plan, Durability durability, Response response) {
+    response.refused().accept(Reason.HINTS_FULL);
+  }
+
+  @Override
+  void merge(NodeId node, Siblings siblings, Durability durability, Response response) {
+    merge(node(node), siblings);
+    response.stored().accept(node(node).record);
+  }
+
+  @Override
+  void storeHint(HintName hint, Siblings siblings, Durability durability, Response response) {
+    Node node = node(hint.node());
+    node.hints = node.hints.merge(siblings);
+    response.stored().accept(LocalRecord.NONE.merge(node.hints));
+  }
+
+  @Override
+  void requireRepair(NodeId primary) {}
+
+  @Override
+  void checkAcknowledged(WritePlan plan, Version version, Siblings returned) {
+    assertThat(contains(returned, version)).isTrue();
+  }
+
+  @Override
+  void checkRead(ReadPlan plan, Siblings read, List<Version> earlier) {
+    for (Version version : earlier)
+      if (!contains(read, version)) stale.add(plan.replicas() + " misses " + version.dot());
+  }
+
+  private RecordRules.Change createVersion(Node node, WritePlan plan) {
     node.clock += 1 + random.nextInt(5);
     return RULES.createVersion(
         node.record,
@@ -371,11 +388,6 @@ final class TransferSimulation {
         POLICY,
         new RecordRules.VersionSource(
             Identities.at(HybridTime.ofMillis(node.clock)), node.clock, 1, random::nextLong));
-  }
-
-  /** Adds the context of an acknowledged write. */
-  void merge(VersionVector context) {
-    contexts.add(context);
   }
 
   static void merge(Node node, Siblings siblings) {

@@ -24,8 +24,9 @@ class TransferSimulationProperties {
     TransferSimulation simulation = new TransferSimulation(seed, Fault.NONE).execute();
     assertThat(simulation.stale).isEmpty();
     assertThat(simulation.isSettledEverywhere()).isTrue();
-    assertThat(simulation.reads.get(simulation.reads.size() - 1).outcome)
-        .hasValueSatisfying(last -> assertThat(last).isNotInstanceOf(ReadOutcome.Refused.class));
+    assertThat(simulation.reads.get(simulation.reads.size() - 1).outcomes)
+        .singleElement()
+        .isNotInstanceOf(ReadOutcome.Refused.class);
   }
 
   /** Shows that the simulation detects faults. */
@@ -46,12 +47,12 @@ class TransferSimulationProperties {
     for (long seed = 0; seed < 200; seed++) {
       TransferSimulation simulation = new TransferSimulation(seed, Fault.NONE).execute();
       written += simulation.acknowledged.size();
-      for (MovingRead read : simulation.reads) {
-        if (read.outcome.filter(ReadOutcome.Found.class::isInstance).isPresent()) found++;
-        if (read.outcome.filter(MOVED_READ::equals).isPresent()) readsMoved++;
+      for (SimulatedRead read : simulation.reads) {
+        if (read.outcomes.stream().anyMatch(ReadOutcome.Found.class::isInstance)) found++;
+        if (read.outcomes.contains(MOVED_READ)) readsMoved++;
       }
-      for (MovingWrite write : simulation.writes) {
-        if (write.outcome.filter(MOVED_WRITE::equals).isPresent()) writesMoved++;
+      for (SimulatedWrite write : simulation.writes) {
+        if (write.outcomes.contains(MOVED_WRITE)) writesMoved++;
       }
     }
     assertThat(written).isGreaterThan(500);

@@ -57,9 +57,9 @@ class WriteRoundSimulationProperties {
         if (read.outcomes.stream().anyMatch(ReadOutcome.Found.class::isInstance)) found++;
       }
       for (SimulatedWrite write : simulation.writes) {
-        if (!write.attempted.isEmpty() && !write.attempted.get(0).equals(write.primary))
+        if (!write.attempted.isEmpty() && !write.attempted.get(0).equals(write.coordinator))
           forwarded++;
-        if (write.replicated.isPresent() && simulation.fallbacks.contains(write.primary))
+        if (write.replicated.isPresent() && simulation.fallbacks.contains(write.coordinator))
           madeByFallbacks++;
       }
       hinted += simulation.hints.size();
