@@ -226,7 +226,7 @@ public final class AccessService implements Access {
   private CompletionStage<AdminResult> change(
       AccessChange change, ChangeId sent, SortedMap<String, Object> success) {
     ChangeId id = success.containsKey(SECRET) ? ChangeId.NONE : sent;
-    Deadline deadline = Deadline.after(TIMEOUT);
+    Deadline deadline = Deadline.after(TIMEOUT, System::nanoTime);
     return AskPattern.<AccessKeeper.Change, CatalogKeeper.Outcome>ask(
             keeper,
             replyTo -> new AccessKeeper.Change(change, id, deadline, replyTo),

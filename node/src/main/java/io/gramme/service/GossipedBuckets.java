@@ -91,7 +91,7 @@ public final class GossipedBuckets implements Buckets {
 
   private CompletionStage<Changed> ask(
       BiFunction<Deadline, ActorRef<CatalogKeeper.Outcome>, BucketKeeper.Command> command) {
-    Deadline deadline = Deadline.after(TIMEOUT);
+    Deadline deadline = Deadline.after(TIMEOUT, System::nanoTime);
     return AskPattern.<BucketKeeper.Command, CatalogKeeper.Outcome>ask(
             keeper, replyTo -> command.apply(deadline, replyTo), TIMEOUT, scheduler)
         .handle(

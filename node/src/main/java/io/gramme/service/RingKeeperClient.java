@@ -42,7 +42,7 @@ record RingKeeperClient(ActorRef<RingProtocol.Command> keeper, Scheduler schedul
   /** Sends a command that must not begin after this client has stopped waiting. */
   CompletionStage<Reply> order(
       BiFunction<Deadline, ActorRef<RingProtocol.Outcome>, RingProtocol.Order> order) {
-    Deadline deadline = Deadline.after(TIMEOUT);
+    Deadline deadline = Deadline.after(TIMEOUT, System::nanoTime);
     return ask(replyTo -> order.apply(deadline, replyTo));
   }
 

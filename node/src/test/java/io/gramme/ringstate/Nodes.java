@@ -6,7 +6,6 @@ import io.gramme.model.Deadline;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.ring.RingVersion;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,9 +20,9 @@ public final class Nodes {
   static final List<NodeId> ALL = List.of(ANN, BOB, CAT, DAN, EVE);
 
   /** A deadline that no test reaches, and one that has passed. */
-  public static final Deadline LATER = Deadline.after(Duration.ofDays(1));
+  public static final Deadline LATER = new Deadline(1, () -> 0);
 
-  public static final Deadline PASSED = Deadline.after(Duration.ZERO);
+  public static final Deadline PASSED = new Deadline(1, () -> 1);
 
   private Nodes() {}
 
