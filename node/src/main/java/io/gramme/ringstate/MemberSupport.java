@@ -2,11 +2,13 @@ package io.gramme.ringstate;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.ProbeAnswer;
 import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import io.gramme.ring.RingId;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Set;
@@ -102,6 +104,18 @@ public record MemberSupport(SortedMap<NodeId, Entry> entries) {
                 ? entries.get(node).features().contains(feature.text())
                 : isInUse);
     return lacking;
+  }
+
+  /**
+   * Whether the ring rejects a node, because it lacked a required feature at its last start.
+   *
+   * @param ours the formats of the ring
+   */
+  public boolean staysOut(NodeId node, FormatVersions ours) {
+    Entry entry = entries.get(node);
+    return entry != null
+        && Arrays.stream(Feature.values())
+            .anyMatch(each -> ours.requires(each) && !entry.features().contains(each.text()));
   }
 
   /** Equal values have equal digests; different ones almost never. The empty value has 0. */

@@ -135,7 +135,8 @@ public final class NodeView {
 
   /**
    * The other members that prevent the use of a feature, reachable or not. The latest answers to
-   * probes count before the journal has stored them.
+   * probes count before the journal has stored them. A member that stays out prevents only the
+   * first use.
    *
    * @param isInUse whether the ring uses the feature already
    */
@@ -143,10 +144,10 @@ public final class NodeView {
     Set<NodeId> others = new HashSet<>(ring().map(Ring::participants).orElse(Set.of()));
     self().map(ProbeAnswer::id).ifPresent(others::remove);
     RingState stored = state();
-    return stored
-        .support()
-        .merge(MemberSupport.of(probeAnswers.values(), stored.root()))
-        .lacking(feature, others, isInUse);
+    MemberSupport support =
+        stored.support().merge(MemberSupport.of(probeAnswers.values(), stored.root()));
+    if (isInUse) others.removeIf(member -> support.staysOut(member, formats));
+    return support.lacking(feature, others, isInUse);
   }
 
   /**

@@ -15,6 +15,7 @@ import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
 import io.gramme.ring.RingId;
 import io.gramme.service.Introduction;
+import io.gramme.service.NodeView;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,6 +55,19 @@ class MemberSupportTest {
   void unknownMemberPreventsOnlyFirstUse() {
     assertThat(lacking(FOUNDED, false)).containsExactly(BOB, CAT);
     assertThat(lacking(FOUNDED, true)).isEmpty();
+  }
+
+  /** Otherwise an operator could not take a right while bob has the earlier version. */
+  @Test
+  void memberThatStaysOutPreventsOnlyFirstUse() {
+    NodeView view = new NodeView();
+    view.publishState(probed(founded(ANN, BOB), answer(BOB, 1, EARLIER, RingId.NONE)));
+    view.publishRing(view.state().ring().orElseThrow());
+    view.publishSelf(answer(ANN, 1, FormatVersions.OURS));
+    assertThat(view.membersLacking(Feature.USERS, true)).containsExactly(BOB);
+    view.publishFormat(Feature.DATA_TYPES.format());
+    assertThat(view.membersLacking(Feature.USERS, true)).isEmpty();
+    assertThat(view.membersLacking(Feature.USERS, false)).containsExactly(BOB);
   }
 
   @Test
