@@ -4,6 +4,7 @@
  *
  * <p>Main types: {@link io.gramme.coordination.ReadRound}, {@link
  * io.gramme.coordination.WriteRound}, {@link io.gramme.coordination.Coordinators}. One pure round
- * per request makes the decisions, and one actor per request performs them.
+ * per request makes the decisions, and a {@link io.gramme.coordination.Coordinator} performs them
+ * through ports, which one actor per request supplies.
  */
 package io.gramme.coordination;

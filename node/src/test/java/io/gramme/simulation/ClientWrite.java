@@ -151,8 +151,13 @@ final class ClientWrite {
     cluster.timeline().after(client.random().between(1, 50), this::attempt);
   }
 
+  /**
+   * A version is later than its context. If that raises its time, the client does not learn of it,
+   * so only the clocks order this write and the client's next.
+   */
   private void end() {
-    clock.ifPresent(it -> answered(content, it));
+    boolean hasOwnTime = identity.time().compareTo(known.context().seen().latestTime()) > 0;
+    clock.ifPresent(it -> answered(content, hasOwnTime ? it : this));
     client.next();
   }
 

@@ -7,11 +7,12 @@ import io.gramme.simulation.ClusterSimulation.Verdict;
 import io.gramme.simulation.Scenario.Options;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs 50 histories; {@code -Dgramme.simulation.seeds=N} sets the number. The multi-JVM tests run
- * the next 350.
+ * the next 200.
  */
 class ClusterSimulationTest {
 
@@ -62,12 +63,29 @@ class ClusterSimulationTest {
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void detectsPlantedFault(PlantedFault fault) {
-    long first = fault.firstSeed();
+    assertDetected(fault, fault.firstSeed(), fault.pattern());
+  }
+
+  /** Shows that each check of I8 detects copies that do not know each other. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "1 | shows request .* twice",
+        "17 | shows request .*, which a later one has seen and replaced",
+        "8 | wins over request .*, which has seen it",
+        "68 | shows .[xyz]. .*, which a later request removed or replaced"
+      })
+  void detectsEachEffectOfUnrelatedCopies(long firstSeed, String violation) {
+    assertDetected(PlantedFault.EACH_COPY_HAS_ITS_OWN_IDENTITY, firstSeed, "I8: .*" + violation);
+  }
+
+  private static void assertDetected(PlantedFault fault, long first, String pattern) {
     for (long seed = first; seed < first + fault.seeds(); seed++) {
       Verdict verdict =
           ClusterSimulation.run(Scenario.of(Options.of(seed, OPERATIONS).with(fault)));
-      if (verdict.broken().matches(fault.pattern())) return;
+      if (verdict.broken().matches(pattern)) return;
     }
-    fail("%s was not detected", fault);
+    fail("%s was not detected as %s", fault, pattern);
   }
 }

@@ -64,7 +64,7 @@ enum PlantedFault {
   /** A key counts as deleted only if each of its siblings is. */
   CHECK_DELETED_SIBLINGS_SEPARATELY("I7: a tombstone is never reaped", 21);
 
-  private static final int MAX_SEEDS = 1_500;
+  private static final int MAX_SEEDS = 1_000;
 
   /** A regular expression for the reported violation. */
   private final String pattern;

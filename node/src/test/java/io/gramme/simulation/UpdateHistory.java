@@ -31,6 +31,7 @@ final class UpdateHistory {
   private final TrueUpdates increments = new TrueUpdates();
 
   private final Map<Dot, ClientRequest> requests = new HashMap<>();
+  private final Map<Dot, Set<Dot>> pasts = new HashMap<>();
 
   UpdateHistory(DataType type) {
     this.type = type;
@@ -45,6 +46,7 @@ final class UpdateHistory {
   void add(Version version, ClientRequest request, Set<Dot> past, Set<Dot> read) {
     increments.add(version, updateOf(request), past, read);
     requests.put(version.dot(), request);
+    pasts.put(version.dot(), past);
   }
 
   /**
@@ -59,7 +61,7 @@ final class UpdateHistory {
     if (!Objects.equals(count, sum)) return Optional.of("the count " + count + ", not " + sum);
     List<ClientRequest> all = known.stream().map(requests::get).distinct().toList();
     for (List<String> path : paths(all, shown)) {
-      Optional<String> wrong = wrongPart(path, Optional.ofNullable(shown.get(path)), all);
+      Optional<String> wrong = wrongPart(path, Optional.ofNullable(shown.get(path)), all, known);
       if (wrong.isPresent()) return wrong;
     }
     return Optional.empty();
@@ -72,14 +74,15 @@ final class UpdateHistory {
     return paths;
   }
 
-  private static Optional<String> wrongPart(
-      List<String> path, Optional<String> shown, List<ClientRequest> all) {
+  private Optional<String> wrongPart(
+      List<String> path, Optional<String> shown, List<ClientRequest> all, List<Dot> known) {
     List<ClientRequest> remaining = new ArrayList<>();
     for (ClientRequest request : all)
       if (updateOf(request).puts().containsKey(path) && !isRemoved(request, path, all))
         remaining.add(request);
     if (shown.isEmpty())
       return remaining.stream()
+          .filter(it -> !isReassigned(it, path, known))
           .findFirst()
           .map(it -> "no " + path + ", although " + it + " put it");
     boolean isRight =
@@ -89,6 +92,15 @@ final class UpdateHistory {
     return isRight
         ? Optional.empty()
         : Optional.of(path + " \"" + shown.get() + "\", which a later request removed or replaced");
+  }
+
+  /** An assignment replaces the texts at its replica, also if a remove sees only another copy. */
+  private boolean isReassigned(ClientRequest put, List<String> path, List<Dot> known) {
+    if (updateOf(put).puts().get(path).isEmpty()) return false;
+    return known.stream()
+        .filter(
+            dot -> requests.get(dot) != put && updateOf(requests.get(dot)).puts().containsKey(path))
+        .anyMatch(dot -> pasts.get(dot).stream().anyMatch(earlier -> requests.get(earlier) == put));
   }
 
   private static boolean isRemoved(ClientRequest put, List<String> path, List<ClientRequest> all) {
