@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
+import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AutoClose;
@@ -73,9 +74,9 @@ class CoordinatorsTest {
   private final TestProbe<ReadOutcome> reader = kit.createTestProbe();
   private final TestProbe<WriteOutcome> writer = kit.createTestProbe();
   private final TestProbe<WriteAnswered> forwarder = kit.createTestProbe();
-  private ActorRef<Coordinators.Command> coordinators = coordinators(TIMEOUT);
+  private final ActorRef<Coordinators.Command> coordinators = coordinators();
 
-  private ActorRef<Coordinators.Command> coordinators(Duration timeout) {
+  private ActorRef<Coordinators.Command> coordinators() {
     return kit.spawn(
         Coordinators.create(
             new Coordinators.Dependencies(
@@ -86,7 +87,7 @@ class CoordinatorsTest {
                 2,
                 MAX_BYTES,
                 MAX_BYTES_TO_PEERS,
-                timeout,
+                TIMEOUT,
                 16 << 10,
                 Duration.ofMillis(1),
                 () -> 1_000,
@@ -156,7 +157,7 @@ class CoordinatorsTest {
               });
       create.replyTo().tell(new VersionCreated(create.request(), ANN, MILK));
       writer.fishForMessage(
-          Duration.ofSeconds(3),
+          LONG,
           outcome ->
               outcome instanceof WriteOutcome.Written
                   ? FishingOutcomes.complete()
@@ -248,11 +249,11 @@ class CoordinatorsTest {
   void timesOutAtDeadlineWhenReplicaDoesNotRespond() {
     coordinators.tell(
         new Coordinators.Read(readPlan(1, ANN), Duration.ofMillis(1), reader.getRef()::tell));
-    assertThat(reader.expectMessageClass(ReadOutcome.Refused.class).why())
+    assertThat(passTimeUntil(reader, ReadOutcome.Refused.class).why())
         .isEqualTo(new Refusal.TimedOut());
     coordinators.tell(
         new Coordinators.Write(writePlan(1, ANN), "", Duration.ofMillis(1), writer.getRef()::tell));
-    assertThat(writer.expectMessageClass(WriteOutcome.Refused.class).why())
+    assertThat(passTimeUntil(writer, WriteOutcome.Refused.class).why())
         .isEqualTo(new Refusal.TimedOut());
   }
 
@@ -261,7 +262,7 @@ class CoordinatorsTest {
   void reachesDeadlineWhenTimerIsLate() {
     coordinators.tell(
         new Coordinators.Write(writePlan(1, ANN), "", Duration.ofMillis(4), writer.getRef()::tell));
-    assertThat(writer.expectMessageClass(WriteOutcome.Refused.class).why())
+    assertThat(passTimeUntil(writer, WriteOutcome.Refused.class).why())
         .isEqualTo(new Refusal.TimedOut());
   }
 
@@ -306,11 +307,11 @@ class CoordinatorsTest {
     CreateVersion create = write(1, ANN, BOB);
     create.replyTo().tell(new VersionCreated(create.request(), ANN, MILK));
     writer.expectMessageClass(WriteOutcome.Written.class);
-    StoreHint storeHint = hints.expectMessageClass(StoreHint.class);
+    StoreHint storeHint = passTimeUntil(hints, StoreHint.class);
     assertThat(storeHint.target()).isEqualTo(BOB);
     assertThat(storeHint.siblings()).isEqualTo(MILK);
     assertThat(storeHint.deadlineMillis()).isGreaterThan(create.deadlineMillis());
-    RequireRepair requireRepair = hints.expectMessageClass(RequireRepair.class);
+    RequireRepair requireRepair = passTimeUntil(hints, RequireRepair.class);
     assertThat(requireRepair).isEqualTo(new RequireRepair(BOB, 7));
   }
 
@@ -322,16 +323,17 @@ class CoordinatorsTest {
             writePlan(2, ANN, BOB), "", Duration.ofMillis(60), writer.getRef()::tell));
     CreateVersion create = vnodes.expectMessageClass(CreateVersion.class);
     create.replyTo().tell(new VersionCreated(create.request(), ANN, MILK));
-    StoreHint storeHint = hints.expectMessageClass(StoreHint.class);
+    // This read passes the coordinators after the response above.
+    read(1, ANN);
+    StoreHint storeHint = passTimeUntil(hints, StoreHint.class);
     storeHint.replyTo().tell(new Stored(storeHint.request(), ANN));
-    assertThat(writer.expectMessageClass(WriteOutcome.Refused.class).why())
+    assertThat(passTimeUntil(writer, WriteOutcome.Refused.class).why())
         .isEqualTo(new Refusal.Unsatisfied(Requirement.W, 1, 2));
   }
 
   /** Two answered requests may wait, and no timeout passes in this test. */
   @Test
   void storesHintsAtOnceWhenTooManyAnsweredWritesWait() {
-    coordinators = coordinators(LONG);
     coordinators.tell(new Coordinators.PeersChanged(peers(true)));
     for (int i = 0; i < 3; i++) {
       CreateVersion create = write(1, ANN, BOB);
@@ -347,7 +349,6 @@ class CoordinatorsTest {
   @Test
   void usesHintAtOnceWhenPeerReachesByteLimit() {
     Siblings large = large(2 * MAX_BYTES_TO_PEERS / 6);
-    coordinators = coordinators(LONG);
     coordinators.tell(new Coordinators.PeersChanged(peers(true)));
     CreateVersion first = write(1, ANN, BOB);
     first.replyTo().tell(new VersionCreated(first.request(), ANN, large));
@@ -370,7 +371,6 @@ class CoordinatorsTest {
 
   @Test
   void rejectsReadAtByteLimit() {
-    coordinators = coordinators(LONG);
     coordinators.tell(new Coordinators.PeersChanged(peers(true)));
     Get first = read(2, ANN, BOB);
     first.replyTo().tell(new KeyRead(first.request(), ANN, large(MAX_BYTES), POLICY, true));
@@ -381,6 +381,15 @@ class CoordinatorsTest {
     Get small = read(1, ANN);
     small.replyTo().tell(new KeyRead(small.request(), ANN, MILK, POLICY, true));
     reader.expectMessageClass(ReadOutcome.Found.class);
+  }
+
+  /** Timers run only here, so no timeout passes while a test prepares a response. */
+  private static <M, T extends M> T passTimeUntil(TestProbe<M> probe, Class<T> expected) {
+    return probe.awaitAssert(
+        () -> {
+          ManualTime.get(kit.system()).timePasses(TIMEOUT);
+          return probe.expectMessageClass(expected, Duration.ofMillis(100));
+        });
   }
 
   private ReadOutcome readLarge() {
@@ -462,6 +471,9 @@ class CoordinatorsTest {
 
   @BeforeAll
   static void startKit() {
-    kit = ActorTestKit.create("coordinators", ConfigFactory.parseString("pekko.loglevel = OFF"));
+    kit =
+        ActorTestKit.create(
+            "coordinators",
+            ManualTime.config().withFallback(ConfigFactory.parseString("pekko.loglevel = OFF")));
   }
 }
