@@ -101,7 +101,7 @@ public final class RunningRequests<A> {
   }
 
   public void onWrite(Coordinators.Write write) {
-    Optional<Refusal> wrongTime = clocks.identities().refusal(write.plan().identity());
+    Optional<Refusal> wrongTime = clocks.identities().refusal(write.plan());
     if (wrongTime.isPresent()) {
       write.callback().accept(new WriteOutcome.Refused(wrongTime.get()));
       return;

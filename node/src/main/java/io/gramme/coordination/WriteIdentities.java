@@ -25,15 +25,20 @@ public record WriteIdentities(
    * The reason to reject the identity that a client has fixed. A first attempt shows a wrong clock,
    * or it has waited so long that the client may have repeated it. A later attempt must arrive
    * while the marks and tombstones of its time exist.
+   *
+   * <p>The version is later than all that the client has read. A client that has read a later time
+   * must use it too, or its next write would be earlier than this one.
    */
-  Optional<Refusal> refusal(WriteIdentity identity) {
+  Optional<Refusal> refusal(WritePlan plan) {
+    WriteIdentity identity = plan.identity();
     if (identity.isNone()) return Optional.empty();
+    HybridTime read = plan.seen().latestTime();
     long ageMillis = wallMillis.getAsLong() - identity.time().millis();
     boolean isWrong =
         identity.isCorrectable()
-            ? Math.abs(ageMillis) > toleranceMillis
+            ? Math.abs(ageMillis) > toleranceMillis || identity.time().compareTo(read) <= 0
             : ageMillis > RequestMarks.SINGLE_MILLIS;
-    return isWrong ? Optional.of(new Refusal.WrongTime(clock.now())) : Optional.empty();
+    return isWrong ? Optional.of(new Refusal.WrongTime(after(read))) : Optional.empty();
   }
 
   /** The plan with an identity, and with an expiry time in place of a lifetime. */

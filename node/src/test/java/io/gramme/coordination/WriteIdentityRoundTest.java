@@ -23,6 +23,7 @@ import io.gramme.quorum.Requirement;
 import io.gramme.quorum.Tally.Need;
 import io.gramme.vnode.RecordRules;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The origin of a write fixes its identity, and raises its time only while there is one copy. */
@@ -111,15 +112,26 @@ class WriteIdentityRoundTest {
 
   @Test
   void rejectsFirstAttemptOfClientBeyondClockTolerance() {
-    assertThat(identities.refusal(sentAt(NOW - 2_000))).isEmpty();
-    assertThat(identities.refusal(sentAt(NOW - 2_001))).containsInstanceOf(Refusal.WrongTime.class);
-    assertThat(identities.refusal(sentAt(NOW + 2_001))).containsInstanceOf(Refusal.WrongTime.class);
+    assertThat(refusal(sentAt(NOW - 2_000))).isEmpty();
+    assertThat(refusal(sentAt(NOW - 2_001))).containsInstanceOf(Refusal.WrongTime.class);
+    assertThat(refusal(sentAt(NOW + 2_001))).containsInstanceOf(Refusal.WrongTime.class);
   }
 
   @Test
   void rejectsRepeatOfClientAfterOneMinute() {
-    assertThat(identities.refusal(sentAt(NOW - 60_000).repeated())).isEmpty();
-    assertThat(identities.refusal(sentAt(NOW - 60_001).repeated())).isPresent();
+    assertThat(refusal(sentAt(NOW - 60_000).repeated())).isEmpty();
+    assertThat(refusal(sentAt(NOW - 60_001).repeated())).isPresent();
+  }
+
+  @Test
+  void rejectsFirstAttemptOfClientThatHasReadLaterTime() {
+    VersionVector ahead = VersionVector.EMPTY.with(new Dot(1, 1), LATER);
+    assertThat(identities.refusal(plan(ahead, MILK).with(sentAt(NOW))))
+        .contains(new Refusal.WrongTime(LATER.next()));
+  }
+
+  private Optional<Refusal> refusal(WriteIdentity identity) {
+    return identities.refusal(plan(VersionVector.EMPTY, MILK).with(identity));
   }
 
   private static WriteIdentity sentAt(long millis) {
