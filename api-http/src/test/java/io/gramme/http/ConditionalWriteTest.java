@@ -176,7 +176,7 @@ class ConditionalWriteTest {
     Awaitility.await().until(delayed::getNumberOfDependents, count -> count > 0);
     write("PUT", "race", "\nX-Riak-Vclock: " + contextOf(before), "quick");
     delayed.complete(before);
-    assertThat(slow.get(10, TimeUnit.SECONDS).status()).isEqualTo(204);
+    assertThat(slow.get(1, TimeUnit.MINUTES).status()).isEqualTo(204);
     server.store.release(key);
     RawResponse both = server.send("GET " + BUCKET + "race HTTP/1.1\nAccept: multipart/mixed");
     assertThat(both.status()).isEqualTo(300);

@@ -9,7 +9,6 @@ import io.gramme.model.NodeId;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import io.gramme.wire.ShippedConfig;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -54,11 +53,9 @@ class OversizedMessagesTest {
               peer.tell(entries(10 << 20));
               return null;
             });
-    Awaitility.await()
-        .atMost(Duration.ofSeconds(10))
-        .until(() -> stats.total(Metric.MESSAGES_TOO_LARGE) == 1);
+    Awaitility.await().until(() -> stats.total(Metric.MESSAGES_TOO_LARGE) == 1);
     peer.tell(entries(10));
-    assertThat(probe.receiveMessage(Duration.ofSeconds(10)).entries()).hasSize(1);
+    assertThat(probe.receiveMessage().entries()).hasSize(1);
     assertThat(stats.total(Metric.MESSAGES_TOO_LARGE)).isEqualTo(1);
   }
 

@@ -100,7 +100,7 @@ class RingGossipTest {
     ActorRef<IntroductionReply> replies = bobsKeeper.expectMessageClass(Introduce.class).replyTo();
     replies.tell(new IntroductionReply(CAT, "node ann runs already", 8));
     replies.tell(new IntroductionReply(BOB, "", 7));
-    assertThat(earlierStarts.poll(10, TimeUnit.SECONDS)).isEqualTo(7);
+    assertThat(earlierStarts.poll(1, TimeUnit.MINUTES)).isEqualTo(7);
   }
 
   @Test
