@@ -216,7 +216,7 @@ class JournalDamageTest {
     void change(String bucket, int note) {
       Scope scope = Scope.of(Bucket.of(bucket));
       buckets.tell(new BucketKeeper.Change(scope, Map.of("note", note), LATER, client.getRef()));
-      client.expectMessage(Duration.ofSeconds(10), new CatalogKeeper.Done());
+      client.expectMessage(new CatalogKeeper.Done());
     }
 
     BucketCatalog catalog() {

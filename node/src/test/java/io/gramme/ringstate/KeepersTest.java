@@ -220,7 +220,7 @@ class KeepersTest {
         new CatalogKeeper.PeersChanged(
             new Peers(Map.of(BOB, new Peers.Peer(BOB, "pekko://elsewhere@127.0.0.1:1", true)))));
     keeper.tell(new BucketKeeper.Reset(CARTS, LATER, client.getRef()));
-    client.expectMessage(Duration.ofSeconds(10), new CatalogKeeper.Unconfirmed(Set.of(BOB)));
+    client.expectMessage(new CatalogKeeper.Unconfirmed(Set.of(BOB)));
   }
 
   private ActorRef<CatalogKeeper.Command> startBuckets() {
