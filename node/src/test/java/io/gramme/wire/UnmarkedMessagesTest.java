@@ -32,13 +32,14 @@ class UnmarkedMessagesTest {
       AccessKeeper: Change
       Admission: Ask ChangeBounds Observe
       AntiEntropy: BucketsChanged Compare PeersChanged RingChanged
-      BucketKeeper: Change Reset
+      BucketKeeper: Change Create Reset
       CatalogKeeper: PeersChanged RingCreated RingKnown RingMissing
       Coordinators: ChangeLimits PeersChanged Read Write
       HintBuffers: DamageFound PeersChanged PendingRepairFound RingChanged TargetChanged TargetCounted
       HintProtocol: CreateHintedVersion RequireRepair
       MaintenanceProtocol: Expire FindTombstones ScrubEntries
-      RingGossip: Broadcast PeersChanged RingHostsFound RingStateChanged SeedStatusChanged
+      RingGossip: Broadcast PeersAnswered PeersChanged RingHostsFound RingStateChanged
+      RingGossip: SeedStatusChanged
       RingKeeper: MergeDelta PeersChanged
       RingProtocol: Adopt Clear Commit CreateRing GetPlan GetRingSnapshot MeetMember PublishMark Stage StageNewcomer
       TransferProtocol: CleanUpRecords
