@@ -28,7 +28,6 @@ final class Client {
   static final int MAX_TRIES = 4;
 
   private static final int MAX_THINKING_MILLIS = 500;
-  private static final int MAX_SKEW_MILLIS = 1_500;
 
   /** The context of the client, and the writes that it has read. */
   record Known(Context context, Events seen) {
@@ -60,7 +59,8 @@ final class Client {
     this.random = random;
     this.workload = workload;
     this.availability = availability;
-    long skewMillis = random.chance(500) ? 0 : random.between(-MAX_SKEW_MILLIS, MAX_SKEW_MILLIS);
+    int most = Nemesis.MAX_SKEW_MILLIS;
+    long skewMillis = random.chance(500) ? 0 : random.between(-most, most);
     clock =
         random.chance(400) ? Optional.of(new ClientClock(cluster, skewMillis)) : Optional.empty();
     lastItem = random.any(cluster.scenario().items());

@@ -152,11 +152,12 @@ final class ClientWrite {
   }
 
   /**
-   * A version is later than its context. If that raises its time, the client does not learn of it,
-   * so only the clocks order this write and the client's next.
+   * A version is later than its context. A node names that time only to a first attempt. If that
+   * attempt has no response, only the clocks order this write and the client's next.
    */
   private void end() {
-    boolean hasOwnTime = identity.time().compareTo(known.context().seen().latestTime()) > 0;
+    boolean hasOwnTime =
+        !identity.isRepeat() || identity.time().compareTo(known.context().seen().latestTime()) > 0;
     clock.ifPresent(it -> answered(content, hasOwnTime ? it : this));
     client.next();
   }

@@ -31,10 +31,12 @@ final class Nemesis {
     STALL
   }
 
+  /** The largest error of a clock. Two clocks differ by up to twice as much. */
+  static final int MAX_SKEW_MILLIS = 1_500;
+
   private static final int MIN_PAUSE_MILLIS = 300;
   private static final int MAX_PAUSE_MILLIS = 5_000;
   private static final int MAX_DURATION_MILLIS = 12_000;
-  private static final int MAX_SKEW_MILLIS = 1_500;
   private static final long JUMP_MILLIS = 7_200_000;
 
   /** The time in which a moved node asks all seeds. */

@@ -50,7 +50,7 @@ final class Requests implements RequestActors<Requests.Actor> {
                 new WriteIdentities(
                     process.clock(),
                     process.machine()::wallMillis,
-                    Replica.CLOCK_TOLERANCE_MILLIS,
+                    2L * Nemesis.MAX_SKEW_MILLIS,
                     process.random()::bits)),
             this,
             messages,
