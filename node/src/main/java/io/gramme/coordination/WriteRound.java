@@ -154,8 +154,7 @@ public sealed interface WriteRound {
     public Step<WriteRound, WriteEffect> onRefused(NodeId from, Reason why) {
       if (!from.equals(constants.self())) return Step.to(this);
       // The log of the store may contain the version although the write failed.
-      boolean mayBeStored = why == Reason.STORE_FAILED || why == Reason.DISK_FULL;
-      if (mayBeStored && !constants.plan().isRepeatable())
+      if (why == Reason.STORE_FAILED && !constants.plan().isRepeatable())
         return finish(new Refusal.OutcomeUnknown());
       Refusal refusal = Refusal.of(why, constants.rules());
       return mayTryElsewhere(refusal) ? failed(from, refusal) : finish(refusal);

@@ -367,7 +367,8 @@ public final class GroupCommit implements AutoCloseable {
     long lostBuffered = batch.stream().filter(w -> w.durability() == Durability.BUFFERED).count();
     finishBatch(batch, totals -> totals.withFailedBatch(lostBuffered), Optional.of(reason), true);
     failures.incrementAndGet();
-    for (Write write : batch) notifyListener(write, listener -> listener.failed(reason));
+    WriteFailure ofBatch = full ? WriteFailure.DISK_FILLED : reason;
+    for (Write write : batch) notifyListener(write, listener -> listener.failed(ofBatch));
   }
 
   /**

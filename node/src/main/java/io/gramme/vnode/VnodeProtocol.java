@@ -382,7 +382,7 @@ public interface VnodeProtocol {
     DEADLINE_PASSED,
     /** The ring has no such partition. */
     NO_SUCH_PARTITION,
-    /** The disk has too little free space. */
+    /** The disk has too little free space. Nothing was written. */
     DISK_FULL,
     /** The disk or the database failed. */
     STORE_FAILED,

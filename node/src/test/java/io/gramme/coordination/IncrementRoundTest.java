@@ -20,8 +20,6 @@ import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** An increment must not be applied twice, so only a rejection permits another candidate. */
 class IncrementRoundTest {
@@ -45,10 +43,15 @@ class IncrementRoundTest {
     assertThat(step.effects()).contains(new Forward(CAT));
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"STORE_FAILED", "DISK_FULL"})
-  void reportsUnknownOutcomeAfterFailedStore(Reason why) {
-    step = step.next().onRefused(ANN, why);
+  @Test
+  void triesNextCandidateWhenDiskIsFull() {
+    step = step.next().onRefused(ANN, Reason.DISK_FULL);
+    assertThat(step.effects()).contains(new Forward(BOB));
+  }
+
+  @Test
+  void reportsUnknownOutcomeAfterFailedStore() {
+    step = step.next().onRefused(ANN, Reason.STORE_FAILED);
     assertThat(step.effects()).containsExactly(UNKNOWN);
   }
 

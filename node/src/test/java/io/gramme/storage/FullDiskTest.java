@@ -137,7 +137,7 @@ class FullDiskTest {
     String answer = Answer.STORED;
     for (int i = 0; answer.equals(Answer.STORED); i = (i + 1) % 100)
       answer = put(directory, acknowledged, i);
-    assertThat(answer).isEqualTo("DISK_FULL");
+    assertThat(answer).isIn("DISK_FULL", "DISK_FILLED");
     check(directory, acknowledged);
     Files.delete(filler);
     awaitStored(directory, acknowledged);
