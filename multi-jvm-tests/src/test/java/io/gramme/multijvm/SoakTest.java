@@ -1,0 +1,49 @@
+package io.gramme.multijvm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Five real nodes keep their promises under the faults of {@code scripts/soak}. */
+class SoakTest {
+
+  /** The script ends by itself, with a reason, if the ring does not heal. */
+  private static final long TIMEOUT_MINUTES = 20;
+
+  @Test
+  void historyHasNoViolationUnderEveryKindOfFault(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    Path output = folder.resolve("output");
+    ProcessBuilder command =
+        new ProcessBuilder("scripts/soak", "--seed", "1", "--minutes", "3")
+            .directory(Path.of("..").toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    command.environment().putAll(environment(Ports.free()));
+
+    Process soak = command.start();
+    if (!soak.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) soak.destroy();
+    int exitCode = soak.waitFor();
+
+    String summary = Files.readString(output);
+    assertThat(exitCode).as(summary).isZero();
+    assertThat(summary)
+        .contains("short pause", "long pause", "kill", "partition", "lost disk", "leave", "join")
+        .endsWith("verdict       passed\n");
+  }
+
+  private static Map<String, String> environment(Ports ports) {
+    return Map.of(
+        "GRAMME_DEV_HTTP_PORT", Integer.toString(ports.http(0)),
+        "GRAMME_DEV_ARTERY_PORT", Integer.toString(ports.artery(0)),
+        // Five nodes share few cores, and run for a few minutes.
+        "GRAMME_JVM_OPTIONS", "-XX:TieredStopAtLevel=1",
+        "JAVA_HOME", System.getProperty("java.home"));
+  }
+}
