@@ -14,10 +14,12 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Encrypted connections above the limit. The node must still respond to health checks. */
+@Tag("cluster")
 class ManyHttpsConnectionsTest {
 
   private static final String CHECK = "GET /health/live HTTP/1.1";

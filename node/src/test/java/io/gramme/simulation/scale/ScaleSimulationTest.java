@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.simulation.scale.ScaleSimulation.Result;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rings of 10 and 100 nodes. {@code scripts/simulate scale} simulates larger ones. */
+@Tag("cluster")
 class ScaleSimulationTest {
 
   private static final long SEED = 7;
