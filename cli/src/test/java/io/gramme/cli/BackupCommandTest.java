@@ -105,6 +105,7 @@ class BackupCommandTest {
     assertThat(run("restore", "--force", "--from", folder, "--data", data + "2")).isZero();
     assertThat(new PartialMark(Path.of(data)).isSet()).as("no member knows more").isFalse();
     assertThat(new PartialMark(Path.of(data + "2")).isSet()).as("members know more").isTrue();
+    assertThat(new PartialMark(Path.of(data + "2")).requiresConfirmation(false)).isFalse();
     assertThat(run("restore", "--force", "--from", folder, "--data", data)).isEqualTo(1);
     assertThat(err.toString()).contains("is not empty");
   }

@@ -111,7 +111,9 @@ public final class Node {
             peerClients,
             directory,
             hints,
-            journal.isWhole() && !new PartialMark(settings.dataDirectory()).isSet(),
+            journal.isWhole()
+                && !new PartialMark(settings.dataDirectory())
+                    .requiresConfirmation(peerClients.tls().isPresent()),
             view,
             new NodeStats(System.nanoTime(), settings.requests().slowAbove()),
             random::nextLong,

@@ -111,7 +111,7 @@ public record BackupRestore(Path manifest, Path root) {
         requireUsable(backup);
         requireRepair(backup, startCount(backup, now));
         ReapMarkFile.create(root);
-        new PartialMark(root).set();
+        new PartialMark(root).setRestored();
         writeIdentity(root.resolve("hints"), backup, startCount(backup, now), randomness);
         writeIdentity(root, backup, startCount(backup, now), randomness);
         Files.delete(root.resolve(MARKER));

@@ -13,18 +13,42 @@ import java.nio.file.Path;
  * @param root the data directory
  */
 public record PartialMark(Path root) {
+  private static final String RESTORED = "restored\n";
 
   public boolean isSet() {
     return file().exists();
   }
 
-  /** Sets the mark durably. */
+  /**
+   * Whether the node must stay closed until a member confirms its journal. A restored journal is
+   * only old, like that of a node that was down for long. But a ring with certificates may have
+   * raised its levels since the backup.
+   */
+  public boolean requiresConfirmation(boolean hasCertificate) {
+    return isSet() && (hasCertificate || !isOnlyRestored());
+  }
+
+  /** Sets the mark durably, for a journal that is new or damaged. */
   public void set() throws IOException {
-    if (!isSet()) file().replace("");
+    if (!isSet() || isOnlyRestored()) file().replace("");
+  }
+
+  /** Sets the mark durably, for a journal from a backup. */
+  public void setRestored() throws IOException {
+    file().replace(RESTORED);
   }
 
   public void clear() throws IOException {
     if (Files.deleteIfExists(file().path())) new DurableFolder(root).sync();
+  }
+
+  private boolean isOnlyRestored() {
+    try {
+      return file().text().equals(RESTORED);
+    } catch (IOException e) {
+      // An unreadable mark must not open the node.
+      return false;
+    }
   }
 
   private DurableFile file() {
