@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.gramme.simulation.ClusterSimulation.Verdict;
 import io.gramme.simulation.Scenario.Options;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,7 @@ class ClusterSimulationTest {
   }
 
   @Test
+  @Tag("cluster")
   void repeatsHistoryOfSeed() {
     for (long seed = 1; seed <= 5; seed++) {
       Scenario scenario = Scenario.of(Options.of(seed, OPERATIONS));
@@ -62,6 +64,7 @@ class ClusterSimulationTest {
   /** Shows that the oracle detects faults. */
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  @Tag("cluster")
   void detectsPlantedFault(PlantedFault fault) {
     assertDetected(fault, fault.firstSeed(), fault.pattern());
   }

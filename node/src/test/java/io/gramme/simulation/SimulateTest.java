@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the command behind {@code scripts/simulate}. */
+@Tag("cluster")
 class SimulateTest {
 
   private static final int OPERATIONS = 120;
