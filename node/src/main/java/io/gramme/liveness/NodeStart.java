@@ -17,7 +17,12 @@ public record NodeStart(NodeId id, long startCount) {
 
   /** The cluster roles of this start. */
   public List<String> roles() {
-    return List.of(NODE_ROLE + id, START_ROLE + startCount);
+    return List.of(NODE_ROLE + id, roleOf(startCount));
+  }
+
+  /** The cluster role that names a start. */
+  static String roleOf(long startCount) {
+    return START_ROLE + startCount;
   }
 
   /** Reads the roles of a cluster member; empty if it is not a node. */

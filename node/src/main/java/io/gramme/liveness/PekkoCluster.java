@@ -118,7 +118,9 @@ final class PekkoCluster {
     Set<Member> unreachable = state.getUnreachable();
     return entry -> {
       Member member = members.get(entry.address());
-      if (member == null) return ClusterReport.ABSENT;
+      // A start on a new disk can get the port of an earlier one, which the cluster still monitors.
+      if (member == null || !member.hasRole(NodeStart.roleOf(entry.startCount())))
+        return ClusterReport.ABSENT;
       Address address = member.address();
       if (monitors(address))
         return cluster.failureDetector().isAvailable(address)

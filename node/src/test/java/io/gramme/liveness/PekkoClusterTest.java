@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.gramme.storage.FirstStart;
 import io.gramme.wire.ShippedConfig;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ class PekkoClusterTest {
   private static final Config CONFIG =
       ConfigFactory.parseString(
               """
+              pekko.cluster.roles = [inc-1]
               pekko.cluster.gossip-interval = 1h
               pekko.cluster.failure-detector.monitored-by-nr-of-members = 1
               pekko.coordinated-shutdown.run-by-actor-system-terminate = off
@@ -50,8 +52,11 @@ class PekkoClusterTest {
     String lost = cluster(kits.get(2)).selfAddress().toString();
     kits.remove(2).shutdownTestKit();
     awaitSpreading(
-        () -> reports(lost).equals(Set.of(ClusterReport.SILENT, ClusterReport.SUSPECTED)));
+        () -> reports(lost, 1).equals(Set.of(ClusterReport.SILENT, ClusterReport.SUSPECTED)));
     assertThat(new PekkoCluster(kits.get(0).system()).size()).isEqualTo(2);
+    assertThat(reports(lost, 1 + FirstStart.PORTS))
+        .as("a later start with the same port")
+        .containsExactly(ClusterReport.ABSENT);
   }
 
   private void awaitSpreading(Callable<Boolean> condition) {
@@ -65,13 +70,13 @@ class PekkoClusterTest {
             });
   }
 
-  private Set<ClusterReport> reports(String address) {
+  private Set<ClusterReport> reports(String address, long startCount) {
     Set<ClusterReport> reports = EnumSet.noneOf(ClusterReport.class);
     for (ActorTestKit kit : kits)
       reports.add(
           new PekkoCluster(kit.system())
               .reports()
-              .apply(PeerAddresses.Entry.of(address, 1, PeerAddresses.NEVER)));
+              .apply(PeerAddresses.Entry.of(address, startCount, PeerAddresses.NEVER)));
     return reports;
   }
 
