@@ -121,8 +121,7 @@ class UpgradeTest {
         .until(() -> first.metric("gramme_hints") >= SampleUpdates.VALUES);
     JVMS.startAll();
     first.awaitNoHints();
-    assertThat(first.metric("gramme_hints_delivered_total"))
-        .isGreaterThanOrEqualTo(SampleUpdates.VALUES);
+    assertThat(first.metric("gramme_hints_delivered")).isGreaterThanOrEqualTo(SampleUpdates.VALUES);
     JVMS.all().forEach(NodeProcess::awaitVerified);
     JVMS.clients().forEach(missed::assertReadBy);
     upgrade.assertReadEverywhere();
