@@ -20,10 +20,15 @@ import java.util.concurrent.Future;
 /**
  * Records the state of keys on a healed ring. It reads a key only after its primaries store the
  * same record, because read repair would hide replicas that do not converge by themselves.
+ *
+ * @param mayBeReaped whether the keys are old enough for the reaping of their tombstones. A replica
+ *     that received a tombstone meanwhile keeps it until its next comparison, so such an audit
+ *     takes a tombstone for no record
  */
-record Auditor(Nodes nodes, List<Integer> members, HistoryFile history) {
+record Auditor(Nodes nodes, List<Integer> members, HistoryFile history, boolean mayBeReaped) {
 
   private static final int THREADS = 8;
+  private static final String ABSENT = "absent";
 
   /**
    * Appends an audit of each key.
@@ -75,9 +80,14 @@ record Auditor(Nodes nodes, List<Integer> members, HistoryFile history) {
     for (int node : members) {
       if (!isPrimary(node, key, first.path("preference"))) continue;
       JsonNode replica = node == member(key, 0) ? first : replica(node, key);
-      if (replica.has("digest")) digests.put(node, replica.get("digest").asText());
+      if (replica.has("digest")) digests.put(node, digestOf(replica));
     }
     return digests.size() == key.replicas() ? digests : Map.of();
+  }
+
+  private String digestOf(JsonNode replica) {
+    boolean hasValue = replica.path("held").asBoolean() && !replica.path("deleted").asBoolean();
+    return mayBeReaped && !hasValue ? ABSENT : replica.get("digest").asText();
   }
 
   /** The content by node; empty if a read fails. */

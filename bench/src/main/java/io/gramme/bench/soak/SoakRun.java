@@ -62,7 +62,7 @@ record SoakRun(
       Round round = plan.nextRound();
       List<Key> keys = runRound(number, round, new Workload("k" + number + "-", random.split()));
       if (number >= minRounds && lastBegin.hasPassed()) {
-        new Auditor(nodes, round.members(), history).audit(earlier, 1);
+        new Auditor(nodes, round.members(), history, true).audit(earlier, 1);
         return;
       }
       earlier.addAll(keys);
@@ -84,7 +84,7 @@ record SoakRun(
     new Healing(nodes, round.members()).await();
     for (int node : round.running()) if (!round.members().contains(node)) faults.retire(node);
     long healedSeconds = seconds();
-    new Auditor(nodes, round.members(), history).audit(keys, round.members().size());
+    new Auditor(nodes, round.members(), history, false).audit(keys, round.members().size());
     progress.accept(
         "round %d: faults from %d s, healing from %d s, audit of %d keys from %d to %d s"
             .formatted(number, beginSeconds, stopSeconds, keys.size(), healedSeconds, seconds()));
