@@ -4,52 +4,70 @@ import java.time.Duration;
 
 /**
  * Decides when a node has waited long enough for its Pekko cluster to report that it is ready. A
- * node in the lesser of two clusters restarts its actor system, and serves nothing meanwhile.
+ * node restarts its actor system, and serves nothing meanwhile, if it is in the lesser of two
+ * clusters or if its join succeeds too late.
  *
- * <p>The members of a new ring have all responded a moment ago, so each waits for all others. Later
- * a node waits only for peers that respond: it must become ready while all others are down.
+ * <p>No node is ready while a peer responds from a cluster that the node is not in.
  *
  * @param largestSize the largest number of members that the node has seen in its cluster
- * @param sinceMillis the time of that observation
+ * @param sinceMillis the time of that observation, or of the last round with another cluster
+ * @param hasTriedToJoin whether the node has begun to join or create a cluster
  */
-record ClusterWait(int largestSize, long sinceMillis) {
+record ClusterWait(int largestSize, long sinceMillis, boolean hasTriedToJoin) {
 
   /** The state before the first round of probes. */
-  static final ClusterWait NONE = new ClusterWait(-1, 0);
+  static final ClusterWait NONE = new ClusterWait(-1, 0, false);
 
-  /** The wait ends if the cluster does not grow for this time, for example after a crash. */
+  /** The wait for silent peers ends after this time without a change, for example after a crash. */
   static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  ClusterWait onProbes(Bootstrap.ProbeResults results) {
-    return results.clusterSize() > largestSize
-        ? new ClusterWait(results.clusterSize(), results.nowMillis())
-        : this;
+  /** The peers for which a node waits. */
+  enum Awaited {
+    /** The members of a new ring have all responded a moment ago. */
+    ALL,
+    /** The node has no data yet. Its ring may be new, and no cluster is greater than a majority. */
+    MAJORITY,
+    /** The node must become ready while all others are down. */
+    RESPONDING
   }
 
   /**
    * @param state of the node after this round
-   * @param isNewRing whether the ring was created since this node started
    */
-  boolean isOver(Bootstrap.ProbeResults results, Bootstrap state, boolean isNewRing) {
-    if (state instanceof Bootstrap.Inside inside && inside.lesserRounds() > 0) return false;
-    if (results.nowMillis() - sinceMillis > TIMEOUT.toMillis()) return true;
+  ClusterWait onProbes(Bootstrap.ProbeResults results, Bootstrap state) {
+    boolean hasChanged = results.clusterSize() > largestSize || seesOtherCluster(results, state);
+    return new ClusterWait(
+        Math.max(largestSize, results.clusterSize()),
+        hasChanged ? results.nowMillis() : sinceMillis,
+        hasTriedToJoin || !(state instanceof Bootstrap.Outside));
+  }
+
+  /**
+   * @param state of the node after this round
+   */
+  boolean isOver(Bootstrap.ProbeResults results, Bootstrap state, Awaited awaited) {
     if (results.ringSize() == 1) return true;
-    if (isNewRing) return results.isWhole(state.clusterId());
-    return results.isMember() ? isMerged(results, state.clusterId()) : canNoneForm(results);
-  }
-
-  /** No cluster can be greater than a majority, so its members do not wait for those in none. */
-  private static boolean isMerged(Bootstrap.ProbeResults results, String clusterId) {
+    boolean isInside = state instanceof Bootstrap.Inside;
+    if (seesOtherCluster(results, state) || results.isMember() && !isInside) return false;
+    if (results.nowMillis() - sinceMillis > TIMEOUT.toMillis()) return true;
+    if (!isInside) return awaited == Awaited.RESPONDING && !hasTriedToJoin && canNoneForm(results);
     boolean isMajority = results.clusterSize() * 2 > results.ringSize();
-    return results.answers().stream()
-        .allMatch(
-            answer -> answer.isInCluster() ? answer.clusterId().equals(clusterId) : isMajority);
+    return switch (awaited) {
+      case ALL -> results.isWhole(state.clusterId());
+      case MAJORITY -> isMajority;
+      case RESPONDING ->
+          isMajority || results.answers().stream().allMatch(ProbeAnswer::isInCluster);
+    };
   }
 
-  /** Only a majority creates a cluster. A later join needs no restart. */
+  private static boolean seesOtherCluster(Bootstrap.ProbeResults results, Bootstrap state) {
+    String own = state instanceof Bootstrap.Inside ? state.clusterId() : "";
+    return results.answers().stream()
+        .anyMatch(answer -> answer.isInCluster() && !answer.clusterId().equals(own));
+  }
+
+  /** Only a majority creates a cluster. */
   private static boolean canNoneForm(Bootstrap.ProbeResults results) {
-    return results.answers().isEmpty()
-        || (results.answers().size() + 1) * 2 <= results.ringSize()
-            && results.answers().stream().noneMatch(ProbeAnswer::isInCluster);
+    return results.answers().isEmpty() || (results.answers().size() + 1) * 2 <= results.ringSize();
   }
 }

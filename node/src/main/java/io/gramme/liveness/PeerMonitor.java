@@ -254,11 +254,17 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     PeerEndpoints known = peerTable.endpoints();
     if (known.epoch() == 0 || isReady) return;
     boolean isAccepted = known.mayJoin() || published.reachable().isEmpty();
-    clusterWait = clusterWait.onProbes(results);
+    clusterWait = clusterWait.onProbes(results, bootstrap);
     if (++rounds < ROUNDS_BEFORE_READY || !isAccepted) return;
-    if (!clusterWait.isOver(results, bootstrap, dependencies.isNewRing().getAsBoolean())) return;
+    if (!clusterWait.isOver(results, bootstrap, awaited())) return;
     isReady = true;
     dependencies.ready().run();
+  }
+
+  /** A member of a new ring can receive it by gossip, which does not say that it is new. */
+  private ClusterWait.Awaited awaited() {
+    if (dependencies.isNewRing().getAsBoolean()) return ClusterWait.Awaited.ALL;
+    return disk.isEmptied() ? ClusterWait.Awaited.MAJORITY : ClusterWait.Awaited.RESPONDING;
   }
 
   /**

@@ -3,6 +3,7 @@ package io.gramme.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.liveness.Bootstrap.ProbeResults;
+import io.gramme.liveness.ClusterWait.Awaited;
 import io.gramme.model.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,13 +18,13 @@ class ClusterWaitTest {
 
   private ClusterWait wait = ClusterWait.NONE;
   private int ringSize = 5;
-  private boolean isNewRing;
-  private int lesserRounds;
+  private Awaited awaited = Awaited.RESPONDING;
+  private boolean isJoining;
   private long nowMillis;
 
   @Test
   void memberOfNewRingWaitsUntilAllAreInOneCluster() {
-    isNewRing = true;
+    awaited = Awaited.ALL;
     assertThat(isOver(0)).as("all probes are late").isFalse();
     assertThat(isOver(3, "ours", "ours")).as("two are silent").isFalse();
     assertThat(isOver(3, "ours", "ours", "other", "other")).isFalse();
@@ -33,7 +34,7 @@ class ClusterWaitTest {
 
   @Test
   void onlyMemberDoesNotWait() {
-    isNewRing = true;
+    awaited = Awaited.ALL;
     ringSize = 1;
     assertThat(isOver(0)).isTrue();
   }
@@ -55,15 +56,43 @@ class ClusterWaitTest {
   }
 
   @Test
-  void endsWhenClusterStopsGrowingUnlessRestartIsDue() {
-    isNewRing = true;
+  void endsWhenClusterStopsGrowingUnlessAnotherClusterResponds() {
+    awaited = Awaited.ALL;
     isOver(1);
     nowMillis += ClusterWait.TIMEOUT.toMillis() + 1;
     assertThat(isOver(2, "ours")).as("it has grown").isFalse();
     nowMillis += ClusterWait.TIMEOUT.toMillis() + 1;
     assertThat(isOver(2, "ours")).isTrue();
-    lesserRounds = 1;
     assertThat(isOver(2, "ours", "other")).isFalse();
+    nowMillis += ClusterWait.TIMEOUT.toMillis() + 1;
+    assertThat(isOver(2, "ours", "other")).isFalse();
+    assertThat(isOver(2, "ours")).as("the other cluster has missed one probe").isFalse();
+  }
+
+  @Test
+  void nodeOutsideWaitsBeyondTimeoutWhileClusterResponds() {
+    isOver(0, "other");
+    nowMillis += ClusterWait.TIMEOUT.toMillis() + 1;
+    assertThat(isOver(0, "other")).isFalse();
+  }
+
+  /** A join that succeeds after its timeout restarts the actor system. */
+  @Test
+  void nodeThatHasTriedToJoinWaitsForSilentPeersUntilTimeout() {
+    isJoining = true;
+    assertThat(isOver(0)).isFalse();
+    isJoining = false;
+    assertThat(isOver(0)).isFalse();
+    nowMillis += ClusterWait.TIMEOUT.toMillis() + 1;
+    assertThat(isOver(0)).isTrue();
+  }
+
+  @Test
+  void nodeWithoutDataWaitsForClusterOfMajority() {
+    awaited = Awaited.MAJORITY;
+    assertThat(isOver(0)).as("all probes are late").isFalse();
+    assertThat(isOver(2, "ours")).isFalse();
+    assertThat(isOver(3, "ours")).isTrue();
   }
 
   /**
@@ -75,9 +104,9 @@ class ClusterWaitTest {
     for (String cluster : clusters)
       answers.add(new ProbeAnswer(new NodeId("n" + answers.size()), 1, "there", cluster, 2));
     ProbeResults results = new ProbeResults(answers, ringSize, size > 0, size, "here", nowMillis);
-    Bootstrap state =
-        size > 0 ? new Bootstrap.Inside(ANN, "ours", lesserRounds) : Bootstrap.outside(ANN);
-    wait = wait.onProbes(results);
-    return wait.isOver(results, state, isNewRing);
+    Bootstrap state = size > 0 ? new Bootstrap.Inside(ANN, "ours", 0) : Bootstrap.outside(ANN);
+    if (isJoining) state = new Bootstrap.Joining(ANN, "ours", nowMillis);
+    wait = wait.onProbes(results, state);
+    return wait.isOver(results, state, awaited);
   }
 }
