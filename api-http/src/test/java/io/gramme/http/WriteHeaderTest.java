@@ -36,6 +36,12 @@ class WriteHeaderTest {
   }
 
   @Test
+  void rejectsHeaderWhenNodeChoosesKey() {
+    String post = "POST /buckets/once/keys HTTP/1.1\nContent-Type: a/b\nX-Gramme-Write: 1 a first";
+    assertThat(SERVER.send(post + "\n\nmilk").status()).isEqualTo(400);
+  }
+
+  @Test
   void namesRequiredTimeInRefusal() {
     SERVER.store.refuse(Key.of("once", "early"), new Refusal.WrongTime(HybridTime.ofMillis(7)));
     RawResponse response = put("early", "1 a first");

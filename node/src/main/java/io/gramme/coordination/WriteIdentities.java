@@ -38,7 +38,10 @@ public record WriteIdentities(
         identity.isCorrectable()
             ? Math.abs(ageMillis) > toleranceMillis || identity.time().compareTo(read) <= 0
             : ageMillis > RequestMarks.SINGLE_MILLIS;
-    return isWrong ? Optional.of(new Refusal.WrongTime(after(read))) : Optional.empty();
+    if (!isWrong) return Optional.empty();
+    // With another time, a repeat would be a second write.
+    return Optional.of(
+        identity.isRepeat() ? new Refusal.OutcomeUnknown() : new Refusal.WrongTime(after(read)));
   }
 
   /** The plan with an identity, and with an expiry time in place of a lifetime. */

@@ -120,7 +120,7 @@ class WriteIdentityRoundTest {
   @Test
   void rejectsRepeatOfClientAfterOneMinute() {
     assertThat(refusal(sentAt(NOW - 60_000).repeated())).isEmpty();
-    assertThat(refusal(sentAt(NOW - 60_001).repeated())).isPresent();
+    assertThat(refusal(sentAt(NOW - 60_001).repeated())).contains(new Refusal.OutcomeUnknown());
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.gramme.http.exchange.Segment;
 import io.gramme.http.object.Parameters;
 import io.gramme.http.object.RefusalResponse;
 import io.gramme.http.object.Tag;
+import io.gramme.http.object.WriteHeader;
 import io.gramme.model.DataType;
 import io.gramme.model.Key;
 import io.gramme.service.KeyValue;
@@ -69,6 +70,8 @@ public final class DataTypeResource {
     if (properties.dataType().isEmpty()) return now(withoutDataType());
     if (request.isRead()) return now(Response.noSuchResource());
     if (!request.method().equals("POST")) return now(Response.notAllowed(request, METHODS));
+    Optional<Response> problem = WriteHeader.problemWithoutKey(request);
+    if (problem.isPresent()) return now(problem.get());
     String name = Tag.random().text();
     Key key = new Key(path.toBucket(), Segment.decode(name).bytes());
     return update(

@@ -86,6 +86,8 @@ public final class ObjectResource {
 
   /** Stores a value under a new random key. The response contains the path of the key. */
   public DeferredResponse create(Request request, BucketPath path, BucketProperties properties) {
+    Optional<Response> problem = WriteHeader.problemWithoutKey(request);
+    if (problem.isPresent()) return DeferredResponse.now(problem.get());
     Trace trace = Explanation.traceOf(request);
     Parameters parameters = new Parameters(request, properties.replicas(), limits, trace);
     String name = Tag.random().text();

@@ -92,7 +92,7 @@ public record RefusalResponse(Refusal refusal) {
               503,
               "not ready: the time in "
                   + WriteHeader.NAME
-                  + " is too early, or far from the ring's; try again with that in "
+                  + " is too early, or far from the ring's; use the time of the response header "
                   + WriteHeader.TIME
                   + "\n")
           .with(WriteHeader.TIME, Long.toString(wrong.required().micros()));

@@ -3,6 +3,7 @@ package io.gramme.http.object;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.WriteIdentity;
 import io.gramme.causality.WriteIdentity.Attempt;
+import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The header in which a client fixes the identity of a write that it may repeat. */
-final class WriteHeader {
+public final class WriteHeader {
 
   static final String NAME = "X-Gramme-Write";
 
@@ -31,6 +32,13 @@ final class WriteHeader {
     HybridTime time = HybridTime.ofMicros(Long.parseLong(parts.group(1)));
     long nonce = Long.parseLong(parts.group(2), 16);
     return Optional.of(new WriteIdentity(time, nonce, ATTEMPTS.get(parts.group(3))));
+  }
+
+  /** 400 if a request that creates a key has the header: each copy would create another key. */
+  public static Optional<Response> problemWithoutKey(Request request) {
+    return request
+        .header(NAME)
+        .map(text -> Response.text(400, NAME + " needs a key in the path\n"));
   }
 
   static Response invalid() {
