@@ -20,12 +20,14 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -35,6 +37,7 @@ import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Subscribe;
+import org.apache.pekko.remote.artery.QuarantinedEvent;
 
 /**
  * Determines which peers are reachable, and their addresses. It probes the other members of the
@@ -63,6 +66,8 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
 
   /** The ring or the addresses of its nodes have changed. */
   public record EndpointsChanged(PeerEndpoints endpoints) implements Command {}
+
+  private record SystemQuarantined(String address, long uid) implements Command {}
 
   private record MemberChanged(ClusterEvent.MemberEvent event) implements Command {}
 
@@ -119,6 +124,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   private Bootstrap bootstrap;
   private PeerTable peerTable = PeerTable.NONE;
   private final Suspicions suspicions = new Suspicions();
+  private final Quarantines quarantines = new Quarantines();
   private Peers published = Peers.NONE;
   private ProbeAnswer publishedAnswer;
 
@@ -156,6 +162,16 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     Cluster.get(context.getSystem())
         .subscriptions()
         .tell(Subscribe.create(events, ClusterEvent.MemberEvent.class));
+    ActorRef<QuarantinedEvent> quarantined =
+        context.messageAdapter(
+            QuarantinedEvent.class,
+            event ->
+                new SystemQuarantined(
+                    event.uniqueAddress().address().toString(), event.uniqueAddress().uid()));
+    context
+        .getSystem()
+        .eventStream()
+        .tell(new EventStream.Subscribe<>(QuarantinedEvent.class, quarantined));
     timers.startTimerWithFixedDelay(new PublishDue(), Duration.ZERO, PUBLISH_EVERY);
     context.getSelf().tell(new ProbesDue());
     publishedAnswer = answer();
@@ -187,11 +203,14 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
         .onMessage(PublishDue.class, this::onPublishDue)
         .onMessage(SuspectChecked.class, this::onSuspectChecked)
         .onMessage(EndpointsChanged.class, this::onEndpointsChanged)
+        .onMessage(SystemQuarantined.class, this::onSystemQuarantined)
         .onMessage(MemberChanged.class, this::onMemberChanged)
         .build();
   }
 
   private Behavior<Command> onProbesDue(ProbesDue message) {
+    quarantines.onProbesSent(
+        published.byId().values().stream().map(Peers.Peer::address).collect(Collectors.toSet()));
     Map<NodeId, String> nodes =
         peerTable.nodesToProbe(turn++, cluster.isMember(), cluster.reports(), now());
     List<CompletableFuture<Optional<ProbeAnswer>>> probes = new ArrayList<>();
@@ -238,6 +257,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
             cluster.address(),
             now());
     apply(bootstrap.onProbes(results));
+    quarantines.running(results.answers(), cluster::contains).ifPresent(this::endQuarantine);
     publish();
     checkReady(results);
     boolean isWhole = isReady && results.isWhole(bootstrap.clusterId());
@@ -314,6 +334,20 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     update(peerTable.withEndpoints(message.endpoints()));
     publish();
     return this;
+  }
+
+  private Behavior<Command> onSystemQuarantined(SystemQuarantined message) {
+    quarantines.add(message.address(), message.uid());
+    return this;
+  }
+
+  private void endQuarantine(ProbeAnswer peer) {
+    getContext()
+        .getLog()
+        .warn(
+            "Pekko has quarantined node {}, which still runs. Restarting the actor system",
+            peer.id());
+    dependencies.restart().run();
   }
 
   private Behavior<Command> onMemberChanged(MemberChanged message) {

@@ -45,6 +45,15 @@ final class PekkoCluster {
     return isPresent(cluster.selfMember().status());
   }
 
+  /** Whether the actor system with a unique id is a present member, and that of a start. */
+  boolean contains(NodeStart start, long uid) {
+    for (Member member : cluster.state().getMembers()) {
+      if (member.uniqueAddress().longUid() == uid)
+        return isPresent(member.status()) && member.getRoles().containsAll(start.roles());
+    }
+    return false;
+  }
+
   /** The number of reachable members, with this node. */
   int size() {
     return presentAddresses().size();
