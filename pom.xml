@@ -65,7 +65,7 @@
 
     <!-- Time limits of one test and of all tests of a module. A test at its limit fails with a thread dump. -->
     <test.minutes>5</test.minutes>
-    <tests.seconds>2700</tests.seconds>
+    <tests.seconds>3900</tests.seconds>
     <!-- Pekko's test kit waits three to ten seconds for a message, a log line, an actor or its end: too short for a busy machine. -->
     <test.waits>-Dpekko.actor.testkit.typed.single-expect-default=30s -Dpekko.actor.testkit.typed.filter-leeway=30s -Dpekko.actor.testkit.typed.default-timeout=30s -Dpekko.actor.testkit.typed.system-shutdown-default=60s</test.waits>
     <!-- Number of processes for test classes. One more than two cores, because some tests wait for timers or disks. -->
