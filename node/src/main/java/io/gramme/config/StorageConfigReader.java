@@ -20,7 +20,9 @@ record StorageConfigReader(ConfigReader reader) {
         reader.choice("storage.engine", EngineChoice.class),
         new StorageSettings.Memory(
             reader.positiveBytes("storage.cache-bytes"),
-            reader.arrayBytes("storage.write-buffer-bytes")),
+            reader.arrayBytes("storage.write-buffer-bytes"),
+            defaults.memory().openFiles(),
+            defaults.memory().backgroundThreads()),
         new StorageSettings.Batching(
             (int) reader.duration("storage.flush-every", 1, LONGEST_FLUSH).toMillis(),
             reader.positive("storage.flush-every-objects"),

@@ -13,17 +13,32 @@ public record StorageSettings(
     EngineChoice engine, Memory memory, Batching batching, Queue queue, Safeguards safeguards) {
 
   /**
-   * The memory of the engine, outside the heap.
+   * The memory of the engine outside the heap, and the files and threads that also take memory.
    *
-   * @param cacheBytes the size of the block cache
+   * @param cacheBytes the size of the cache for blocks, indexes and filters
    * @param writeBufferBytes the size of the writes in memory and log after which the engine writes
-   *     a table
+   *     a table. Two such buffers can exist at a time.
+   * @param openFiles the maximum number of files that the engine keeps open
+   * @param backgroundThreads the maximum number of threads that write and compact tables
    */
-  public record Memory(long cacheBytes, int writeBufferBytes) {
+  public record Memory(
+      long cacheBytes, int writeBufferBytes, int openFiles, int backgroundThreads) {
+
+    private static final int FEW_FILES = 128;
+
+    /** One thread writes tables while the other compacts. */
+    private static final int FEW_THREADS = 2;
 
     public Memory {
       positive("cacheBytes", cacheBytes);
       positive("writeBufferBytes", writeBufferBytes);
+      positive("openFiles", openFiles);
+      positive("backgroundThreads", backgroundThreads);
+    }
+
+    /** The memory of a small database, which needs few files and threads. */
+    public Memory(long cacheBytes, int writeBufferBytes) {
+      this(cacheBytes, writeBufferBytes, FEW_FILES, FEW_THREADS);
     }
   }
 
@@ -80,7 +95,7 @@ public record StorageSettings(
   public static final StorageSettings DEFAULTS =
       new StorageSettings(
           EngineChoice.AUTO,
-          new Memory(64L * MEBIBYTE, 64 * MEBIBYTE),
+          new Memory(64L * MEBIBYTE, 64 * MEBIBYTE, 512, 2),
           new Batching(10, 1_000, 4 * MEBIBYTE),
           new Queue(10_000, 64L * MEBIBYTE),
           new Safeguards(256L * MEBIBYTE, 100, 30_000));
