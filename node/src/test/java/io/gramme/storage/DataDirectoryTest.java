@@ -268,12 +268,32 @@ class DataDirectoryTest {
   }
 
   @Test
-  void selectsJavaEngineWhenNativeOneDoesNotLoad() {
+  void givesNewHintsTheEngineOfTheRecordsAndKeepsThatOfExistingOnes() {
+    DataDirectory records = open(data, SETTINGS.withEngine(EngineChoice.LEVELDB_JNI));
+    try (DataDirectory hints =
+        new HintDirectory(data.resolve("hints"), records)
+            .open(SETTINGS, new SplittableRandom()::nextLong)) {
+      assertThat(hints.engineKind()).isEqualTo(EngineKind.LEVELDB_JNI);
+    }
+    Path existing = scratch.at("existing");
+    DataDirectory.open(existing, records.nodeId(), SETTINGS, new SplittableRandom()::nextLong)
+        .close();
+    try (DataDirectory hints =
+        new HintDirectory(existing, records).open(SETTINGS, new SplittableRandom()::nextLong)) {
+      assertThat(hints.engineKind()).isEqualTo(EngineKind.ROCKSDB);
+    }
+  }
+
+  @Test
+  void selectsFirstEngineThatLoadsForNewDirectory() {
     assertThat(EngineChoice.AUTO.resolve(data, Optional.empty(), kind -> true))
+        .isEqualTo(EngineKind.ROCKSDB);
+    assertThat(
+            EngineChoice.AUTO.resolve(data, Optional.empty(), kind -> kind != EngineKind.ROCKSDB))
         .isEqualTo(EngineKind.LEVELDB_JNI);
     assertThat(
             EngineChoice.AUTO.resolve(
-                data, Optional.empty(), kind -> kind != EngineKind.LEVELDB_JNI))
+                data, Optional.empty(), kind -> kind == EngineKind.LEVELDB_JAVA))
         .isEqualTo(EngineKind.LEVELDB_JAVA);
     assertThatThrownBy(
             () ->

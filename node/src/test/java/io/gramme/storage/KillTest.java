@@ -82,7 +82,6 @@ class KillTest {
     }
     assertThat(writer.waitFor(20, TimeUnit.SECONDS)).isTrue();
     assertThat(absent).as("files of the engine's library").doesNotExist();
-    assertThat(data.resolve("native")).doesNotExist();
     String all = Files.readString(output);
     return all.substring(0, all.lastIndexOf('\n')).lines().toList();
   }

@@ -3,12 +3,14 @@ package io.gramme.storage.engine;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The configured engine. */
 public enum EngineChoice {
   /**
-   * The engine that created the directory. For a new directory, the native LevelDB if it runs on
-   * this machine, else the Java one.
+   * The engine that created the directory. For a new directory, the first of RocksDB, the native
+   * LevelDB and the Java one that runs on this machine.
    */
   AUTO,
   /** See {@link EngineKind#LEVELDB_JNI}. */
@@ -19,6 +21,8 @@ public enum EngineChoice {
   ROCKSDB,
   /** See {@link EngineKind#MEMORY}. */
   MEMORY;
+
+  private static final Logger LOG = LoggerFactory.getLogger(EngineChoice.class);
 
   /**
    * Selects the engine for a directory. A directory is opened only by the engine that created it:
@@ -31,7 +35,10 @@ public enum EngineChoice {
    */
   public EngineKind resolve(
       Path directory, Optional<EngineKind> recorded, Predicate<EngineKind> runsHere) {
-    EngineKind kind = this == AUTO ? recorded.orElse(best(runsHere)) : EngineKind.valueOf(name());
+    EngineKind kind =
+        this == AUTO
+            ? recorded.orElseGet(() -> best(directory, runsHere))
+            : EngineKind.valueOf(name());
     if (recorded.isPresent() && recorded.get() != kind)
       throw new DirectoryRefusedException(
           directory
@@ -39,9 +46,10 @@ public enum EngineChoice {
               + recorded.get()
               + " and cannot be opened with "
               + kind
-              + ". Configure "
-              + recorded.get()
-              + ", or give the node an empty data directory, which its peers fill.");
+              + ". Set gramme.storage.engine to auto, or "
+              + (kind == EngineKind.ROCKSDB && recorded.get().isLasting()
+                  ? "convert the directory: gramme convert --to rocksdb"
+                  : "give the node an empty data directory, which its peers fill."));
     if (this == AUTO && kind == EngineKind.MEMORY)
       throw new DirectoryRefusedException(
           directory
@@ -52,13 +60,21 @@ public enum EngineChoice {
           directory
               + " needs the engine "
               + kind
-              + ", but its library does not load on this machine. Move the directory to a machine"
-              + " where it loads, or give the node an empty data directory and configure"
-              + " LEVELDB_JAVA.");
+              + ", but its library does not load on this machine; the log has the reason. Restore"
+              + " its jar in lib/ if that is deleted, or "
+              + (recorded.isPresent()
+                  ? "move the directory to a machine where it loads."
+                  : "set gramme.storage.engine to auto."));
     return kind;
   }
 
-  private static EngineKind best(Predicate<EngineKind> runsHere) {
-    return runsHere.test(EngineKind.LEVELDB_JNI) ? EngineKind.LEVELDB_JNI : EngineKind.LEVELDB_JAVA;
+  private static EngineKind best(Path directory, Predicate<EngineKind> runsHere) {
+    if (runsHere.test(EngineKind.ROCKSDB)) return EngineKind.ROCKSDB;
+    if (runsHere.test(EngineKind.LEVELDB_JNI)) return EngineKind.LEVELDB_JNI;
+    LOG.warn(
+        "{} uses the Java port of LevelDB, which is slow and no longer maintained. Neither RocksDB"
+            + " nor the native LevelDB loads on this machine",
+        directory);
+    return EngineKind.LEVELDB_JAVA;
   }
 }

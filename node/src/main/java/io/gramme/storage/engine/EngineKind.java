@@ -14,8 +14,8 @@ public enum EngineKind {
   /** The Java implementation of LevelDB, which runs everywhere but is slower. */
   LEVELDB_JAVA,
   /**
-   * RocksDB through JNI, with Bloom filters. It also runs on Linux for ARM, POWER, RISC-V and
-   * s390x.
+   * RocksDB through JNI, for Linux with glibc or musl and for macOS, both also on ARM, and for
+   * Windows.
    */
   ROCKSDB,
   /** A map in memory, whose content ends with the process. */
@@ -75,6 +75,7 @@ public enum EngineKind {
    * Whether the engine runs on this machine. The call loads its library.
    *
    * @param directory a directory that only this process uses
+   * @throws DirectoryRefusedException if no folder can hold the library and execute it
    */
   public boolean runsHere(Path directory) {
     try {
@@ -84,7 +85,7 @@ public enum EngineKind {
         case LEVELDB_JAVA, MEMORY -> {}
       }
       return true;
-    } catch (LinkageError | RuntimeException e) {
+    } catch (LinkageError e) {
       LOG.info("The library of {} does not load on this machine: {}", this, e.toString());
       return false;
     }

@@ -45,7 +45,6 @@ public final class LevelEngine implements Engine {
   private final EngineKind kind;
   private final Path directory;
   private final DB database;
-  private final Optional<DirectCalls> direct;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private volatile boolean closing;
   private boolean closed;
@@ -54,7 +53,6 @@ public final class LevelEngine implements Engine {
     this.kind = kind;
     this.directory = directory;
     this.database = database;
-    this.direct = DirectCalls.of(kind, database);
   }
 
   /**
@@ -101,9 +99,7 @@ public final class LevelEngine implements Engine {
   }
 
   private Optional<byte[]> read(byte[] key) {
-    return direct.isPresent()
-        ? direct.get().get(key)
-        : Optional.ofNullable(database.get(key, new ReadOptions().verifyChecksums(true)));
+    return Optional.ofNullable(database.get(key, new ReadOptions().verifyChecksums(true)));
   }
 
   @Override
@@ -112,8 +108,7 @@ public final class LevelEngine implements Engine {
     try {
       requireOpen();
       try {
-        if (direct.isPresent()) direct.get().write(changes, sync);
-        else writeBatch(changes, sync);
+        writeBatch(changes, sync);
       } catch (IOException | RuntimeException e) {
         throw writeFailure(e);
       }
