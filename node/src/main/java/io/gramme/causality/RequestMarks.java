@@ -1,6 +1,7 @@
 package io.gramme.causality;
 
 import io.gramme.causality.RequestMark.Request;
+import io.gramme.causality.VersionVector.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,6 +55,14 @@ public final class RequestMarks {
       this.single = single;
       this.repeated = repeated;
     }
+
+    private int singleAt(long ageMillis) {
+      return ageMillis < SINGLE_MILLIS ? single : MIN_SINGLE;
+    }
+
+    private int repeatedAt(long ageMillis) {
+      return ageMillis < REPEATED_MILLIS ? repeated : MIN_REPEATED;
+    }
   }
 
   /** Computes the marks of a new version. */
@@ -98,8 +107,8 @@ public final class RequestMarks {
       long ageMillis = nowMillis - mark.millis();
       boolean isKept =
           !repeated.isEmpty() && repeated.contains(mark.request())
-              ? ++repeats <= (ageMillis < REPEATED_MILLIS ? limits.repeated : MIN_REPEATED)
-              : ++singles <= (ageMillis < SINGLE_MILLIS ? limits.single : MIN_SINGLE);
+              ? ++repeats <= limits.repeatedAt(ageMillis)
+              : ++singles <= limits.singleAt(ageMillis);
       if (isKept || mark.isRemove() && !hasRemove) kept.add(mark);
       hasRemove |= mark.isRemove();
     }
@@ -113,17 +122,43 @@ public final class RequestMarks {
     return false;
   }
 
-  /** Whether so many requests have followed one that its mark would be gone. */
-  public boolean mayHaveDropped(WriteIdentity identity, Limits limits) {
+  /**
+   * Whether another copy of a request may have created a dot whose mark is gone.
+   *
+   * @param stored the dots to which these marks belong
+   * @param read the context of the request, which covers no copy of it
+   */
+  public boolean mayHaveLost(
+      WriteIdentity identity, Limits limits, VersionVector stored, VersionVector read) {
+    if (marks.size() < MIN_SINGLE || !mayHaveDropped(identity, limits)) return false;
+    Set<Dot> named = dots();
+    for (Entry writer : stored.withoutMarks().entries()) {
+      if (writer.time().compareTo(identity.time()) < 0) continue;
+      for (long n = writer.counter(); n > read.counterOf(writer.writerId()); n--)
+        if (!named.contains(new Dot(writer.writerId(), n))) return true;
+    }
+    return false;
+  }
+
+  /**
+   * Whether so many requests have followed one that the mark of another copy would be gone. Only a
+   * repeat has a copy that was marked as single. A request that is repeated by now may have counted
+   * as single when it displaced that mark.
+   */
+  private boolean mayHaveDropped(WriteIdentity identity, Limits limits) {
     long millis = Request.of(identity).millis();
     Set<Request> repeated = repeatedRequests();
-    int later = 0;
-    long latest = millis;
+    int singles = 0;
+    int repeats = 0;
+    long ageMillis = 0;
     for (RequestMark mark : marks) {
-      if (mark.millis() >= millis && !repeated.contains(mark.request())) later++;
-      latest = Math.max(latest, mark.millis());
+      if (mark.millis() < millis) continue;
+      if (!mark.isRepeat()) singles++;
+      if (repeated.contains(mark.request())) repeats++;
+      ageMillis = Math.max(ageMillis, mark.millis() - millis);
     }
-    return later >= (latest - millis < SINGLE_MILLIS ? limits.single : MIN_SINGLE);
+    return repeats >= limits.repeatedAt(ageMillis)
+        || identity.isRepeat() && singles >= limits.singleAt(ageMillis);
   }
 
   /** Whether a remove may have seen a copy of the request. */

@@ -110,8 +110,8 @@ public sealed interface Refusal {
   record StateTooLarge(long limitBytes) implements Refusal {}
 
   /**
-   * The node that coordinated an update failed before it responded. The update may have been
-   * applied, and a second attempt could take effect too.
+   * The write may have been applied, and a second attempt could take effect too: the coordinator of
+   * an increment failed before it responded, or a repeat came too late to be recognized.
    */
   record OutcomeUnknown() implements Refusal {}
 

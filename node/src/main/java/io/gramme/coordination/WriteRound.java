@@ -247,12 +247,17 @@ public sealed interface WriteRound {
           new WriteEffect.StartTimeout());
     }
 
+    /**
+     * If a replica cannot tell whether another copy has run, no further candidate is asked: one
+     * that knows less would create a second version.
+     */
     private Step<WriteRound, WriteEffect> failed(NodeId node, Refusal why) {
       if (!asked.contains(node)) return Step.to(this);
       boolean isNewest = asked.get(asked.size() - 1).equals(node);
       List<NodeId> others = asked.stream().filter(it -> !it.equals(node)).toList();
       if (isAnswered) return Step.to(new Finished());
-      Coordinating without = new Coordinating(constants, others, candidates, false, hasTimedOut);
+      List<NodeId> rest = why instanceof Refusal.OutcomeUnknown ? List.of() : candidates;
+      Coordinating without = new Coordinating(constants, others, rest, false, hasTimedOut);
       return isNewest ? without.tryNext(why) : Step.to(without);
     }
 

@@ -22,7 +22,8 @@ import java.time.Duration;
 /**
  * The decision of the replica that coordinates one copy of a write. If the record shows that
  * another copy has run, the replica creates no version. It stores the record again, so that the
- * coordinator replicates and acknowledges the earlier one.
+ * coordinator replicates and acknowledges the earlier one. If the record cannot show it any more,
+ * the replica rejects the copy.
  *
  * @param record stored record, with the replication policy of the write
  * @param seen versions that the client has read
@@ -42,9 +43,11 @@ record VersionRules(
     if (before.dataType().isPresent()) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     // With last-write-wins, the time alone keeps a late copy from winning.
     boolean isMarked = record.policy().reconciliation() == Reconciliation.KEEP_SIBLINGS;
-    RequestMarks stored = isMarked ? before.seen().marks() : RequestMarks.NONE;
+    VersionVector dots = isMarked ? before.seen() : VersionVector.EMPTY;
+    RequestMarks stored = dots.marks();
     if (stored.contains(identity()) || !isMarked && hasCopyOf(payload)) return unchanged();
     if (needsLaterTime()) return laterVersion();
+    if (stored.mayHaveLost(identity(), Limits.VALUE, dots, seen)) return tooLate();
     RequestMarks.Change marks =
         isMarked ? marking(Limits.VALUE, false) : RequestMarks.Change.DROP_ALL;
     var write =
@@ -61,18 +64,18 @@ record VersionRules(
         && after.dataBytes() > before.dataBytes())
       return new Change.Refuse(Reason.OBJECT_TOO_LARGE);
     int discarded = written.record().siblings().size() - after.size();
-    // As a pruned vector, a dropped mark can leave a false sibling but loses no version.
-    boolean mayBeFalse = identity().isRepeat() && stored.mayHaveDropped(identity(), Limits.VALUE);
-    return new Change.Store(resolved, discarded, written.pruned() + (mayBeFalse ? 1 : 0), 0);
+    return new Change.Store(resolved, discarded, written.pruned(), 0);
   }
 
   private Change update(DataTypeUpdate update) {
     if (!accepts(update.type())) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     Operation operation = OperationFormat.decode(update);
-    RequestMarks stored = record.siblings().seen().marks();
+    VersionVector dots = record.siblings().seen();
+    RequestMarks stored = dots.marks();
     if (stored.contains(identity())) return unchanged();
-    if (update.isRepeatable() && mayUndoRemove(stored))
-      return new Change.Refuse(Reason.REPEAT_TOO_LATE);
+    if (update.isRepeatable()
+        && stored.hasRemoveAfter(identity())
+        && stored.mayHaveLost(identity(), Limits.DATA_TYPE, dots, seen)) return tooLate();
     if (operation.isAssigning() && needsLaterTime()) return laterVersion();
     // An increment has no second copy, so it needs a mark only to record its removes.
     RequestMarks.Change marks =
@@ -111,11 +114,12 @@ record VersionRules(
         inherited.retained(marks, identity().time().millis()).with(identity(), dot, isRemove);
   }
 
-  /** Whether an earlier copy may have run without a trace, and a remove may have seen it. */
-  private boolean mayUndoRemove(RequestMarks stored) {
-    return identity().isRepeat()
-        && stored.mayHaveDropped(identity(), Limits.DATA_TYPE)
-        && stored.hasRemoveAfter(identity());
+  /**
+   * Another copy may have run without a trace. An origin changes the time only if there is no other
+   * copy, so a first attempt can still succeed.
+   */
+  private Change tooLate() {
+    return identity().isCorrectable() ? laterVersion() : new Change.Refuse(Reason.REPEAT_TOO_LATE);
   }
 
   private boolean hasCopyOf(Payload payload) {

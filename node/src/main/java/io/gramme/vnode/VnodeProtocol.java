@@ -406,7 +406,7 @@ public interface VnodeProtocol {
     TOO_MANY_PENDING_REMOVES,
     /** The same, and those writes are too old to be under way. */
     CONTEXT_OUTDATED,
-    /** So many updates have followed that the replica cannot tell whether an earlier copy ran. */
+    /** So many writes have followed that the replica cannot tell whether another copy ran. */
     REPEAT_TOO_LATE
   }
 }

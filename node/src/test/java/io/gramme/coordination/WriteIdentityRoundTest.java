@@ -22,6 +22,7 @@ import io.gramme.model.Value;
 import io.gramme.quorum.Requirement;
 import io.gramme.quorum.Tally.Need;
 import io.gramme.vnode.RecordRules;
+import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,23 @@ class WriteIdentityRoundTest {
   void waitsForFirstCopyWhenRepeatIsTooLate() {
     WriteOutcome unknown = refused(new Refusal.OutcomeUnknown());
     assertThat(atBob.onTimeout().next().onForwardAnswered(CAT, unknown).effects()).isEmpty();
+  }
+
+  @Test
+  void asksNoFurtherCandidateWhenRepeatIsTooLate() {
+    WriteOutcome unknown = refused(new Refusal.OutcomeUnknown());
+    var waiting =
+        begin(FIRST, BOB, CAT, ANN).next().onTimeout().next().onForwardAnswered(CAT, unknown);
+    assertThat(waiting.and(WriteRound::onTimeout).effects()).isEmpty();
+    assertThat(waiting.next().onDeadline().effects())
+        .containsExactly(new Reply(refused(new Refusal.TimedOut())));
+  }
+
+  @Test
+  void reportsUnknownOutcomeWhenRepeatOfClientIsTooLate() {
+    WriteRound here = begin(FIRST.repeated(), ANN, BOB).next();
+    assertThat(here.onRefused(ANN, Reason.REPEAT_TOO_LATE).effects())
+        .containsExactly(new Reply(refused(new Refusal.OutcomeUnknown())));
   }
 
   @Test

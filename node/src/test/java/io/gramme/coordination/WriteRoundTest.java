@@ -200,7 +200,7 @@ class WriteRoundTest {
 
   @ParameterizedTest
   @EnumSource(Reason.class)
-  void triesNextCandidateExceptAfterLimitOrRingChange(Reason why) {
+  void triesNextCandidateExceptAfterLimitRingChangeOrLateRepeat(Reason why) {
     refusedBy(ANN, why);
     switch (why) {
       case TOO_MANY_SIBLINGS ->
@@ -213,6 +213,8 @@ class WriteRoundTest {
           assertThat(step.effects()).containsExactly(refused(new Refusal.WrongDataType()));
       case STATE_TOO_LARGE ->
           assertThat(step.effects()).containsExactly(refused(new Refusal.StateTooLarge(1 << 20)));
+      case REPEAT_TOO_LATE ->
+          assertThat(step.effects()).containsExactly(refused(new Refusal.OutcomeUnknown()));
       default -> assertThat(step.effects()).containsExactly(new Forward(BOB), WAIT);
     }
   }

@@ -160,6 +160,17 @@ class RepeatedUpdateTest {
   }
 
   @Test
+  void createsNoVersionForFirstCopyWhenMarkOfRepeatIsDroppedAndRemoveFollowed() {
+    running.run(first.repeated(), add("x"));
+    running.run(request(), running.context(), remove("x"));
+    nowMillis += 86_400_000;
+    for (int i = 0; i < 20; i++) running.run(request().repeated(), add("y"));
+    assertThat(running.run(first, add("x"))).isInstanceOf(Change.AskForLaterTime.class);
+    assertThat(running.run(first.correctedTo(first.time()), add("x")))
+        .isEqualTo(new Change.Refuse(Reason.REPEAT_TOO_LATE));
+  }
+
+  @Test
   void appliesRepeatAfterManyAdds() {
     for (int i = 0; i < 200; i++) running.run(request(), add("y"));
     running.run(first.repeated(), add("x"));

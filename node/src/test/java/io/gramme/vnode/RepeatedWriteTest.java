@@ -13,10 +13,13 @@ import io.gramme.model.Payload;
 import io.gramme.model.Tombstone;
 import io.gramme.model.Value;
 import io.gramme.vnode.RecordRules.Change;
+import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Two replicas run copies of one request for a value. One of them runs late. */
@@ -24,6 +27,7 @@ class RepeatedWriteTest {
 
   private static final Value OLD = Value.text("old");
   private static final Value NEW = Value.text("new");
+  private static final Change TOO_LATE = new Change.Refuse(Reason.REPEAT_TOO_LATE);
 
   private final Random random = new Random(1);
   private long nowMillis = 1_700_000_000_000L;
@@ -167,11 +171,87 @@ class RepeatedWriteTest {
   }
 
   @Test
-  void countsRepeatWhoseMarkMayBeDroppedAsPruning() {
+  void refusesRepeatWhenMarkOfFirstCopyIsDropped() {
     begin(KEEP_SIBLINGS);
-    for (int i = 0; i < 40; i++) running.run(request(), running.context(), NEW);
-    Change change = running.run(first.repeated(), VersionVector.EMPTY, OLD);
-    assertThat(((Change.Store) change).pruned()).isEqualTo(1);
+    running.run(first, OLD);
+    overwrite(40, this::request);
+    assertThat(running.run(first.repeated(), OLD)).isEqualTo(TOO_LATE);
+  }
+
+  /** The requests that have displaced the mark count as repeated once their twins arrive. */
+  @Test
+  void refusesRepeatWhenLaterRequestsWereRepeatedAfterMarkWasDropped() {
+    begin(KEEP_SIBLINGS);
+    running.run(first, OLD);
+    overwrite(30, this::request);
+    List<WriteIdentity> last = List.of(request(), request(), request());
+    for (WriteIdentity each : last) running.run(each, running.context(), NEW);
+    for (WriteIdentity each : last) paused.run(each.repeated(), NEW);
+    running.exchange(paused);
+    assertThat(running.run(first.repeated(), OLD)).isEqualTo(TOO_LATE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"70, 0", "20, 86400000"})
+  void createsNoVersionForAnyCopyWhenMarkOfRepeatIsDropped(int repeats, long afterMillis) {
+    repeatOld(KEEP_SIBLINGS);
+    nowMillis += afterMillis;
+    overwrite(repeats, () -> request().repeated());
+    assertThat(running.run(first, OLD)).isInstanceOf(Change.AskForLaterTime.class);
+    assertThat(running.run(first.correctedTo(first.time()), OLD)).isEqualTo(TOO_LATE);
+    assertThat(running.run(first.repeated(), OLD)).isEqualTo(TOO_LATE);
+  }
+
+  @Test
+  void acceptsOnlyCopyAfterManyWritesThatWereNotRepeated() {
+    begin(KEEP_SIBLINGS);
+    overwrite(100, this::request);
+    running.run(first.correctedTo(first.time()), OLD);
+    assertThat(afterExchange()).containsExactlyInAnyOrder(OLD, NEW);
+  }
+
+  @Test
+  void acceptsLateRepeatWhenMarksNameAllWrites() {
+    begin(KEEP_SIBLINGS);
+    for (int i = 0; i < 40; i++) running.run(request(), NEW);
+    running.run(first.repeated(), OLD);
+    assertThat(afterExchange()).hasSize(41).contains(OLD);
+  }
+
+  @Test
+  void acceptsLateRepeatWhoseClientHasReadAllWritesWithoutMark() {
+    begin(KEEP_SIBLINGS);
+    overwrite(10, this::request);
+    VersionVector read = running.context();
+    WriteIdentity late = request();
+    overwrite(33, this::request);
+    running.run(late.repeated(), read, OLD);
+    assertThat(afterExchange()).containsExactlyInAnyOrder(OLD, NEW);
+  }
+
+  @Test
+  void acceptsLateRepeatWhenWritesWithoutMarkAreEarlier() {
+    begin(KEEP_SIBLINGS);
+    paused.run(first, NEW);
+    running.exchange(paused);
+    WriteIdentity late = request();
+    overwrite(33, this::request);
+    running.run(late.repeated(), OLD);
+    assertThat(afterExchange()).containsExactlyInAnyOrder(OLD, NEW);
+  }
+
+  @Test
+  void acceptsRepeatOfKeyWithLongHistory() {
+    begin(KEEP_SIBLINGS);
+    overwrite(100, this::request);
+    WriteIdentity recent = request();
+    overwrite(31, this::request);
+    running.run(recent.repeated(), OLD);
+    assertThat(afterExchange()).containsExactlyInAnyOrder(OLD, NEW);
+  }
+
+  private void overwrite(int times, Supplier<WriteIdentity> identities) {
+    for (int i = 0; i < times; i++) running.run(identities.get(), running.context(), NEW);
   }
 
   private void begin(Reconciliation reconciliation) {
