@@ -7,7 +7,6 @@ import com.typesafe.config.Config;
 import io.gramme.cli.Action.Formatter;
 import io.gramme.cli.NodeResponse.Exit;
 import io.gramme.config.ConfigReader;
-import io.gramme.config.Configuration;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.NodeSettings;
 import io.gramme.config.SettingRefusedException;
@@ -26,11 +25,8 @@ import java.util.Optional;
  */
 final class DoctorCommand {
 
-  /** Describes this process. The configuration rejects such names, because they are no settings. */
-  private static final String OWN = "gramme.cli.";
-
   /** The process id of the running node; absent before a start. */
-  private static final String PID = OWN + "pid";
+  private static final String PID = LocalSettings.OWN + "pid";
 
   private static final String SETTINGS = "settings";
   private static final String PORTS = "ports";
@@ -49,14 +45,13 @@ final class DoctorCommand {
 
   private static ObjectNode diagnose(NodeSession session) {
     Optional<String> pid = Optional.ofNullable(System.getProperty(PID));
-    System.getProperties().keySet().removeIf(name -> name.toString().startsWith(OWN));
     Machine machine = new Machine(Path.of("/"), pid.orElse("self"));
     MachineChecks checks = new MachineChecks(machine, Runtime.getRuntime().maxMemory());
     List<Diagnosis> all = new ArrayList<>();
     Optional<NodeSettings> settings = Optional.empty();
     List<ListeningAddress> free = List.of();
     try {
-      Config config = Configuration.loadChecked();
+      Config config = LocalSettings.load();
       settings = Optional.of(NodeSettings.from(config));
       ConfigReader reader = new ConfigReader(config, "gramme");
       all.add(settings(settings.get()));
@@ -68,7 +63,9 @@ final class DoctorCommand {
         all.add(ports);
         if (ports.isGood()) free = addresses;
       }
-      all.add(checks.disk(settings.get().dataDirectory()));
+      Path data = settings.get().dataDirectory();
+      all.add(checks.disk(data));
+      all.add(new EngineCheck(data, settings.get().storage().engine()).diagnose());
     } catch (SettingRefusedException e) {
       all.add(new Diagnosis(SETTINGS, e.getMessage(), "Correct this setting."));
     }

@@ -73,6 +73,7 @@ public record Gramme(
   }
 
   public static void main(String[] arguments) {
+    System.getProperties().putIfAbsent("logback.configurationFile", "io/gramme/cli/logback.xml");
     System.exit(run(arguments));
   }
 

@@ -18,7 +18,8 @@ class OutcomesTest {
   private static final String START = "Example: scripts/gramme ";
 
   /** Commands that send no request, or only after they have read a backup. */
-  private static final Set<String> WITHOUT_NODE = Set.of("cert", "completion", "doctor", "restore");
+  private static final Set<String> WITHOUT_NODE =
+      Set.of("cert", "completion", "convert", "doctor", "restore");
 
   private final CommandRunner runner = new CommandRunner();
 

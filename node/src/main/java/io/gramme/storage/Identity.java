@@ -51,7 +51,7 @@ public record Identity(
     return new Identity(format, node, directory, startCount, incarnation, true, suspect, boot);
   }
 
-  Identity foundSuspect(long incarnation) {
+  public Identity foundSuspect(long incarnation) {
     return new Identity(format, node, directory, startCount, incarnation, clean, true, boot);
   }
 
@@ -90,7 +90,7 @@ public record Identity(
    *
    * @throws DirectoryRefusedException if another format version wrote it, or it is damaged
    */
-  static Identity readFrom(DurableFile file) throws IOException {
+  public static Identity readFrom(DurableFile file) throws IOException {
     String text = file.text();
     try {
       Map<String, String> fields = fields(text);

@@ -1,0 +1,113 @@
+package io.gramme.storage.convert;
+
+import io.gramme.storage.DatabaseSnapshot;
+import io.gramme.storage.convert.Conversion.Phase;
+import io.gramme.storage.convert.Conversion.Progress;
+import io.gramme.storage.engine.Engine;
+import io.gramme.storage.engine.EngineKind;
+import io.gramme.storage.engine.EngineMarker;
+import io.gramme.storage.engine.FolderInspection;
+import io.gramme.storage.engine.StorageSettings;
+import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.files.DurableFolder;
+import io.gramme.storage.files.OwnerOnly;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The copy of one LevelDB database into a new one of another engine.
+ *
+ * <p>LevelDB rewrites files when it opens them, and a kill at that moment would contradict the
+ * clean mark. So it opens links to the tables and copies of the rest, and the old folder stays
+ * unchanged.
+ *
+ * @param from the engine of the old database
+ * @param to the engine of the new one
+ * @param wasClosed whether the old database was closed and synced
+ */
+record DatabaseCopy(
+    Part part, ReplacedFolder folders, EngineKind from, EngineKind to, boolean wasClosed) {
+
+  private static final String MUTABLE =
+      "CURRENT|" + FolderInspection.MANIFESTS + "|" + FolderInspection.LOGS;
+
+  /**
+   * The disk space that the copy needs at most. New tables have filters, and logs exist up to four
+   * times: as copies, and as the tables and logs of both engines.
+   */
+  long neededBytes(StorageSettings settings) throws IOException {
+    long tables = bytesOf(FolderInspection.TABLES);
+    long logs = Math.min(tables, 2L * settings.memory().writeBufferBytes());
+    return tables + tables / 10 + logs + 4 * bytesOf(MUTABLE);
+  }
+
+  /**
+   * Creates {@link ReplacedFolder#target}, compares it with the old database, and syncs it.
+   *
+   * @throws StoreDamagedException if the old database is damaged
+   */
+  Entries.Count run(StorageSettings settings, Consumer<Progress> listener) throws IOException {
+    long estimate = bytesOf(FolderInspection.TABLES) + bytesOf(FolderInspection.LOGS);
+    linkSource();
+    listener.accept(new Progress(part, Phase.COPYING, 0, estimate));
+    OwnerOnly.createDirectory(folders.target());
+    if (part != Part.JOURNAL) new EngineMarker(folders.target()).write(to);
+    Entries.Count count;
+    try (Engine source = from.open(folders.source(), settings)) {
+      count =
+          withoutCompactions(source, () -> copy(new Entries(source), estimate, settings, listener));
+    }
+    new DurableFolder(folders.source()).delete();
+    OwnerOnly.restrict(folders.target());
+    new DurableFolder(folders.target()).syncAll();
+    return count;
+  }
+
+  /** The Java LevelDB does not verify the checksums of the tables that it reads. */
+  private void linkSource() throws IOException {
+    OwnerOnly.createDirectory(folders.work());
+    OwnerOnly.createDirectory(folders.source());
+    DatabaseSnapshot.linkAll(folders.folder(), FolderInspection.TABLES, folders.source());
+    DatabaseSnapshot.copyAll(folders.folder(), MUTABLE, folders.source());
+    boolean readsTables = from == EngineKind.LEVELDB_JAVA;
+    Optional<FolderInspection.Damage> damage =
+        new FolderInspection(folders.source(), from, readsTables, wasClosed).damage();
+    if (damage.isPresent()) throw new StoreDamagedException(damage.get().what());
+  }
+
+  /** The comparison opens the new database again, so it reads what a start reads. */
+  private Entries.Count copy(
+      Entries entries, long estimate, StorageSettings settings, Consumer<Progress> listener) {
+    Entries.Count count;
+    try (Engine target = to.open(folders.target(), settings)) {
+      count =
+          entries.copyTo(
+              target, done -> listener.accept(new Progress(part, Phase.COPYING, done, estimate)));
+    }
+    listener.accept(new Progress(part, Phase.COMPARING, 0, count.bytes()));
+    try (Engine target = to.open(folders.target(), settings)) {
+      entries.compareWith(
+          target,
+          done -> listener.accept(new Progress(part, Phase.COMPARING, done, count.bytes())));
+    }
+    return count;
+  }
+
+  /** Compactions of the source would need disk space and time, without a use. */
+  private static <T> T withoutCompactions(Engine source, Supplier<T> task) {
+    AtomicReference<T> result = new AtomicReference<>();
+    source.withStableFiles(() -> result.set(task.get()));
+    return result.get();
+  }
+
+  private long bytesOf(String names) throws IOException {
+    long bytes = 0;
+    for (Path file : new DurableFolder(folders.folder()).files(names)) bytes += Files.size(file);
+    return bytes;
+  }
+}

@@ -1,0 +1,157 @@
+package io.gramme.storage.convert;
+
+import io.gramme.storage.ClosedFiles;
+import io.gramme.storage.Identity;
+import io.gramme.storage.engine.DirectoryRefusedException;
+import io.gramme.storage.engine.EngineChoice;
+import io.gramme.storage.engine.EngineKind;
+import io.gramme.storage.engine.EngineMarker;
+import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.files.DurableFile;
+import io.gramme.storage.files.DurableFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A locked data directory before its conversion: which databases need a copy, and what prevents it.
+ * A start repairs damage and records that a full repair is pending, so a conversion leaves damage
+ * to a start.
+ *
+ * @param root the data directory
+ */
+record SourceDirectory(Path root) {
+
+  /**
+   * The necessary copies, in the order of {@link Part}.
+   *
+   * @param configured the engine in the settings of the node
+   * @throws DirectoryRefusedException if the directory cannot be converted now
+   */
+  List<DatabaseCopy> copies(EngineChoice configured) throws IOException {
+    requireOpenChoice(configured);
+    List<DatabaseCopy> copies = new ArrayList<>();
+    journalCopy(kindOf(Part.RECORDS)).ifPresent(copies::add);
+    // The first start creates the hints after the records.
+    if (identityFile(Part.HINTS).exists()) rocksCopy(Part.HINTS).ifPresent(copies::add);
+    rocksCopy(Part.RECORDS).ifPresent(copies::add);
+    for (DatabaseCopy copy : copies) {
+      requireLibrary(copy.from());
+      requireLibrary(copy.to());
+      requireMovable(copy.folders().folder());
+    }
+    return copies;
+  }
+
+  private static void requireOpenChoice(EngineChoice configured) {
+    if (configured == EngineChoice.AUTO || configured == EngineChoice.ROCKSDB) return;
+    throw new DirectoryRefusedException(
+        "gramme.storage.engine is "
+            + configured.name().toLowerCase(Locale.ROOT).replace('_', '-')
+            + ", so the node would not start with RocksDB. Set it to auto, and repeat the command.");
+  }
+
+  private EngineKind kindOf(Part part) throws IOException {
+    Path folder = part.folderIn(root);
+    EngineKind kind =
+        new EngineMarker(folder)
+            .read()
+            .orElseThrow(() -> needsStart(folder + " or its file 'engine' is missing"));
+    if (kind.isLasting()) return kind;
+    throw new DirectoryRefusedException(
+        root + " was created by the engine MEMORY, which stores nothing to convert.");
+  }
+
+  private Optional<DatabaseCopy> rocksCopy(Part part) throws IOException {
+    EngineKind kind = kindOf(part);
+    if (kind == EngineKind.ROCKSDB) return Optional.empty();
+    Identity identity = Identity.readFrom(identityFile(part));
+    if (identity.suspect()) throw needsStart(part.folderIn(root) + " has damage");
+    if (Files.exists(root.resolve("outdated"))) throw needsStart(root + " has outdated data");
+    return Optional.of(
+        new DatabaseCopy(part, folders(part), kind, EngineKind.ROCKSDB, identity.clean()));
+  }
+
+  /**
+   * A RocksDB node opens its journal with the native LevelDB where that loads, and this library
+   * cannot read the tables of the Java one. Both read a journal that the native one has copied.
+   */
+  private Optional<DatabaseCopy> journalCopy(EngineKind records) throws IOException {
+    boolean needsCopy =
+        records == EngineKind.LEVELDB_JAVA
+            && Files.isDirectory(Part.JOURNAL.folderIn(root))
+            && EngineKind.ROCKSDB.usesNativeJournal(root);
+    if (!needsCopy) return Optional.empty();
+    Identity identity = Identity.readFrom(identityFile(Part.JOURNAL));
+    Optional<ClosedFiles> closed = ClosedFiles.readFrom(journalLengths(), identity.startCount());
+    Optional<String> change = closed.isEmpty() ? Optional.empty() : closed.get().difference(root);
+    if (change.isPresent()) throw needsStart("The journal is damaged: " + change.get());
+    if (!Files.exists(Part.JOURNAL.folderIn(root).resolve("CURRENT")))
+      throw needsStart("The journal is incomplete");
+    boolean wasClosed = closed.isPresent() || identity.clean();
+    return Optional.of(
+        new DatabaseCopy(
+            Part.JOURNAL, folders(Part.JOURNAL), records, EngineKind.LEVELDB_JNI, wasClosed));
+  }
+
+  private void requireLibrary(EngineKind kind) {
+    if (kind.runsHere(root)) return;
+    throw new DirectoryRefusedException(
+        "The conversion needs the engine "
+            + kind
+            + ", but its library does not load on this machine. Check that lib/ has its jar.");
+  }
+
+  private void requireMovable(Path folder) throws IOException {
+    boolean isOnSameDisk = Files.getFileStore(folder).equals(Files.getFileStore(root));
+    if (isOnSameDisk && !Files.isSymbolicLink(folder)) return;
+    throw new DirectoryRefusedException(
+        folder
+            + " is a link or on another disk than "
+            + root
+            + ". Move it into the data directory, and repeat the command.");
+  }
+
+  /** Deletes the lengths of the old journal's files, with which a start would compare the new. */
+  void deleteJournalLengths() throws IOException {
+    Files.deleteIfExists(journalLengths().path());
+    new DurableFolder(root).sync();
+  }
+
+  /**
+   * Makes the next start check all files of a database, as after a read that found damage. Every
+   * start checks the journal.
+   *
+   * @return the refusal for the operator
+   */
+  DirectoryRefusedException onDamage(Part part, StoreDamagedException damage) throws IOException {
+    if (part != Part.JOURNAL) {
+      Identity identity = Identity.readFrom(identityFile(part));
+      identity.foundSuspect(identity.incarnation()).writeTo(identityFile(part));
+    }
+    return needsStart(part.folderIn(root) + " is damaged: " + damage.getMessage());
+  }
+
+  private static DirectoryRefusedException needsStart(String problem) {
+    return new DirectoryRefusedException(
+        problem
+            + ". Nothing is converted. Start the node and let its peers repair it. Then stop it,"
+            + " and repeat the command.");
+  }
+
+  private ReplacedFolder folders(Part part) {
+    return new ReplacedFolder(part.folderIn(root));
+  }
+
+  private DurableFile identityFile(Part part) {
+    return new DurableFile(part.folderIn(root).resolveSibling("identity"));
+  }
+
+  private DurableFile journalLengths() {
+    return new DurableFile(root.resolve("journal-files"));
+  }
+}
