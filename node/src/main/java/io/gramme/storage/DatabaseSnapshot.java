@@ -5,6 +5,7 @@ import io.gramme.model.Durability;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineKind;
+import io.gramme.storage.engine.EngineMarker;
 import io.gramme.storage.engine.LiveTables;
 import io.gramme.storage.engine.LogInspection;
 import io.gramme.storage.engine.StoreDamagedException;
@@ -40,9 +41,11 @@ public record DatabaseSnapshot(Engine engine, GroupCommit writer, Path folder) {
   /** The time that writes and compactions were paused. */
   public record PauseTimes(long writesPausedNanos, long compactionsPausedNanos) {}
 
+  /** The files that never change: tables, and the blob files of RocksDB. */
+  public static final String TABLES = "\\d+\\.(sst|ldb|blob)";
+
   private static final int ATTEMPTS = 20;
   private static final long TIMEOUT_MILLIS = 500;
-  private static final String TABLES = "\\d+\\.(sst|ldb)";
   private static final String LOGS = "\\d+\\.log";
   private static final String CURRENT = "CURRENT";
   private static final String REST = "engine|" + CURRENT + "|MANIFEST-\\d+|" + LOGS;
@@ -177,8 +180,7 @@ public record DatabaseSnapshot(Engine engine, GroupCommit writer, Path folder) {
     for (Path log : new DurableFolder(target).files(LOGS)) trim(log);
     Path manifest = target.resolve(new DurableFile(target.resolve(CURRENT)).text().strip());
     trim(manifest);
-    String kind = new DurableFile(target.resolve("engine")).text().strip();
-    if (kind.equals(EngineKind.ROCKSDB.name())) return;
+    if (new EngineMarker(target).read().equals(Optional.of(EngineKind.ROCKSDB))) return;
     Set<Long> live;
     try {
       live = LiveTables.of(manifest).numbers();

@@ -9,6 +9,7 @@ import io.gramme.storage.ReapMarkFile;
 import io.gramme.storage.backup.BackupManifest.Entry;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineKind;
+import io.gramme.storage.engine.EngineMarker;
 import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
@@ -163,7 +164,8 @@ public record BackupRestore(Path manifest, Path root) {
     Path target = root.resolve(file.path());
     Files.createDirectories(target.getParent());
     FileThrottle throttle = new FileThrottle(() -> Long.MAX_VALUE, listener, () -> false);
-    boolean isLinked = mode == FileMode.LINK && file.path().matches(".*\\.(sst|ldb)");
+    boolean isLinked =
+        mode == FileMode.LINK && file.path().matches(".*/" + DatabaseSnapshot.TABLES);
     FileBytes.Sum sum =
         isLinked
             ? new FileBytes(source).sum(throttle)
@@ -178,11 +180,8 @@ public record BackupRestore(Path manifest, Path root) {
     for (String each : List.of("db", "hints/db", JournalCopy.JOURNAL)) {
       Path folder = root.resolve(each);
       if (!Files.isDirectory(folder)) continue;
-      DurableFile marker = new DurableFile(folder.resolve("engine"));
-      EngineKind kind =
-          marker.exists() && marker.text().strip().equals(EngineKind.ROCKSDB.name())
-              ? EngineKind.ROCKSDB
-              : EngineKind.LEVELDB_JAVA;
+      // The journal has no marker, and both libraries of LevelDB write the same kinds of files.
+      EngineKind kind = new EngineMarker(folder).read().orElse(EngineKind.LEVELDB_JAVA);
       Optional<FolderInspection.Damage> damage =
           new FolderInspection(folder, kind, false, false).damage();
       if (damage.isPresent())

@@ -1,6 +1,7 @@
 package io.gramme.storage.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.causality.Dot;
@@ -21,10 +22,15 @@ import io.gramme.storage.SpaceGuard;
 import io.gramme.storage.Store;
 import io.gramme.storage.WaitingEngine;
 import io.gramme.storage.backup.BackupManifest.RingInfo;
+import io.gramme.storage.convert.Conversion;
 import io.gramme.storage.engine.DirectoryRefusedException;
+import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.EngineKind;
+import io.gramme.storage.engine.EngineMarker;
+import io.gramme.storage.engine.EntryChange;
+import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.engine.LevelEngine;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.StorageFailedException;
@@ -110,8 +116,60 @@ class NodeBackupTest {
   }
 
   @Test
+  void copiesSeveralLogsOfRocksDb() throws IOException {
+    Path folder = Files.createDirectories(scratch.at("db"));
+    Path copy = scratch.at("copy");
+    new EngineMarker(folder).write(EngineKind.ROCKSDB);
+    byte[] large = new byte[2 * EngineContract.SMALL.memory().writeBufferBytes()];
+    random.nextBytes(large);
+    SpaceGuard space = new SpaceGuard(() -> Long.MAX_VALUE, 0, System::nanoTime);
+    try (Engine engine = EngineKind.ROCKSDB.open(folder, EngineContract.SMALL);
+        GroupCommit writer = new GroupCommit(engine, EngineContract.SMALL, space, reason -> {})) {
+      // The write after a large one begins a new log, and a table for the old one.
+      put(engine, 0, large);
+      put(engine, 1, new byte[1]);
+      engine.withStableFiles(
+          () -> {
+            put(engine, 2, large);
+            put(engine, 3, new byte[1]);
+            assertThatCode(() -> new DatabaseSnapshot(engine, writer, folder).copyTo(copy))
+                .doesNotThrowAnyException();
+          });
+    }
+    assertThat(Scratch.files(copy, FolderInspection.LOGS)).hasSizeGreaterThan(1);
+    assertThat(Scratch.files(copy, FolderInspection.TABLES)).isNotEmpty();
+    try (Engine engine = EngineKind.ROCKSDB.open(copy, EngineContract.SMALL)) {
+      for (byte key = 0; key < 4; key++)
+        assertThat(engine.get(new byte[] {key})).contains(key % 2 == 0 ? large : new byte[1]);
+    }
+  }
+
+  private static void put(Engine engine, int key, byte[] value) {
+    engine.write(List.of(new EntryChange.Put(new byte[] {(byte) key}, value)), false);
+  }
+
+  @Test
+  void restoresBackupsFromBeforeAndAfterConversion() {
+    Running level = running("node", EngineChoice.LEVELDB_JNI);
+    for (int i = 0; i < 500; i++) level.put(i, Durability.OS);
+    BackupManifest before = level.backup(ALL);
+    opened.forEach(DataDirectory::close);
+    Conversion.of(level.root, EngineContract.SMALL).run(progress -> {});
+    Running rocks = running("node", EngineChoice.ROCKSDB);
+    for (int i = 500; i < 1_000; i++) rocks.put(i, Durability.OS);
+    BackupManifest after = rocks.backup(ALL);
+
+    assertThat(countedFromZero(restoredFrom(after, "after", EngineChoice.AUTO))).isEqualTo(1_000);
+    assertThat(countedFromZero(restoredFrom(before, "before", EngineChoice.AUTO))).isEqualTo(500);
+    Path converted = restore(before, "converted");
+    Conversion.of(converted, EngineContract.SMALL).run(progress -> {});
+    assertThat(countedFromZero(open(converted, EngineChoice.ROCKSDB))).isEqualTo(500);
+  }
+
+  /** With small buffers, one compaction of RocksDB can replace all tables between the backups. */
+  @Test
   void copiesOnlyNewFilesInSecondBackup() throws IOException {
-    Running node = running("node", EngineChoice.AUTO);
+    Running node = running("node", EngineChoice.LEVELDB_JNI);
     for (int i = 0; i < 2_000; i++) node.put(i, Durability.OS);
     NodeBackup.Result first = node.result(ALL);
     for (int i = 2_000; i < 2_100; i++) node.put(i, Durability.OS);
