@@ -17,7 +17,7 @@ final class Connection {
   private final Selector selector;
   private final RequestWriter writer;
   private final ByteBuffer head = ByteBuffer.allocateDirect(RequestWriter.MAX_HEAD_BYTES);
-  private final ByteBuffer value;
+  private final Bodies bodies;
   private final ByteBuffer[] parts;
   private final AnswerParser parser = new AnswerParser();
   private SocketChannel channel;
@@ -33,14 +33,13 @@ final class Connection {
    *
    * @param selector reports when the socket is ready
    * @param writer writes the requests
-   * @param value the body of all writes
    */
-  Connection(LoadedNode node, Selector selector, RequestWriter writer, ByteBuffer value) {
+  Connection(LoadedNode node, Selector selector, RequestWriter writer, Bodies bodies) {
     this.node = node;
     this.selector = selector;
     this.writer = writer;
-    this.value = value.duplicate();
-    this.parts = new ByteBuffer[] {head, this.value};
+    this.bodies = bodies;
+    this.parts = new ByteBuffer[] {head, Bodies.NONE};
   }
 
   /**
@@ -105,8 +104,7 @@ final class Connection {
     head.clear();
     writer.write(next, head);
     head.flip();
-    value.rewind();
-    if (next.kind().reads()) value.position(value.limit());
+    parts[1] = next.kind().reads() ? Bodies.NONE : bodies.next();
     write();
   }
 

@@ -64,12 +64,11 @@ final class EventLoop implements AutoCloseable {
     this.work = work;
     this.schedule = schedule;
     this.outcomes = outcomes;
-    byte[] body = scenario.body();
-    ByteBuffer value = ByteBuffer.allocateDirect(body.length).put(body).flip();
+    Bodies bodies = scenario.bodies();
     for (int i = 0; i < scenario.connections(); i++) {
       LoadedNode node = nodes.get(i % nodes.size());
-      RequestWriter writer = new RequestWriter(scenario, body.length, node.access());
-      var connection = new Connection(node, selector, writer, value);
+      RequestWriter writer = new RequestWriter(scenario, bodies.length(), node.access());
+      var connection = new Connection(node, selector, writer, bodies);
       all.add(connection);
       if (connection.open()) idle.add(connection);
     }

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -102,17 +101,14 @@ record Scenario(
         properties);
   }
 
-  /** The body of each write: random bytes, or an operation that adds elements. */
-  byte[] body() {
-    if (hasSets())
-      return IntStream.range(0, added)
-          .mapToObj(i -> "\"element " + i + "\"")
-          .collect(Collectors.joining(",", "{\"add_all\":[", "]}"))
-          .getBytes(StandardCharsets.US_ASCII);
-    byte[] random = new byte[valueBytes];
-    // Random bytes, so that compression cannot improve the results.
-    new SplittableRandom(1).nextBytes(random);
-    return random;
+  /** The bodies of the writes: random bytes, or an operation that adds elements. */
+  Bodies bodies() {
+    if (!hasSets()) return Bodies.random(valueBytes);
+    return Bodies.always(
+        IntStream.range(0, added)
+            .mapToObj(i -> "\"element " + i + "\"")
+            .collect(Collectors.joining(",", "{\"add_all\":[", "]}"))
+            .getBytes(StandardCharsets.US_ASCII));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.gramme.bench.load;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,8 +56,10 @@ class ScenariosTest {
   @Test
   void storesAllElementsBeforeUpdates() {
     Scenario updates = shipped.named("set-add").get(0);
-    assertThat(updates.body()).asString().isEqualTo("{\"add_all\":[\"element 0\"]}");
-    assertThat(updates.loading(7).body()).asString().endsWith(",\"element 99\"]}");
+    assertThat(UTF_8.decode(updates.bodies().next()).toString())
+        .isEqualTo("{\"add_all\":[\"element 0\"]}");
+    assertThat(UTF_8.decode(updates.loading(7).bodies().next()).toString())
+        .endsWith(",\"element 99\"]}");
     assertThat(updates.bucket()).isEqualTo("bench-set-100");
   }
 
