@@ -92,11 +92,7 @@ public final class RocksEngine implements Engine {
     lock.readLock().lock();
     try {
       requireOpen();
-      try (WriteBatch batch = new WriteBatch()) {
-        for (EntryChange change : changes) {
-          if (change instanceof EntryChange.Put put) batch.put(put.key(), put.value());
-          else batch.delete(change.key());
-        }
+      try (WriteBatch batch = RocksBatch.of(changes)) {
         database.write(options.writing(sync), batch);
       }
     } catch (RocksDBException e) {

@@ -1,13 +1,15 @@
 package io.gramme.storage.engine;
 
+import java.util.List;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DataBlockIndexType;
 import org.rocksdb.Filter;
+import org.rocksdb.HyperClockCache;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
-import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.WALRecoveryMode;
@@ -17,16 +19,27 @@ import org.rocksdb.WriteOptions;
  * The native options to open, read and write a RocksDB database. They are closed together, after
  * the database.
  *
- * <p>The cache and two write buffers bound the memory outside the heap. The cache also contains
- * parts of the filters and indexes. A small cache therefore makes reads slower, and not the process
- * larger.
+ * <p>The cache and two write buffers bound the memory outside the heap. The cache also contains the
+ * filters and indexes, in parts. More data therefore make reads slower, and not the process larger.
  */
 public final class RocksOptions implements AutoCloseable {
 
-  private static final int OPEN_FILES = 512;
-  private static final int BACKGROUND_JOBS = 2;
+  private static final int ANY_ENTRY_SIZE = 0;
+  private static final int ANY_SHARDS = -1;
   private static final int FILTER_BITS_PER_KEY = 10;
   private static final long BLOCK_BYTES = 4 << 10;
+  private static final double RECENT_FILTER_SHARE = 0.02;
+
+  /** A compaction needs room for its tables until it ends, so these bound the room. */
+  private static final long MAX_TABLE_BYTES = 32 << 20;
+
+  private static final int TABLES_PER_COMPACTION = 8;
+  private static final int BUFFERS_IN_FIRST_LEVEL = 8;
+
+  /** The levels before the last one then hold at most a fifth of its size. */
+  private static final int LEVEL_RATIO = 6;
+
+  private static final long SYNC_EVERY_BYTES = 1 << 20;
   private static final long MANIFEST_BYTES = 16 << 20;
   private static final long INFO_LOG_BYTES = 1 << 20;
   private static final int INFO_LOGS = 2;
@@ -39,15 +52,44 @@ public final class RocksOptions implements AutoCloseable {
   private final WriteOptions syncing = new WriteOptions().setSync(true);
 
   public RocksOptions(StorageSettings.Memory memory) {
-    this.cache = new LRUCache(memory.cacheBytes());
-    options
-        .setCreateIfMissing(true)
-        .setCompressionType(CompressionType.NO_COMPRESSION)
-        .setWriteBufferSize(memory.writeBufferBytes())
-        .setTableFormatConfig(tables());
+    this.cache = new HyperClockCache(memory.cacheBytes(), ANY_ENTRY_SIZE, ANY_SHARDS, false);
+    options.setCreateIfMissing(true).setTableFormatConfig(tables());
+    bufferWrites(memory.writeBufferBytes());
+    shapeLevels(memory.writeBufferBytes());
+    compress();
     detectDamage();
     openOnFullDisk();
-    limitResources();
+    limitResources(memory);
+  }
+
+  /** One thread writes at a time. The filter lets most reads skip the search of the buffer. */
+  private void bufferWrites(long bufferBytes) {
+    options
+        .setWriteBufferSize(bufferBytes)
+        .setAllowConcurrentMemtableWrite(false)
+        .setMemtableWholeKeyFiltering(true)
+        .setMemtablePrefixBloomSizeRatio(RECENT_FILTER_SHARE);
+  }
+
+  /** Tables reach the disk in small parts, so that no write waits behind a whole table. */
+  private void shapeLevels(long bufferBytes) {
+    long tableBytes = Math.min(bufferBytes, MAX_TABLE_BYTES);
+    options
+        .setLevelCompactionDynamicLevelBytes(true)
+        .setMaxBytesForLevelBase(BUFFERS_IN_FIRST_LEVEL * bufferBytes)
+        .setMaxBytesForLevelMultiplier(LEVEL_RATIO)
+        .setTargetFileSizeBase(tableBytes)
+        .setMaxCompactionBytes(TABLES_PER_COMPACTION * tableBytes)
+        .setBytesPerSync(SYNC_EVERY_BYTES);
+  }
+
+  /**
+   * The tables of level 0 are soon rewritten, so they stay as they are. So does each block that LZ4
+   * does not shorten by an eighth.
+   */
+  private void compress() {
+    options.setCompressionPerLevel(
+        List.of(CompressionType.NO_COMPRESSION, CompressionType.LZ4_COMPRESSION));
   }
 
   /**
@@ -62,15 +104,18 @@ public final class RocksOptions implements AutoCloseable {
         .setRecycleLogFileNum(0);
   }
 
-  /** The content of the logs fits into memory, so the database can open without writing tables. */
+  /**
+   * The content of the logs fits into memory, so the database can open without writing tables. A
+   * log takes only the room of its content.
+   */
   private void openOnFullDisk() {
-    options.setAvoidFlushDuringRecovery(true);
+    options.setAvoidFlushDuringRecovery(true).setAllowFAllocate(false);
   }
 
-  private void limitResources() {
+  private void limitResources(StorageSettings.Memory memory) {
     options
-        .setMaxOpenFiles(OPEN_FILES)
-        .setMaxBackgroundJobs(BACKGROUND_JOBS)
+        .setMaxOpenFiles(memory.openFiles())
+        .setMaxBackgroundJobs(memory.backgroundThreads())
         .setMaxManifestFileSize(MANIFEST_BYTES)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setMaxLogFileSize(INFO_LOG_BYTES)
@@ -83,6 +128,8 @@ public final class RocksOptions implements AutoCloseable {
     return new BlockBasedTableConfig()
         .setBlockCache(cache)
         .setBlockSize(BLOCK_BYTES)
+        .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash)
+        .setEnableIndexCompression(false)
         .setFilterPolicy(filter)
         .setIndexType(IndexType.kTwoLevelIndexSearch)
         .setPartitionFilters(true)

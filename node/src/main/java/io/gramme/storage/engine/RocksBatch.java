@@ -1,0 +1,50 @@
+package io.gramme.storage.engine;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.List;
+import org.rocksdb.WriteBatch;
+
+/**
+ * Builds a batch of RocksDB with one native call, instead of one for each change. The bytes have
+ * the format of a record in its write-ahead log, which all of its versions read.
+ */
+final class RocksBatch {
+
+  /** The sequence number, which RocksDB sets, and the number of changes. */
+  private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
+
+  private static final byte DELETE = 0;
+  private static final byte PUT = 1;
+
+  private RocksBatch() {}
+
+  /** A batch with the changes, which the caller closes. */
+  static WriteBatch of(List<EntryChange> changes) {
+    int size = HEADER_BYTES;
+    for (EntryChange change : changes) {
+      size += 1 + sizeOf(change.key());
+      if (change instanceof EntryChange.Put put) size += sizeOf(put.value());
+    }
+    ByteBuffer batch = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
+    batch.putLong(0).putInt(changes.size());
+    for (EntryChange change : changes) {
+      append(change.key(), batch.put(change instanceof EntryChange.Put ? PUT : DELETE));
+      if (change instanceof EntryChange.Put put) append(put.value(), batch);
+    }
+    return new WriteBatch(batch.array());
+  }
+
+  private static int sizeOf(byte[] bytes) {
+    int size = 1 + bytes.length;
+    for (int rest = bytes.length >>> 7; rest != 0; rest >>>= 7) size++;
+    return size;
+  }
+
+  /** Appends the length, with seven bits per byte, and the bytes. */
+  private static void append(byte[] bytes, ByteBuffer batch) {
+    int rest = bytes.length;
+    for (; rest > 0x7f; rest >>>= 7) batch.put((byte) (rest | 0x80));
+    batch.put((byte) rest).put(bytes);
+  }
+}
