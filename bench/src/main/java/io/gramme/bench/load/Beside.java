@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.ToDoubleFunction;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -127,8 +129,9 @@ public final class Beside implements Callable<Integer> {
         }
       out.println(
           "| scenario | turns | server µs/op, ratio (95 %) | ops/s, ratio (95 %) "
-              + "| anonymous memory, ratio (95 %) | |");
-      out.println("|---|---|---|---|---|---|");
+              + "| anonymous memory, ratio (95 %) | this µs/op | other µs/op | this p99 ms "
+              + "| other p99 ms | failed requests | |");
+      out.println("|---".repeat(11) + "|");
       boolean isAbove = false;
       for (String name : names)
         for (Scenario scenario : scenarios.named(name)) isAbove |= compare(scenario);
@@ -140,6 +143,8 @@ public final class Beside implements Callable<Integer> {
       // The first turn of each tree stores the keys and compiles the code of the scenario.
       thisTree.measure(scenario);
       other.measure(scenario);
+      List<Measurement> own = new ArrayList<>();
+      List<Measurement> others = new ArrayList<>();
       List<Double> cpu = new ArrayList<>();
       List<Double> throughput = new ArrayList<>();
       List<Double> memory = new ArrayList<>();
@@ -149,6 +154,8 @@ public final class Beside implements Callable<Integer> {
         Measurement second = (isFirst ? other : thisTree).measure(scenario);
         Measurement thisTurn = isFirst ? first : second;
         Measurement otherTurn = isFirst ? second : first;
+        own.add(thisTurn);
+        others.add(otherTurn);
         cpu.add(ratio(thisTurn.serverMicrosPerOperation(), otherTurn.serverMicrosPerOperation()));
         throughput.add(ratio(thisTurn.operationsPerSecond(), otherTurn.operationsPerSecond()));
         memory.add((double) thisTree.cluster().anonymousBytes() / other.cluster().anonymousBytes());
@@ -156,15 +163,26 @@ public final class Beside implements Callable<Integer> {
       Ratio cost = Ratio.of(cpu);
       boolean isAbove = cost.isAbove(within / 100);
       out.printf(
-          "| %s | %d | %s | %s | %s | %s |%n",
+          Locale.ROOT,
+          "| %s | %d | %s | %s | %s | %.0f | %.0f | %.1f | %.1f | %d and %d | %s |%n",
           scenario.name(),
           turns,
           cost,
           Ratio.of(throughput),
           Ratio.of(memory),
+          mean(own, Measurement::serverMicrosPerOperation),
+          mean(others, Measurement::serverMicrosPerOperation),
+          mean(own, turn -> turn.all().p99()),
+          mean(others, turn -> turn.all().p99()),
+          own.stream().mapToLong(Measurement::failed).sum(),
+          others.stream().mapToLong(Measurement::failed).sum(),
           isAbove ? "costs more" : "");
       out.flush();
       return isAbove;
+    }
+
+    private static double mean(List<Measurement> turns, ToDoubleFunction<Measurement> figure) {
+      return turns.stream().mapToDouble(figure).average().orElseThrow();
     }
 
     private static double ratio(double thisTurn, double otherTurn) throws IOException {
