@@ -2,15 +2,23 @@ package io.gramme.node;
 
 import com.typesafe.config.Config;
 import io.gramme.storage.engine.StorageClosedException;
+import io.gramme.storage.journal.JournalDatabase;
+import io.gramme.storage.journal.JournalRoom;
+import java.io.File;
+import java.io.IOException;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apache.pekko.persistence.journal.leveldb.LeveldbJournal;
+import org.iq80.leveldb.DB;
+import org.iq80.leveldb.DBFactory;
 import org.iq80.leveldb.DBIterator;
+import org.iq80.leveldb.Options;
 import scala.Function1;
 
 /**
- * Pekko's journal on LevelDB, with one addition: it closes its database after the last read. Other
- * threads read it, also while the node stops, and native code crashes the process if a database is
- * used after it closes. The configuration names this class.
+ * Pekko's journal on LevelDB, with two additions. It does not write on a full disk ({@link
+ * JournalDatabase}). And it closes its database after the last read: other threads read it, also
+ * while the node stops, and native code crashes the process if a database is used after it closes.
+ * The configuration names this class.
  */
 // The journal is deprecated for clusters that share it. Each node has its own.
 @SuppressWarnings("deprecation")
@@ -21,6 +29,27 @@ public final class LevelJournal extends LeveldbJournal {
 
   public LevelJournal(Config config) {
     super(config);
+  }
+
+  @Override
+  public DBFactory leveldbFactory() {
+    DBFactory library = super.leveldbFactory();
+    return new DBFactory() {
+      @Override
+      public DB open(File folder, Options options) throws IOException {
+        return JournalDatabase.open(library, options, JournalRoom.of(folder.toPath()));
+      }
+
+      @Override
+      public void destroy(File folder, Options options) throws IOException {
+        library.destroy(folder, options);
+      }
+
+      @Override
+      public void repair(File folder, Options options) throws IOException {
+        library.repair(folder, options);
+      }
+    };
   }
 
   @Override

@@ -15,29 +15,38 @@ import org.slf4j.LoggerFactory;
  * A file that reserves disk space for a start. With it a node can start and serve reads after
  * another program has filled the disk.
  *
- * @param file the file in the data directory
+ * @param file the file in the directory that needs the space
  */
-record SpareRoom(Path file) {
+public record SpareRoom(Path file) {
 
   private static final Logger LOG = LoggerFactory.getLogger(SpareRoom.class);
   private static final int BYTES = 1 << 20;
+  private static final int CHUNK_BYTES = 256 << 10;
 
-  static SpareRoom in(Path root) {
+  public static SpareRoom in(Path root) {
     return new SpareRoom(root.resolve("spare-room"));
   }
 
-  /** Reserves the space. A failure is harmless, unless a later start finds a full disk. */
+  /** The reserved bytes. */
+  public long bytes() {
+    return file.toFile().length();
+  }
+
+  /** Reserves the space for the small files of a start. */
   void reserve() {
-    try {
-      if (Files.exists(file) && Files.size(file) >= BYTES) return;
-      try (FileChannel channel =
-          FileChannel.open(
-              file,
-              Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-              OwnerOnly.file())) {
-        ByteBuffer zeros = ByteBuffer.allocate(BYTES);
-        while (zeros.hasRemaining()) channel.write(zeros);
-      }
+    reserve(BYTES);
+  }
+
+  /**
+   * Reserves at least this space. A failure is harmless, unless a later start finds a full disk.
+   */
+  public void reserve(long bytes) {
+    if (bytes() >= bytes) return;
+    try (FileChannel channel =
+        FileChannel.open(
+            file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), OwnerOnly.file())) {
+      ByteBuffer zeros = ByteBuffer.allocate(CHUNK_BYTES);
+      while (channel.size() < bytes) channel.write(zeros.clear());
     } catch (IOException e) {
       LOG.debug("No room can be reserved", e);
     }
@@ -48,7 +57,7 @@ record SpareRoom(Path file) {
    *
    * @return whether any was reserved
    */
-  boolean release() {
+  public boolean release() {
     try {
       if (!Files.deleteIfExists(file)) return false;
       LOG.warn(

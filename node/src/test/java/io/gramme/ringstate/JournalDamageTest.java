@@ -14,6 +14,7 @@ import io.gramme.causality.HybridClock;
 import io.gramme.config.Configuration;
 import io.gramme.model.Bucket;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.SpareRoom;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.journal.ControlJournal;
 import java.io.IOException;
@@ -55,6 +56,7 @@ class JournalDamageTest {
       founded = second.state();
       for (int i = CHANGES; i < 2 * CHANGES; i++) second.change("b" + i, i);
     }
+    Files.delete(SpareRoom.in(whole.resolve("journal")).file());
     for (Path file : files(whole.resolve("journal"))) {
       for (int part = 0; part < POSITIONS; part++) {
         Path damaged = folder.resolve(file.getFileName() + "-" + part);

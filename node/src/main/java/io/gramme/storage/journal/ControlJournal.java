@@ -41,15 +41,15 @@ public record ControlJournal(Path root, DataDirectory directory) {
   private static final StorageSettings SETTINGS =
       StorageSettings.DEFAULTS.with(new StorageSettings.Memory(1 << 20, 4 << 20));
   private static final String COPY = "journal-copy";
-  private static final String FILES =
-      "CURRENT|" + FolderInspection.MANIFESTS + "|\\d+\\.(?:log|sst|ldb)";
+  static final String FILES = "CURRENT|" + FolderInspection.MANIFESTS + "|\\d+\\.(?:log|sst|ldb)";
 
   /**
    * Checks the files, and replaces a damaged journal. Call it before the journal is opened.
    *
    * @return whether the journal has every event that this node received from the ring; false for a
    *     new directory. Then the {@link PartialMark} is set
-   * @throws StorageFailedException if the files cannot be read or replaced
+   * @throws StorageFailedException if the files cannot be read or replaced, or the disk has no room
+   *     to open them
    */
   public boolean isWhole() {
     try {
@@ -67,6 +67,7 @@ public record ControlJournal(Path root, DataDirectory directory) {
             "Created a new journal from the undamaged entries and the copy of the last stop. Later"
                 + " changes of the ring and of bucket properties may be missing. Other nodes send"
                 + " them again; a single node has lost them");
+      JournalRoom.of(journal()).requireOpening();
       return damages.isEmpty() && !isNew();
     } catch (IOException e) {
       throw new StorageFailedException("checking the journal in " + root + ": " + e, e);
@@ -104,6 +105,7 @@ public record ControlJournal(Path root, DataDirectory directory) {
 
   /** Combines the undamaged entries of the copy and of the journal. The journal is newer. */
   private void makeSuccessor(DamagedFolder journal) throws IOException {
+    JournalRoom.of(journal()).prepareOpening();
     mark().set();
     Path successor = journal.successor();
     new DurableFolder(successor).delete();
