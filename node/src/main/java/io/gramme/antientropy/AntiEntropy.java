@@ -1,13 +1,13 @@
 package io.gramme.antientropy;
 
 import io.gramme.admission.Admission;
-import io.gramme.antientropy.AntiEntropyView.PairView;
 import io.gramme.antientropy.SessionOutcome.Ending;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.config.NodeSettings;
 import io.gramme.hints.HintProtocol;
 import io.gramme.liveness.PeerMonitor;
 import io.gramme.liveness.Peers;
+import io.gramme.model.Bucket;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingId;
@@ -17,10 +17,7 @@ import io.gramme.vnode.VerifiedReplicas;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -28,6 +25,7 @@ import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -37,11 +35,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * The actor that keeps this node's replicas equal to those of its peers. It runs the sessions of
- * the {@link SessionScheduler} and marks partitions as verified. Peers can request the comparison
- * of a partition.
+ * The actor that keeps this node's replicas equal to those of its peers. It hosts the {@link
+ * RunningSessions}, which mark partitions as verified. Peers can request the comparison of a
+ * partition.
  */
-public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
+public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
+    implements RunningSessions.Host<ActorRef<Session.Command>> {
 
   /** The name of the actor, by which peers find it. */
   public static final String PATH = "anti-entropy";
@@ -49,9 +48,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
   /** The range of request numbers of one session. */
   private static final long QUESTIONS_PER_SESSION = 1L << 32;
 
-  private static final Duration TICK = Duration.ofSeconds(1);
   private static final Duration SCRUB_TIMEOUT = Duration.ofMinutes(1);
-  private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
 
   public sealed interface Command {}
 
@@ -124,14 +121,9 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
       NodeStats stats,
       Consumer<AntiEntropyView> view) {}
 
-  private record Running(ReplicaPair pair, ActorRef<Session.Command> session) {}
-
   private final Dependencies dependencies;
-  private final SessionScheduler scheduler;
   private final ActorRef<VnodeProtocol.Reply> replies;
-  private final Map<Long, Running> sessions = new HashMap<>();
-  private final RequestedComparisons comparisons;
-  private final ReplicaVerification verification;
+  private final RunningSessions<ActorRef<Session.Command>> sessions;
   private final ActorRef<TombstoneReaper.Command> reaper;
   private final ActorRef<PartitionScanner.Command> scrubber;
   private final ActorRef<PartitionScanner.Command> expirer;
@@ -141,8 +133,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
   private Peers peers = Peers.NONE;
   private Optional<Ring> ring = Optional.empty();
   private Optional<BucketCatalog> catalog = Optional.empty();
-  private long lastSession;
-  private boolean changed = true;
+  private boolean changed;
 
   /** Of any type, since {@link HintProtocol.RepairRange} is another package's message. */
   public static Behavior<Object> create(Dependencies dependencies) {
@@ -151,7 +142,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
             context ->
                 Behaviors.withTimers(
                     timers -> {
-                      timers.startTimerWithFixedDelay(new TickDue(), TICK);
+                      timers.startTimerWithFixedDelay(new TickDue(), RunningSessions.TICK);
                       return new AntiEntropy(context, dependencies);
                     }));
     return Behaviors.transformMessages(
@@ -166,11 +157,17 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
   private AntiEntropy(ActorContext<Command> context, Dependencies dependencies) {
     super(context);
     this.dependencies = dependencies;
-    this.scheduler = scheduler(dependencies);
     this.replies = context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new);
-    this.comparisons = new RequestedComparisons(scheduler);
-    this.verification =
-        new ReplicaVerification(scheduler, dependencies.verified(), dependencies.repairLog());
+    this.sessions =
+        new RunningSessions<>(
+            new RunningSessions.Dependencies(
+                dependencies.self(),
+                dependencies.settings().antiEntropy(),
+                dependencies.verified(),
+                dependencies.repairLog(),
+                dependencies.wallMillis(),
+                dependencies.random()),
+            this);
     ActorRef<Command> self = context.getSelf();
     this.reaper =
         context.spawn(
@@ -209,13 +206,6 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
             dependencies.vnodes(), dependencies.admission(), timeout, dependencies.wallMillis()));
   }
 
-  private static SessionScheduler scheduler(Dependencies dependencies) {
-    NodeSettings.AntiEntropySettings settings = dependencies.settings().antiEntropy();
-    return new SessionScheduler(
-        dependencies.self(),
-        new SessionScheduler.Settings(settings.every(), settings.sessionsLimit(), FIRST_BACKOFF));
-  }
-
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
@@ -234,22 +224,15 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
 
   private Behavior<Command> onReplicaReplied(ReplicaReplied message) {
     long request = message.reply().request();
-    Running running = sessions.get(request / QUESTIONS_PER_SESSION);
-    if (running != null)
-      running.session().tell(new Session.Replied(request % QUESTIONS_PER_SESSION, message.reply()));
+    var replied = new Session.Replied(request % QUESTIONS_PER_SESSION, message.reply());
+    sessions.session(request / QUESTIONS_PER_SESSION).ifPresent(session -> session.tell(replied));
     return this;
   }
 
   private Behavior<Command> onSessionEnded(SessionEnded message) {
-    Running ended = sessions.remove(message.number());
-    if (ended == null) return this;
-    SessionOutcome outcome = message.outcome();
-    changed = true;
-    scheduler.onEnded(ended.pair(), outcome, now(), dependencies.random());
-    count(outcome);
-    verification.check(ended.pair().partition());
-    comparisons.replyToEnded();
-    return beginSessions();
+    if (sessions.session(message.number()).isPresent()) count(message.outcome());
+    sessions.onEnded(message.number(), message.outcome());
+    return this;
   }
 
   private void count(SessionOutcome outcome) {
@@ -266,12 +249,11 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
   private Behavior<Command> onRangeRepairRequested(RangeRepairRequested message) {
     int partition = message.message().partition();
     var requester = message.message().replyTo();
-    comparisons.add(
+    sessions.repair(
         partition,
         requester,
-        0,
         () -> requester.tell(new HintProtocol.RangeRepaired(dependencies.self(), partition)));
-    return beginSessions();
+    return this;
   }
 
   private Behavior<Command> onCompare(Compare message) {
@@ -279,20 +261,17 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
     long number = message.number();
     var requester = message.replyTo();
     boolean isOfRing = ring.filter(known -> known.id().equals(message.of())).isPresent();
-    if (!isOfRing || comparisons.contains(partition, requester, number)) return this;
-    comparisons.add(
-        partition, requester, number, () -> requester.tell(new Compared(partition, number)));
-    return beginSessions();
+    if (isOfRing)
+      sessions.compare(
+          partition, requester, number, () -> requester.tell(new Compared(partition, number)));
+    return this;
   }
 
   private Behavior<Command> onPeersChanged(PeersChanged message) {
     peers = message.peers();
     reaper.tell(new TombstoneReaper.PeersChanged(peers));
-    scheduler.onPeers(peers.reachable());
-    for (Running running : sessions.values()) {
-      if (!peers.isReachable(running.pair().peer())) running.session().tell(new Session.PeerLost());
-    }
-    return beginSessions();
+    sessions.onPeers(peers.reachable());
+    return this;
   }
 
   private Behavior<Command> onRingChanged(RingChanged message) {
@@ -300,12 +279,8 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
     reaper.tell(new TombstoneReaper.RingChanged(message.ring()));
     scrubber.tell(new PartitionScanner.PartitionsChanged(message.ring().partitions()));
     expirer.tell(new PartitionScanner.PartitionsChanged(message.ring().partitions()));
-    scheduler
-        .onRing(message.ring(), now(), dependencies.random())
-        .forEach(dependencies.verified()::markUnverified);
-    changed |= verification.checkAll();
-    comparisons.replyToEnded();
-    return beginSessions();
+    sessions.onRing(message.ring());
+    return this;
   }
 
   private Behavior<Command> onBucketsChanged(BucketsChanged message) {
@@ -313,9 +288,8 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
     boolean isFirst = catalog.isEmpty();
     boolean isRaised = catalog.filter(now::asksForMoreReplicasThan).isPresent();
     catalog = Optional.of(now);
-    if (isFirst || isRaised)
-      scheduler.onReplicas(now.maxReplicas(), isRaised, now(), dependencies.random());
-    return beginSessions();
+    if (isFirst || isRaised) sessions.onReplicas(now.maxReplicas(), isRaised);
+    return this;
   }
 
   private Behavior<Command> onTombstonesCounted(TombstonesCounted message) {
@@ -331,20 +305,15 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
   }
 
   private Behavior<Command> onTickDue(TickDue message) {
-    changed |= verification.checkAll();
-    beginSessions();
-    if (changed) dependencies.view().accept(view());
+    changed |= sessions.onTick();
+    if (changed) dependencies.view().accept(sessions.view(totals, tombstones, scrub));
     changed = false;
     return this;
   }
 
-  private Behavior<Command> beginSessions() {
-    for (SessionScheduler.Begin begin : scheduler.begin(now())) begin(begin);
-    return this;
-  }
-
-  private void begin(SessionScheduler.Begin begin) {
-    long number = ++lastSession;
+  @Override
+  public ActorRef<Session.Command> start(
+      long number, ReplicaPair pair, SessionRound.Bounds bounds) {
     ActorRef<Command> self = getContext().getSelf();
     ActorRef<Session.Command> session =
         getContext()
@@ -352,28 +321,28 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
                 Session.create(
                     new Session.Request(
                         number * QUESTIONS_PER_SESSION,
-                        begin.pair().partition(),
-                        bounds(begin),
+                        pair.partition(),
+                        bounds,
                         dependencies.vnodes(),
-                        ref(begin.pair().peer()),
+                        ref(pair.peer()),
                         replies,
                         dependencies.admission(),
                         dependencies.settings().antiEntropy().timeout(),
                         dependencies.wallMillis(),
                         outcome -> self.tell(new SessionEnded(number, outcome)))));
-    sessions.put(number, new Running(begin.pair(), session));
     getContext().watchWith(session, new SessionEnded(number, failed()));
     dependencies.stats().count(Metric.ANTI_ENTROPY_SESSIONS);
-    changed = true;
+    return session;
   }
 
-  private SessionRound.Bounds bounds(SessionScheduler.Begin begin) {
-    SessionRound.Bounds bounds =
-        SessionRound.Bounds.of(
-            begin.minReplicas(),
-            dependencies.settings().antiEntropy().windowKeys(),
-            dependencies.settings().antiEntropy().windowBytes());
-    return begin.isThorough() ? bounds.thorough(catalog.orElseThrow()::replicasOf) : bounds;
+  @Override
+  public void tellPeerLost(ActorRef<Session.Command> session) {
+    session.tell(new Session.PeerLost());
+  }
+
+  @Override
+  public ToIntFunction<Bucket> bucketReplicas() {
+    return catalog.orElseThrow()::replicasOf;
   }
 
   /** The outcome of a session whose actor stopped without a report. */
@@ -383,31 +352,5 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command> {
 
   private ActorRef<VnodeProtocol.Command> ref(NodeId peer) {
     return PeerMonitor.ref(peers, peer, Vnodes.PATH, getContext().getSystem());
-  }
-
-  private AntiEntropyView view() {
-    List<PairView> pairs = new ArrayList<>();
-    for (PairState each : scheduler.states()) {
-      pairs.add(
-          new PairView(
-              each.pair().partition(),
-              each.pair().peer(),
-              each.isRunning(),
-              each.isUrgent(),
-              each.lastEqualMillis(),
-              each.last()));
-    }
-    return new AntiEntropyView(
-        pairs,
-        scheduler.running(),
-        verification.pendingRepairs(),
-        verification.unverified(),
-        totals,
-        tombstones,
-        scrub);
-  }
-
-  private long now() {
-    return dependencies.wallMillis().getAsLong();
   }
 }

@@ -3,7 +3,6 @@ package io.gramme.antientropy;
 import io.gramme.admission.Admission;
 import io.gramme.admission.WorkKind;
 import io.gramme.hints.HintProtocol;
-import io.gramme.machine.Step;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
@@ -12,7 +11,7 @@ import io.gramme.vnode.MaintenanceProtocol;
 import io.gramme.vnode.MaintenanceProtocol.TombstonesFound;
 import io.gramme.vnode.TreeProtocol;
 import io.gramme.vnode.VnodeProtocol;
-import java.util.HashSet;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -23,12 +22,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/**
- * The actor that reaps tombstones of one partition. It finds old tombstones and performs the
- * effects of a {@link ReapRound}.
- */
+/** The actor that reaps tombstones of one partition. It hosts a {@link ReapRunner}. */
 final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
-    implements ReapEffect.Shell {
+    implements ReapRunner.Host {
 
   sealed interface Command {}
 
@@ -59,20 +55,16 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
    *
    * @param number that replies repeat
    * @param of the ring version
-   * @param preference the preference list of the partition, with all members of the ring
-   * @param leaving nodes that leave the ring and have not finished
+   * @param plan the nodes that take part
    * @param reachable the reachable nodes, including this one
-   * @param storeMarks whether the versions of all these nodes store reap marks
    * @param refs of the actors on all nodes
    */
   record Request(
       long number,
       int partition,
       RingId of,
-      List<NodeId> preference,
-      List<NodeId> leaving,
+      ReapPlan plan,
       Set<NodeId> reachable,
-      boolean storeMarks,
       TombstoneReaper.Dependencies dependencies,
       TombstoneReaper.NodeRefs refs,
       TombstoneReaper.Listener listener) {}
@@ -80,10 +72,7 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
   private final Request request;
   private final TimerScheduler<Command> timers;
   private final ActorRef<Admission.Answer> admissionResponses;
-  private Set<NodeId> reachable;
-  private List<MaintenanceProtocol.DeletedKey> tombstones = List.of();
-  private boolean begun;
-  private ReapRound round = new ReapRound.Finished();
+  private final ReapRunner runner;
 
   static Behavior<Command> create(Request request) {
     return Behaviors.setup(
@@ -96,7 +85,14 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
     super(context);
     this.request = request;
     this.timers = timers;
-    this.reachable = request.reachable();
+    TombstoneReaper.Dependencies dependencies = request.dependencies();
+    this.runner =
+        new ReapRunner(
+            this,
+            dependencies.settings(),
+            dependencies.timeout(),
+            request.plan(),
+            request.reachable());
     this.admissionResponses = context.messageAdapter(Admission.Answer.class, SliceAnswered::new);
   }
 
@@ -115,12 +111,59 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
   }
 
   private Behavior<Command> start() {
-    findTombstones();
-    awaitAnswers();
+    runner.begin();
     return this;
   }
 
-  private void findTombstones() {
+  private Behavior<Command> onReplied(Replied message) {
+    if (message.reply() instanceof TombstonesFound found)
+      request.listener().counted(request.partition(), found.total(), found.oldestMillis());
+    runner.onReply(message.reply());
+    return next();
+  }
+
+  private Behavior<Command> onHintsReplied(HintsReplied message) {
+    runner.onHints(message.reply().from(), message.reply().count());
+    return next();
+  }
+
+  private Behavior<Command> onCompared(Compared message) {
+    runner.onCompared();
+    return next();
+  }
+
+  private Behavior<Command> onMarked(Marked message) {
+    ReapMarks.MarkStored reply = message.reply();
+    runner.onMarked(reply.from(), new ReapMark(reply.stored(), reply.agreed()));
+    return next();
+  }
+
+  private Behavior<Command> onReachableChanged(ReachableChanged message) {
+    runner.onReachable(message.reachable());
+    return next();
+  }
+
+  private Behavior<Command> onAbandon(Abandon message) {
+    return Behaviors.stopped();
+  }
+
+  private Behavior<Command> onSliceAnswered(SliceAnswered message) {
+    runner.onSliceAnswered(message.answer() instanceof Admission.Granted);
+    return next();
+  }
+
+  private Behavior<Command> onDeadlinePassed(DeadlinePassed message) {
+    runner.onDeadline();
+    return next();
+  }
+
+  private Behavior<Command> next() {
+    return runner.isFinished() ? Behaviors.stopped() : this;
+  }
+
+  @Override
+  public void findTombstones(Duration minAge, int limit) {
+    long before = request.dependencies().wallMillis().getAsLong() - minAge.toMillis();
     request
         .dependencies()
         .vnodes()
@@ -128,84 +171,18 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
             new MaintenanceProtocol.FindTombstones(
                 request.number(),
                 request.partition(),
-                request.dependencies().wallMillis().getAsLong()
-                    - request.dependencies().settings().grace().toMillis(),
-                request.dependencies().settings().sliceLimit(),
+                before,
+                limit,
                 deadline(),
                 request.refs().replies()));
   }
 
-  private Behavior<Command> onReplied(Replied message) {
-    VnodeProtocol.Reply reply = message.reply();
-    if (reply instanceof TombstonesFound found) return onFound(found);
-    if (reply instanceof TreeProtocol.Roots roots)
-      return apply(round.onRoots(roots.from(), roots.roots().keySet()));
-    if (reply instanceof MaintenanceProtocol.MatchingSynced confirmed)
-      return apply(round.onConfirmed(confirmed.from(), confirmed.entries()));
-    if (reply instanceof MaintenanceProtocol.TombstonesReaped reaped)
-      return apply(round.onReaped(reaped.from()));
-    return begun ? apply(round.onFailure(reply.from())) : Behaviors.stopped();
-  }
-
-  private Behavior<Command> onFound(TombstonesFound found) {
-    request.listener().counted(request.partition(), found.total(), found.oldestMillis());
-    if (begun) return apply(round.onCompared(found.tombstones()));
-    tombstones = found.tombstones();
-    if (tombstones.isEmpty()) return Behaviors.stopped();
-    timers.cancelAll();
+  @Override
+  public void askForSlice() {
     request
         .dependencies()
         .admission()
         .tell(new Admission.Ask(WorkKind.REAPING, admissionResponses));
-    return this;
-  }
-
-  private Behavior<Command> onSliceAnswered(SliceAnswered message) {
-    if (message.answer() instanceof Admission.Refused) return Behaviors.stopped();
-    begun = true;
-    return apply(
-        ReapRound.begin(
-            new ReapPlan(request.preference(), request.leaving(), tombstones, request.storeMarks()),
-            reachable));
-  }
-
-  private Behavior<Command> onHintsReplied(HintsReplied message) {
-    return apply(round.onHints(message.reply().from(), message.reply().count()));
-  }
-
-  /** Reads the tombstones again, because the comparison can have changed them. */
-  private Behavior<Command> onCompared(Compared message) {
-    findTombstones();
-    return this;
-  }
-
-  private Behavior<Command> onMarked(Marked message) {
-    ReapMarks.MarkStored reply = message.reply();
-    return apply(round.onMarked(reply.from(), new ReapMark(reply.stored(), reply.agreed())));
-  }
-
-  private Behavior<Command> onReachableChanged(ReachableChanged message) {
-    Set<NodeId> lost = new HashSet<>(reachable);
-    reachable = message.reachable();
-    lost.removeAll(reachable);
-    if (!begun) return this;
-    Behavior<Command> next = this;
-    for (NodeId node : lost) next = apply(round.onFailure(node));
-    return next;
-  }
-
-  private Behavior<Command> onAbandon(Abandon message) {
-    return Behaviors.stopped();
-  }
-
-  private Behavior<Command> onDeadlinePassed(DeadlinePassed message) {
-    return begun ? apply(round.onDeadline()) : Behaviors.stopped();
-  }
-
-  private Behavior<Command> apply(Step<ReapRound, ReapEffect> step) {
-    round = step.next();
-    for (ReapEffect effect : step.effects()) effect.performOn(this);
-    return round instanceof ReapRound.Finished ? Behaviors.stopped() : this;
   }
 
   @Override
@@ -277,13 +254,8 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
   }
 
   @Override
-  public void awaitAnswers() {
-    timers.startSingleTimer(new DeadlinePassed(), request.dependencies().timeout());
-  }
-
-  @Override
-  public void awaitDrained() {
-    timers.startSingleTimer(new DeadlinePassed(), request.dependencies().settings().reapDelay());
+  public void startTimer(Duration delay) {
+    timers.startSingleTimer(new DeadlinePassed(), delay);
   }
 
   @Override

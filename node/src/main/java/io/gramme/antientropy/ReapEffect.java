@@ -6,21 +6,21 @@ import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
 import java.util.List;
 
-/** An effect of a {@link ReapRound} that the actor performs. */
+/** An effect of a {@link ReapRound} that its {@link ReapRunner} performs. */
 public sealed interface ReapEffect {
   void performOn(Shell shell);
 
   record CountHints(NodeId member) implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.countHints(member);
+      shell.messages().countHints(member);
     }
   }
 
   record ReadRoots(NodeId member) implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.readRoots(member);
+      shell.messages().readRoots(member);
     }
   }
 
@@ -28,14 +28,14 @@ public sealed interface ReapEffect {
   record Compare() implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.compare();
+      shell.messages().compare();
     }
   }
 
   record Confirm(NodeId primary, List<LeafEntry> entries) implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.confirm(primary, entries);
+      shell.messages().confirm(primary, entries);
     }
   }
 
@@ -43,14 +43,14 @@ public sealed interface ReapEffect {
   record StoreMark(NodeId member, ReapMark mark) implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.storeMark(member, mark);
+      shell.messages().storeMark(member, mark);
     }
   }
 
   record Reap(NodeId primary, List<LeafEntry> entries) implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.reap(primary, entries);
+      shell.messages().reap(primary, entries);
     }
   }
 
@@ -85,10 +85,8 @@ public sealed interface ReapEffect {
     }
   }
 
-  /**
-   * The actor that performs the effects. Each effect has a method, so that no actor can omit one.
-   */
-  interface Shell {
+  /** Sends the messages of a round. */
+  interface Messages {
     void countHints(NodeId member);
 
     void readRoots(NodeId member);
@@ -100,6 +98,11 @@ public sealed interface ReapEffect {
     void storeMark(NodeId member, ReapMark mark);
 
     void reap(NodeId primary, List<LeafEntry> entries);
+  }
+
+  /** Performs the effects. Each effect has a method, so that no shell can omit one. */
+  interface Shell {
+    Messages messages();
 
     void awaitAnswers();
 

@@ -2,6 +2,7 @@ package io.gramme.antientropy;
 
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.NodeId;
+import io.gramme.ring.Ring;
 import io.gramme.vnode.MaintenanceProtocol.DeletedKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The tombstones to reap and the nodes that take part.
@@ -28,6 +30,23 @@ public record ReapPlan(
     leaving = List.copyOf(leaving);
     tombstones = List.copyOf(tombstones);
     if (preference.isEmpty()) throw new IllegalArgumentException("the preference list is empty");
+  }
+
+  /**
+   * The plan of a partition before its tombstones are known.
+   *
+   * @param storesMarks whether the version of a node stores reap marks
+   */
+  public static ReapPlan of(Ring ring, int partition, Predicate<NodeId> storesMarks) {
+    return new ReapPlan(
+        ring.targetList(partition),
+        ring.participants().stream().filter(node -> !ring.isMember(node)).toList(),
+        List.of(),
+        ring.participants().stream().allMatch(storesMarks));
+  }
+
+  ReapPlan with(List<DeletedKey> others) {
+    return new ReapPlan(preference, leaving, others, storeMarks);
   }
 
   /** All nodes that can store a deleted value. */
@@ -53,11 +72,7 @@ public record ReapPlan(
   ReapPlan updated(List<DeletedKey> now) {
     Set<LeafEntry> entries = new HashSet<>();
     for (DeletedKey each : tombstones) entries.add(each.entry());
-    return new ReapPlan(
-        preference,
-        leaving,
-        now.stream().filter(key -> entries.contains(key.entry())).toList(),
-        storeMarks);
+    return with(now.stream().filter(key -> entries.contains(key.entry())).toList());
   }
 
   /** The nodes that must store a tombstone before it can be reaped. */

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Schedules the comparison of this node's unverified replicas and marks them as verified. After the
  * last one, the full repairs of the node are complete.
  */
-public final class ReplicaVerification {
+final class ReplicaVerification {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaVerification.class);
 
@@ -23,7 +23,7 @@ public final class ReplicaVerification {
   private final SortedSet<Integer> unverified = new TreeSet<>();
   private List<Integer> pendingRepairs = List.of();
 
-  public ReplicaVerification(
+  ReplicaVerification(
       SessionScheduler scheduler, VerifiedReplicas verified, AntiEntropy.RepairLog repairLog) {
     this.scheduler = scheduler;
     this.verified = verified;
@@ -46,7 +46,7 @@ public final class ReplicaVerification {
    *
    * @return whether the results have changed
    */
-  public boolean checkAll() {
+  boolean checkAll() {
     boolean hasChanged = false;
     for (int partition : scheduler.primaryPartitions()) hasChanged |= checkPartition(partition);
     return completeRepairs() || hasChanged;
@@ -57,7 +57,7 @@ public final class ReplicaVerification {
    *
    * @return whether the results have changed
    */
-  public boolean check(int partition) {
+  boolean check(int partition) {
     boolean hasChanged = checkPartition(partition);
     return completeRepairs() || hasChanged;
   }

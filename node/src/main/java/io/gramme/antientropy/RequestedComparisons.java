@@ -5,7 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 
 /** The comparisons of partitions that other actors have requested and that have not ended. */
-public final class RequestedComparisons {
+final class RequestedComparisons {
 
   /** The maximum number. The requesters of further ones repeat their request. */
   private static final int LIMIT = 10_000;
@@ -28,7 +28,7 @@ public final class RequestedComparisons {
   private final SessionScheduler scheduler;
   private final List<Entry> entries = new ArrayList<>();
 
-  public RequestedComparisons(SessionScheduler scheduler) {
+  RequestedComparisons(SessionScheduler scheduler) {
     this.scheduler = scheduler;
   }
 
@@ -39,7 +39,7 @@ public final class RequestedComparisons {
   }
 
   /** Schedules a comparison. It replaces the actor's earlier request for the partition. */
-  public void add(int partition, Object requester, long number, Runnable reply) {
+  void add(int partition, Object requester, long number, Runnable reply) {
     entries.removeIf(entry -> entry.isFrom(partition, requester));
     if (entries.size() >= LIMIT) return;
     entries.add(
@@ -48,7 +48,7 @@ public final class RequestedComparisons {
   }
 
   /** Replies to the requests whose comparisons have all ended. */
-  public void replyToEnded() {
+  void replyToEnded() {
     Iterator<Entry> all = entries.iterator();
     while (all.hasNext()) {
       Entry entry = all.next();

@@ -6,7 +6,6 @@ import io.gramme.antientropy.Question.OfBranches;
 import io.gramme.antientropy.Question.OfLeaves;
 import io.gramme.antientropy.Question.OfMerge;
 import io.gramme.antientropy.Question.OfRecord;
-import io.gramme.machine.Step;
 import io.gramme.model.Durability;
 import io.gramme.vnode.TreeProtocol;
 import io.gramme.vnode.VnodeProtocol;
@@ -21,8 +20,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** The actor of one anti-entropy session. It performs the effects of a {@link SessionRound}. */
-final class Session extends AbstractBehavior<Session.Command> implements SessionEffect.Shell {
+/** The actor of one anti-entropy session. It hosts a {@link SessionRunner}. */
+final class Session extends AbstractBehavior<Session.Command> implements SessionRunner.Host {
 
   sealed interface Command {}
 
@@ -34,9 +33,7 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
 
   private record SliceAnswered(Admission.Answer answer) implements Command {}
 
-  private record TickDue() implements Command {}
-
-  private record SliceDue() implements Command {}
+  private record TimerFired(SessionRunner.Timer timer) implements Command {}
 
   /**
    * The parameters of a session.
@@ -64,17 +61,11 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
   private final Request request;
   private final TimerScheduler<Command> timers;
   private final ActorRef<Admission.Answer> admissionResponses;
-  private SessionRound round;
+  private final SessionRunner runner;
 
   static Behavior<Command> create(Request request) {
     return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(new TickDue(), request.timeout());
-                  return new Session(context, request, timers)
-                      .apply(SessionRound.begin(request.bounds()));
-                }));
+        context -> Behaviors.withTimers(timers -> new Session(context, request, timers).start()));
   }
 
   private Session(ActorContext<Command> context, Request request, TimerScheduler<Command> timers) {
@@ -82,6 +73,7 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
     this.request = request;
     this.timers = timers;
     this.admissionResponses = context.messageAdapter(Admission.Answer.class, SliceAnswered::new);
+    this.runner = new SessionRunner(this, request.timeout());
   }
 
   @Override
@@ -90,49 +82,49 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
         .onMessage(Replied.class, this::onReplied)
         .onMessage(PeerLost.class, this::onPeerLost)
         .onMessage(SliceAnswered.class, this::onSliceAnswered)
-        .onMessage(TickDue.class, this::onTickDue)
-        .onMessage(SliceDue.class, this::onSliceDue)
+        .onMessage(TimerFired.class, this::onTimerFired)
         .build();
   }
 
+  private Behavior<Command> start() {
+    runner.begin(request.bounds());
+    return next();
+  }
+
   private Behavior<Command> onReplied(Replied message) {
-    return apply(round.onReply(message.number(), message.reply()));
+    runner.onReply(message.number(), message.reply());
+    return next();
   }
 
   private Behavior<Command> onPeerLost(PeerLost message) {
-    return apply(round.onPeerLost());
+    runner.onPeerLost();
+    return next();
   }
 
   private Behavior<Command> onSliceAnswered(SliceAnswered message) {
-    if (message.answer() instanceof Admission.Granted) return apply(round.onSlice());
-    timers.startSingleTimer(new SliceDue(), request.timeout());
-    return this;
+    runner.onSliceAnswered(message.answer() instanceof Admission.Granted);
+    return next();
   }
 
-  private Behavior<Command> onTickDue(TickDue message) {
-    return apply(round.onTick());
+  private Behavior<Command> onTimerFired(TimerFired message) {
+    runner.onTimer(message.timer());
+    return next();
   }
 
-  private Behavior<Command> onSliceDue(SliceDue message) {
-    askForSlice();
-    return this;
-  }
-
-  private Behavior<Command> apply(Step<SessionRound, SessionEffect> step) {
-    round = step.next();
-    for (SessionEffect effect : step.effects()) effect.performOn(this);
-    return round instanceof SessionRound.Finished ? Behaviors.stopped() : this;
+  private Behavior<Command> next() {
+    return runner.isFinished() ? Behaviors.stopped() : this;
   }
 
   @Override
-  public void ask(long number, Side side, Question question) {
-    (side == Side.HERE ? request.here() : request.there()).tell(command(number, question));
+  public void ask(long number, Side side, Question question, Duration validFor) {
+    long deadline = request.wallMillis().getAsLong() + validFor.toMillis();
+    (side == Side.HERE ? request.here() : request.there())
+        .tell(command(number, question, deadline));
   }
 
-  private VnodeProtocol.Command command(long number, Question question) {
+  private VnodeProtocol.Command command(long number, Question question, long deadline) {
     long requestNumber = request.firstRequest() + number;
     int partition = request.partition();
-    long deadline = request.wallMillis().getAsLong() + 2 * request.timeout().toMillis();
     var replies = request.replies();
     if (question instanceof OfBranches ask)
       return new TreeProtocol.GetBranches(
@@ -166,6 +158,11 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
   @Override
   public void askForSlice() {
     request.admission().tell(new Admission.Ask(WorkKind.ANTI_ENTROPY, admissionResponses));
+  }
+
+  @Override
+  public void startTimer(SessionRunner.Timer timer, Duration delay) {
+    timers.startSingleTimer(timer, new TimerFired(timer), delay);
   }
 
   @Override

@@ -8,14 +8,11 @@ import io.gramme.liveness.PeerMonitor;
 import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
-import io.gramme.ring.Stage;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,12 +28,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * The actor that reaps the tombstones of all partitions that this node owns. It runs a few {@link
- * PartitionReaper}s at a time and forwards replies to them.
+ * The actor that reaps the tombstones of all partitions that this node owns. It runs the {@link
+ * PartitionReaper}s of a {@link ReapSchedule} and forwards replies to them.
  */
 final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
-
-  private static final Duration TICK = Duration.ofSeconds(1);
 
   sealed interface Command {}
 
@@ -126,8 +121,7 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
   private final ActorRef<AntiEntropy.Compared> comparisons;
   private final ActorRef<ReapMarks.MarkStored> marked;
   private final Map<Long, ActorRef<PartitionReaper.Command>> rounds = new HashMap<>();
-  private final Set<Integer> busy = new HashSet<>();
-  private final Map<Integer, Long> lastScanMillis = new LinkedHashMap<>();
+  private final ReapSchedule schedule;
   private final Map<Integer, TombstonesCounted> counted = new HashMap<>();
   private Peers peers = Peers.NONE;
   private Optional<Ring> ring = Optional.empty();
@@ -140,7 +134,7 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
         context ->
             Behaviors.withTimers(
                 timers -> {
-                  timers.startTimerWithFixedDelay(new TickDue(), TICK);
+                  timers.startTimerWithFixedDelay(new TickDue(), ReapSchedule.TICK);
                   return new TombstoneReaper(context, dependencies);
                 }));
   }
@@ -148,6 +142,7 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
   private TombstoneReaper(ActorContext<Command> context, Dependencies dependencies) {
     super(context);
     this.dependencies = dependencies;
+    this.schedule = new ReapSchedule(dependencies.self(), dependencies.settings());
     this.replies = context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new);
     this.counts = context.messageAdapter(HintProtocol.HintsCounted.class, HintsReplied::new);
     this.comparisons = context.messageAdapter(AntiEntropy.Compared.class, PartitionCompared::new);
@@ -199,13 +194,9 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
     return this;
   }
 
-  /**
-   * After a full slice, the partition probably has more old tombstones and is scanned again soon.
-   */
   private Behavior<Command> onRoundEnded(RoundEnded message) {
     if (message.ending() == ReapRound.Ending.REAPED) {
-      if (message.reapedCount() >= dependencies.settings().sliceLimit())
-        lastScanMillis.replace(message.partition(), 0L);
+      schedule.onReaped(message.partition(), message.reapedCount());
     } else {
       blockedRounds++;
       lastBlockReason = message.ending().name();
@@ -215,7 +206,7 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
 
   private Behavior<Command> onRoundStopped(RoundStopped message) {
     rounds.remove(message.number());
-    busy.remove(message.partition());
+    schedule.onStopped(message.partition());
     return this;
   }
 
@@ -225,32 +216,16 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
     return this;
   }
 
-  /** Only settled partitions are scanned. They stay settled until the next ring version. */
   private Behavior<Command> onRingChanged(RingChanged message) {
-    boolean isSame = ring.filter(before -> before.id().equals(message.ring().id())).isPresent();
     ring = Optional.of(message.ring());
-    if (isSame) return this;
+    if (!schedule.onRing(message.ring())) return this;
     for (var round : rounds.values()) round.tell(new PartitionReaper.Abandon());
-    lastScanMillis.clear();
     counted.clear();
-    message
-        .ring()
-        .partitionsOf(dependencies.self())
-        .forEach(owned -> lastScanMillis.put(owned, 0L));
     return this;
   }
 
   private Behavior<Command> onTickDue(TickDue message) {
-    long now = dependencies.wallMillis().getAsLong();
-    long due = now - dependencies.settings().scanEvery().toMillis();
-    for (int partition : List.copyOf(lastScanMillis.keySet())) {
-      if (rounds.size() >= dependencies.settings().roundsLimit()) break;
-      if (lastScanMillis.get(partition) > due || busy.contains(partition)) continue;
-      if (ring.orElseThrow().stage(partition) != Stage.SETTLED) continue;
-      lastScanMillis.remove(partition);
-      lastScanMillis.put(partition, now);
-      begin(partition);
-    }
+    schedule.begin(dependencies.wallMillis().getAsLong()).forEach(this::begin);
     dependencies.view().accept(view());
     return this;
   }
@@ -278,25 +253,17 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
                         number,
                         partition,
                         ring.orElseThrow().id(),
-                        ring.orElseThrow().targetList(partition),
-                        leaving(ring.orElseThrow()),
+                        ReapPlan.of(ring.orElseThrow(), partition, this::storesMarks),
                         reachable(),
-                        storeMarks(ring.orElseThrow()),
                         dependencies,
                         refs(),
                         listener)));
     rounds.put(number, round);
-    busy.add(partition);
     getContext().watchWith(round, new RoundStopped(number, partition));
   }
 
-  private static List<NodeId> leaving(Ring ring) {
-    return ring.participants().stream().filter(node -> !ring.isMember(node)).toList();
-  }
-
-  private boolean storeMarks(Ring ring) {
-    return ring.participants().stream()
-        .allMatch(id -> id.equals(dependencies.self()) || dependencies.storesMarks().test(id));
+  private boolean storesMarks(NodeId node) {
+    return node.equals(dependencies.self()) || dependencies.storesMarks().test(node);
   }
 
   private Set<NodeId> reachable() {

@@ -11,8 +11,9 @@ import java.util.function.Supplier;
 
 /**
  * One write of a client, with its attempts at several nodes. For a plain HTTP client, each attempt
- * is a request with a content of its own. A client with a clock follows the protocol of the Java
- * client: all attempts are one request, whose identity is final once one may have had an effect.
+ * is a request with a content of its own. A client with a clock does whatever the protocol of
+ * {@code X-Gramme-Write} allows, and so covers the Java client: all attempts are one request, which
+ * must keep its identity once an attempt may have had an effect, and may keep it after any other.
  */
 final class ClientWrite {
 
@@ -132,7 +133,7 @@ final class ClientWrite {
           .availability()
           .onRefused(item, attempt.isRequired(), attempt.sentMillis(), why.toString());
       mayHaveSucceeded |= !isUnperformed(why);
-      isIdentityFinal |= mayHaveSucceeded || why instanceof Refusal.Overloaded;
+      isIdentityFinal |= mayHaveSucceeded || !(why instanceof Refusal.NotReady);
       retry();
     }
   }
@@ -148,6 +149,7 @@ final class ClientWrite {
       return;
     }
     if (clock.isEmpty()) content = contents.get();
+    else isIdentityFinal |= client.random().chance(500);
     cluster.timeline().after(client.random().between(1, 50), this::attempt);
   }
 

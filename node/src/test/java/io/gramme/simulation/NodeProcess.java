@@ -1,5 +1,6 @@
 package io.gramme.simulation;
 
+import io.gramme.antientropy.RunningSessions;
 import io.gramme.causality.HybridClock;
 import io.gramme.causality.LocalRecord;
 import io.gramme.coordination.Coordinators;
@@ -25,6 +26,7 @@ final class NodeProcess {
   private static final long CLOCK_MILLIS = 1_000;
   private static final long EXPIRY_MILLIS = 2_000;
   private static final long EXPIRY_MARGIN_MILLIS = 60_000;
+  private static final int MAX_SLICE_PAUSE_MILLIS = 50;
 
   private final Machine machine;
   private final Cluster cluster;
@@ -122,8 +124,8 @@ final class NodeProcess {
     return hints;
   }
 
-  Sessions comparisons() {
-    return comparisons;
+  RunningSessions<?> comparisons() {
+    return comparisons.running();
   }
 
   Properties properties() {
@@ -232,6 +234,11 @@ final class NodeProcess {
   /** Runs a step of a request, perhaps after a pause. */
   void step(Runnable step) {
     cluster.stalls().step(this, step);
+  }
+
+  /** Admission control responds after a pause, and sometimes refuses the slice. */
+  void askForSlice(Consumer<Boolean> isGranted) {
+    after(random.between(1, MAX_SLICE_PAUSE_MILLIS), () -> isGranted.accept(random.chance(950)));
   }
 
   /** Schedules an event in this process. */

@@ -1,90 +1,84 @@
 package io.gramme.simulation;
 
-import io.gramme.antientropy.ReapEffect;
 import io.gramme.antientropy.ReapPlan;
 import io.gramme.antientropy.ReapRound;
+import io.gramme.antientropy.ReapRunner;
 import io.gramme.causality.LocalRecord;
-import io.gramme.causality.Siblings;
-import io.gramme.machine.Step;
 import io.gramme.merkle.LeafEntry;
-import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
 import io.gramme.vnode.MaintenanceProtocol.DeletedKey;
-import java.util.ArrayList;
+import io.gramme.vnode.MaintenanceProtocol.MatchingSynced;
+import io.gramme.vnode.MaintenanceProtocol.TombstonesFound;
+import io.gramme.vnode.MaintenanceProtocol.TombstonesReaped;
+import io.gramme.vnode.TreeProtocol.Roots;
+import io.gramme.vnode.VnodeProtocol.Refused;
+import io.gramme.vnode.VnodeProtocol.Reply;
+import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
-/** A real {@link ReapRound} in a simulated process. */
-final class PartitionReaper implements ReapEffect.Shell {
+/** The messages and the timer of a real {@link ReapRunner} in a simulated process. */
+final class PartitionReaper implements ReapRunner.Host {
 
-  /**
-   * Longer than any earlier message of a replica is valid, including hints of slow requests and
-   * clock differences.
-   */
-  private static final long SETTLE_MILLIS = 12_000;
-
-  private static final long TIMEOUT_MILLIS = 2_000;
-  private static final int MAX_PAUSE_MILLIS = 50;
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final NodeProcess process;
   private final int partition;
-  private final List<DeletedKey> tombstones;
-  private final Map<Key, Siblings> deleted = new HashMap<>();
-  private final Map<Key, Integer> replicas = new HashMap<>();
-  private final BiConsumer<PartitionReaper, ReapRound.Ending> ended;
-  private Set<NodeId> reachable;
-  private ReapRound round = new ReapRound.Finished();
-  private long begunMillis;
+  private final Reaper reaper;
+  private final ReapRunner runner;
+  private final long begunMillis;
+
+  /** The records of the tombstones that were found, for the oracle. */
+  private final Map<LeafEntry, LocalRecord> deleted = new HashMap<>();
+
   private long timerNumber;
 
-  PartitionReaper(
-      NodeProcess process,
-      int partition,
-      List<DeletedKey> tombstones,
-      BiConsumer<PartitionReaper, ReapRound.Ending> ended) {
+  PartitionReaper(NodeProcess process, int partition, Reaper reaper) {
     this.process = process;
     this.partition = partition;
-    this.tombstones = tombstones;
-    this.ended = ended;
-    this.reachable = process.reachable();
-    for (DeletedKey each : tombstones) {
-      Item item = process.cluster().itemOf(each.entry().key());
-      deleted.put(item.key(), process.replica().record(item).siblings());
-      replicas.put(item.key(), each.replicas());
-    }
+    this.reaper = reaper;
+    this.begunMillis = process.cluster().timeline().nowMillis();
+    ReapPlan plan = ReapPlan.of(process.cluster().scenario().ring(), partition, node -> true);
+    this.runner = new ReapRunner(this, Reaper.SETTINGS, TIMEOUT, plan, process.reachable());
   }
 
   int partition() {
     return partition;
   }
 
-  void begin() {
-    process.after(
-        process.random().between(1, MAX_PAUSE_MILLIS),
-        () -> {
-          begunMillis = process.cluster().timeline().nowMillis();
-          List<NodeId> preference = process.cluster().scenario().ring().preferenceList(partition);
-          apply(ReapRound.begin(new ReapPlan(preference, List.of(), tombstones, true), reachable));
-        });
+  /** Passes an input to the runner, unless it has stopped. */
+  void tell(Consumer<ReapRunner> input) {
+    if (runner.isFinished()) return;
+    input.accept(runner);
+    if (runner.isFinished()) reaper.onStopped(this);
   }
 
-  void onReachable() {
-    Set<NodeId> lost = new HashSet<>(reachable);
-    reachable = process.reachable();
-    lost.removeAll(reachable);
-    for (NodeId node : process.cluster().scenario().nodes()) {
-      if (lost.contains(node)) apply(round.onFailure(node));
-    }
+  private void answer(NodeProcess there, Consumer<ReapRunner> input) {
+    there.answer(process, () -> tell(input));
   }
 
-  private void apply(Step<ReapRound, ReapEffect> step) {
-    round = step.next();
-    step.effects().forEach(effect -> effect.performOn(this));
+  private void reply(NodeProcess there, Reply reply) {
+    answer(there, it -> it.onReply(reply));
+  }
+
+  @Override
+  public void findTombstones(Duration minAge, int limit) {
+    long before = process.machine().wallMillis() - minAge.toMillis();
+    List<DeletedKey> found = reaper.tombstones(partition, before, limit);
+    for (DeletedKey each : found)
+      deleted.put(
+          each.entry(), process.replica().record(process.cluster().itemOf(each.entry().key())));
+    Reply reply = new TombstonesFound(0, process.id(), found, found.size(), before);
+    process.after(0, () -> tell(it -> it.onReply(reply)));
+  }
+
+  @Override
+  public void askForSlice() {
+    process.askForSlice(isGranted -> tell(it -> it.onSliceAnswered(isGranted)));
   }
 
   @Override
@@ -96,46 +90,32 @@ final class PartitionReaper implements ReapEffect.Shell {
             there
                 .hints()
                 .count(
-                    partition,
-                    deadline,
-                    count -> there.answer(process, () -> apply(round.onHints(member, count)))));
+                    partition, deadline, count -> answer(there, it -> it.onHints(member, count))));
   }
 
   @Override
   public void readRoots(NodeId member) {
     process.send(
         member,
-        there -> {
-          Set<Integer> replicas =
-              process.has(PlantedFault.IGNORE_FORMER_REPLICAS)
-                  ? Set.of()
-                  : there.trees().replicasOf(partition);
-          there.answer(process, () -> apply(round.onRoots(member, replicas)));
-        });
+        there ->
+            reply(
+                there,
+                process.has(PlantedFault.IGNORE_FORMER_REPLICAS)
+                    ? new Roots(0, member, new TreeMap<>())
+                    : there.trees().roots(partition)));
   }
 
   @Override
   public void compare() {
-    process.comparisons().repair(partition, this, this::compared);
-  }
-
-  private void compared() {
-    List<DeletedKey> now = new ArrayList<>();
-    for (Key key : deleted.keySet()) {
-      Item item = process.cluster().itemOf(key);
-      LocalRecord record = process.replica().record(item);
-      DeletedKey tombstone = new DeletedKey(Reaper.entry(item, record), record.policy().replicas());
-      if (!record.siblings().isDeleted()) continue;
-      now.add(tombstone);
-      replicas.put(key, tombstone.replicas());
-    }
-    apply(round.onCompared(now));
+    process
+        .comparisons()
+        .compare(partition, this, 0, () -> process.after(0, () -> tell(ReapRunner::onCompared)));
   }
 
   @Override
   public void confirm(NodeId primary, List<LeafEntry> entries) {
     if (process.has(PlantedFault.REAP_UNCONFIRMED)) {
-      process.after(1, () -> apply(round.onConfirmed(primary, entries)));
+      process.after(1, () -> tell(it -> it.onReply(new MatchingSynced(0, primary, entries))));
       return;
     }
     long deadline = deadline();
@@ -147,8 +127,8 @@ final class PartitionReaper implements ReapEffect.Shell {
                 .confirm(
                     entries,
                     deadline,
-                    held -> there.answer(process, () -> apply(round.onConfirmed(primary, held))),
-                    why -> there.answer(process, () -> apply(round.onFailure(primary)))));
+                    held -> reply(there, new MatchingSynced(0, primary, held)),
+                    why -> reply(there, new Refused(0, primary, why))));
   }
 
   @Override
@@ -158,7 +138,7 @@ final class PartitionReaper implements ReapEffect.Shell {
         there -> {
           there.machine().follow(mark);
           ReapMark stored = there.machine().mark();
-          there.answer(process, () -> apply(round.onMarked(member, stored)));
+          answer(there, it -> it.onMarked(member, stored));
         });
   }
 
@@ -166,11 +146,12 @@ final class PartitionReaper implements ReapEffect.Shell {
   public void reap(NodeId primary, List<LeafEntry> entries) {
     for (LeafEntry entry : entries) {
       Item item = process.cluster().itemOf(entry.key());
+      LocalRecord record = deleted.get(entry);
       process.note(item, "has reaped, at", primary);
       process
           .cluster()
           .oracle()
-          .reap(item, deleted.get(entry.key()), replicas.get(entry.key()), begunMillis);
+          .reap(item, record.siblings(), record.policy().replicas(), begunMillis);
     }
     long deadline = deadline();
     process.send(
@@ -181,37 +162,26 @@ final class PartitionReaper implements ReapEffect.Shell {
                 .forget(
                     entries,
                     deadline,
-                    () -> there.answer(process, () -> apply(round.onReaped(primary))),
-                    why -> there.answer(process, () -> apply(round.onFailure(primary)))));
+                    () -> reply(there, new TombstonesReaped(0, primary, entries.size())),
+                    why -> reply(there, new Refused(0, primary, why))));
   }
 
   @Override
-  public void awaitAnswers() {
-    await(TIMEOUT_MILLIS);
-  }
-
-  @Override
-  public void awaitDrained() {
-    await(SETTLE_MILLIS);
-  }
-
-  /** Starts the single timer anew. */
-  private void await(long millis) {
+  public void startTimer(Duration delay) {
     long current = ++timerNumber;
     process.after(
-        millis,
+        delay.toMillis(),
         () -> {
-          if (current == timerNumber) apply(round.onDeadline());
+          if (current == timerNumber) tell(ReapRunner::onDeadline);
         });
   }
 
   @Override
-  public void report(ReapRound.Ending ending, int reaped) {
-    timerNumber++;
-    ended.accept(this, ending);
+  public void report(ReapRound.Ending ending, int reapedCount) {
+    reaper.onEnded(partition, ending, reapedCount);
   }
 
   private long deadline() {
-    return process.machine().wallMillis() + TIMEOUT_MILLIS;
+    return process.machine().wallMillis() + TIMEOUT.toMillis();
   }
 }

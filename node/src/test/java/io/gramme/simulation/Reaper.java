@@ -1,67 +1,82 @@
 package io.gramme.simulation;
 
 import io.gramme.antientropy.ReapRound;
+import io.gramme.antientropy.ReapRunner;
+import io.gramme.antientropy.ReapSchedule;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.Siblings;
+import io.gramme.config.NodeSettings.TombstoneSettings;
 import io.gramme.merkle.EntryDigest;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.vnode.MaintenanceProtocol.DeletedKey;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 
-/** Finds old tombstones in the partitions of a process, with one round per partition at a time. */
+/** The real {@link ReapSchedule} of a process, and its index of tombstones. */
 final class Reaper {
 
   /** Longer than any request and its hints are valid. */
-  static final long GRACE_MILLIS = 12_000;
+  private static final Duration GRACE = Duration.ofSeconds(12);
 
-  private static final int MIN_MILLIS = 1_000;
-  private static final int MAX_MILLIS = 2_000;
-  private static final int SLICE = 3;
+  /**
+   * Longer than any earlier message of a replica is valid, including hints of slow requests and
+   * clock differences.
+   */
+  private static final Duration REAP_DELAY = Duration.ofSeconds(12);
+
+  private static final Duration SCAN_EVERY = Duration.ofMillis(1_500);
+  private static final int SLICE_LIMIT = 3;
+  private static final int ROUNDS_LIMIT = 8;
+
+  static final TombstoneSettings SETTINGS =
+      new TombstoneSettings(GRACE, REAP_DELAY, SCAN_EVERY, SLICE_LIMIT, ROUNDS_LIMIT);
 
   private final NodeProcess process;
-  private final TreeSet<Integer> busy = new TreeSet<>();
+  private final ReapSchedule schedule;
   private final List<PartitionReaper> rounds = new ArrayList<>();
 
   Reaper(NodeProcess process) {
     this.process = process;
+    this.schedule = new ReapSchedule(process.id(), SETTINGS);
   }
 
   void begin() {
-    process.after(process.random().between(MIN_MILLIS, MAX_MILLIS), this::scan);
+    schedule.onRing(process.cluster().scenario().ring());
+    process.after(ReapSchedule.TICK.toMillis(), this::tick);
   }
 
-  private void scan() {
-    for (int partition : process.cluster().scenario().ring().partitionsOf(process.id())) {
-      if (busy.contains(partition)) continue;
-      List<DeletedKey> found = old(partition);
-      if (found.isEmpty()) continue;
-      busy.add(partition);
-      PartitionReaper round = new PartitionReaper(process, partition, found, this::ended);
+  private void tick() {
+    for (int partition : schedule.begin(process.machine().wallMillis())) {
+      PartitionReaper round = new PartitionReaper(process, partition, this);
       rounds.add(round);
-      round.begin();
+      round.tell(ReapRunner::begin);
     }
-    begin();
+    process.after(ReapSchedule.TICK.toMillis(), this::tick);
   }
 
-  private void ended(PartitionReaper round, ReapRound.Ending ending) {
-    process.noteEverywhere("has reaped partition", round.partition(), ending.name());
-    busy.remove(round.partition());
+  void onEnded(int partition, ReapRound.Ending ending, int reapedCount) {
+    process.noteEverywhere("has reaped partition", partition, ending.name());
+    schedule.onReaped(partition, reapedCount);
+  }
+
+  void onStopped(PartitionReaper round) {
+    schedule.onStopped(round.partition());
     rounds.remove(round);
   }
 
   void onReachable() {
-    for (PartitionReaper round : List.copyOf(rounds)) round.onReachable();
+    for (PartitionReaper round : List.copyOf(rounds))
+      round.tell(runner -> runner.onReachable(process.reachable()));
   }
 
-  private List<DeletedKey> old(int partition) {
-    long before = process.machine().wallMillis() - GRACE_MILLIS;
+  /** The deleted keys whose versions are all earlier than a time. */
+  List<DeletedKey> tombstones(int partition, long beforeMillis, int limit) {
     List<DeletedKey> found = new ArrayList<>();
     for (Item item : process.cluster().scenario().items()) {
-      if (item.partition() != partition || found.size() >= SLICE) continue;
+      if (item.partition() != partition || found.size() >= limit) continue;
       LocalRecord record = process.replica().record(item);
-      boolean isOld = record.siblings().latestTime().millis() < before;
+      boolean isOld = record.siblings().latestTime().millis() < beforeMillis;
       if (isOld && isDeleted(record.siblings()))
         found.add(new DeletedKey(entry(item, record), record.policy().replicas()));
     }

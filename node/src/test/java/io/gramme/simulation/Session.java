@@ -1,79 +1,58 @@
 package io.gramme.simulation;
 
 import io.gramme.antientropy.Question;
-import io.gramme.antientropy.SessionEffect;
+import io.gramme.antientropy.ReplicaPair;
 import io.gramme.antientropy.SessionOutcome;
-import io.gramme.antientropy.SessionRound;
-import io.gramme.antientropy.SessionScheduler;
+import io.gramme.antientropy.SessionRunner;
 import io.gramme.antientropy.Side;
-import io.gramme.machine.Step;
-import io.gramme.model.NodeId;
 import io.gramme.vnode.VnodeProtocol.Reply;
+import java.time.Duration;
 import java.util.function.Consumer;
 
-/** A real {@link SessionRound} between two simulated replicas. */
-final class Session implements SessionEffect.Shell {
-
-  private static final long TICK_MILLIS = 500;
-  private static final int MAX_PAUSE_MILLIS = 50;
-  private static final int WINDOW_KEYS = 2;
-  private static final long WINDOW_BYTES = 1 << 18;
+/** The messages and timers of a real {@link SessionRunner} between two simulated replicas. */
+final class Session implements SessionRunner.Host {
 
   private final NodeProcess process;
-  private final NodeId peer;
-  private final int partition;
+  private final ReplicaPair pair;
   private final Consumer<SessionOutcome> callback;
-  private SessionRound round;
+  private final SessionRunner runner;
 
-  Session(NodeProcess process, NodeId peer, int partition, Consumer<SessionOutcome> callback) {
+  Session(
+      NodeProcess process, ReplicaPair pair, Duration timeout, Consumer<SessionOutcome> callback) {
     this.process = process;
-    this.peer = peer;
-    this.partition = partition;
+    this.pair = pair;
     this.callback = callback;
+    this.runner = new SessionRunner(this, timeout);
   }
 
-  void begin(SessionScheduler.Begin begin) {
-    SessionRound.Bounds bounds =
-        SessionRound.Bounds.of(begin.minReplicas(), WINDOW_KEYS, WINDOW_BYTES);
-    apply(
-        SessionRound.begin(
-            begin.isThorough() ? bounds.thorough(process.properties().replicas()) : bounds));
-    tick();
-  }
-
-  private void tick() {
-    process.after(
-        TICK_MILLIS,
-        () -> {
-          if (round instanceof SessionRound.Finished) return;
-          apply(process.reachable().contains(peer) ? round.onTick() : round.onPeerLost());
-          tick();
-        });
-  }
-
-  private void apply(Step<SessionRound, SessionEffect> step) {
-    round = step.next();
-    step.effects().forEach(effect -> effect.performOn(this));
+  SessionRunner runner() {
+    return runner;
   }
 
   @Override
-  public void ask(long call, Side side, Question question) {
-    long deadline = process.machine().wallMillis() + 2 * TICK_MILLIS;
+  public void ask(long call, Side side, Question question, Duration validFor) {
+    long deadline = process.machine().wallMillis() + validFor.toMillis();
     process.send(
-        side == Side.HERE ? process.id() : peer,
+        side == Side.HERE ? process.id() : pair.peer(),
         there ->
             there
                 .trees()
-                .answer(partition, question, deadline, reply -> onReply(there, call, reply)));
+                .answer(
+                    pair.partition(), question, deadline, reply -> onReply(there, call, reply)));
   }
 
   private void onReply(NodeProcess there, long call, Reply reply) {
-    there.answer(process, () -> apply(round.onReply(call, reply)));
+    there.answer(process, () -> runner.onReply(call, reply));
   }
 
   @Override
   public void askForSlice() {
-    process.after(process.random().between(1, MAX_PAUSE_MILLIS), () -> apply(round.onSlice()));
+    process.askForSlice(runner::onSliceAnswered);
+  }
+
+  @Override
+  public void startTimer(SessionRunner.Timer timer, Duration delay) {
+    process.after(delay.toMillis(), () -> runner.onTimer(timer));
   }
 
   @Override

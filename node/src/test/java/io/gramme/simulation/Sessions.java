@@ -2,85 +2,83 @@ package io.gramme.simulation;
 
 import io.gramme.antientropy.AntiEntropy;
 import io.gramme.antientropy.ReplicaPair;
-import io.gramme.antientropy.ReplicaVerification;
-import io.gramme.antientropy.RequestedComparisons;
+import io.gramme.antientropy.RunningSessions;
 import io.gramme.antientropy.SessionOutcome;
-import io.gramme.antientropy.SessionScheduler;
+import io.gramme.antientropy.SessionRound;
+import io.gramme.config.NodeSettings.AntiEntropySettings;
+import io.gramme.model.Bucket;
 import io.gramme.model.NodeId;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
-/** A real {@link SessionScheduler} in a simulated process, and its sessions. */
-final class Sessions {
+/** The real {@link RunningSessions} of a process, with simulated mailboxes and timers. */
+final class Sessions implements RunningSessions.Host<Session> {
 
-  private static final long TICK_MILLIS = 500;
+  private static final Duration TIMEOUT = Duration.ofMillis(500);
+  private static final int SESSIONS_LIMIT = 4;
+  private static final int WINDOW_KEYS = 2;
+  private static final long WINDOW_BYTES = 1 << 18;
 
   private final NodeProcess process;
-  private final SessionScheduler scheduler;
-  private final RequestedComparisons requested;
-  private final ReplicaVerification verification;
+  private final RunningSessions<Session> running;
 
   Sessions(NodeProcess process) {
     this.process = process;
     Duration every = process.cluster().scenario().antiEntropyEvery();
-    var settings = new SessionScheduler.Settings(every, 4, Duration.ofMillis(500));
-    this.scheduler = new SessionScheduler(process.id(), settings);
-    this.requested = new RequestedComparisons(scheduler);
-    var noFullRepairs = new AntiEntropy.RepairLog(List::of, start -> {});
-    this.verification =
-        new ReplicaVerification(scheduler, process.machine().verified(), noFullRepairs);
+    this.running =
+        new RunningSessions<>(
+            new RunningSessions.Dependencies(
+                process.id(),
+                new AntiEntropySettings(every, SESSIONS_LIMIT, WINDOW_KEYS, WINDOW_BYTES, TIMEOUT),
+                process.machine().verified(),
+                new AntiEntropy.RepairLog(List::of, start -> {}),
+                process.machine()::wallMillis,
+                process.random().random()),
+            this);
+  }
+
+  RunningSessions<Session> running() {
+    return running;
   }
 
   void begin() {
-    scheduler.onRing(process.cluster().scenario().ring(), now(), process.random().random());
+    running.onRing(process.cluster().scenario().ring());
     tick();
   }
 
   private void tick() {
-    verification.checkAll();
-    beginAll();
-    process.after(TICK_MILLIS, this::tick);
-  }
-
-  /** The process has received its bucket properties, or a bucket has more replicas. */
-  void onReplicas(int most, boolean isNew) {
-    scheduler.onReplicas(most, isNew, now(), process.random().random());
-    beginAll();
+    running.onTick();
+    process.after(RunningSessions.TICK.toMillis(), this::tick);
   }
 
   void onReachable() {
-    Set<NodeId> peers = new HashSet<>(process.reachable());
+    Set<NodeId> peers = process.reachable();
     peers.remove(process.id());
-    scheduler.onPeers(peers);
-    beginAll();
+    running.onPeers(peers);
   }
 
-  /** Reports to a node when this replica has been compared after the request. */
-  void repair(int partition, Object requester, Runnable then) {
-    requested.add(partition, requester, 0, then);
-    beginAll();
+  @Override
+  public Session start(long number, ReplicaPair pair, SessionRound.Bounds bounds) {
+    Session session = new Session(process, pair, TIMEOUT, outcome -> ended(number, pair, outcome));
+    session.runner().begin(bounds);
+    return session;
   }
 
-  private void beginAll() {
-    for (SessionScheduler.Begin begin : scheduler.begin(now())) {
-      ReplicaPair pair = begin.pair();
-      new Session(process, pair.peer(), pair.partition(), outcome -> ended(pair, outcome))
-          .begin(begin);
-    }
+  @Override
+  public void tellPeerLost(Session session) {
+    process.after(0, session.runner()::onPeerLost);
   }
 
-  private void ended(ReplicaPair pair, SessionOutcome outcome) {
+  @Override
+  public ToIntFunction<Bucket> bucketReplicas() {
+    return process.properties().replicas();
+  }
+
+  private void ended(long number, ReplicaPair pair, SessionOutcome outcome) {
     if (!outcome.equalAtStart())
       process.noteEverywhere("has compared with", pair.peer(), outcome.ending().name());
-    scheduler.onEnded(pair, outcome, now(), process.random().random());
-    verification.check(pair.partition());
-    requested.replyToEnded();
-    beginAll();
-  }
-
-  private long now() {
-    return process.machine().wallMillis();
+    process.after(0, () -> running.onEnded(number, outcome));
   }
 }

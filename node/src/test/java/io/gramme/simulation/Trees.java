@@ -69,13 +69,13 @@ final class Trees {
   }
 
   /** The numbers of replicas that keys of the partition have. */
-  SortedSet<Integer> replicasOf(int partition) {
+  private SortedSet<Integer> replicasOf(int partition) {
     SortedSet<Integer> all = new TreeSet<>();
     itemsOf(partition).forEach(item -> all.add(process.replica().record(item).policy().replicas()));
     return all;
   }
 
-  private Reply roots(int partition) {
+  Reply roots(int partition) {
     SortedMap<Integer, Long> roots = new TreeMap<>();
     replicasOf(partition).forEach(some -> roots.put(some, tree(partition, some).root()));
     return new TreeProtocol.Roots(0, process.id(), roots);

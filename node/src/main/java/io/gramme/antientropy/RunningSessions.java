@@ -1,0 +1,195 @@
+package io.gramme.antientropy;
+
+import io.gramme.antientropy.AntiEntropyView.PairView;
+import io.gramme.config.NodeSettings.AntiEntropySettings;
+import io.gramme.model.Bucket;
+import io.gramme.model.NodeId;
+import io.gramme.ring.Ring;
+import io.gramme.vnode.VerifiedReplicas;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
+import java.util.random.RandomGenerator;
+
+/**
+ * The anti-entropy sessions of one node. It begins those that the {@link SessionScheduler} selects,
+ * and passes their outcomes on to the verification of replicas and to requested comparisons. Not
+ * thread-safe.
+ *
+ * @param <S> the handle of a session
+ */
+public final class RunningSessions<S> {
+
+  /** The interval of {@link #onTick}. */
+  public static final Duration TICK = Duration.ofSeconds(1);
+
+  private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
+
+  /** Runs each session with a {@link SessionRunner}: in an actor, or in a simulation. */
+  public interface Host<S> {
+
+    /** {@link RunningSessions#onEnded} follows with this number, after the call has returned. */
+    S start(long number, ReplicaPair pair, SessionRound.Bounds bounds);
+
+    void tellPeerLost(S session);
+
+    /** The replica count of each bucket, as it is now. */
+    ToIntFunction<Bucket> bucketReplicas();
+  }
+
+  /**
+   * The collaborators of the sessions.
+   *
+   * @param verified the verified partitions, which the vnodes read
+   * @param wallMillis the wall clock
+   */
+  public record Dependencies(
+      NodeId self,
+      AntiEntropySettings settings,
+      VerifiedReplicas verified,
+      AntiEntropy.RepairLog repairLog,
+      LongSupplier wallMillis,
+      RandomGenerator random) {}
+
+  private record Running<S>(ReplicaPair pair, S session) {}
+
+  private final Dependencies dependencies;
+  private final Host<S> host;
+  private final SessionScheduler scheduler;
+  private final RequestedComparisons comparisons;
+  private final ReplicaVerification verification;
+  private final Map<Long, Running<S>> sessions = new LinkedHashMap<>();
+  private long lastSession;
+  private boolean hasChanged = true;
+
+  public RunningSessions(Dependencies dependencies, Host<S> host) {
+    this.dependencies = dependencies;
+    this.host = host;
+    AntiEntropySettings settings = dependencies.settings();
+    this.scheduler =
+        new SessionScheduler(
+            dependencies.self(),
+            new SessionScheduler.Settings(
+                settings.every(), settings.sessionsLimit(), FIRST_BACKOFF));
+    this.comparisons = new RequestedComparisons(scheduler);
+    this.verification =
+        new ReplicaVerification(scheduler, dependencies.verified(), dependencies.repairLog());
+  }
+
+  /** The ring was read from disk, or has changed. */
+  public void onRing(Ring ring) {
+    scheduler
+        .onRing(ring, now(), dependencies.random())
+        .forEach(dependencies.verified()::markUnverified);
+    hasChanged |= verification.checkAll();
+    comparisons.replyToEnded();
+    beginDue();
+  }
+
+  /** The reachable peers have changed. */
+  public void onPeers(Set<NodeId> reachable) {
+    scheduler.onPeers(reachable);
+    for (Running<S> running : sessions.values())
+      if (!reachable.contains(running.pair().peer())) host.tellPeerLost(running.session());
+    beginDue();
+  }
+
+  /**
+   * The bucket properties were read from disk, or a bucket has more replicas.
+   *
+   * @param most highest replica count of all buckets
+   */
+  public void onReplicas(int most, boolean isRaised) {
+    scheduler.onReplicas(most, isRaised, now(), dependencies.random());
+    beginDue();
+  }
+
+  /** Compares a partition with all its other replicas. Each call begins anew. */
+  public void repair(int partition, Object requester, Runnable reply) {
+    comparisons.add(partition, requester, 0, reply);
+    beginDue();
+  }
+
+  /** The same, but a call with the requester's last number has no effect while that one waits. */
+  public void compare(int partition, Object requester, long number, Runnable reply) {
+    if (comparisons.contains(partition, requester, number)) return;
+    comparisons.add(partition, requester, number, reply);
+    beginDue();
+  }
+
+  /** A session has ended. A second report has no effect. */
+  public void onEnded(long number, SessionOutcome outcome) {
+    Running<S> ended = sessions.remove(number);
+    if (ended == null) return;
+    hasChanged = true;
+    scheduler.onEnded(ended.pair(), outcome, now(), dependencies.random());
+    verification.check(ended.pair().partition());
+    comparisons.replyToEnded();
+    beginDue();
+  }
+
+  /** Returns whether the {@link #view} has changed since the last tick. */
+  public boolean onTick() {
+    hasChanged |= verification.checkAll();
+    beginDue();
+    boolean wasChanged = hasChanged;
+    hasChanged = false;
+    return wasChanged;
+  }
+
+  /** The session with this number; empty after its end. */
+  Optional<S> session(long number) {
+    return Optional.ofNullable(sessions.get(number)).map(Running::session);
+  }
+
+  AntiEntropyView view(
+      AntiEntropyView.Totals totals,
+      AntiEntropyView.Tombstones tombstones,
+      AntiEntropyView.Scrub scrub) {
+    List<PairView> pairs = new ArrayList<>();
+    for (PairState each : scheduler.states()) {
+      pairs.add(
+          new PairView(
+              each.pair().partition(),
+              each.pair().peer(),
+              each.isRunning(),
+              each.isUrgent(),
+              each.lastEqualMillis(),
+              each.last()));
+    }
+    return new AntiEntropyView(
+        pairs,
+        scheduler.running(),
+        verification.pendingRepairs(),
+        verification.unverified(),
+        totals,
+        tombstones,
+        scrub);
+  }
+
+  private void beginDue() {
+    for (SessionScheduler.Begin begin : scheduler.begin(now())) {
+      long number = ++lastSession;
+      S session = host.start(number, begin.pair(), bounds(begin));
+      sessions.put(number, new Running<>(begin.pair(), session));
+      hasChanged = true;
+    }
+  }
+
+  private SessionRound.Bounds bounds(SessionScheduler.Begin begin) {
+    AntiEntropySettings settings = dependencies.settings();
+    SessionRound.Bounds bounds =
+        SessionRound.Bounds.of(begin.minReplicas(), settings.windowKeys(), settings.windowBytes());
+    return begin.isThorough() ? bounds.thorough(host.bucketReplicas()) : bounds;
+  }
+
+  private long now() {
+    return dependencies.wallMillis().getAsLong();
+  }
+}
