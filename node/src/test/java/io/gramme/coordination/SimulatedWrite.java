@@ -169,7 +169,7 @@ final class SimulatedWrite implements WriteEffect.Shell {
     input(
         coordinator,
         () -> {
-          if (round instanceof WriteRound.Coordinating) replicated = version;
+          if (round instanceof Coordinating) replicated = version;
           apply(round.onVersionCreated(stored.siblings(), simulation.reach(coordinator)));
         });
   }
