@@ -20,14 +20,21 @@ import java.util.List;
  * @param candidates nodes that were not asked yet, in the order of preference
  * @param isAnswered whether the client has its response
  * @param hasTimedOut whether the timeout has passed since the last request
+ * @param hasSilentCandidate whether the round has passed over a node that may create the version
  */
 record Coordinating(
     Constants constants,
     List<NodeId> asked,
     List<NodeId> candidates,
     boolean isAnswered,
-    boolean hasTimedOut)
+    boolean hasTimedOut,
+    boolean hasSilentCandidate)
     implements WriteRound.IgnoresInput {
+
+  static Step<WriteRound, WriteEffect> begin(Constants constants, List<NodeId> candidates) {
+    return new Coordinating(constants, List.of(), candidates, false, false, false)
+        .askNext(new Refusal.NotReady(NO_COORDINATOR));
+  }
 
   @Override
   public Step<WriteRound, WriteEffect> onVersionCreated(Siblings siblings, Reach reach) {
@@ -62,7 +69,7 @@ record Coordinating(
   public Step<WriteRound, WriteEffect> onLost(NodeId node) {
     if (node.equals(constants.self()) || !asked.contains(node)) return Step.to(this);
     return constants.plan().isRepeatable()
-        ? with(constants.withSilentCandidate()).failed(node, new Refusal.NotReady(NO_COORDINATOR))
+        ? withSilentCandidate().failed(node, new Refusal.NotReady(NO_COORDINATOR))
         : finish(new Refusal.OutcomeUnknown());
   }
 
@@ -89,14 +96,13 @@ record Coordinating(
   @Override
   public Step<WriteRound, WriteEffect> onTimeout() {
     if (isAnswered) return Step.to(new Finished());
-    if (candidates.isEmpty() || !constants.plan().isRepeatable())
-      return Step.to(new Coordinating(constants, asked, candidates, false, true));
-    return with(constants.withSilentCandidate()).tryNext(new Refusal.NotReady(NO_COORDINATOR));
+    if (candidates.isEmpty() || !constants.plan().isRepeatable()) return Step.to(timedOut());
+    return withSilentCandidate().tryNext(new Refusal.NotReady(NO_COORDINATOR));
   }
 
   @Override
   public Step<WriteRound, WriteEffect> onDeadline() {
-    return isAnswered ? Step.to(this) : answer(constants.refusal(new Refusal.TimedOut()));
+    return isAnswered ? Step.to(this) : answer(refusal(new Refusal.TimedOut()));
   }
 
   /**
@@ -107,33 +113,27 @@ record Coordinating(
     WriteIdentity identity = constants.plan().identity();
     if (isAnswered || !asked.contains(node) || identity.isRepeat())
       return failed(node, new Refusal.NotReady(NO_COORDINATOR));
-    return switch (identity.attempt()) {
-      case FIRST -> {
-        WriteIdentity later = identity.correctedTo(wrong.required());
-        List<NodeId> again = new ArrayList<>(candidates);
-        again.add(0, node);
-        yield new Coordinating(constants.with(later), List.of(), again, false, false)
-            .askNext(wrong)
-            .after(new WriteEffect.ChangeIdentity(later));
-      }
-      case RELAYED -> finish(wrong);
-      case CORRECTED, REPEAT -> Step.to(this);
-    };
-  }
-
-  private Coordinating with(Constants others) {
-    return new Coordinating(others, asked, candidates, isAnswered, hasTimedOut);
+    if (!identity.isCorrectable()) return Step.to(this);
+    if (identity.attempt() == WriteIdentity.Attempt.RELAYED) return finish(wrong);
+    WriteIdentity later = identity.correctedTo(wrong.required());
+    List<NodeId> again = new ArrayList<>(candidates);
+    again.add(0, node);
+    return with(later)
+        .with(List.of(), again)
+        .askNext(wrong)
+        .after(new WriteEffect.ChangeIdentity(later));
   }
 
   private Step<WriteRound, WriteEffect> finish(Refusal why) {
-    return isAnswered ? Step.to(new Finished()) : Step.to(new Finished(), constants.refusal(why));
+    return isAnswered ? Step.to(new Finished()) : Step.to(new Finished(), refusal(why));
   }
 
   /** Ends the round, unless this node was asked to create the version too: it may still do so. */
   private Step<WriteRound, WriteEffect> answer(WriteEffect.Reply reply) {
     if (!asked.contains(constants.self())) return Step.to(new Finished(), reply);
     return Step.to(
-        new Coordinating(constants, List.of(constants.self()), List.of(), true, true),
+        new Coordinating(
+            constants, List.of(constants.self()), List.of(), true, true, hasSilentCandidate),
         reply,
         new WriteEffect.StartTimeout());
   }
@@ -148,7 +148,7 @@ record Coordinating(
     List<NodeId> others = asked.stream().filter(it -> !it.equals(node)).toList();
     if (isAnswered) return Step.to(new Finished());
     List<NodeId> rest = why instanceof Refusal.OutcomeUnknown ? List.of() : candidates;
-    Coordinating without = new Coordinating(constants, others, rest, false, hasTimedOut);
+    Coordinating without = with(others, rest);
     return isNewest ? without.tryNext(why) : Step.to(without);
   }
 
@@ -158,16 +158,12 @@ record Coordinating(
     WriteIdentity repeat = identity.repeated();
     if (candidates.isEmpty() || !constants.plan().isRepeatable() || repeat.equals(identity))
       return askNext(ifNone);
-    return with(constants.with(repeat))
-        .askNext(ifNone)
-        .after(new WriteEffect.ChangeIdentity(repeat));
+    return with(repeat).askNext(ifNone).after(new WriteEffect.ChangeIdentity(repeat));
   }
 
-  Step<WriteRound, WriteEffect> askNext(Refusal ifNone) {
+  private Step<WriteRound, WriteEffect> askNext(Refusal ifNone) {
     if (candidates.isEmpty()) {
-      return asked.isEmpty()
-          ? Step.to(new Finished(), constants.refusal(ifNone))
-          : Step.to(new Coordinating(constants, asked, candidates, false, true));
+      return asked.isEmpty() ? Step.to(new Finished(), refusal(ifNone)) : Step.to(timedOut());
     }
     NodeId next = candidates.get(0);
     List<NodeId> allAsked = new ArrayList<>(asked);
@@ -176,7 +172,7 @@ record Coordinating(
         next.equals(constants.self()) ? constants.createVersion() : new WriteEffect.Forward(next);
     List<NodeId> rest = candidates.subList(1, candidates.size());
     return Step.to(
-        new Coordinating(constants, List.copyOf(allAsked), rest, false, false),
+        new Coordinating(constants, List.copyOf(allAsked), rest, false, false, hasSilentCandidate),
         effect,
         new WriteEffect.StartTimeout());
   }
@@ -186,5 +182,30 @@ record Coordinating(
     return why.isTransient()
         || why instanceof Refusal.ContextOutdated
         || why instanceof Refusal.OutcomeUnknown && constants.plan().isRepeatable();
+  }
+
+  /** A client begins anew after an overload, so that must mean that nothing was written. */
+  private WriteEffect.Reply refusal(Refusal why) {
+    boolean isUncertain = hasSilentCandidate && why.isTransient();
+    return new WriteEffect.Reply(
+        new WriteOutcome.Refused(isUncertain ? new Refusal.NotReady(NO_COORDINATOR) : why));
+  }
+
+  private Coordinating with(WriteIdentity identity) {
+    return new Coordinating(
+        constants.with(identity), asked, candidates, isAnswered, hasTimedOut, hasSilentCandidate);
+  }
+
+  private Coordinating with(List<NodeId> nowAsked, List<NodeId> notAsked) {
+    return new Coordinating(
+        constants, nowAsked, notAsked, isAnswered, hasTimedOut, hasSilentCandidate);
+  }
+
+  private Coordinating withSilentCandidate() {
+    return new Coordinating(constants, asked, candidates, isAnswered, hasTimedOut, true);
+  }
+
+  private Coordinating timedOut() {
+    return new Coordinating(constants, asked, candidates, isAnswered, true, hasSilentCandidate);
   }
 }

@@ -81,27 +81,17 @@ public sealed interface WriteRound {
    */
   static Step<WriteRound, WriteEffect> begin(
       WritePlan plan, NodeId self, RecordRules rules, List<NodeId> candidates) {
-    return new Coordinating(
-            new Constants(plan, self, rules, false), List.of(), candidates, false, false)
-        .askNext(new Refusal.NotReady(NO_COORDINATOR));
+    return Coordinating.begin(new Constants(plan, self, rules), candidates);
   }
 
   /** Clients recognize this reason by its first words. */
   String NO_COORDINATOR = "no node that may coordinate writes of this key can be reached";
 
-  /**
-   * The values that all states share.
-   *
-   * @param hasSilentCandidate whether the round has passed over a node that may create the version
-   */
-  record Constants(WritePlan plan, NodeId self, RecordRules rules, boolean hasSilentCandidate) {
+  /** The values that all states share. */
+  record Constants(WritePlan plan, NodeId self, RecordRules rules) {
 
     Constants with(WriteIdentity identity) {
-      return new Constants(plan.with(identity), self, rules, hasSilentCandidate);
-    }
-
-    Constants withSilentCandidate() {
-      return new Constants(plan, self, rules, true);
+      return new Constants(plan.with(identity), self, rules);
     }
 
     WriteEffect createVersion() {
@@ -109,13 +99,6 @@ public sealed interface WriteRound {
       return plan.primaries().contains(self)
           ? new WriteEffect.CreateVersion(durability)
           : new WriteEffect.CreateHintedVersion(plan.primaries().get(0), durability);
-    }
-
-    /** A client begins anew after an overload, so that must mean that nothing was written. */
-    WriteEffect.Reply refusal(Refusal why) {
-      boolean isUncertain = hasSilentCandidate && why.isTransient();
-      return new WriteEffect.Reply(
-          new WriteOutcome.Refused(isUncertain ? new Refusal.NotReady(NO_COORDINATOR) : why));
     }
   }
 
@@ -139,10 +122,11 @@ public sealed interface WriteRound {
     @Override
     public Step<WriteRound, WriteEffect> onDeadline() {
       Step<WriteRound, WriteEffect> completed = new Completing(constants, progress, 0).onDeadline();
-      return completed.after(constants.refusal(progress.refusal(progress.tally().shortfall())));
+      Refusal why = progress.refusal(progress.tally().shortfall());
+      return completed.after(new WriteEffect.Reply(new WriteOutcome.Refused(why)));
     }
 
-    private Step<WriteRound, WriteEffect> evaluate() {
+    Step<WriteRound, WriteEffect> evaluate() {
       return switch (progress.tally().status()) {
         case PENDING -> Step.to(this);
         case REACHED ->
