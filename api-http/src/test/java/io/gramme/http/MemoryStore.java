@@ -166,7 +166,7 @@ final class MemoryStore implements KeyValue {
     return before
         .update(
             new LocalRecord.Update(
-                update.type(), edit, seen.seen(), clock.now(), RequestMarks.Change.DROP_ALL),
+                update.type(), edit, seen.seen(), clock.now(), dot -> RequestMarks.NONE),
             1,
             actors::nextLong)
         .record();

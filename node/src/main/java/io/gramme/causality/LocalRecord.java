@@ -8,6 +8,7 @@ import io.gramme.model.DataType;
 import io.gramme.model.DataTypeState;
 import io.gramme.model.Payload;
 import io.gramme.model.Tombstone;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -56,14 +57,14 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    * @param edit changes to the state; its removes name the versions that the client has read
    * @param seen versions that the client has read
    * @param time time of the request
-   * @param marks computes the version's marks from those of the record
+   * @param marks computes the version's marks for its dot
    */
   public record Update(
       DataType type,
       StateEdit edit,
       VersionVector seen,
       HybridTime time,
-      RequestMarks.Change marks) {}
+      Function<Dot, RequestMarks> marks) {}
 
   /**
    * The result of a write.
@@ -131,15 +132,19 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    */
   public Updated update(Update update, long incarnation, LongSupplier writerIds) {
     State before = siblings.state();
+    VersionVector pending = before.root().allPending();
     boolean canContinue =
         canContinue(update.seen(), incarnation)
-            && before.root().allPending().counterOf(dots.writerId()) <= dots.counter();
+            && pending.counterOf(dots.writerId()) <= dots.counter();
     Dot dot = nextDot(canContinue, incarnation, writerIds);
     HybridTime time = update.time().atLeastAfter(update.seen().latestTime());
-    RequestMarks marks = update.marks().apply(before.seen().marks(), dot);
+    RequestMarks marks = update.marks().apply(dot);
     VersionVector past = before.seen().withMarks(marks);
-    State applied = new State(past, before.root()).apply(update.edit(), dot, time);
-    State after = update.type() == DataType.HLL ? applied : applied.withoutRemovedTwins();
+    State applied = new State(past, before.root()).apply(update.edit(), dot, time, marks);
+    // Only a remove that waits adds marks to those of the version.
+    boolean mayWait = !pending.isEmpty() || !past.covers(update.seen());
+    State after =
+        (mayWait ? Twins.of(applied) : Twins.of(marks)).afterUpdate(update.type(), applied);
     Payload payload =
         after.root().isEmpty()
             ? new Tombstone()

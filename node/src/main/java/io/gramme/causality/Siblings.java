@@ -146,13 +146,13 @@ public record Siblings(List<Version> versions) {
    * @param context what the client has read
    */
   public VersionVector removedBy(VersionVector context) {
-    VersionVector read = context.withoutMarks();
-    if (read == context) return read;
+    if (!context.hasMarks()) return context;
     VersionVector stored = seen();
-    boolean hasReadSketch =
-        dataType().filter(DataType.HLL::equals).isPresent()
-            && Twins.of(stored.join(context).marks()).addsOnlyTwins(stored, read);
-    return (hasReadSketch ? read.join(stored.withoutMarks()) : read).join(context.beyond(stored));
+    VersionVector read =
+        dataType()
+            .map(type -> Twins.readBy(context, type, stored))
+            .orElseGet(context::withoutMarks);
+    return read.join(context.beyond(stored));
   }
 
   /**
@@ -233,21 +233,7 @@ public record Siblings(List<Version> versions) {
   public State state() {
     if (isEmpty()) return State.EMPTY;
     if (size() == 1) return versions.get(0).state();
-    if (dataType().filter(DataType.HLL::equals).isEmpty())
-      return merged(versions).withoutRemovedTwins();
-    Twins twins = Twins.of(seen().marks());
-    // The dot of a sketch also contains all earlier elements, so only a whole state can be surplus.
-    List<Version> current = new ArrayList<>(versions);
-    current.removeIf(
-        it -> versions.stream().anyMatch(other -> twins.isBehind(it.seen(), other.seen())));
-    return new State(seen(), merged(current.isEmpty() ? versions : current).root());
-  }
-
-  private static State merged(List<Version> versions) {
-    State merged = versions.get(0).state();
-    for (Version version : versions.subList(1, versions.size()))
-      merged = merged.merge(version.state());
-    return merged;
+    return Twins.merged(this);
   }
 
   public int size() {

@@ -32,19 +32,11 @@ public record State(VersionVector seen, StateNode root) {
    *
    * @param dot name of the write, which no vector covers yet
    * @param time time of the write
+   * @param marks the marks of {@link #seen}
    */
-  State apply(StateEdit edit, Dot dot, HybridTime time) {
-    StateNode edited = new StateUpdate(seen, dot, time, seen.marks().dots()).apply(root, edit);
+  State apply(StateEdit edit, Dot dot, HybridTime time, RequestMarks marks) {
+    StateNode edited = new StateUpdate(seen, dot, time, marks.dots()).apply(root, edit);
     return new State(seen.with(dot, time), edited);
-  }
-
-  /** The state in which a remove of one twin has removed all. */
-  State withoutRemovedTwins() {
-    if (!seen.hasMarks()) return this;
-    Twins twins = Twins.of(seen.join(root.allPending()).marks());
-    return twins.isEmpty()
-        ? this
-        : new State(seen, twins.withoutRemoved(root, seen, VersionVector.EMPTY));
   }
 
   /** Whether the key exists. */

@@ -3,6 +3,7 @@ package io.gramme.causality;
 import io.gramme.causality.SortedEntries.Builder;
 import io.gramme.causality.VersionVector.Entry;
 import io.gramme.model.Blob;
+import io.gramme.model.DataType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,9 @@ import java.util.function.Predicate;
  * The dots of a key that copies of one request have created. These rules make them count as one
  * write. They apply after replicas have merged, so a merge stays a function of dots alone.
  *
+ * <p>The dot of a HyperLogLog sketch also stands for all earlier elements. A single dot of it can
+ * therefore never be surplus, only a whole state.
+ *
  * @param copies for each twin, all dots of its request
  */
 record Twins(Map<Dot, Set<Dot>> copies) {
@@ -22,6 +26,50 @@ record Twins(Map<Dot, Set<Dot>> copies) {
     Map<Dot, Set<Dot>> copies = new HashMap<>();
     for (Set<Dot> dots : marks.twins()) for (Dot dot : dots) copies.put(dot, dots);
     return new Twins(copies);
+  }
+
+  /** The twins of the writes that a state reflects, and of those for which its removes wait. */
+  static Twins of(State state) {
+    return state.seen().hasMarks()
+        ? of(state.seen().join(state.root().allPending()).marks())
+        : new Twins(Map.of());
+  }
+
+  /** The merged state of several siblings, in which twins count as one write. */
+  static State merged(Siblings siblings) {
+    List<Version> versions = siblings.versions();
+    if (siblings.dataType().filter(Twins::isSketch).isEmpty()) {
+      State merged = merged(versions);
+      return of(merged).withoutRemoved(merged);
+    }
+    VersionVector seen = siblings.seen();
+    Twins twins = of(seen.marks());
+    List<Version> current = new ArrayList<>(versions);
+    current.removeIf(
+        it -> versions.stream().anyMatch(other -> twins.isBehind(it.seen(), other.seen())));
+    return new State(seen, merged(current.isEmpty() ? versions : current).root());
+  }
+
+  private static State merged(List<Version> versions) {
+    State merged = versions.get(0).state();
+    for (Version version : versions.subList(1, versions.size()))
+      merged = merged.merge(version.state());
+    return merged;
+  }
+
+  /**
+   * The dots that a client has read, without marks. It has read all of a sketch if that adds only
+   * twins to its context.
+   */
+  static VersionVector readBy(VersionVector context, DataType type, VersionVector stored) {
+    VersionVector read = context.withoutMarks();
+    boolean hasReadAll =
+        isSketch(type) && of(stored.join(context).marks()).addsOnlyTwins(stored, read);
+    return hasReadAll ? read.join(stored.withoutMarks()) : read;
+  }
+
+  private static boolean isSketch(DataType type) {
+    return type == DataType.HLL;
   }
 
   boolean isEmpty() {
@@ -47,6 +95,16 @@ record Twins(Map<Dot, Set<Dot>> copies) {
     return false;
   }
 
+  /** The state after an update, in which a remove of one twin has removed all. */
+  State afterUpdate(DataType type, State state) {
+    return isSketch(type) ? state : withoutRemoved(state);
+  }
+
+  private State withoutRemoved(State state) {
+    if (isEmpty()) return state;
+    return new State(state.seen(), withoutRemoved(state.root(), state.seen(), VersionVector.EMPTY));
+  }
+
   /**
    * A node of a state, and all below it, without the dots whose twins were removed or replaced. All
    * copies of an update put their dots on the same nodes, so a missing one was there before.
@@ -54,7 +112,7 @@ record Twins(Map<Dot, Set<Dot>> copies) {
    * @param seen writes that the state reflects
    * @param pendingAbove removed writes for which the nodes above wait
    */
-  StateNode withoutRemoved(StateNode node, VersionVector seen, VersionVector pendingAbove) {
+  private StateNode withoutRemoved(StateNode node, VersionVector seen, VersionVector pendingAbove) {
     VersionVector pending = pendingAbove.join(node.pending());
     Predicate<Dot> isGone =
         twin -> seen.covers(twin) ? !node.dots().containsKey(twin) : pending.covers(twin);
@@ -78,12 +136,12 @@ record Twins(Map<Dot, Set<Dot>> copies) {
   }
 
   /** Whether {@code other} has seen each write of {@code one}, or a twin of it, and more. */
-  boolean isBehind(VersionVector one, VersionVector other) {
+  private boolean isBehind(VersionVector one, VersionVector other) {
     return addsOnlyTwins(one, other) && !addsOnlyTwins(other, one);
   }
 
   /** Whether {@code other} has seen each write of {@code one}, or a twin of it. */
-  boolean addsOnlyTwins(VersionVector one, VersionVector other) {
+  private boolean addsOnlyTwins(VersionVector one, VersionVector other) {
     for (Entry entry : one.withoutMarks().beyond(other).entries()) {
       for (long n = other.counterOf(entry.writerId()) + 1; n <= entry.counter(); n++) {
         Set<Dot> twins = twinsOf(new Dot(entry.writerId(), n));

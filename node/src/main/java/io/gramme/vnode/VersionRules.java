@@ -86,7 +86,11 @@ record VersionRules(
     LocalRecord.Updated updated =
         record.update(
             new LocalRecord.Update(
-                update.type(), operation.toEdit(read), read, identity().time(), marks),
+                update.type(),
+                operation.toEdit(read),
+                read,
+                identity().time(),
+                dot -> marks.apply(stored, dot)),
             source.incarnation(),
             source.writerIds());
     return withinLimits(operation, updated);

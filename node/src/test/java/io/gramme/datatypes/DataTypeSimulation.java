@@ -135,7 +135,7 @@ final class DataTypeSimulation {
                 sentTwice(expected.operation).toEdit(seen),
                 seen,
                 now,
-                RequestMarks.Change.DROP_ALL),
+                dot -> RequestMarks.NONE),
             replica.incarnation,
             random::nextLong);
     Version version = written.version();
