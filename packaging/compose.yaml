@@ -5,6 +5,8 @@ x-node: &node
     context: ..
     dockerfile: packaging/Containerfile
   image: gramme
+  # Each node sizes its heap and cache by this limit.
+  mem_limit: 1g
   restart: on-failure
   stop_grace_period: 90s
   # Some tools ignore the check of the image.

@@ -23,6 +23,9 @@ die() { complain "$1"; exit "${2:-1}"; }
 # Root of the distribution or source tree that contains this script.
 ROOT=$(CDPATH='' cd "${BASH_SOURCE[0]%/*}/../.." && pwd -P)
 
+# shellcheck source=scripts/lib/memory.sh
+. "$ROOT/scripts/lib/memory.sh"
+
 absolute() { case $1 in /*) say "$1" ;; *) say "$PWD/$1" ;; esac; }
 
 is_source_tree() { [ -f "$ROOT/pom.xml" ] && [ ! -d "$ROOT/lib" ]; }
@@ -346,6 +349,8 @@ node_command() {
   shift
   local logging=("-Dlogback.configurationFile=$ROOT/conf/logback.xml")
   [ ! -f "${config%/*}/logback.xml" ] || logging=("-Dlogback.configurationFile=${config%/*}/logback.xml")
+  add_memory_flags "$$" "$config" "$@"
+  limit_allocator
   # The options of the operator can select another collector. The JVM refuses two.
   if ! [[ " ${JVM_FLAGS[*]} " =~ \ -XX:\+Use[A-Za-z0-9]+GC\  ]]; then JVM_FLAGS+=(-XX:+UseG1GC); fi
   # The JVM ignores an archive that it cannot use. The last option hides its warning.

@@ -31,19 +31,6 @@ record Machine(Path root, String process) {
         .orElseGet(OptionalLong::empty);
   }
 
-  /** Returns the memory that this machine or container has, in bytes. */
-  OptionalLong memoryBytes() {
-    OptionalLong all = memory("MemTotal:");
-    OptionalLong container =
-        text("sys/fs/cgroup/memory.max")
-            .filter(text -> text.matches("\\d{1,18}"))
-            .map(text -> OptionalLong.of(Long.parseLong(text)))
-            .orElseGet(OptionalLong::empty);
-    return container.isPresent() && container.getAsLong() < all.orElse(Long.MAX_VALUE)
-        ? container
-        : all;
-  }
-
   /** Returns the swap space in use, in bytes. */
   long swapBytes() {
     return memory("SwapTotal:").orElse(0) - memory("SwapFree:").orElse(0);

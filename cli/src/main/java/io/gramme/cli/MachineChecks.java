@@ -1,5 +1,7 @@
 package io.gramme.cli;
 
+import io.gramme.config.MemoryBudget;
+import io.gramme.config.MemoryPlan;
 import io.gramme.config.NodeSettings;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -8,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The checks of the machine for {@code gramme doctor}.
@@ -21,9 +24,6 @@ record MachineChecks(Machine machine, long heapBytes) {
   private static final long MIN_THREADS = 4_096;
   private static final long MIN_FREE_BYTES = 10_000_000_000L;
   private static final int MIN_FREE_DIVISOR = 10;
-
-  /** The JVM itself, its threads, and buffers for connections. */
-  private static final long JVM_BYTES = 256L << 20;
 
   /**
    * The disk of a data directory.
@@ -94,29 +94,32 @@ record MachineChecks(Machine machine, long heapBytes) {
     return Diagnosis.of("disk", free, isFull, "Free disk space, or use a larger disk.");
   }
 
-  /** Checks the memory of the heap, of the storage engine and of the JVM. */
+  /** Checks the division of the memory, if the settings are valid, and the swap space. */
   List<Diagnosis> memory(Optional<NodeSettings> settings) {
-    long all = machine.memoryBytes().orElse(Long.MAX_VALUE);
-    long engine =
-        settings
-            .map(it -> it.storage().memory())
-            .map(it -> it.cacheBytes() + 2L * it.writeBufferBytes())
-            .orElse(0L);
-    String heap = "a heap of " + new Quantity(heapBytes).bytes();
-    if (all < Long.MAX_VALUE) heap += ", and a memory of " + new Quantity(all).bytes();
-    boolean isTooLarge = heapBytes > all / 2 || heapBytes + engine + JVM_BYTES > all;
-    long swap = machine.swapBytes();
-    return List.of(
-        Diagnosis.of(
-            "memory",
-            heap,
-            isTooLarge,
-            "Reduce -Xmx in jvm.options to less than half of the memory."),
-        Diagnosis.of(
-            "swap",
-            new Quantity(swap).bytes() + " in use",
-            swap > 0,
-            "Requests wait for swapped memory. Turn it off: swapoff -a"));
+    return Stream.concat(settings.map(it -> memory(it.memory())).stream(), Stream.of(swap()))
+        .toList();
+  }
+
+  private Diagnosis memory(MemoryBudget budget) {
+    MemoryPlan plan = budget.plan(heapBytes);
+    return plan.warning()
+        .map(warning -> new Diagnosis("memory", plan.summary(), warning + "."))
+        .orElseGet(
+            () ->
+                Diagnosis.of(
+                    "memory",
+                    plan.summary(),
+                    heapBytes > budget.limits().memoryBytes() / 2,
+                    "The page cache has too little room. Remove -Xmx from jvm.options."));
+  }
+
+  private Diagnosis swap() {
+    long bytes = machine.swapBytes();
+    return Diagnosis.of(
+        "swap",
+        new Quantity(bytes).bytes() + " in use",
+        bytes > 0,
+        "Requests wait for swapped memory. Turn it off: swapoff -a");
   }
 
   Diagnosis hugePages() {

@@ -89,14 +89,24 @@ class DoctorTest {
   }
 
   @Test
-  void findsHeapThatLeavesNoMemoryAndSwap() throws IOException {
-    write("proc/meminfo", "MemTotal: 8388608 kB\nSwapTotal: 2048 kB\nSwapFree: 2048 kB\n");
-    assertThat(checks(GIGABYTE).memory(Optional.empty())).allMatch(Diagnosis::isGood);
-    assertThat(checks(5 * GIGABYTE).memory(Optional.empty()).get(0).repair()).contains("-Xmx");
-    write("sys/fs/cgroup/memory.max", String.valueOf(GIGABYTE));
-    assertThat(checks(GIGABYTE).memory(Optional.empty()).get(0).isGood()).isFalse();
-    write("proc/meminfo", "MemTotal: 8388608 kB\nSwapTotal: 2048 kB\nSwapFree: 1024 kB\n");
-    assertThat(checks(0).memory(Optional.empty()).get(1).repair()).contains("swapoff");
+  void findsHeapThatLeavesNoMemory() {
+    assertThat(memory(GIGABYTE, "launcher.memory = 8 GiB").isGood()).isTrue();
+    assertThat(memory(5 * GIGABYTE, "launcher.memory = 8 GiB").repair()).contains("page cache");
+    assertThat(memory(GIGABYTE, "launcher.memory = 1 GiB").repair()).contains("container", "-Xmx");
+    assertThat(memory(GIGABYTE, "launcher.memory = 8 GiB, memory = 1 GiB").repair())
+        .contains("gramme.memory", "-Xmx");
+  }
+
+  private Diagnosis memory(long heapBytes, String settings) {
+    return checks(heapBytes).memory(Optional.of(settings(settings))).get(0);
+  }
+
+  @Test
+  void findsSwapInUse() throws IOException {
+    write("proc/meminfo", "SwapTotal: 2048 kB\nSwapFree: 2048 kB\n");
+    assertThat(checks(0).memory(Optional.empty())).singleElement().matches(Diagnosis::isGood);
+    write("proc/meminfo", "SwapTotal: 2048 kB\nSwapFree: 1024 kB\n");
+    assertThat(checks(0).memory(Optional.empty()).get(0).repair()).contains("swapoff");
   }
 
   @Test

@@ -113,6 +113,18 @@ final class SettingsTest {
   }
 
   @Test
+  void sizesHeapAroundIncludedMemorySettings() throws Exception {
+    write(0, "127.0.0.1", "include \"sizes.conf\"", "\n", UTF_8);
+    Files.writeString(
+        folder(0).resolve("sizes.conf"), "gramme { memory = 1 GiB, storage.cache-bytes = 512m }");
+    isRefused(start(0, ""), "has 1024 MiB (gramme.memory). Give it more memory, or lower");
+    Files.writeString(folder(0).resolve("jvm.options"), "-XX:ActiveProcessorCount=2\n");
+    assertThat(
+            type("scripts/gramme doctor --conf %s --run %s".formatted(folder(0), folder(0))).text())
+        .containsPattern("ok +memory: .* \\(gramme.memory\\): heap 1\\d\\d MiB, cache 512 MiB");
+  }
+
+  @Test
   void reportsLineOfErrorInFile() throws Exception {
     write(0, "127.0.0.1", "gramme.http.prot = 1", "\r\n", UTF_8);
     isRefused(start(0, ""), folder(0) + "/application.conf, line 7) is not a setting");

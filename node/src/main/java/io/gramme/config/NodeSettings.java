@@ -25,6 +25,7 @@ import java.util.List;
  * @param maxDrift the largest lead of another node's timestamp that this node's clock follows
  * @param jumpTimeout the time after which the node accepts a jump of the machine's clock
  * @param bootstrap the timeouts for finding a cluster
+ * @param memory the memory of the process
  * @param storage the settings of the storage engine and its queue
  * @param repair the settings of anti-entropy, reaping, scrubbing and expiry
  * @param hints the settings of hint storage and delivery
@@ -44,6 +45,7 @@ public record NodeSettings(
     Duration maxDrift,
     Duration jumpTimeout,
     BootstrapTimeouts bootstrap,
+    MemoryBudget memory,
     StorageSettings storage,
     Repair repair,
     HintSettings hints,
@@ -217,11 +219,11 @@ public record NodeSettings(
     ConfigReader reader = new ConfigReader(config, "gramme");
     NodeSettings settings = from(reader);
     new PortBlock(reader).check();
-    FrameSize.from(config);
     return settings;
   }
 
   private static NodeSettings from(ConfigReader reader) {
+    MemoryBudget memory = MemoryBudget.from(reader.config());
     return new NodeSettings(
         nodeId(reader),
         new MemberConfigReader(reader).member(),
@@ -242,7 +244,8 @@ public record NodeSettings(
             reader.delay("bootstrap.probe-every"),
             reader.delay("bootstrap.majority-timeout"),
             reader.delay("bootstrap.join-timeout")),
-        new StorageConfigReader(reader).settings(),
+        memory,
+        new StorageConfigReader(reader).settings(memory.plan().engine()),
         repair(reader),
         hints(reader),
         admission(reader),

@@ -14,15 +14,11 @@ record StorageConfigReader(ConfigReader reader) {
   /** In milliseconds, an {@code int}. */
   private static final Duration LONGEST_FLUSH = Duration.ofDays(24);
 
-  StorageSettings settings() {
+  StorageSettings settings(StorageSettings.Memory memory) {
     StorageSettings defaults = StorageSettings.DEFAULTS;
     return new StorageSettings(
         reader.choice("storage.engine", EngineChoice.class),
-        new StorageSettings.Memory(
-            reader.positiveBytes("storage.cache-bytes"),
-            reader.arrayBytes("storage.write-buffer-bytes"),
-            defaults.memory().openFiles(),
-            defaults.memory().backgroundThreads()),
+        memory,
         new StorageSettings.Batching(
             (int) reader.duration("storage.flush-every", 1, LONGEST_FLUSH).toMillis(),
             reader.positive("storage.flush-every-objects"),

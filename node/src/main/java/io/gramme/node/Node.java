@@ -18,6 +18,7 @@ import io.gramme.service.NodeView;
 import io.gramme.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FirstStart;
+import io.gramme.storage.HintDirectory;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.journal.ControlJournal;
 import io.gramme.storage.journal.PartialMark;
@@ -180,11 +181,8 @@ public final class Node {
   private static Node start(
       Config config, NodeSettings settings, PeerClients peerClients, DataDirectory directory) {
     DataDirectory hints =
-        DataDirectory.open(
-            settings.dataDirectory().resolve("hints"),
-            directory.nodeId(),
-            settings.storage().with(MEMORY_FOR_HINTS),
-            new SecureRandom()::nextLong);
+        new HintDirectory(settings.dataDirectory().resolve("hints"), directory)
+            .open(settings.storage().with(MEMORY_FOR_HINTS), new SecureRandom()::nextLong);
     try {
       return new Node(config, settings, peerClients, directory, hints);
     } catch (RuntimeException | Error e) {

@@ -31,7 +31,8 @@ class NodeSettingsTest {
         .isEqualTo(new NodeSettings.Limits(100, 4 << 20, 20, 1 << 20, 100));
     assertThat(settings.maxDrift()).isEqualTo(Duration.ofSeconds(10));
     StorageSettings.Queue queue = new StorageSettings.Queue(10_000, share(16, 64 << 20));
-    assertThat(settings.storage()).isEqualTo(StorageSettings.DEFAULTS.with(queue));
+    assertThat(settings.storage())
+        .isEqualTo(StorageSettings.DEFAULTS.with(queue).with(settings.memory().plan().engine()));
     assertThat(settings.requests().bytesInFlightLimit()).isEqualTo(share(8, Long.MAX_VALUE));
     assertThat(settings.requests().bytesToPeersLimit()).isEqualTo(share(8, Long.MAX_VALUE));
     assertThat(settings.hints())
@@ -202,6 +203,9 @@ class NodeSettingsTest {
         "gramme.storage.queue-objects = 0 | gramme.storage.queue-objects",
         "gramme.storage.queue-bytes = much | gramme.storage.queue-bytes",
         "gramme.storage.write-buffer-bytes = 3 GiB | gramme.storage.write-buffer-bytes",
+        "gramme.storage.cache-bytes = 0 | gramme.storage.cache-bytes",
+        "gramme.memory = 511 MiB | gramme.memory",
+        "gramme.memory = much | gramme.memory",
         "gramme.storage.flush-every = 30d | gramme.storage.flush-every",
         "gramme.storage.min-free-bytes = -1 | gramme.storage.min-free-bytes",
         "gramme.storage.min-free-bytes = 9000 PiB | gramme.storage.min-free-bytes",
