@@ -178,7 +178,7 @@ public record Gramme(
             OverviewCommands::all,
             AccessCommands::all,
             () -> List.of(CertificateCommand.action()),
-            () -> List.of(DoctorCommand.action(), ReloadCommand.action()),
+            () -> List.of(DoctorCommand.action(), ConvertCommand.action(), ReloadCommand.action()),
             () -> List.of(Completion.action(this)))
         .flatMap(actions -> actions.get().stream());
   }

@@ -19,6 +19,7 @@ import io.gramme.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FirstStart;
 import io.gramme.storage.HintDirectory;
+import io.gramme.storage.convert.ConversionRemains;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.journal.ControlJournal;
 import io.gramme.storage.journal.PartialMark;
@@ -184,7 +185,9 @@ public final class Node {
         new HintDirectory(settings.dataDirectory().resolve("hints"), directory)
             .open(settings.storage().with(MEMORY_FOR_HINTS), new SecureRandom()::nextLong);
     try {
-      return new Node(config, settings, peerClients, directory, hints);
+      Node node = new Node(config, settings, peerClients, directory, hints);
+      new ConversionRemains(settings.dataDirectory(), directory, hints).onStarted();
+      return node;
     } catch (RuntimeException | Error e) {
       hints.close();
       throw e;
