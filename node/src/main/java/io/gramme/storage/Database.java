@@ -6,20 +6,26 @@ import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.engine.FolderInspection.Damage;
+import io.gramme.storage.engine.LevelTables;
 import io.gramme.storage.engine.MemoryEngine;
-import io.gramme.storage.engine.RocksEngine;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.engine.Table;
+import io.gramme.storage.engine.Tables;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.OwnerOnly;
 import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,11 +34,8 @@ import org.slf4j.LoggerFactory;
  * opens the files, this class checks them and sets damaged ones aside.
  *
  * <p>A record that was incomplete when the process died is cut off. Other damage moves the folder
- * to {@code <name>.damaged-<start count>}; nothing is deleted.
- *
- * <p>If the damage is in a write-ahead log, the new database contains all writes before the damaged
- * record. A loss of power that affects all replicas then costs only the end of their logs. After
- * other damage the new database is empty.
+ * to {@code <name>.damaged-<start count>}, and a {@link Successor} continues with the undamaged
+ * part. No damaged file is deleted.
  *
  * @param settings the choice of the engine, and its buffers
  */
@@ -50,10 +53,23 @@ public record Database(Path folder, StorageSettings settings) {
     SUSPECT
   }
 
+  /** What the database loses through damage. */
+  enum Loss {
+    /**
+     * The writes from a damaged record of a log on. A loss of power that affects all replicas then
+     * costs only the end of their logs.
+     */
+    LAST_WRITES,
+    /** The entries of some tables; see {@link Tables#remove}. Trees and records then differ. */
+    TABLES,
+    /** All entries. */
+    ALL
+  }
+
   /** Receives a description of the damage before any file is moved. */
   @FunctionalInterface
   interface DamageListener {
-    void damaged(String what) throws IOException;
+    void damaged(String what, Loss loss) throws IOException;
   }
 
   /**
@@ -65,6 +81,12 @@ public record Database(Path folder, StorageSettings settings) {
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
   private static final String MARKER = "engine";
+
+  /** The indexes that a start after a clean stop reads: those of about 1 GiB of LevelDB. */
+  private static final int INDEXES_AT_CLEAN_START = 512;
+
+  /** The damaged tables that a message describes. */
+  private static final int NAMED_TABLES = 3;
 
   /**
    * Opens the engine.
@@ -80,11 +102,14 @@ public record Database(Path folder, StorageSettings settings) {
       EngineKind kind = settings.engine().resolve(folder, recorded, this::runsHere);
       if (recorded.isEmpty()) {
         boolean gone = past != Past.NEW && kind.isLasting();
-        if (gone) report(listener, "it is missing", "empty");
+        if (gone) {
+          LOG.error("The database {} is missing. The node starts empty, and its peers fill it", folder);
+          listener.damaged("it is missing", Loss.ALL);
+        }
         return new Opened(create(kind), kind, gone);
       }
       if (!kind.isLasting()) return new Opened(new MemoryEngine(), kind, false);
-      return openLasting(kind, past, startCount, listener);
+      return new Opening(kind, past, startCount, listener).run();
     } catch (IOException e) {
       throw new StorageFailedException("opening " + folder + ": " + e.getMessage(), e);
     }
@@ -94,91 +119,144 @@ public record Database(Path folder, StorageSettings settings) {
     return kind.runsHere(folder.toAbsolutePath().getParent());
   }
 
-  private Opened openLasting(EngineKind kind, Past past, int startCount, DamageListener listener)
-      throws IOException {
-    boolean damaged = false;
-    for (int attempt = 0; attempt < 2; attempt++) {
-      Optional<Damage> damage = attempt == 0 ? inspection(kind, past).damage() : Optional.empty();
-      String what = damage.map(Damage::what).orElse("");
-      if (damage.isEmpty()) {
-        try {
-          return new Opened(opened(kind, attempt == 0 ? past : Past.CRASHED), kind, damaged);
-        } catch (StoreDamagedException e) {
-          what = e.getMessage();
-        }
+  /** One start of an existing database: the manifest and the logs first, then the tables. */
+  private final class Opening {
+
+    private final EngineKind kind;
+    private final Past past;
+    private final int startCount;
+    private final DamageListener listener;
+    private boolean isDamaged;
+
+    Opening(EngineKind kind, Past past, int startCount, DamageListener listener) {
+      this.kind = kind;
+      this.past = past;
+      this.startCount = startCount;
+      this.listener = listener;
+    }
+
+    Opened run() throws IOException {
+      try {
+        checkLogs();
+        Optional<Engine> unsuspected = openUnsuspected();
+        Engine engine = unsuspected.isPresent() ? unsuspected.get() : openVerified();
+        return new Opened(engine, kind, isDamaged);
+      } catch (StoreDamagedException e) {
+        DamagedFolder damaged = new DamagedFolder(folder);
+        damaged.finish();
+        damaged.setAside(report(e.getMessage(), Loss.ALL, "an empty database"));
+        return new Opened(create(kind), kind, true);
       }
+    }
+
+    private void checkLogs() throws IOException {
+      Optional<Damage> damage =
+          new FolderInspection(folder, kind, false, past == Past.CLEAN).damageBesideTables();
+      if (damage.isEmpty()) return;
+      String what = damage.get().what();
+      if (damage.get().log().equals(folder)) throw new StoreDamagedException(what);
+      Successor successor = Successor.of(folder);
+      successor.endAt(damage.get());
+      successor.replace(report(what, Loss.LAST_WRITES, "the earlier writes"), List.of());
+    }
+
+    /** Opens the engine after checks that read no data block; empty if tables need more. */
+    private Optional<Engine> openUnsuspected() throws IOException {
+      if (past == Past.SUSPECT || kind == EngineKind.LEVELDB_JAVA) return Optional.empty();
+      int indexes = past == Past.CLEAN ? INDEXES_AT_CLEAN_START : Integer.MAX_VALUE;
+      Optional<String> damage =
+          kind == EngineKind.ROCKSDB
+              ? Optional.empty()
+              : new LevelTables(folder).obviousDamage(indexes);
+      try {
+        if (damage.isEmpty()) return Optional.of(kind.open(folder, settings));
+      } catch (StoreDamagedException e) {
+        damage = Optional.of(e.getMessage());
+      }
+      LOG.warn("Found damage in {}: {}", folder, damage.get());
+      return Optional.empty();
+    }
+
+    /** Reads all tables, removes the damaged ones, and opens the engine. */
+    private Engine openVerified() throws IOException {
+      Tables tables = Tables.of(kind, folder, settings);
+      List<Table> live = tables.live();
+      if (kind != EngineKind.LEVELDB_JAVA)
+        LOG.info("Checking all {} tables of {}, {} MiB", live.size(), folder, mebibytes(live));
+      Map<Table, String> damaged = new LinkedHashMap<>();
+      for (Table table : live) tables.damage(table).ifPresent(what -> damaged.put(table, what));
+      if (!damaged.isEmpty()) removeTables(damaged, live);
+      Engine engine = kind.open(folder, settings);
+      try {
+        readBlobs(engine);
+        return engine;
+      } catch (IOException | RuntimeException e) {
+        engine.close();
+        throw e;
+      }
+    }
+
+    /** RocksDB verifies a blob file only when it reads its values. */
+    private void readBlobs(Engine engine) throws IOException {
+      if (new DurableFolder(folder).files(FolderInspection.BLOBS).isEmpty()) return;
+      engine.scan(new byte[] {0}, new byte[] {(byte) 0xFF}, (key, value) -> true);
+    }
+
+    private void removeTables(Map<Table, String> damaged, List<Table> live) throws IOException {
+      String what = describe(damaged.values());
+      Successor successor = Successor.of(folder);
+      Tables tables = Tables.of(kind, successor.path(), settings);
+      List<Table> unreadable = new ArrayList<>();
+      for (Table table : damaged.keySet()) {
+        successor.trim(table);
+        if (tables.damage(table).isPresent()) unreadable.add(table);
+      }
+      List<Table> lost;
+      try {
+        lost = unreadable.isEmpty() ? List.of() : tables.remove(unreadable);
+      } catch (StoreDamagedException e) {
+        throw new StoreDamagedException(what + "; " + e.getMessage(), e);
+      }
+      String rest =
+          String.format(
+              Locale.ROOT,
+              "%d of %d tables, %d of %d MiB",
+              live.size() - lost.size(),
+              live.size(),
+              mebibytes(live) - mebibytes(lost),
+              mebibytes(live));
+      successor.replace(report(what, Loss.TABLES, rest), lost);
+    }
+
+    /**
+     * Logs and records the damage.
+     *
+     * @param rest the part of the database that stays
+     * @return an unused name for the damaged folder
+     */
+    private Path report(String what, Loss loss, String rest) throws IOException {
       Path aside = new DamagedFolder(folder).asideName(startCount);
-      report(listener, what, "set aside as " + aside);
-      boolean carried = setAside(aside, damage);
-      damaged = true;
-      if (!carried) break;
+      LOG.error(
+          "The database {} is damaged: {}. The damaged files are set aside as {}. The node"
+              + " continues with {}. Its peers repair the rest, except keys with only one replica",
+          folder,
+          what,
+          aside,
+          rest);
+      listener.damaged(what, loss);
+      isDamaged = true;
+      return aside;
     }
-    return new Opened(create(kind), kind, true);
   }
 
-  /** RocksDB verifies its tables itself. {@link FolderInspection} has verified those of LevelDB. */
-  private Engine opened(EngineKind kind, Past past) {
-    return kind == EngineKind.ROCKSDB && past == Past.SUSPECT
-        ? RocksEngine.openVerified(folder, settings)
-        : kind.open(folder, settings);
+  private static String describe(Collection<String> damage) {
+    String named = damage.stream().limit(NAMED_TABLES).collect(Collectors.joining("; "));
+    int more = damage.size() - NAMED_TABLES;
+    return more > 0 ? named + "; and " + more + " more tables" : named;
   }
 
-  private FolderInspection inspection(EngineKind kind, Past past) {
-    boolean readsTables =
-        kind == EngineKind.LEVELDB_JAVA || (kind == EngineKind.LEVELDB_JNI && past == Past.SUSPECT);
-    return new FolderInspection(folder, kind, readsTables, past == Past.CLEAN);
-  }
-
-  private void report(DamageListener listener, String what, String aside) throws IOException {
-    LOG.error(
-        "The database {} is damaged: {}. It is now {}. The node continues with the undamaged part."
-            + " Its peers repair the rest.",
-        folder,
-        what,
-        aside);
-    listener.damaged(what);
-  }
-
-  /**
-   * Moves the folder away.
-   *
-   * @return whether a new database with the undamaged part has replaced it
-   */
-  private boolean setAside(Path aside, Optional<Damage> damage) throws IOException {
-    boolean carries = damage.isPresent() && !damage.get().log().equals(folder);
-    if (carries) carryOver(damage.get());
-    new DamagedFolder(folder).setAside(aside);
-    return carries;
-  }
-
-  /** Links the tables, which never change, and copies the logs and other files. */
-  private void carryOver(Damage damage) throws IOException {
-    Path target = new DamagedFolder(folder).successor();
-    Files.createDirectory(target);
-    for (Path file :
-        new DurableFolder(folder).files("engine|CURRENT|" + FolderInspection.MANIFESTS)) {
-      Files.copy(file, target.resolve(file.getFileName()));
-    }
-    for (Path table : new DurableFolder(folder).files(FolderInspection.TABLES)) {
-      link(table, target.resolve(table.getFileName()));
-    }
-    for (Path log : new DurableFolder(folder).files(FolderInspection.LOGS)) {
-      Path copy = Files.copy(log, target.resolve(log.getFileName()));
-      if (!log.equals(damage.log())) continue;
-      try (FileChannel file = FileChannel.open(copy, StandardOpenOption.WRITE)) {
-        file.truncate(damage.wholeBytes());
-      }
-      break;
-    }
-    new DurableFolder(target).syncAll();
-  }
-
-  private static void link(Path table, Path target) throws IOException {
-    try {
-      Files.createLink(target, table);
-    } catch (UnsupportedOperationException e) {
-      Files.copy(table, target);
-    }
+  private static long mebibytes(List<Table> tables) {
+    return tables.stream().mapToLong(Table::bytes).sum() >> 20;
   }
 
   private Engine create(EngineKind kind) throws IOException {

@@ -69,6 +69,7 @@ final class DirectoryState implements DamageReporter {
   private Identity identity;
   private volatile long incarnation;
   private volatile boolean isEmptied;
+  private volatile boolean hasDamagedFile;
 
   /**
    * Records that the directory is open and not yet closed.
@@ -241,8 +242,9 @@ final class DirectoryState implements DamageReporter {
   }
 
   /** The database is damaged and is about to be set aside. */
-  synchronized void onSetAside(String what) throws IOException {
+  synchronized void onSetAside(String what, Database.Loss loss) throws IOException {
     repairs.add(identity.startCount(), what);
+    if (loss == Database.Loss.TABLES) validity.discardEarlier();
     renewIncarnation();
   }
 
@@ -288,6 +290,21 @@ final class DirectoryState implements DamageReporter {
    */
   @Override
   public synchronized void reportDamage(StoreDamagedException damage) {
+    if (damage.isInFile()) reportDamagedFile(damage);
+    else markSuspect(damage);
+  }
+
+  /** Like {@link #reportDamage}, for damage that stays until a start sets its file aside. */
+  synchronized void reportDamagedFile(StoreDamagedException damage) {
+    markSuspect(damage);
+    hasDamagedFile = true;
+  }
+
+  boolean hasDamagedFile() {
+    return hasDamagedFile;
+  }
+
+  private void markSuspect(StoreDamagedException damage) {
     if (identity.suspect()) return;
     LOG.error(
         "Found damage in {}. The next start checks all files, and the peers of the node repair its"

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last start in which a write failed, in a small file. A partition records the start in which
+ * The last start in which a write failed or a table was lost, in a small file. A partition records the start in which
  * its hash trees were last rebuilt. Trees from before the failure are invalid.
  *
  * <p>An engine can restore a failed batch from its log at the next start, although later writes
@@ -24,7 +24,7 @@ final class TreeValidity {
 
   private final DurableFile file;
   private final int startCount;
-  private final int failedBefore;
+  private volatile int failedBefore;
   private volatile int recorded;
 
   private TreeValidity(DurableFile file, int startCount, int failedBefore) {
@@ -52,10 +52,23 @@ final class TreeValidity {
    * @throws StorageFailedException if the file cannot be written
    */
   synchronized void record() {
-    if (recorded >= startCount) return;
+    record(startCount);
+  }
+
+  /**
+   * Records that the trees of all earlier starts are invalid, before this start uses any. Throws
+   * like {@link #record()}.
+   */
+  synchronized void discardEarlier() {
+    record(startCount - 1);
+    failedBefore = recorded;
+  }
+
+  private void record(int start) {
+    if (recorded >= start) return;
     try {
-      file.replace(startCount + "\n");
-      recorded = startCount;
+      file.replace(start + "\n");
+      recorded = start;
     } catch (IOException e) {
       throw new StorageFailedException("writing " + file.path() + ": " + e.getMessage(), e);
     }

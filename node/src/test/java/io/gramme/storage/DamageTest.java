@@ -92,7 +92,10 @@ class DamageTest {
     try (DataDirectory directory = open(engine)) {
       assertThat(directory.damageSetAside()).isEqualTo(engine != EngineChoice.LEVELDB_JAVA);
       assertThat(directory.pendingRepairs()).isNotEmpty();
-      assertThat(readAll(directory)).containsOnly(LocalRecord.NONE);
+      List<LocalRecord> found = readAll(directory);
+      assertThat(found.get(0)).isEqualTo(LocalRecord.NONE);
+      for (int i = 0; i < RECORDS; i++)
+        assertThat(found.get(i)).isIn(LocalRecord.NONE, holding(i, TEXT));
     }
   }
 

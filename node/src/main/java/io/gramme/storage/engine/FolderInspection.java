@@ -11,7 +11,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +27,7 @@ public record FolderInspection(
 
   public static final String LOGS = "\\d+\\.log";
   public static final String TABLES = "\\d+\\.(sst|ldb)";
+  public static final String BLOBS = "\\d+\\.blob";
   public static final String MANIFESTS = "MANIFEST-\\d+";
 
   private static final Logger LOG = LoggerFactory.getLogger(FolderInspection.class);
@@ -42,6 +42,19 @@ public record FolderInspection(
 
   /** The first damage in the folder. It also cuts off a write that a crash left incomplete. */
   public Optional<Damage> damage() throws IOException {
+    Optional<Damage> damage = damageBesideTables();
+    boolean isInManifest = damage.filter(found -> found.log().equals(folder)).isPresent();
+    if (isInManifest || kind == EngineKind.ROCKSDB) return damage;
+    LevelTables tables = new LevelTables(folder);
+    for (Table table : tables.live()) {
+      Optional<String> found = readsTables ? tables.damage(table) : tables.wrongLength(table);
+      if (found.isPresent()) return elsewhere(found.get());
+    }
+    return damage;
+  }
+
+  /** Like {@link #damage}, for the manifest and the logs alone. */
+  public Optional<Damage> damageBesideTables() throws IOException {
     DurableFolder files = new DurableFolder(folder);
     boolean hasCurrent = Files.exists(folder.resolve("CURRENT"));
     if (!hasCurrent && !(files.files(LOGS).isEmpty() && files.files(TABLES).isEmpty()))
@@ -76,20 +89,11 @@ public record FolderInspection(
   }
 
   private Optional<Damage> damageByManifest(Path manifest) throws IOException {
-    LiveTables live;
     try {
-      live = LiveTables.of(manifest);
+      return missingLog(LiveTables.of(manifest).log());
     } catch (MalformedBytesException e) {
       return elsewhere(manifest.getFileName() + ": " + e.getMessage());
     }
-    for (Path table : new DurableFolder(folder).files(TABLES)) {
-      if (!live.numbers().remove(number(table)) || !readsTables) continue;
-      Optional<String> damage = TableInspection.damage(table);
-      if (damage.isPresent()) return elsewhere(table.getFileName() + " has " + damage.get());
-    }
-    if (!live.numbers().isEmpty())
-      return elsewhere(String.format(Locale.ROOT, "table %06d is missing", first(live.numbers())));
-    return missingLog(live.log());
   }
 
   /** The engine does not notice a missing log. It starts another one, without the lost writes. */
@@ -98,15 +102,6 @@ public record FolderInspection(
     return number == 0 || Files.exists(log)
         ? Optional.empty()
         : Optional.of(new Damage(log.getFileName() + " is missing", log, 0));
-  }
-
-  private static long first(Set<Long> numbers) {
-    return numbers.iterator().next();
-  }
-
-  private static long number(Path table) {
-    String name = table.getFileName().toString();
-    return Long.parseLong(name.substring(0, name.indexOf('.')));
   }
 
   private boolean isCurrent(Path manifest) {

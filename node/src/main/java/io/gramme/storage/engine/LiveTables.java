@@ -1,10 +1,16 @@
 package io.gramme.storage.engine;
 
 import io.gramme.codec.ByteReader;
+import io.gramme.codec.ByteWriter;
 import io.gramme.codec.MalformedBytesException;
+import io.gramme.model.Blob;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -25,7 +31,10 @@ public final class LiveTables {
   private static final int NEW_FILE = 7;
   private static final int PREVIOUS_LOG_NUMBER = 9;
 
-  private final Set<Long> numbers = new TreeSet<>();
+  /** The number and the kind of a write follow its key. */
+  private static final int KEY_SUFFIX_BYTES = 8;
+
+  private final SortedMap<Long, Table> tables = new TreeMap<>();
   private long log;
 
   private LiveTables() {}
@@ -43,7 +52,20 @@ public final class LiveTables {
 
   /** The numbers of the tables, as a modifiable set. */
   public Set<Long> numbers() {
-    return numbers;
+    return new TreeSet<>(tables.keySet());
+  }
+
+  /** The tables in the order of their numbers. */
+  List<Table> tables() {
+    return List.copyOf(tables.values());
+  }
+
+  /** The record of a manifest that removes tables. */
+  static byte[] removal(List<Table> removed) {
+    ByteWriter edit = ByteWriter.growing(64);
+    for (Table table : removed)
+      edit.writeVarLong(DELETED_FILE).writeVarLong(table.level()).writeVarLong(table.number());
+    return edit.toByteArray();
   }
 
   /**
@@ -70,16 +92,19 @@ public final class LiveTables {
       }
       case DELETED_FILE -> {
         in.readVarLong();
-        numbers.remove(in.readVarLong());
+        tables.remove(in.readVarLong());
       }
       case NEW_FILE -> {
-        in.readVarLong();
-        numbers.add(in.readVarLong());
-        in.readVarLong();
-        in.readBlob();
-        in.readBlob();
+        int level = (int) in.readVarLong();
+        long number = in.readVarLong();
+        tables.put(number, new Table(number, level, in.readVarLong(), readKey(in), readKey(in)));
       }
       default -> throw new MalformedBytesException("a manifest with a field of the kind " + tag);
     }
+  }
+
+  private static Blob readKey(ByteReader in) {
+    byte[] key = in.readBlob().bytes();
+    return Blob.wrap(Arrays.copyOf(key, Math.max(0, key.length - KEY_SUFFIX_BYTES)));
   }
 }

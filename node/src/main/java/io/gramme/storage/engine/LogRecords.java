@@ -2,14 +2,16 @@ package io.gramme.storage.engine;
 
 import io.gramme.codec.ByteWriter;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reads the complete records of a file in LevelDB's log format (doc/log_format.md). Records with a
+ * Reads and appends the records of a file in LevelDB's log format (doc/log_format.md). Records with a
  * wrong checksum are skipped.
  */
 final class LogRecords {
@@ -33,6 +35,37 @@ final class LogRecords {
   /** Visits the complete records, in order. */
   static void forEach(Path log, Consumer<byte[]> visitor) throws IOException {
     new LogRecords(Files.readAllBytes(log), visitor).readAll();
+  }
+
+  /** Writes a record after the last complete one, without a sync. */
+  static void append(Path log, byte[] record) throws IOException {
+    long end = LogInspection.of(log).wholeBytes();
+    ByteWriter out = ByteWriter.growing(record.length + 2 * HEADER_BYTES);
+    int from = 0;
+    for (boolean isFirst = true; from < record.length; isFirst = false) {
+      int room = BLOCK_BYTES - (int) ((end + out.size()) % BLOCK_BYTES);
+      if (room < HEADER_BYTES) {
+        out.writeRaw(new byte[room]);
+        room = BLOCK_BYTES;
+      }
+      int to = Math.min(record.length, from + room - HEADER_BYTES);
+      int type = to == record.length ? (isFirst ? FULL : LAST) : (isFirst ? FIRST : MIDDLE);
+      writeFragment(out, type, Arrays.copyOfRange(record, from, to));
+      from = to;
+    }
+    try (FileChannel file = FileChannel.open(log, StandardOpenOption.WRITE)) {
+      file.truncate(end);
+    }
+    Files.write(log, out.toByteArray(), StandardOpenOption.APPEND);
+  }
+
+  private static void writeFragment(ByteWriter out, int type, byte[] content) {
+    byte[] checked =
+        ByteWriter.growing(content.length + 1).writeByte(type).writeRaw(content).toByteArray();
+    out.writeInt(Integer.reverseBytes(BlockChecksum.of(checked, 0, checked.length).masked()))
+        .writeByte(content.length & 0xFF)
+        .writeByte(content.length >>> 8)
+        .writeRaw(checked);
   }
 
   private void readAll() {

@@ -19,7 +19,7 @@ import java.util.function.BiConsumer;
  * entries of undamaged blocks.
  *
  * <p>The Java LevelDB does not verify the checksums of its tables, so each start reads them once.
- * The tables of the native one are read only after a read has found damage.
+ * The tables of the native one are read completely only after damage was found.
  */
 final class TableInspection {
 
@@ -56,6 +56,17 @@ final class TableInspection {
       Footer footer = inspection.footer();
       inspection.block(footer.about());
       for (Handle each : inspection.blocks(footer)) inspection.block(each);
+      return Optional.empty();
+    } catch (MalformedBytesException e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+
+  /** Like {@link #damage}, but reads only the footer and the index. */
+  static Optional<String> damageOfIndex(Path table) throws IOException {
+    try (FileChannel file = FileChannel.open(table, StandardOpenOption.READ)) {
+      TableInspection inspection = new TableInspection(file);
+      inspection.block(inspection.footer().index());
       return Optional.empty();
     } catch (MalformedBytesException e) {
       return Optional.of(e.getMessage());
@@ -153,7 +164,7 @@ final class TableInspection {
   }
 
   private ByteBuffer read(long offset, int length) throws IOException {
-    if (offset < 0 || offset + length > file.size())
+    if (offset < 0 || offset > file.size() - length)
       throw new MalformedBytesException("a block beyond the end of the file");
     ByteBuffer into = ByteBuffer.allocate(length);
     while (into.hasRemaining() && file.read(into, offset + into.position()) > 0) {}
