@@ -17,7 +17,6 @@ import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.Snapshot;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
-import org.iq80.leveldb.impl.Iq80DBFactory;
 
 /**
  * The database of Pekko's journal. It writes only while {@link JournalRoom} allows it, and
@@ -27,17 +26,15 @@ public final class JournalDatabase implements DB {
 
   private final DB database;
   private final JournalRoom room;
-  private final boolean canCompact;
 
   /** At most one entry for each persistent actor; see {@link #put(byte[], byte[])}. */
   private final List<EntryChange.Put> postponed = new ArrayList<>();
 
   private Optional<DBException> failure = Optional.empty();
 
-  private JournalDatabase(DB database, JournalRoom room, boolean canCompact) {
+  private JournalDatabase(DB database, JournalRoom room) {
     this.database = database;
     this.room = room;
-    this.canCompact = canCompact;
   }
 
   /**
@@ -50,7 +47,7 @@ public final class JournalDatabase implements DB {
     room.prepareOpening();
     DB database = library.open(room.folder().toFile(), options);
     room.reserve();
-    return new JournalDatabase(database, room, !(library instanceof Iq80DBFactory));
+    return new JournalDatabase(database, room);
   }
 
   /**
@@ -108,11 +105,12 @@ public final class JournalDatabase implements DB {
     }
   }
 
-  /** A skipped compaction only leaves deleted events on disk. The Java port has no such method. */
+  /**
+   * Does nothing; automatic compactions remove deleted events. The Java port has no such method.
+   * The native library may move a newer table below an older one, so that old values return.
+   */
   @Override
-  public void compactRange(byte[] from, byte[] to) {
-    if (canCompact && room.allowsCompaction()) database.compactRange(from, to);
-  }
+  public void compactRange(byte[] from, byte[] to) {}
 
   @Override
   public byte[] get(byte[] key) {

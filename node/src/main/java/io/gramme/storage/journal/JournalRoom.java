@@ -30,9 +30,6 @@ public record JournalRoom(Path folder, LongSupplier freeBytes) {
    */
   private static final long WRITE_MARGIN_BYTES = 16 << 20;
 
-  /** A compaction lasts much longer than a write, and can wait. */
-  private static final long COMPACTION_MARGIN_BYTES = 256 << 20;
-
   public static JournalRoom of(Path folder) {
     return new JournalRoom(folder, () -> usableBytes(folder.toAbsolutePath().toFile()));
   }
@@ -43,10 +40,6 @@ public record JournalRoom(Path folder, LongSupplier freeBytes) {
 
   public boolean allowsWrite() {
     return hasFree(WRITE_MARGIN_BYTES);
-  }
-
-  boolean allowsCompaction() {
-    return hasFree(COMPACTION_MARGIN_BYTES);
   }
 
   /** Lets the reserve follow the size of the journal, if the disk has room for that. */

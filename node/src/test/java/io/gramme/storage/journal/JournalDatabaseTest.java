@@ -15,6 +15,8 @@ import org.iq80.leveldb.Options;
 import org.iq80.leveldb.WriteBatch;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class JournalDatabaseTest {
 
@@ -53,26 +55,13 @@ class JournalDatabaseTest {
     }
   }
 
-  @Test
-  void compactsOnlyWithMuchRoom() throws IOException {
-    try (DB journal = open()) {
+  @ParameterizedTest
+  @EnumSource(names = {"LEVELDB_JNI", "LEVELDB_JAVA"})
+  void ignoresRequestToCompact(EngineKind library) throws IOException {
+    try (DB journal = open(library)) {
       writeEvent(journal, 1);
-      freeBytes = 100 << 20;
       journal.compactRange(ACTOR, EVENT);
       assertThat(Scratch.files(folder, ".*sst")).isEmpty();
-      freeBytes = PLENTY;
-      journal.compactRange(ACTOR, EVENT);
-      assertThat(Scratch.files(folder, ".*sst")).isNotEmpty();
-    }
-  }
-
-  @Test
-  void skipsCompactionWithJavaPort() throws IOException {
-    Options options = new Options().compressionType(CompressionType.NONE);
-    JournalRoom room = new JournalRoom(folder, this::free);
-    try (DB journal = JournalDatabase.open(EngineKind.LEVELDB_JAVA.factory(), options, room)) {
-      writeEvent(journal, 1);
-      journal.compactRange(ACTOR, EVENT);
       assertThat(journal.get(EVENT)).hasSize(1);
     }
   }
@@ -100,9 +89,13 @@ class JournalDatabaseTest {
   }
 
   private DB open() throws IOException {
-    assertThat(EngineKind.LEVELDB_JNI.runsHere(scratch.path())).isTrue();
+    return open(EngineKind.LEVELDB_JNI);
+  }
+
+  private DB open(EngineKind library) throws IOException {
+    assertThat(library.runsHere(scratch.path())).isTrue();
     return JournalDatabase.open(
-        EngineKind.LEVELDB_JNI.factory(),
+        library.factory(),
         new Options().compressionType(CompressionType.NONE),
         new JournalRoom(folder, this::free));
   }
