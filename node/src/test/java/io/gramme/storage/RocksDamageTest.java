@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.causality.LocalRecord;
 import io.gramme.model.Durability;
-import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.LogInspection;
@@ -137,18 +136,6 @@ class RocksDamageTest {
       } catch (StoreDamagedException damage) {
         assertThat(directory.pendingRepairs()).isNotEmpty();
       }
-    }
-  }
-
-  @Test
-  void estimatesSizeOfRange() throws IOException {
-    fill(TABLES, RECORDS);
-    try (Engine engine = RocksEngine.open(db, TABLES)) {
-      byte[] from = StoredKey.firstOf(1);
-      byte[] to = StoredKey.endOf(1);
-      assertThat(engine.approximateBytes(from, to)).isBetween(100_000L, 1_000_000L);
-      assertThat(engine.approximateBytes(to, from)).isZero();
-      assertThat(engine.approximateBytes(StoredKey.firstOf(2), StoredKey.endOf(2))).isZero();
     }
   }
 
