@@ -35,10 +35,6 @@ public final class RocksOptions implements AutoCloseable {
 
   private static final int TABLES_PER_COMPACTION = 8;
   private static final int BUFFERS_IN_FIRST_LEVEL = 8;
-
-  /** The levels before the last one then hold at most a fifth of its size. */
-  private static final int LEVEL_RATIO = 6;
-
   private static final long SYNC_EVERY_BYTES = 1 << 20;
   private static final long MANIFEST_BYTES = 16 << 20;
   private static final long INFO_LOG_BYTES = 1 << 20;
@@ -77,7 +73,6 @@ public final class RocksOptions implements AutoCloseable {
     options
         .setLevelCompactionDynamicLevelBytes(true)
         .setMaxBytesForLevelBase(BUFFERS_IN_FIRST_LEVEL * bufferBytes)
-        .setMaxBytesForLevelMultiplier(LEVEL_RATIO)
         .setTargetFileSizeBase(tableBytes)
         .setMaxCompactionBytes(TABLES_PER_COMPACTION * tableBytes)
         .setBytesPerSync(SYNC_EVERY_BYTES);
