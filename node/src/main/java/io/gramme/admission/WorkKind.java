@@ -13,5 +13,7 @@ public enum WorkKind {
   /** Transfer of a partition to another node. */
   TRANSFER,
   /** Listing of keys and buckets. */
-  LISTING
+  LISTING,
+  /** Compaction of deleted entries, which returns their disk space. */
+  COMPACTION
 }

@@ -8,6 +8,7 @@ import io.gramme.service.NodeView;
 import io.gramme.service.QuorumReach;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
+import io.gramme.storage.Compactions;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.WriterStats;
 import io.gramme.tls.Certificates;
@@ -74,6 +75,8 @@ public final class NodeMetrics implements MetricSource {
     all.add(new MetricSample(Metric.REQUESTS_IN_FLIGHT, "write", stats.writes().inFlight()));
     all.addAll(writer("records", recordsWriter));
     all.addAll(writer("hints", hintsWriter));
+    all.addAll(compactions("records", records.compactions()));
+    all.addAll(compactions("hints", hints.compactions()));
     all.addAll(background.admission());
     all.addAll(background.hints(stats.lastMinute(Metric.HINTS_DELIVERED, nanos)));
     all.addAll(background.antiEntropy());
@@ -99,6 +102,12 @@ public final class NodeMetrics implements MetricSource {
                         ? MetricSample.of(Metric.DATA_DISCARDED, metric, total)
                         : MetricSample.of(metric, total)));
     return all;
+  }
+
+  private static List<MetricSample> compactions(String store, Compactions now) {
+    return List.of(
+        new MetricSample(Metric.STORAGE_DEAD_BYTES, store, now.deadBytes()),
+        new MetricSample(Metric.STORAGE_COMPACTION_STEPS, store, now.steps()));
   }
 
   private static List<MetricSample> writer(String store, WriterStats now) {

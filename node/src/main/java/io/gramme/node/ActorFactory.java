@@ -5,6 +5,7 @@ import io.gramme.access.LevelFile;
 import io.gramme.admission.Admission;
 import io.gramme.admission.SlicePlan;
 import io.gramme.antientropy.AntiEntropy;
+import io.gramme.antientropy.Compactor;
 import io.gramme.antientropy.ReapMarks;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
@@ -26,8 +27,10 @@ import io.gramme.ringstate.RingGossip;
 import io.gramme.ringstate.RingKeeper;
 import io.gramme.ringstate.RingProtocol;
 import io.gramme.ringstate.StorageReport;
+import io.gramme.storage.Compactions;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.SpaceGuard;
+import io.gramme.storage.journal.JournalCopy;
+import io.gramme.storage.journal.JournalRoom;
 import io.gramme.transfer.Checkpoints;
 import io.gramme.transfer.Transfers;
 import io.gramme.vnode.Fences;
@@ -37,6 +40,7 @@ import io.gramme.vnode.VerifiedReplicas;
 import io.gramme.vnode.Vnode;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
+import java.time.Duration;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -51,11 +55,7 @@ import org.apache.pekko.actor.typed.Behavior;
 /** Creates the actors of a node with their dependencies. The {@link NodeGuardian} starts them. */
 final class ActorFactory {
 
-  /**
-   * The free space below which the node stores no more journal events. It is lower than the limit
-   * for data: a node with a full disk still has to store the members that will take over its data.
-   */
-  private static final long JOURNAL_BYTES = 16 * 1024 * 1024;
+  private static final Duration COMPACTION_PAUSE = Duration.ofSeconds(5);
 
   private final NodeGuardian.Dependencies dependencies;
   private final NetworkFaults faults;
@@ -64,7 +64,7 @@ final class ActorFactory {
   private final ActorRef<NodeGuardian.Command> guardian;
   private final RecordRules rules;
   private final VerifiedReplicas verified;
-  private final SpaceGuard journalSpace;
+  private final JournalRoom journalRoom;
 
   /**
    * @param blocking runs tasks that read or write files
@@ -92,11 +92,7 @@ final class ActorFactory {
         dependencies.directory().pendingRepairs().isEmpty()
             ? VerifiedReplicas.allVerified()
             : VerifiedReplicas.noneVerified();
-    journalSpace =
-        new SpaceGuard(
-            settings.dataDirectory().toFile()::getUsableSpace,
-            Math.min(JOURNAL_BYTES, settings.storage().safeguards().minFreeBytes()),
-            System::nanoTime);
+    journalRoom = JournalRoom.of(settings.dataDirectory().resolve(JournalCopy.JOURNAL));
   }
 
   Behavior<VnodeProtocol.Command> vnodes(Fences fences) {
@@ -125,6 +121,18 @@ final class ActorFactory {
             this::writerWaitMicros,
             System::nanoTime,
             dependencies.view()::publishAdmission));
+  }
+
+  Behavior<Compactor.Command> compactor(
+      DataDirectory directory, ActorRef<Admission.Command> admission) {
+    Compactions compactions = directory.compactions();
+    return Compactor.create(
+        new Compactor.Dependencies(
+            compactions::prepare, compactions::perform, admission, COMPACTION_PAUSE));
+  }
+
+  private boolean isJournalFull() {
+    return !journalRoom.allowsWrite();
   }
 
   private long writerWaitMicros() {
@@ -189,7 +197,7 @@ final class ActorFactory {
         new BucketKeeper.Dependencies(
             dependencies.directory().nodeId(),
             clock,
-            journalSpace::isLow,
+            this::isJournalFull,
             dependencies.isJournalWhole(),
             catalog -> {
               if (catalog.hasDataTypes()) use(Feature.DATA_TYPES);
@@ -213,7 +221,7 @@ final class ActorFactory {
             dependencies.randomness(),
             dependencies.view()::formats,
             isInUse -> dependencies.view().membersLacking(Feature.USERS, isInUse),
-            journalSpace::isLow,
+            this::isJournalFull,
             dependencies.isJournalWhole(),
             new AccessPublisher(
                     dependencies.view(),
@@ -229,7 +237,7 @@ final class ActorFactory {
             faults.over(dependencies.peerClients().probe()),
             this::report,
             dependencies.peerClients().clock(),
-            journalSpace::isLow,
+            this::isJournalFull,
             now -> guardian.tell(new NodeGuardian.RingPublished(now)),
             state -> guardian.tell(new NodeGuardian.RingStatePublished(state)),
             delta -> guardian.tell(new NodeGuardian.RingDeltaPublished(delta))));

@@ -161,6 +161,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         new ActorFactory(dependencies, faults, clock, blocking, context.getSelf());
     var vnodes = start(actors.vnodes(fences), Vnodes.PATH);
     var admission = start(actors.admission(), Admission.PATH);
+    start(actors.compactor(dependencies.directory(), admission), "records-compactor");
+    start(actors.compactor(dependencies.hints(), admission), "hints-compactor");
     hintBuffers = startBlocking(actors.hintBuffers(vnodes, admission), HintBuffers.PATH);
     ActorRef<HintProtocol.Command> hints = hintBuffers.unsafeUpcast();
     coordinators = start(actors.coordinators(vnodes, hints), Coordinators.PATH);

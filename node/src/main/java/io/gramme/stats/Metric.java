@@ -94,6 +94,9 @@ public enum Metric {
   RECORDS_CLEANED_UP(Kind.TOTAL, "Records deleted after transfers."),
 
   STORAGE_BYTES(Kind.GAUGE, "store", "Size of the database files."),
+  STORAGE_DEAD_BYTES(
+      Kind.GAUGE, "store", "Deleted entries that wait for a compaction, before compression."),
+  STORAGE_COMPACTION_STEPS(Kind.TOTAL, "store", "Compaction steps that removed deleted entries."),
   STORAGE_FREE_BYTES(Kind.GAUGE, "Free disk space."),
   STORAGE_SIZE_BYTES(Kind.GAUGE, "Size of the disk."),
   BACKUP_AGE_SECONDS(Kind.GAUGE, "Age of the newest backup of this node."),

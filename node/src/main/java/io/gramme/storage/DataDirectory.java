@@ -72,6 +72,7 @@ public final class DataDirectory implements AutoCloseable {
   private final boolean damageSetAside;
   private final ConcurrentMap<Integer, Store> stores = new ConcurrentHashMap<>();
   private final HintStore hints;
+  private final Compactions compactions;
   private final AtomicBoolean closing = new AtomicBoolean();
 
   private DataDirectory(
@@ -101,9 +102,14 @@ public final class DataDirectory implements AutoCloseable {
         new FailureMarkingEngine(dependencies.engines().apply(opened.engine()), state.validity());
     SpaceGuard space =
         new SpaceGuard(
-            dependencies.freeBytes(), settings.safeguards().minFreeBytes(), dependencies.nanos());
+            dependencies.freeBytes(),
+            settings.safeguards().minFreeBytes(),
+            engine::headroom,
+            dependencies.nanos());
     this.writer = new GroupCommit(engine, settings, space, state::onWriteFailed);
     this.hints = new HintStore(writer, state);
+    Sweep sweep = new Sweep(root, previousStart(), startCount());
+    this.compactions = new Compactions(engine, writer, space, state, sweep);
   }
 
   /**
@@ -392,6 +398,11 @@ public final class DataDirectory implements AutoCloseable {
    */
   public boolean isSuspect() {
     return state.identity().suspect();
+  }
+
+  /** The compactions that return the space of deleted entries. */
+  public Compactions compactions() {
+    return compactions;
   }
 
   /** The writer of all stores in this directory. */

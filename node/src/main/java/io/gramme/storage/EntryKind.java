@@ -15,9 +15,12 @@ import io.gramme.codec.MalformedBytesException;
  *   leaf                partition 'l' replicas leaf                            hash
  *   record              partition 'r' key                                      record
  *   tombstone           partition 't' millis key                               nothing
+ *   stop                partition, the letter before a kind, nothing or 0      nothing
  * database of hints
  *   hint                'h' target 0 partition key                             millis record
  *   pending repair      'o' target 0 partition                                 nothing
+ * both
+ *   dead                255 'd' section                                        from to bytes
  * </pre>
  *
  * <p>Partition, leaf and start have four bytes, the number of replicas has one. Hash, digest and
@@ -41,7 +44,9 @@ enum EntryKind {
   /** A hint. */
   HINT('h'),
   /** A partition in which another node missed a write without a hint. */
-  PENDING_REPAIR('o');
+  PENDING_REPAIR('o'),
+  /** The deleted entries of a section that no compaction has removed; see {@link DeadRanges}. */
+  DEAD('d');
 
   private static final int PARTITION_BYTES = Integer.BYTES;
 

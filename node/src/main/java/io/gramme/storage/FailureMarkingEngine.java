@@ -2,9 +2,11 @@ package io.gramme.storage;
 
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EntryChange;
+import io.gramme.storage.engine.Headroom;
 import io.gramme.storage.files.StorageFailedException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +61,21 @@ final class FailureMarkingEngine implements Engine {
   @Override
   public long approximateBytes(byte[] from, byte[] to) {
     return engine.approximateBytes(from, to);
+  }
+
+  @Override
+  public Headroom headroom() {
+    return engine.headroom();
+  }
+
+  @Override
+  public void limitCompactions(long roomBytes) {
+    engine.limitCompactions(roomBytes);
+  }
+
+  @Override
+  public boolean compact(byte[] from, byte[] to, BooleanSupplier hasRoom) {
+    return engine.compact(from, to, hasRoom);
   }
 
   @Override

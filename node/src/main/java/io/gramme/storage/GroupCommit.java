@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
@@ -40,13 +41,18 @@ public final class GroupCommit implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
 
-  /** A waiting write. */
+  /**
+   * A waiting write.
+   *
+   * @param freedBytes as in {@link #submitShrinking}; empty for other writes
+   */
   private record Write(
       long number,
       List<EntryChange> changes,
       Durability durability,
       WriteListener listener,
       long bytes,
+      OptionalLong freedBytes,
       long sinceNanos) {}
 
   private final Engine engine;
@@ -54,6 +60,7 @@ public final class GroupCommit implements AutoCloseable {
   private final SpaceGuard space;
   private final Consumer<Throwable> onFailure;
   private final PendingWrites pending;
+  private final DeadRanges dead;
   private final Thread writer;
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -92,6 +99,7 @@ public final class GroupCommit implements AutoCloseable {
     this.space = space;
     this.onFailure = onFailure;
     this.pending = new PendingWrites(engine);
+    this.dead = new DeadRanges(engine);
     this.writer = new Thread(this::run, "storage-writer");
     writer.setDaemon(true);
     writer.start();
@@ -106,9 +114,28 @@ public final class GroupCommit implements AutoCloseable {
    * @return whether the changes were accepted; if not, the listener has received the reason
    */
   public boolean submit(List<EntryChange> changes, Durability durability, WriteListener listener) {
+    return submit(changes, OptionalLong.empty(), durability, listener);
+  }
+
+  /**
+   * Like {@link #submit}, for changes that free space or lead to that. They pass on a disk that is
+   * too full for other writes, and count toward a compaction.
+   *
+   * @param freedBytes the size of the value that the first change deletes or replaces
+   */
+  boolean submitShrinking(
+      List<EntryChange> changes, long freedBytes, Durability durability, WriteListener listener) {
+    return submit(changes, OptionalLong.of(freedBytes), durability, listener);
+  }
+
+  private boolean submit(
+      List<EntryChange> changes,
+      OptionalLong freed,
+      Durability durability,
+      WriteListener listener) {
     long bytes = 0;
     for (EntryChange change : changes) bytes += change.bytes();
-    boolean full = space.isLow();
+    boolean full = !space.admits(bytes, freed.isPresent());
     Optional<WriteFailure> refusal;
     Durability actual = durability;
     List<Write> batch = List.of();
@@ -120,7 +147,7 @@ public final class GroupCommit implements AutoCloseable {
       } else {
         long now = System.nanoTime();
         if (failing.isPresent() && durability == Durability.BUFFERED) actual = Durability.OS;
-        add(new Write(++lastNumber, List.copyOf(changes), actual, listener, bytes, now));
+        add(new Write(++lastNumber, List.copyOf(changes), actual, listener, bytes, freed, now));
         batch = callerBatch(now);
       }
     } finally {
@@ -183,6 +210,10 @@ public final class GroupCommit implements AutoCloseable {
    */
   public long failures() {
     return failures.get();
+  }
+
+  DeadRanges dead() {
+    return dead;
   }
 
   public WriterStats stats() {
@@ -333,10 +364,8 @@ public final class GroupCommit implements AutoCloseable {
   private void commit(List<Write> batch) {
     boolean last = batch.isEmpty();
     boolean sync = last || includesSync(batch);
-    List<EntryChange> changes = new ArrayList<>();
-    for (Write write : batch) changes.addAll(write.changes());
     try {
-      engine.write(changes, sync);
+      write(batch, sync);
       boolean wasFailing =
           finishBatch(
               batch, totals -> totals.withBatch(sync, batch.size()), Optional.empty(), !sync);
@@ -345,6 +374,18 @@ public final class GroupCommit implements AutoCloseable {
     } catch (RuntimeException | Error e) {
       fail(batch, e);
     }
+  }
+
+  private void write(List<Write> batch, boolean sync) {
+    List<EntryChange> changes = new ArrayList<>();
+    List<DeadRanges.Shrinking> shrinking = new ArrayList<>();
+    for (Write write : batch) {
+      changes.addAll(write.changes());
+      if (write.freedBytes().isPresent())
+        shrinking.add(new DeadRanges.Shrinking(write.changes(), write.freedBytes().getAsLong()));
+    }
+    if (shrinking.isEmpty()) engine.write(changes, sync);
+    else dead.write(changes, shrinking, sync);
   }
 
   private static boolean includesSync(List<Write> batch) {

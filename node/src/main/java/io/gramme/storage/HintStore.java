@@ -5,7 +5,9 @@ import io.gramme.model.Durability;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.storage.engine.EntryChange;
+import io.gramme.storage.engine.StorageClosedException;
 import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.files.StorageFailedException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +109,17 @@ public final class HintStore {
   public void delete(
       NodeId target, int partition, Key key, Durability durability, WriteListener listener) {
     byte[] stored = new HintKey(target, partition, key).toBytes();
-    writer.submit(List.of(new EntryChange.Delete(stored)), durability, listener);
+    writer.submitShrinking(
+        List.of(new EntryChange.Delete(stored)), valueBytes(stored), durability, listener);
+  }
+
+  /** A hint that cannot be read is deleted all the same. */
+  private long valueBytes(byte[] stored) {
+    try {
+      return writer.get(stored).map(value -> value.length).orElse(0);
+    } catch (StoreDamagedException | StorageFailedException | StorageClosedException e) {
+      return 0;
+    }
   }
 
   /** The size of a hint on disk, key and value, as visitors receive it. */
@@ -146,7 +158,7 @@ public final class HintStore {
       return;
     }
     damage.reportRemoval(new StoreDamagedException(hint.toString()));
-    writer.submit(List.of(new EntryChange.Delete(stored)), Durability.OS, listener);
+    writer.submitShrinking(List.of(new EntryChange.Delete(stored)), 0, Durability.OS, listener);
   }
 
   private boolean isReadable(byte[] stored) {
@@ -205,7 +217,7 @@ public final class HintStore {
    */
   public void completeRepair(NodeId target, int partition, WriteListener listener) {
     EntryChange change = new EntryChange.Delete(HintKey.pendingRepair(target, partition));
-    writer.submit(List.of(change), Durability.OS, listener);
+    writer.submitShrinking(List.of(change), 0, Durability.OS, listener);
   }
 
   /**

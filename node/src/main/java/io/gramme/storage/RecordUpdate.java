@@ -1,6 +1,7 @@
 package io.gramme.storage;
 
 import io.gramme.causality.LocalRecord;
+import io.gramme.codec.ByteWriter;
 import io.gramme.merkle.EntryDigest;
 import io.gramme.merkle.TreeShape;
 import io.gramme.model.Key;
@@ -22,6 +23,9 @@ record RecordUpdate(
     List<LeafChange> leafChanges,
     List<TimeIndexKey> timeEntries,
     int tombstones) {
+
+  /** An overwrite that frees less takes about as much for its own entries. */
+  private static final int MIN_FREED_BYTES = 512;
 
   /**
    * A change of a leaf.
@@ -70,6 +74,26 @@ record RecordUpdate(
     tombstone.ifPresent(timeEntries::add);
     int tombstones = (tombstone.isPresent() ? 1 : 0) - (oldTombstone.isPresent() ? 1 : 0);
     return new RecordUpdate(changes, leafChanges, timeEntries, tombstones);
+  }
+
+  /**
+   * Whether an update frees space: the new record has no value, or at most half of the data. A
+   * tombstone counts even for an absent key, because reaping needs it on every replica.
+   */
+  static boolean isShrinking(LocalRecord before, LocalRecord after) {
+    long dataBytes = after.siblings().dataBytes();
+    long oldBytes = before.siblings().dataBytes();
+    return (oldBytes - dataBytes >= Math.max(dataBytes, MIN_FREED_BYTES))
+        || after.siblings().isEmpty()
+        || after.siblings().isDeleted();
+  }
+
+  /** The size of a record on disk, with its metadata. */
+  static long storedBytes(LocalRecord record) {
+    if (record.siblings().isEmpty()) return 0;
+    ByteWriter out = ByteWriter.growing(record.expectedBytes());
+    record.writeTo(out);
+    return out.size();
   }
 
   private static EntryChange record(StoredKey key, LocalRecord after) {

@@ -116,7 +116,12 @@ public final class Store {
     RecordUpdate update = RecordUpdate.of(partition, key, before, after);
     List<EntryChange> changes = new ArrayList<>(update.changes());
     if (areTreesValid) changes.addAll(trees.changes(update.leafChanges()));
-    if (!writer.submit(changes, durability, listener)) return;
+    boolean isAccepted =
+        RecordUpdate.isShrinking(before, after)
+            ? writer.submitShrinking(
+                changes, RecordUpdate.storedBytes(before), durability, listener)
+            : writer.submit(changes, durability, listener);
+    if (!isAccepted) return;
     if (areTreesValid) trees.flip(update.leafChanges());
     tombstones += update.tombstones();
     update.timeEntries().forEach(times::added);

@@ -7,8 +7,8 @@ import java.util.Map;
 
 /**
  * Finds the earliest entries by time of one partition. It reads the engine only if one can be due:
- * a scan makes LevelDB sort all recent writes, and requests for the partition wait meanwhile. Not
- * thread-safe.
+ * a scan makes LevelDB sort all recent writes, and requests for the partition wait meanwhile. A
+ * scan begins at the earliest known entry, and not at the deleted ones before it. Not thread-safe.
  */
 final class TimeIndexes {
 
@@ -40,11 +40,12 @@ final class TimeIndexes {
    * @param limit the maximum number of entries
    */
   List<TimeIndexKey> earliest(EntryKind kind, long millis, int limit) {
-    if (limit < 1 || millis <= noneBeforeMillis.getOrDefault(kind, 0L)) return List.of();
+    long fromMillis = noneBeforeMillis.getOrDefault(kind, 0L);
+    if (limit < 1 || millis <= fromMillis) return List.of();
     List<TimeIndexKey> earliest = new ArrayList<>();
     long[] firstMillis = {Long.MAX_VALUE};
     writer.scan(
-        TimeIndexKey.firstOf(kind, partition, 0),
+        TimeIndexKey.firstOf(kind, partition, fromMillis),
         TimeIndexKey.firstOf(kind, partition, Long.MAX_VALUE),
         (key, value) -> {
           ChecksummedValue.read(key, value);

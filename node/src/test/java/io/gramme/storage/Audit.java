@@ -149,7 +149,8 @@ final class Audit {
             ByteBuffer.allocate(4).putInt(partition).array(),
             ByteBuffer.allocate(4).putInt(partition + 1).array(),
             (key, value) -> {
-              if (!EntryKind.RECORD.isKindOf(key) && !EntryKind.COUNTED.isKindOf(key))
+              boolean isStop = key.length <= DeadRange.SECTION_BYTES + 1;
+              if (!EntryKind.RECORD.isKindOf(key) && !EntryKind.COUNTED.isKindOf(key) && !isStop)
                 found.put(Blob.wrap(key), Blob.wrap(value));
               return true;
             });

@@ -2,6 +2,7 @@ package io.gramme.storage.engine;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * A database engine: a map from bytes to bytes, sorted by unsigned key.
@@ -62,6 +63,35 @@ public interface Engine extends AutoCloseable {
    */
   default long approximateBytes(byte[] from, byte[] to) {
     return 0;
+  }
+
+  /**
+   * The free disk space that the engine needs now.
+   *
+   * @throws io.gramme.storage.files.StorageFailedException if the disk cannot be read
+   */
+  default Headroom headroom() {
+    return Headroom.NONE;
+  }
+
+  /**
+   * Keeps later compactions small enough for the free disk space, as far as the engine can.
+   *
+   * @throws io.gramme.storage.files.StorageFailedException if the disk cannot be written
+   */
+  default void limitCompactions(long roomBytes) {}
+
+  /**
+   * Removes the deleted and replaced entries of a range from tables and logs. Reads and writes
+   * continue. The caller ensures the minimum of {@link #headroom}.
+   *
+   * @param hasRoom whether the compaction may continue; an engine that can cancel asks it often
+   * @return false if the compaction was cancelled, also by {@link #withStableFiles}
+   * @throws StoreDamagedException if entries in the range are damaged
+   * @throws io.gramme.storage.files.StorageFailedException if the disk cannot be read or written
+   */
+  default boolean compact(byte[] from, byte[] to, BooleanSupplier hasRoom) {
+    return true;
   }
 
   /**

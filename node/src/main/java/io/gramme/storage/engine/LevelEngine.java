@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.iq80.leveldb.CompressionType;
 import org.iq80.leveldb.DB;
@@ -40,19 +41,22 @@ public final class LevelEngine implements Engine {
   private static final int BLOCK_BYTES = 1024;
 
   /** All native databases of a process share one compaction thread. */
-  private static final ReentrantLock FILES_LOCK = new ReentrantLock();
+  private static final ReentrantLock FILES_LOCK = new ReentrantLock(true);
 
   private final EngineKind kind;
   private final Path directory;
   private final DB database;
+  private final LevelCompaction compaction;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private volatile boolean closing;
   private boolean closed;
 
-  private LevelEngine(EngineKind kind, Path directory, DB database) {
+  private LevelEngine(EngineKind kind, Path directory, DB database, StorageSettings settings) {
     this.kind = kind;
     this.directory = directory;
     this.database = database;
+    this.compaction =
+        new LevelCompaction(database, directory, settings.memory().writeBufferBytes());
   }
 
   /**
@@ -75,7 +79,7 @@ public final class LevelEngine implements Engine {
       CompactionThread.Opening opening = () -> kind.factory().open(directory.toFile(), options);
       boolean isNative = kind == EngineKind.LEVELDB_JNI;
       return new LevelEngine(
-          kind, directory, isNative ? CompactionThread.open(opening) : opening.open());
+          kind, directory, isNative ? CompactionThread.open(opening) : opening.open(), settings);
     } catch (IOException | RuntimeException e) {
       throw refusal(kind, directory, e);
     }
@@ -108,7 +112,7 @@ public final class LevelEngine implements Engine {
     try {
       requireOpen();
       try {
-        writeBatch(changes, sync);
+        compaction.admit(changes, () -> writeBatch(changes, sync));
       } catch (IOException | RuntimeException e) {
         throw writeFailure(e);
       }
@@ -137,6 +141,38 @@ public final class LevelEngine implements Engine {
       throw new StorageFailedException("sizing " + directory + ": " + e.getMessage(), e);
     } finally {
       lock.readLock().unlock();
+    }
+  }
+
+  @Override
+  public Headroom headroom() {
+    lock.readLock().lock();
+    try {
+      requireOpen();
+      return compaction.headroom();
+    } catch (IOException | DBException e) {
+      throw new StorageFailedException("sizing " + directory + ": " + e.getMessage(), e);
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  @Override
+  public boolean compact(byte[] from, byte[] to, BooleanSupplier hasRoom) {
+    FILES_LOCK.lock();
+    lock.readLock().lock();
+    try {
+      requireOpen();
+      boolean isComplete =
+          reading(
+              from, () -> compaction.compact(from, to, () -> !closing && hasRoom.getAsBoolean()));
+      if (!isComplete && closing) throw new StorageClosedException(directory.toString());
+      return isComplete;
+    } catch (TableGoneException gone) {
+      throw gone.failure;
+    } finally {
+      lock.readLock().unlock();
+      FILES_LOCK.unlock();
     }
   }
 

@@ -6,7 +6,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -31,6 +33,11 @@ public final class RocksEngine implements Engine {
   private final RocksOptions options;
   private final RocksDB database;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+
+  /** A compaction on request ignores a pause of the background work, so it needs this lock. */
+  private final ReentrantLock files = new ReentrantLock(true);
+
+  private final RocksCompaction compaction;
   private volatile boolean closing;
   private boolean closed;
 
@@ -38,6 +45,7 @@ public final class RocksEngine implements Engine {
     this.directory = directory;
     this.options = options;
     this.database = database;
+    this.compaction = new RocksCompaction(database, options.opening());
   }
 
   /**
@@ -156,7 +164,55 @@ public final class RocksEngine implements Engine {
   }
 
   @Override
+  public Headroom headroom() {
+    lock.readLock().lock();
+    try {
+      requireOpen();
+      return compaction.headroom();
+    } catch (RocksDBException e) {
+      throw failure("sizing " + directory, e);
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  @Override
+  public void limitCompactions(long roomBytes) {
+    files.lock();
+    lock.readLock().lock();
+    try {
+      requireOpen();
+      compaction.limit(roomBytes);
+    } catch (RocksDBException e) {
+      throw failure("limiting the compactions of " + directory, e);
+    } finally {
+      lock.readLock().unlock();
+      files.unlock();
+    }
+  }
+
+  @Override
+  public boolean compact(byte[] from, byte[] to, BooleanSupplier hasRoom) {
+    files.lock();
+    lock.readLock().lock();
+    try {
+      requireOpen();
+      boolean isComplete =
+          compaction.compact(
+              from, to, () -> !closing && !files.hasQueuedThreads() && hasRoom.getAsBoolean());
+      if (!isComplete && closing) throw new StorageClosedException(directory.toString());
+      return isComplete;
+    } catch (RocksDBException e) {
+      throw failure("compacting " + directory, e);
+    } finally {
+      lock.readLock().unlock();
+      files.unlock();
+    }
+  }
+
+  @Override
   public boolean withStableFiles(Runnable task) {
+    files.lock();
     lock.readLock().lock();
     try {
       requireOpen();
@@ -176,6 +232,7 @@ public final class RocksEngine implements Engine {
       throw failure("holding the files of " + directory, e);
     } finally {
       lock.readLock().unlock();
+      files.unlock();
     }
   }
 
