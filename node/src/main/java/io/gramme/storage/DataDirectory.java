@@ -8,6 +8,7 @@ import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.StorageSettings;
+import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.OwnerOnly;
 import io.gramme.storage.files.StorageFailedException;
@@ -72,6 +73,7 @@ public final class DataDirectory implements AutoCloseable {
   private final boolean damageSetAside;
   private final ConcurrentMap<Integer, Store> stores = new ConcurrentHashMap<>();
   private final HintStore hints;
+  private final TableWatch tables;
   private final Compactions compactions;
   private final AtomicBoolean closing = new AtomicBoolean();
 
@@ -108,6 +110,7 @@ public final class DataDirectory implements AutoCloseable {
             dependencies.nanos());
     this.writer = new GroupCommit(engine, settings, space, state::onWriteFailed);
     this.hints = new HintStore(writer, state);
+    this.tables = new TableWatch(databaseFolder(), kind, state);
     Sweep sweep = new Sweep(root, previousStart(), startCount());
     this.compactions = new Compactions(engine, writer, space, state, sweep);
   }
@@ -405,6 +408,10 @@ public final class DataDirectory implements AutoCloseable {
     return compactions;
   }
 
+  public TableWatch tables() {
+    return tables;
+  }
+
   /** The writer of all stores in this directory. */
   public GroupCommit writer() {
     return writer;
@@ -422,6 +429,8 @@ public final class DataDirectory implements AutoCloseable {
     try {
       engine.close();
       if (writer.hasStoredEverything()) markClean();
+    } catch (StoreDamagedException e) {
+      state.reportDamage(e);
     } catch (IOException | StorageFailedException e) {
       LOG.error("Cannot close {} cleanly. The next start changes the incarnation", root, e);
     } finally {

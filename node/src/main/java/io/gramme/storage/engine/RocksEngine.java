@@ -59,26 +59,23 @@ public final class RocksEngine implements Engine {
     RocksOptions options = new RocksOptions(settings.memory());
     try {
       return new RocksEngine(
-          directory, options, RocksDB.open(options.opening(), directory.toString()));
+              directory, options, RocksDB.open(options.opening(), directory.toString()))
+          .checked();
     } catch (RocksDBException e) {
       options.close();
       throw failure("opening " + directory, e);
     }
   }
 
-  /**
-   * Like {@link #open}, and then reads every table completely.
-   *
-   * @throws StoreDamagedException likewise, and if a block of a table is damaged
-   */
-  public static RocksEngine openVerified(Path directory, StorageSettings settings) {
-    RocksEngine engine = open(directory, settings);
+  /** Returns this engine if its tables have the lengths in the manifest. Otherwise closes it. */
+  private RocksEngine checked() throws RocksDBException {
     try {
-      engine.database.verifyChecksum();
-      return engine;
-    } catch (RocksDBException e) {
-      engine.close();
-      throw failure("verifying " + directory, e);
+      RocksTables.requireLengths(database, directory);
+      return this;
+    } catch (RocksDBException | RuntimeException e) {
+      database.close();
+      options.close();
+      throw e;
     }
   }
 
