@@ -74,9 +74,9 @@ class ClusterSimulationTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "1 | shows request .* twice",
-        "17 | shows request .*, which a later one has seen and replaced",
-        "8 | wins over request .*, which has seen it",
+        "2 | shows request .* twice",
+        "19 | shows request .*, which a later one has seen and replaced",
+        "29 | wins over request .*, which has seen it",
         "68 | shows .[xyz]. .*, which a later request removed or replaced"
       })
   void detectsEachEffectOfUnrelatedCopies(long firstSeed, String violation) {

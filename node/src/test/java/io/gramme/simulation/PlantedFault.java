@@ -11,7 +11,7 @@ enum PlantedFault {
   ACKNOWLEDGE_BEFORE_STORING("I1: .*", 1),
 
   /** A node uses its old counter although its disk has lost writes. */
-  REUSE_DOT_AFTER_LOST_TAIL("I2: the dot .* is used twice", 50, Kind.KILL, Kind.POWER),
+  REUSE_DOT_AFTER_LOST_TAIL("I2: the dot .* is used twice", 60, Kind.KILL, Kind.POWER),
 
   /** A hint is deleted when it is sent, before its target stores it. */
   REMOVE_HINT_ON_SENDING("I1: .*", 1),
@@ -32,13 +32,13 @@ enum PlantedFault {
   MERGE_DROPS_A_TOMBSTONE("I[12]: .*", 1),
 
   /** A write without a context supersedes a tombstone that has a value as sibling. */
-  BLIND_WRITE_COVERS_A_TOMBSTONE_BESIDE_A_VALUE("I2: .*", 1),
+  BLIND_WRITE_COVERS_A_TOMBSTONE_BESIDE_A_VALUE("I2: .*", 2),
 
   /** A read repair omits a sibling. */
-  READ_DROPS_A_SIBLING("I[12]: .*", 15, Kind.STORM, Kind.BLINK, Kind.ALONE),
+  READ_DROPS_A_SIBLING("I[12]: .*", 20, Kind.STORM, Kind.BLINK, Kind.ALONE),
 
   /** The "not found" of a node with a new disk counts before it is repaired. */
-  WIPED_REPLICA_IS_VERIFIED("a read with R \\+ W > N misses .*", 5, Kind.WIPE),
+  WIPED_REPLICA_IS_VERIFIED("a read with R \\+ W > N misses .*", 33, Kind.WIPE),
 
   /** A node follows every jump of the machine's clock. */
   FOLLOW_MACHINE_CLOCK("I1: a value is deleted .* before it expires", 2, Kind.JUMP),
@@ -53,16 +53,16 @@ enum PlantedFault {
   IGNORE_SUSPECTED_NODES("a read fails although .*", 1, Kind.BLINK),
 
   /** After a lower {@code n_val}, deletes and reaping ignore the former replicas of a key. */
-  IGNORE_FORMER_REPLICAS("I7: .*", 3, Kind.BLINK),
+  IGNORE_FORMER_REPLICAS("I7: .*", 10, Kind.BLINK),
 
   /** An increment is sent to the next coordinator after a timeout. */
-  REPEAT_INCREMENTS("I8: .* has an increment that was applied before", 4),
+  REPEAT_INCREMENTS("I8: .* has an increment that was applied before", 5),
 
   /** The replica that runs a copy of a request gives it a time and a name of its own. */
   EACH_COPY_HAS_ITS_OWN_IDENTITY("I8: .*", 1),
 
   /** A key counts as deleted only if each of its siblings is. */
-  CHECK_DELETED_SIBLINGS_SEPARATELY("I7: a tombstone is never reaped", 21);
+  CHECK_DELETED_SIBLINGS_SEPARATELY("I7: a tombstone is never reaped", 64);
 
   private static final int MAX_SEEDS = 1_000;
 
