@@ -4,6 +4,7 @@ import io.gramme.admission.Admission;
 import io.gramme.admission.WorkKind;
 import io.gramme.hints.HintProtocol;
 import io.gramme.merkle.LeafEntry;
+import io.gramme.model.Blob;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
 import io.gramme.ring.RingId;
@@ -53,21 +54,29 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
   /**
    * The parameters of a round.
    *
-   * @param number that replies repeat
+   * @param page the tombstones, and the number that replies repeat
    * @param of the ring version
    * @param plan the nodes that take part
    * @param reachable the reachable nodes, including this one
    * @param refs of the actors on all nodes
    */
   record Request(
-      long number,
-      int partition,
+      ReapSchedule.Page page,
       RingId of,
       ReapPlan plan,
       Set<NodeId> reachable,
       TombstoneReaper.Dependencies dependencies,
       TombstoneReaper.NodeRefs refs,
-      TombstoneReaper.Listener listener) {}
+      TombstoneReaper.Listener listener) {
+
+    long number() {
+      return page.number();
+    }
+
+    int partition() {
+      return page.partition();
+    }
+  }
 
   private final Request request;
   private final TimerScheduler<Command> timers;
@@ -92,6 +101,7 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
             dependencies.settings(),
             dependencies.timeout(),
             request.plan(),
+            request.page().after(),
             request.reachable());
     this.admissionResponses = context.messageAdapter(Admission.Answer.class, SliceAnswered::new);
   }
@@ -162,7 +172,7 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
   }
 
   @Override
-  public void findTombstones(Duration minAge, int limit) {
+  public void findTombstones(Blob after, Duration minAge, int limit) {
     long before = request.dependencies().wallMillis().getAsLong() - minAge.toMillis();
     request
         .dependencies()
@@ -171,6 +181,7 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
             new MaintenanceProtocol.FindTombstones(
                 request.number(),
                 request.partition(),
+                after,
                 before,
                 limit,
                 deadline(),
@@ -256,6 +267,11 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
   @Override
   public void startTimer(Duration delay) {
     timers.startSingleTimer(new DeadlinePassed(), delay);
+  }
+
+  @Override
+  public void reportProven(ReapSchedule.Proof proof) {
+    request.listener().proven(request.page(), proof);
   }
 
   @Override

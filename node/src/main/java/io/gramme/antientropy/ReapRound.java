@@ -305,14 +305,16 @@ public sealed interface ReapRound {
    * Waits until all messages have expired that a replica sent before it stored the tombstone. All
    * primaries store the tombstone on disk, so an unreachable node does not invalidate the proof.
    */
-  record Draining(ReapPlan plan, List<DeletedKey> proven) implements ReapRound {
+  record Draining(ReapPlan plan, PackedTombstones packed) implements ReapRound {
 
     static Step<ReapRound, ReapEffect> begin(ReapPlan plan, List<DeletedKey> proven) {
-      return Step.to(new Draining(plan, proven), new AwaitDrained());
+      return Step.to(
+          new Draining(plan.with(List.of()), PackedTombstones.of(proven)), new AwaitDrained());
     }
 
     @Override
     public Step<ReapRound, ReapEffect> onDeadline() {
+      List<DeletedKey> proven = packed.unpack();
       List<ReapEffect> effects = new ArrayList<>();
       Map<NodeId, List<LeafEntry>> asked = plan.byPrimary(proven);
       asked.forEach((node, entries) -> effects.add(new Reap(node, entries)));

@@ -2,6 +2,7 @@ package io.gramme.antientropy;
 
 import io.gramme.config.NodeSettings.TombstoneSettings;
 import io.gramme.machine.Step;
+import io.gramme.model.Blob;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
 import io.gramme.vnode.MaintenanceProtocol.DeletedKey;
@@ -16,8 +17,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds the old tombstones of one partition, waits for a slice, and runs a {@link ReapRound} with
- * its timer. Not thread-safe.
+ * Finds a page of old tombstones of one partition, waits for a slice, and runs a {@link ReapRound}
+ * with its timer. Not thread-safe.
  */
 public final class ReapRunner {
 
@@ -27,16 +28,20 @@ public final class ReapRunner {
     /**
      * Asks this node's replica. {@link ReapRunner#onReply} may follow.
      *
+     * @param after the end of the previous page
      * @param minAge only tombstones that are older
      * @param limit maximum number of tombstones
      */
-    void findTombstones(Duration minAge, int limit);
+    void findTombstones(Blob after, Duration minAge, int limit);
 
     /** Asks admission control. {@link ReapRunner#onSliceAnswered} follows. */
     void askForSlice();
 
     /** Starts the only timer anew. {@link ReapRunner#onDeadline} follows. */
     void startTimer(Duration delay);
+
+    /** Reports, at most once, that the round only waits for {@code reap-delay} from now on. */
+    void reportProven(ReapSchedule.Proof proof);
 
     /** Reports the end of a round that has begun. */
     void report(ReapRound.Ending ending, int reapedCount);
@@ -53,7 +58,10 @@ public final class ReapRunner {
   private final TombstoneSettings settings;
   private final Duration timeout;
   private final Effects effects = new Effects();
-  private ReapPlan plan;
+  private final ReapPlan plan;
+  private final Blob after;
+  private List<DeletedKey> found = List.of();
+  private Blob next = Blob.EMPTY;
   private Set<NodeId> reachable;
   private Phase phase = Phase.FINDING;
   private ReapRound round = new ReapRound.Finished();
@@ -61,6 +69,7 @@ public final class ReapRunner {
   /**
    * @param timeout for replies
    * @param plan the nodes that take part, without tombstones
+   * @param after the end of the previous page; {@link Blob#EMPTY} for the first one
    * @param reachable the reachable nodes, including this one
    */
   public ReapRunner(
@@ -68,11 +77,13 @@ public final class ReapRunner {
       TombstoneSettings settings,
       Duration timeout,
       ReapPlan plan,
+      Blob after,
       Set<NodeId> reachable) {
     this.host = host;
     this.settings = settings;
     this.timeout = timeout;
     this.plan = plan;
+    this.after = after;
     this.reachable = reachable;
   }
 
@@ -83,7 +94,7 @@ public final class ReapRunner {
 
   /** A replica replied. */
   public void onReply(Reply reply) {
-    if (reply instanceof TombstonesFound found) onFound(found.tombstones());
+    if (reply instanceof TombstonesFound page) onFound(page);
     else if (phase != Phase.RUNNING) phase = Phase.FINISHED;
     else if (reply instanceof Roots roots)
       apply(round.onRoots(roots.from(), roots.roots().keySet()));
@@ -93,18 +104,20 @@ public final class ReapRunner {
     else apply(round.onFailure(reply.from()));
   }
 
-  private void onFound(List<DeletedKey> tombstones) {
-    if (phase == Phase.RUNNING) apply(round.onCompared(tombstones));
+  private void onFound(TombstonesFound page) {
+    if (phase == Phase.RUNNING) apply(round.onCompared(page.tombstones()));
     if (phase != Phase.FINDING) return;
-    plan = plan.with(tombstones);
-    phase = tombstones.isEmpty() ? Phase.FINISHED : Phase.WAITING_FOR_SLICE;
+    found = page.tombstones();
+    next = page.next();
+    phase = found.isEmpty() ? Phase.FINISHED : Phase.WAITING_FOR_SLICE;
     if (!isFinished()) host.askForSlice();
   }
 
   public void onSliceAnswered(boolean isGranted) {
     if (phase != Phase.WAITING_FOR_SLICE) return;
     phase = isGranted ? Phase.RUNNING : Phase.FINISHED;
-    if (isGranted) apply(ReapRound.begin(plan, reachable));
+    if (isGranted) apply(ReapRound.begin(plan.with(found), reachable));
+    found = List.of();
   }
 
   public void onHints(NodeId from, long count) {
@@ -139,7 +152,7 @@ public final class ReapRunner {
   }
 
   private void findTombstones() {
-    host.findTombstones(settings.grace(), settings.sliceLimit());
+    host.findTombstones(after, settings.grace(), settings.sliceLimit());
   }
 
   private void apply(Step<ReapRound, ReapEffect> step) {
@@ -162,6 +175,8 @@ public final class ReapRunner {
     @Override
     public void awaitDrained() {
       host.startTimer(settings.reapDelay());
+      if (round instanceof ReapRound.Draining draining)
+        host.reportProven(new ReapSchedule.Proof(next, draining.packed().bytes().size()));
     }
 
     @Override

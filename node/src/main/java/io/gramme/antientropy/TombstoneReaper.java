@@ -1,6 +1,8 @@
 package io.gramme.antientropy;
 
 import io.gramme.admission.Admission;
+import io.gramme.antientropy.ReapSchedule.Page;
+import io.gramme.antientropy.ReapSchedule.Proof;
 import io.gramme.config.NodeSettings.TombstoneSettings;
 import io.gramme.hints.HintBuffers;
 import io.gramme.hints.HintProtocol;
@@ -55,7 +57,9 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
   private record RoundEnded(int partition, ReapRound.Ending ending, int reapedCount)
       implements Command {}
 
-  private record RoundStopped(long number, int partition) implements Command {}
+  private record RoundProven(Page page, Proof proof) implements Command {}
+
+  private record RoundStopped(Page page) implements Command {}
 
   private record TickDue() implements Command {}
 
@@ -85,6 +89,8 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
   /** Receives the tombstone counts and the result of a round. */
   interface Listener {
     void counted(int partition, long total, long oldestMillis);
+
+    void proven(Page page, Proof proof);
 
     void ended(int partition, ReapRound.Ending ending, int reapedCount);
   }
@@ -125,7 +131,7 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
   private final Map<Integer, TombstonesCounted> counted = new HashMap<>();
   private Peers peers = Peers.NONE;
   private Optional<Ring> ring = Optional.empty();
-  private long lastRound;
+  private NodeRefs refs;
   private long blockedRounds;
   private String lastBlockReason = "";
 
@@ -147,6 +153,7 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
     this.counts = context.messageAdapter(HintProtocol.HintsCounted.class, HintsReplied::new);
     this.comparisons = context.messageAdapter(AntiEntropy.Compared.class, PartitionCompared::new);
     this.marked = context.messageAdapter(ReapMarks.MarkStored.class, MarkReplied::new);
+    this.refs = refs();
   }
 
   @Override
@@ -157,6 +164,7 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
         .onMessage(PartitionCompared.class, this::onPartitionCompared)
         .onMessage(MarkReplied.class, this::onMarkReplied)
         .onMessage(TombstonesCounted.class, this::onTombstonesCounted)
+        .onMessage(RoundProven.class, this::onRoundProven)
         .onMessage(RoundEnded.class, this::onRoundEnded)
         .onMessage(RoundStopped.class, this::onRoundStopped)
         .onMessage(PeersChanged.class, this::onPeersChanged)
@@ -194,6 +202,12 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
     return this;
   }
 
+  private Behavior<Command> onRoundProven(RoundProven message) {
+    long now = dependencies.wallMillis().getAsLong();
+    schedule.onProven(message.page(), message.proof(), now).forEach(this::begin);
+    return this;
+  }
+
   private Behavior<Command> onRoundEnded(RoundEnded message) {
     if (message.ending() == ReapRound.Ending.REAPED) {
       schedule.onReaped(message.partition(), message.reapedCount());
@@ -205,14 +219,16 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
   }
 
   private Behavior<Command> onRoundStopped(RoundStopped message) {
-    rounds.remove(message.number());
-    schedule.onStopped(message.partition());
+    rounds.remove(message.page().number());
+    schedule.onStopped(message.page());
     return this;
   }
 
   private Behavior<Command> onPeersChanged(PeersChanged message) {
     peers = message.peers();
-    for (var round : rounds.values()) round.tell(new PartitionReaper.ReachableChanged(reachable()));
+    refs = refs();
+    var changed = new PartitionReaper.ReachableChanged(reachable());
+    for (var round : rounds.values()) round.tell(changed);
     return this;
   }
 
@@ -225,19 +241,23 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
   }
 
   private Behavior<Command> onTickDue(TickDue message) {
-    schedule.begin(dependencies.wallMillis().getAsLong()).forEach(this::begin);
+    schedule.onTick(dependencies.wallMillis().getAsLong()).forEach(this::begin);
     dependencies.view().accept(view());
     return this;
   }
 
-  private void begin(int partition) {
-    long number = ++lastRound;
+  private void begin(Page page) {
     ActorRef<Command> self = getContext().getSelf();
     Listener listener =
         new Listener() {
           @Override
           public void counted(int partition, long total, long oldestMillis) {
             self.tell(new TombstonesCounted(partition, total, oldestMillis));
+          }
+
+          @Override
+          public void proven(Page page, Proof proof) {
+            self.tell(new RoundProven(page, proof));
           }
 
           @Override
@@ -250,16 +270,15 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
             .spawnAnonymous(
                 PartitionReaper.create(
                     new PartitionReaper.Request(
-                        number,
-                        partition,
+                        page,
                         ring.orElseThrow().id(),
-                        ReapPlan.of(ring.orElseThrow(), partition, this::storesMarks),
+                        ReapPlan.of(ring.orElseThrow(), page.partition(), this::storesMarks),
                         reachable(),
                         dependencies,
-                        refs(),
+                        refs,
                         listener)));
-    rounds.put(number, round);
-    getContext().watchWith(round, new RoundStopped(number, partition));
+    rounds.put(page.number(), round);
+    getContext().watchWith(round, new RoundStopped(page));
   }
 
   private boolean storesMarks(NodeId node) {

@@ -52,6 +52,9 @@ public final class Store {
     boolean visit(Key key, LocalRecord record);
   }
 
+  /** A key whose record contains only tombstones, and its position in their order by time. */
+  public record Deleted(Key key, Blob position) {}
+
   /**
    * The maximum size that {@link #bytesAfter} adds up itself if the engine has no estimate: 4 MiB.
    */
@@ -202,11 +205,15 @@ public final class Store {
    * The keys whose records contain only tombstones, all older than a time, oldest first. Throws
    * like {@link #roots}.
    *
+   * @param after the position of a key of an earlier call; {@link Blob#EMPTY} to start
    * @param millis the upper bound for the latest tombstone of a record, in milliseconds since 1970
    * @param limit the maximum number of keys
    */
-  public synchronized List<Key> tombstonesBefore(long millis, int limit) {
-    return earliest(EntryKind.TOMBSTONE, millis, limit).stream().map(TimeIndexKey::key).toList();
+  public synchronized List<Deleted> tombstonesBefore(Blob after, long millis, int limit) {
+    ensureValid();
+    return reading(() -> times.earliest(EntryKind.TOMBSTONE, after, millis, limit)).stream()
+        .map(entry -> new Deleted(entry.key(), Blob.wrap(entry.toBytes())))
+        .toList();
   }
 
   /**
@@ -221,7 +228,7 @@ public final class Store {
 
   private List<TimeIndexKey> earliest(EntryKind kind, long millis, int limit) {
     ensureValid();
-    return reading(() -> times.earliest(kind, millis, limit));
+    return reading(() -> times.earliest(kind, Blob.EMPTY, millis, limit));
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.gramme.storage;
 
+import io.gramme.model.Blob;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -37,15 +39,19 @@ final class TimeIndexes {
   /**
    * The entries before a time, earliest first. Throws like {@link GroupCommit#scan}.
    *
+   * @param after the key of an entry of this kind and partition; {@link Blob#EMPTY} to start
    * @param limit the maximum number of entries
    */
-  List<TimeIndexKey> earliest(EntryKind kind, long millis, int limit) {
+  List<TimeIndexKey> earliest(EntryKind kind, Blob after, long millis, int limit) {
     long fromMillis = noneBeforeMillis.getOrDefault(kind, 0L);
     if (limit < 1 || millis <= fromMillis) return List.of();
     List<TimeIndexKey> earliest = new ArrayList<>();
     long[] firstMillis = {Long.MAX_VALUE};
+    boolean isFromStart = after.size() == 0;
     writer.scan(
-        TimeIndexKey.firstOf(kind, partition, fromMillis),
+        isFromStart
+            ? TimeIndexKey.firstOf(kind, partition, fromMillis)
+            : Arrays.copyOf(after.bytes(), after.size() + 1),
         TimeIndexKey.firstOf(kind, partition, Long.MAX_VALUE),
         (key, value) -> {
           ChecksummedValue.read(key, value);
@@ -55,7 +61,7 @@ final class TimeIndexes {
           earliest.add(entry);
           return earliest.size() < limit;
         });
-    noneBeforeMillis.put(kind, firstMillis[0]);
+    if (isFromStart) noneBeforeMillis.put(kind, firstMillis[0]);
     return earliest;
   }
 }

@@ -50,12 +50,14 @@ public interface MaintenanceProtocol {
    * Finds tombstones that may be reaped. Only this node sends it. The response is {@link
    * TombstonesFound}.
    *
+   * @param after end of the previous page, {@link Blob#EMPTY} to start
    * @param beforeMillis only tombstones that are older, in milliseconds since 1970
    * @param limit maximum number of tombstones
    */
   record FindTombstones(
       long request,
       int partition,
+      Blob after,
       long beforeMillis,
       int limit,
       long deadlineMillis,
@@ -108,11 +110,17 @@ public interface MaintenanceProtocol {
   /**
    * Old tombstones, the oldest first.
    *
+   * @param next end of this page; {@link Blob#EMPTY} if no old tombstone follows
    * @param total number of all tombstones in the partition
    * @param oldestMillis time of the oldest one; {@link Long#MAX_VALUE} if there is none
    */
   record TombstonesFound(
-      long request, NodeId from, List<DeletedKey> tombstones, long total, long oldestMillis)
+      long request,
+      NodeId from,
+      List<DeletedKey> tombstones,
+      Blob next,
+      long total,
+      long oldestMillis)
       implements Reply {
 
     public TombstonesFound {

@@ -3,6 +3,7 @@ package io.gramme.vnode;
 import io.gramme.causality.LocalRecord;
 import io.gramme.merkle.EntryDigest;
 import io.gramme.merkle.LeafEntry;
+import io.gramme.model.Blob;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.storage.Store;
@@ -65,7 +66,11 @@ record PartitionReader(Store store, NodeId self) {
   Reply tombstones(FindTombstones find) {
     List<DeletedKey> found = new ArrayList<>();
     long bytes = 0;
-    for (Key key : store.tombstonesBefore(find.beforeMillis(), find.limit())) {
+    List<Store.Deleted> old =
+        store.tombstonesBefore(find.after(), find.beforeMillis(), find.limit() + 1);
+    int read = 0;
+    for (; read < Math.min(old.size(), find.limit()); read++) {
+      Key key = old.get(read).key();
       bytes += bytes(key);
       if (bytes > Leaves.MAX_BYTES) break;
       LocalRecord record = store.get(key);
@@ -76,6 +81,7 @@ record PartitionReader(Store store, NodeId self) {
         find.request(),
         self,
         found,
+        read < old.size() && read > 0 ? old.get(read - 1).position() : Blob.EMPTY,
         store.tombstones(),
         store.oldestTombstoneMillis().orElse(Long.MAX_VALUE));
   }

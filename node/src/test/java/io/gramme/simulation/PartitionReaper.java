@@ -3,8 +3,10 @@ package io.gramme.simulation;
 import io.gramme.antientropy.ReapPlan;
 import io.gramme.antientropy.ReapRound;
 import io.gramme.antientropy.ReapRunner;
+import io.gramme.antientropy.ReapSchedule;
 import io.gramme.causality.LocalRecord;
 import io.gramme.merkle.LeafEntry;
+import io.gramme.model.Blob;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
 import io.gramme.vnode.MaintenanceProtocol.DeletedKey;
@@ -27,6 +29,7 @@ final class PartitionReaper implements ReapRunner.Host {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final NodeProcess process;
+  private final ReapSchedule.Page page;
   private final int partition;
   private final Reaper reaper;
   private final ReapRunner runner;
@@ -37,17 +40,19 @@ final class PartitionReaper implements ReapRunner.Host {
 
   private long timerNumber;
 
-  PartitionReaper(NodeProcess process, int partition, Reaper reaper) {
+  PartitionReaper(NodeProcess process, ReapSchedule.Page page, Reaper reaper) {
     this.process = process;
-    this.partition = partition;
+    this.page = page;
+    this.partition = page.partition();
     this.reaper = reaper;
     this.begunMillis = process.cluster().timeline().nowMillis();
     ReapPlan plan = ReapPlan.of(process.cluster().scenario().ring(), partition, node -> true);
-    this.runner = new ReapRunner(this, Reaper.SETTINGS, TIMEOUT, plan, process.reachable());
+    this.runner =
+        new ReapRunner(this, Reaper.SETTINGS, TIMEOUT, plan, page.after(), process.reachable());
   }
 
-  int partition() {
-    return partition;
+  ReapSchedule.Page page() {
+    return page;
   }
 
   /** Passes an input to the runner, unless it has stopped. */
@@ -66,13 +71,16 @@ final class PartitionReaper implements ReapRunner.Host {
   }
 
   @Override
-  public void findTombstones(Duration minAge, int limit) {
+  public void findTombstones(Blob after, Duration minAge, int limit) {
     long before = process.machine().wallMillis() - minAge.toMillis();
-    List<DeletedKey> found = reaper.tombstones(partition, before, limit);
+    List<DeletedKey> old = reaper.tombstones(partition, after, before);
+    List<DeletedKey> found = old.subList(0, Math.min(limit, old.size()));
+    Blob next =
+        old.size() > limit ? Reaper.position(found.get(limit - 1).entry().key()) : Blob.EMPTY;
     for (DeletedKey each : found)
       deleted.put(
           each.entry(), process.replica().record(process.cluster().itemOf(each.entry().key())));
-    Reply reply = new TombstonesFound(0, process.id(), found, found.size(), before);
+    Reply reply = new TombstonesFound(0, process.id(), found, next, found.size(), before);
     process.after(0, () -> tell(it -> it.onReply(reply)));
   }
 
@@ -174,6 +182,11 @@ final class PartitionReaper implements ReapRunner.Host {
         () -> {
           if (current == timerNumber) tell(ReapRunner::onDeadline);
         });
+  }
+
+  @Override
+  public void reportProven(ReapSchedule.Proof proof) {
+    reaper.onProven(page, proof);
   }
 
   @Override

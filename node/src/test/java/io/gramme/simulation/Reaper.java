@@ -8,9 +8,12 @@ import io.gramme.causality.Siblings;
 import io.gramme.config.NodeSettings.TombstoneSettings;
 import io.gramme.merkle.EntryDigest;
 import io.gramme.merkle.LeafEntry;
+import io.gramme.model.Blob;
+import io.gramme.model.Key;
 import io.gramme.vnode.MaintenanceProtocol.DeletedKey;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** The real {@link ReapSchedule} of a process, and its index of tombstones. */
@@ -47,12 +50,18 @@ final class Reaper {
   }
 
   private void tick() {
-    for (int partition : schedule.begin(process.machine().wallMillis())) {
-      PartitionReaper round = new PartitionReaper(process, partition, this);
-      rounds.add(round);
-      round.tell(ReapRunner::begin);
-    }
+    schedule.onTick(process.machine().wallMillis()).forEach(this::start);
     process.after(ReapSchedule.TICK.toMillis(), this::tick);
+  }
+
+  private void start(ReapSchedule.Page page) {
+    PartitionReaper round = new PartitionReaper(process, page, this);
+    rounds.add(round);
+    round.tell(ReapRunner::begin);
+  }
+
+  void onProven(ReapSchedule.Page page, ReapSchedule.Proof proof) {
+    schedule.onProven(page, proof, process.machine().wallMillis()).forEach(this::start);
   }
 
   void onEnded(int partition, ReapRound.Ending ending, int reapedCount) {
@@ -61,7 +70,7 @@ final class Reaper {
   }
 
   void onStopped(PartitionReaper round) {
-    schedule.onStopped(round.partition());
+    schedule.onStopped(round.page());
     rounds.remove(round);
   }
 
@@ -70,17 +79,22 @@ final class Reaper {
       round.tell(runner -> runner.onReachable(process.reachable()));
   }
 
-  /** The deleted keys whose versions are all earlier than a time. */
-  List<DeletedKey> tombstones(int partition, long beforeMillis, int limit) {
+  /** The deleted keys after a position whose versions are all earlier than a time. */
+  List<DeletedKey> tombstones(int partition, Blob after, long beforeMillis) {
     List<DeletedKey> found = new ArrayList<>();
     for (Item item : process.cluster().scenario().items()) {
-      if (item.partition() != partition || found.size() >= limit) continue;
+      if (item.partition() != partition || position(item.key()).compareTo(after) <= 0) continue;
       LocalRecord record = process.replica().record(item);
       boolean isOld = record.siblings().latestTime().millis() < beforeMillis;
       if (isOld && isDeleted(record.siblings()))
         found.add(new DeletedKey(entry(item, record), record.policy().replicas()));
     }
+    found.sort(Comparator.comparing(each -> position(each.entry().key())));
     return found;
+  }
+
+  static Blob position(Key key) {
+    return Blob.utf8(key.path());
   }
 
   private boolean isDeleted(Siblings siblings) {

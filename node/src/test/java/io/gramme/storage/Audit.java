@@ -129,7 +129,12 @@ final class Audit {
 
   private void checkTombstones(Store store) {
     assertThat(store.tombstones()).isEqualTo(tombstones.size());
-    List<Key> all = store.tombstonesBefore(Long.MAX_VALUE, Integer.MAX_VALUE);
+    List<Key> all = new ArrayList<>();
+    List<Store.Deleted> page = store.tombstonesBefore(Blob.EMPTY, Long.MAX_VALUE, 2);
+    while (!page.isEmpty()) {
+      page.forEach(each -> all.add(each.key()));
+      page = store.tombstonesBefore(page.get(page.size() - 1).position(), Long.MAX_VALUE, 2);
+    }
     assertThat(all)
         .containsExactlyInAnyOrderElementsOf(tombstones.stream().map(TimeIndexKey::key).toList());
     assertThat(store.expiringBefore(Long.MAX_VALUE, Integer.MAX_VALUE))

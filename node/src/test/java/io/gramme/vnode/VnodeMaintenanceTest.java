@@ -280,7 +280,7 @@ class VnodeMaintenanceTest extends VnodeFixture {
   }
 
   private FindTombstones tombstones(long beforeMillis) {
-    return new FindTombstones(1, 7, beforeMillis, 10, NOW, replies.getRef());
+    return new FindTombstones(1, 7, Blob.EMPTY, beforeMillis, 10, NOW, replies.getRef());
   }
 
   private ScrubEntries scrub() {

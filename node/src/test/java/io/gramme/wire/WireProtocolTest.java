@@ -163,7 +163,7 @@ class WireProtocolTest {
       List.of(
           new VersionCreated(1, ANN, TWO),
           new VnodeProtocol.LaterVersionFound(1, ANN, new HybridTime(7)),
-          new TombstonesFound(1, ANN, List.of(), 0, Long.MAX_VALUE),
+          new TombstonesFound(1, ANN, List.of(), Blob.EMPTY, 0, Long.MAX_VALUE),
           new EntriesScrubbed(1, ANN, Blob.EMPTY, 0),
           new Expired(1, ANN, 2, true),
           new RecordsCleanedUp(1, ANN, 1));
