@@ -125,17 +125,26 @@ final class KeyHistory {
     Events returned =
         coveredBy(written.siblings()).and(known(written.siblings(), written.context().seen()));
     for (int copy : requests.copiesOf(Events.NONE.and(request.number()), returned).toArray()) {
-      if (disksWith(copy, durability) < count || disksWith(copy, Durability.SYNC) < syncedCount)
-        continue;
+      if (!isStored(copy, durability, count, syncedCount)) continue;
       if (held.contains(copy)) acknowledged = acknowledged.and(copy);
       return;
     }
     // With last-write-wins, two deletes with the same time are one version.
     boolean isSameDelete =
         !item.settings().keepsSiblings() && request.isDelete() && written.siblings().isDeleted();
-    if (!isSameDelete || requests.isApplied(request))
-      throw broken(
-          "I1: " + request + " is acknowledged before " + count + " disks have it, " + durability);
+    if (isSameDelete && !requests.isApplied(request)) return;
+    // A late copy can create a tombstone of its own after another copy has found an equal one.
+    if (isSameDelete && requests.hasCopyAt(request, written.siblings().latestTime())) {
+      for (int equal : numbersOf(written.siblings()).toArray())
+        if (isStored(equal, durability, count, syncedCount)) return;
+    }
+    throw broken(
+        "I1: " + request + " is acknowledged before " + count + " disks have it, " + durability);
+  }
+
+  private boolean isStored(int number, Durability durability, int count, int syncedCount) {
+    return disksWith(number, durability) >= count
+        && disksWith(number, Durability.SYNC) >= syncedCount;
   }
 
   private long disksWith(int number, Durability durability) {

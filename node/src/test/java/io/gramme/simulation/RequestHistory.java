@@ -1,6 +1,7 @@
 package io.gramme.simulation;
 
 import io.gramme.causality.Events;
+import io.gramme.causality.HybridTime;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.model.Payload;
@@ -87,6 +88,12 @@ final class RequestHistory {
     for (int number : versions.toArray())
       if (numbers.contains(ofVersion(number).number())) all = all.and(number);
     return all;
+  }
+
+  /** Whether the request has created a version with this time. */
+  boolean hasCopyAt(ClientRequest request, HybridTime time) {
+    return copies.stream()
+        .anyMatch(it -> it.request() == request && it.version().time().equals(time));
   }
 
   /** The request that has created the version with this number. */
