@@ -133,7 +133,7 @@ public final class Compactions {
         space.compactionRoom() > engine.headroom().minBytes()
             && engine.compact(keys.from().bytes(), keys.to().bytes(), this::hasRoom);
     if (isComplete) onCompacted(keys);
-    else onFailure("the disk has too little room, or a backup or many writes came first");
+    else onFailure("the disk has too little room, or a backup has interrupted the step");
     return isComplete;
   }
 

@@ -28,7 +28,7 @@ class CompactionTest {
 
   /**
    * Each start of LevelDB turns the log into a table of level 0. The newer one sorts first, and is
-   * larger than the library compacts at once.
+   * larger than the library compacts at once in other levels.
    */
   @ParameterizedTest
   @EnumSource(names = {"LEVELDB_JNI", "LEVELDB_JAVA", "ROCKSDB"})
