@@ -158,13 +158,13 @@ public final class Compactions {
     }
   }
 
-  /** The other jobs go first: they may free the room that this one needs. */
+  /** A later plan contains the job again. The others may free the room that it needs. */
   private void onFailure(String reason) {
     if (!isFailing)
       LOG.warn("Cannot compact deleted entries now. The node tries again: {}", reason);
     isFailing = true;
     pausesLeft = PAUSES_AFTER_FAILURE;
-    if (!jobs.isEmpty()) jobs.addLast(jobs.removeFirst());
+    jobs.pollFirst();
   }
 
   private <T> Optional<T> attempt(Supplier<T> work) {
