@@ -2,17 +2,20 @@ package io.gramme.storage;
 
 import static io.gramme.storage.Cart.holding;
 import static io.gramme.storage.Cart.key;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.causality.LocalRecord;
 import io.gramme.model.Durability;
-import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.EngineKind;
-import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.journal.ControlJournal;
+import io.gramme.storage.journal.JournalDatabase;
+import io.gramme.storage.journal.JournalRoom;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -21,9 +24,14 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
+import org.iq80.leveldb.DB;
+import org.iq80.leveldb.Options;
+import org.iq80.leveldb.WriteOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,8 +46,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("cluster")
 class FullDiskTest {
 
-  private static final int DISK_MEBIBYTES = 48;
+  private static final int DISK_MEBIBYTES = 96;
   private static final int ROUNDS = 3;
+  private static final byte[] EVENT = new byte[20];
   private static final String VALUE = "x".repeat(20_000);
   private static final String MOUNT =
       "mount -t tmpfs -o size=" + DISK_MEBIBYTES + "m gramme \"$0\" && exec \"$@\"";
@@ -106,25 +115,48 @@ class FullDiskTest {
     try (DataDirectory directory = open(disk, engine)) {
       for (int round = 0; round < ROUNDS; round++) fillAndClear(directory, disk, acknowledged);
     }
-    writeJournal(disk.resolve("data"));
+    Path data = disk.resolve("data");
+    try (DB journal = openJournal(data)) {
+      // Larger than the reserved space of the data directory.
+      journal.put(EVENT, randomBytes(3 << 20), new WriteOptions());
+      fill(disk.resolve("filler"));
+      assertThatThrownBy(() -> journal.put(EVENT, new byte[1 << 20], new WriteOptions()))
+          .hasMessageContaining("No space left");
+    }
     fill(disk.resolve("filler"));
+    if (engine == EngineChoice.LEVELDB_JNI) refusesStartWithoutRoomForItsLog(disk);
     try (DataDirectory directory = open(disk, engine)) {
       assertThat(directory.damageSetAside()).isFalse();
-      assertThat(new ControlJournal(disk.resolve("data"), directory).isWhole()).isTrue();
-      check(directory, acknowledged);
-      Files.delete(disk.resolve("filler"));
+      assertThat(new ControlJournal(data, directory).isWhole()).isTrue();
+      try (DB journal = openJournal(data)) {
+        assertThat(journal.get(EVENT)).isEqualTo(randomBytes(3 << 20));
+        check(directory, acknowledged);
+        Files.delete(disk.resolve("filler"));
+        journal.put(EVENT, new byte[1 << 20], new WriteOptions());
+      }
       awaitStored(directory, acknowledged);
       Audit.check(directory, 1);
     }
     System.exit(0);
   }
 
-  /** The journal is larger than the reserved space of a start. */
-  private static void writeJournal(Path data) {
-    Path journal = data.resolve("journal");
-    try (Engine engine = EngineKind.LEVELDB_JNI.open(journal, EngineContract.SMALL)) {
-      engine.write(List.of(new EntryChange.Put(new byte[20], new byte[3 << 20])), true);
-    }
+  /** The library would end the process. */
+  private static void refusesStartWithoutRoomForItsLog(Path disk) {
+    Path folder = disk.resolve("data").resolve("db");
+    assertThatThrownBy(() -> EngineKind.LEVELDB_JNI.open(folder, EngineContract.SMALL))
+        .hasMessageContaining("No space left to open");
+  }
+
+  private static DB openJournal(Path data) throws IOException {
+    assertThat(EngineKind.LEVELDB_JNI.runsHere(data)).isTrue();
+    JournalRoom room = JournalRoom.of(data.resolve("journal"));
+    return JournalDatabase.open(EngineKind.LEVELDB_JNI.factory(), new Options(), room);
+  }
+
+  private static byte[] randomBytes(int count) {
+    byte[] bytes = new byte[count];
+    new SplittableRandom(count).nextBytes(bytes);
+    return bytes;
   }
 
   private static void fillAndClear(
@@ -133,6 +165,8 @@ class FullDiskTest {
     for (int i = 0; i < 50; i++)
       assertThat(put(directory, acknowledged, i)).isEqualTo(Answer.STORED);
     Path filler = disk.resolve("filler");
+    // LevelDB ends the process if the disk becomes full during one of its compactions.
+    if (directory.engineKind() == EngineKind.LEVELDB_JNI) awaitIdle(disk.resolve("data/db"));
     fill(filler);
     String answer = Answer.STORED;
     for (int i = 0; answer.equals(Answer.STORED); i = (i + 1) % 100)
@@ -144,6 +178,18 @@ class FullDiskTest {
     check(directory, acknowledged);
   }
 
+  private static void awaitIdle(Path folder) {
+    AtomicReference<List<Path>> before = new AtomicReference<>();
+    Awaitility.await()
+        .during(1, TimeUnit.SECONDS)
+        .atMost(30, TimeUnit.SECONDS)
+        .until(
+            () -> {
+              List<Path> now = Scratch.files(folder, ".*");
+              return now.equals(before.getAndSet(now));
+            });
+  }
+
   private static void awaitStored(DataDirectory directory, Map<Integer, LocalRecord> acknowledged) {
     Awaitility.await()
         .atMost(30, TimeUnit.SECONDS)
@@ -151,7 +197,7 @@ class FullDiskTest {
   }
 
   private static void fill(Path filler) throws IOException {
-    try (OutputStream out = Files.newOutputStream(filler)) {
+    try (OutputStream out = Files.newOutputStream(filler, CREATE, APPEND)) {
       byte[] page = new byte[4096];
       while (true) out.write(page);
     } catch (IOException full) {

@@ -65,7 +65,7 @@ final class LevelCompaction {
   }
 
   /** Performs a write. Every write must pass through this method, because of {@link #span}. */
-  synchronized void admit(List<EntryChange> changes, Write write) throws IOException {
+  synchronized void admit(Write write) throws IOException {
     write.run();
   }
 

@@ -2,25 +2,28 @@ package io.gramme.storage.engine;
 
 import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.iq80.leveldb.CompressionType;
+import java.util.regex.Pattern;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.DBIterator;
-import org.iq80.leveldb.Options;
 import org.iq80.leveldb.Range;
 import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An engine on LevelDB, native or Java.
@@ -29,34 +32,41 @@ import org.iq80.leveldb.WriteOptions;
  * its database. Every call therefore takes the read lock, and {@link #close} takes the write lock.
  * Iterators do not leave {@link #scan}, and an active scan ends early when another thread closes
  * the engine.
+ *
+ * <p>After a failed write, LevelDB either rejects all writes, or appends them to a half-written
+ * record, where no start can read them. The engine therefore reopens the database before it writes
+ * again. Reads fail only while the database does not open.
  */
 public final class LevelEngine implements Engine {
 
   private static final int ATTEMPTS = 5;
 
-  /**
-   * A read checks and searches one block per table that may contain the key, so blocks are small.
-   * Most contain one record or a few.
-   */
-  private static final int BLOCK_BYTES = 1024;
+  private static final Logger LOG = LoggerFactory.getLogger(LevelEngine.class);
+  private static final long REOPEN_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long REOPEN_WAIT_MILLIS = 200;
+
+  /** The native LevelDB reports a short table or a damaged footer as an invalid argument. */
+  private static final Pattern NATIVE_DAMAGE =
+      Pattern.compile("Corruption|an sstable|\\.sst: (Invalid argument|No such file)");
 
   /** All native databases of a process share one compaction thread. */
   private static final ReentrantLock FILES_LOCK = new ReentrantLock(true);
 
-  private final EngineKind kind;
+  private final LevelFolder folder;
   private final Path directory;
-  private final DB database;
-  private final LevelCompaction compaction;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+  private DB database;
+  private LevelCompaction compaction;
+  private boolean isOpen;
+  private boolean isClosed;
+  private volatile boolean hasFailedWrite;
+  private volatile long reopenAtNanos = System.nanoTime();
   private volatile boolean closing;
-  private boolean closed;
 
-  private LevelEngine(EngineKind kind, Path directory, DB database, StorageSettings settings) {
-    this.kind = kind;
-    this.directory = directory;
-    this.database = database;
-    this.compaction =
-        new LevelCompaction(database, directory, settings.memory().writeBufferBytes());
+  private LevelEngine(LevelFolder folder) {
+    this.folder = folder;
+    this.directory = folder.path();
+    openDatabase();
   }
 
   /**
@@ -66,23 +76,18 @@ public final class LevelEngine implements Engine {
    * @throws StorageFailedException if the directory cannot be read, written or locked
    */
   public static LevelEngine open(EngineKind kind, Path directory, StorageSettings settings) {
-    Options options =
-        new Options()
-            .createIfMissing(true)
-            .paranoidChecks(true)
-            .verifyChecksums(true)
-            .compressionType(CompressionType.NONE)
-            .blockSize(BLOCK_BYTES)
-            .cacheSize(settings.memory().cacheBytes())
-            .writeBufferSize(settings.memory().writeBufferBytes());
+    return new LevelEngine(new LevelFolder(kind, directory, settings.memory()));
+  }
+
+  private void openDatabase() {
+    folder.requireRoomToOpen();
     try {
-      CompactionThread.Opening opening = () -> kind.factory().open(directory.toFile(), options);
-      boolean isNative = kind == EngineKind.LEVELDB_JNI;
-      return new LevelEngine(
-          kind, directory, isNative ? CompactionThread.open(opening) : opening.open(), settings);
+      database = folder.open();
     } catch (IOException | RuntimeException e) {
-      throw refusal(kind, directory, e);
+      throw refusal(folder.kind(), directory, e);
     }
+    compaction = new LevelCompaction(database, directory, folder.writeBufferBytes());
+    isOpen = true;
   }
 
   @Override
@@ -108,16 +113,70 @@ public final class LevelEngine implements Engine {
 
   @Override
   public void write(List<EntryChange> changes, boolean sync) {
+    if (hasFailedWrite) reopen();
+    try {
+      writeOnce(changes, sync);
+    } catch (StorageFailedException failure) {
+      // The log may contain the write. Reads then return it from now on, and not from later.
+      try {
+        if (hasFailedWrite) reopen();
+      } catch (StorageFailedException e) {
+        failure.addSuppressed(e);
+      }
+      throw failure;
+    }
+  }
+
+  private void writeOnce(List<EntryChange> changes, boolean sync) {
     lock.readLock().lock();
     try {
       requireOpen();
+      folder.requireRoomToWrite(changes);
       try {
-        compaction.admit(changes, () -> writeBatch(changes, sync));
+        compaction.admit(() -> writeBatch(changes, sync));
       } catch (IOException | RuntimeException e) {
-        throw writeFailure(e);
+        RuntimeException failure = writeFailure(e);
+        if (failure instanceof StorageFailedException) hasFailedWrite = true;
+        throw failure;
       }
     } finally {
       lock.readLock().unlock();
+    }
+  }
+
+  /** A database that cannot open again stays open, for reads. */
+  private void reopen() {
+    if (closing) throw new StorageClosedException(directory.toString());
+    folder.requireRoomToWrite(List.of());
+    if (System.nanoTime() - reopenAtNanos < 0 || !Files.isWritable(directory) || !isLockedAlone())
+      throw new StorageFailedException(
+          directory + " accepts no writes until it has reopened after a failed one");
+    try {
+      if (isClosed || !hasFailedWrite) return;
+      closeDatabase();
+      Optional<FolderInspection.Damage> damage =
+          new FolderInspection(directory, folder.kind(), false, false).damage();
+      if (damage.isPresent())
+        throw new StoreDamagedException(directory + ": " + damage.get().what());
+      openDatabase();
+      hasFailedWrite = false;
+      LOG.info("Reopened {} after a failed write", directory);
+    } catch (IOException e) {
+      throw new StorageFailedException("reopening " + directory + ": " + e, e);
+    } finally {
+      reopenAtNanos = System.nanoTime() + REOPEN_EVERY_NANOS;
+      lock.writeLock().unlock();
+    }
+  }
+
+  /** Reads wait behind this call, and a scan can last long. So the wait is short, and rare. */
+  private boolean isLockedAlone() {
+    reopenAtNanos = System.nanoTime() + REOPEN_EVERY_NANOS;
+    try {
+      return lock.writeLock().tryLock(REOPEN_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
     }
   }
 
@@ -271,9 +330,8 @@ public final class LevelEngine implements Engine {
     closing = true;
     lock.writeLock().lock();
     try {
-      if (closed) return;
-      closed = true;
-      database.close();
+      isClosed = true;
+      closeDatabase();
     } catch (IOException | RuntimeException e) {
       throw new StorageFailedException("closing " + directory + ": " + e.getMessage(), e);
     } finally {
@@ -281,8 +339,16 @@ public final class LevelEngine implements Engine {
     }
   }
 
+  private void closeDatabase() throws IOException {
+    if (!isOpen) return;
+    isOpen = false;
+    database.close();
+  }
+
   private void requireOpen() {
-    if (closed) throw new StorageClosedException(directory.toString());
+    if (isClosed) throw new StorageClosedException(directory.toString());
+    if (!isOpen)
+      throw new StorageFailedException(directory + " has not reopened after a failed write");
   }
 
   private <T> T reading(byte[] key, Supplier<T> read) {
@@ -290,7 +356,8 @@ public final class LevelEngine implements Engine {
       return read.get();
     } catch (RuntimeException e) {
       String what = directory + " near key " + HexFormat.of().formatHex(key);
-      if (isDamage(kind, e)) throw new StoreDamagedException(what + ": " + e.getMessage(), e);
+      if (isDamage(folder.kind(), e))
+        throw new StoreDamagedException(what + ": " + e.getMessage(), e);
       StorageFailedException failure =
           new StorageFailedException("reading " + what + ": " + e.getMessage(), e);
       if (String.valueOf(e.getMessage()).contains("Could not open table"))
@@ -318,7 +385,7 @@ public final class LevelEngine implements Engine {
   /** The native LevelDB rejects all writes after it has found damage during a compaction. */
   private RuntimeException writeFailure(Exception e) {
     String what = "writing to " + directory + ": " + e.getMessage();
-    return what.contains("Corruption")
+    return NATIVE_DAMAGE.matcher(what).find()
         ? new StoreDamagedException(what, e)
         : new StorageFailedException(what, e);
   }
@@ -336,7 +403,7 @@ public final class LevelEngine implements Engine {
    */
   private static boolean isDamage(EngineKind kind, Exception e) {
     String message = String.valueOf(e.getMessage());
-    if (message.contains("Corruption") || message.contains("No such file")) return true;
+    if (NATIVE_DAMAGE.matcher(message).find() || message.contains("No such file")) return true;
     return kind == EngineKind.LEVELDB_JAVA
         && e instanceof RuntimeException
         && !(e.getCause() instanceof IOException);

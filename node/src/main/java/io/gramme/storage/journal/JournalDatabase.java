@@ -106,8 +106,8 @@ public final class JournalDatabase implements DB {
   }
 
   /**
-   * Does nothing; automatic compactions remove deleted events. The Java port has no such method.
-   * The native library may move a newer table below an older one, so that old values return.
+   * Does nothing; automatic compactions remove deleted events. The Java port has no such method,
+   * and the native library writes for so long that another program can fill the disk meanwhile.
    */
   @Override
   public void compactRange(byte[] from, byte[] to) {}
