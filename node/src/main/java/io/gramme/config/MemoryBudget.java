@@ -63,6 +63,7 @@ public record MemoryBudget(
   private static final int WRITE_BUFFER_PART = 7;
 
   private static final long MIN_WRITE_BUFFER_BYTES = 4 * MEBIBYTE;
+  private static final long SMALL_WRITE_BUFFER_BYTES = 16 * MEBIBYTE;
   private static final long MAX_WRITE_BUFFER_BYTES = 64 * MEBIBYTE;
 
   private static final int MIN_THREADS = 2;
@@ -112,11 +113,11 @@ public record MemoryBudget(
     return isStated() ? statedBytes.getAsLong() : limits.memoryBytes();
   }
 
-  /** The largest heap that leaves room for the engine's stated sizes, or for its smallest ones. */
+  /** The largest heap that leaves room for the engine's stated sizes, or for small ones. */
   public long largestHeapBytes() {
     long engine =
         engineBytes(
-            cacheBytes.orElse(MIN_CACHE_BYTES), writeBufferBytes.orElse(MIN_WRITE_BUFFER_BYTES));
+            cacheBytes.orElse(MIN_CACHE_BYTES), writeBufferBytes.orElse(SMALL_WRITE_BUFFER_BYTES));
     long room = Math.max(0, usableBytes() - jvmBytes(0) - engine);
     return room / (COLLECTOR_PART + 1) * COLLECTOR_PART;
   }
