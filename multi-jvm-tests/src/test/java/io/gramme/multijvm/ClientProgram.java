@@ -27,7 +27,10 @@ import java.util.concurrent.locks.LockSupport;
 final class ClientProgram implements AutoCloseable {
 
   private static final int THREADS = 2;
-  private static final int ROUNDS_PER_KEY = 50;
+
+  /** A key with siblings recognizes the repeats of its last 32 writes, and rejects earlier ones. */
+  private static final int ROUNDS_PER_KEY = 30;
+
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final String name;
