@@ -25,6 +25,7 @@ import io.gramme.ringstate.RingProtocol;
 import io.gramme.ringstate.RingState;
 import io.gramme.service.NodeView;
 import io.gramme.stats.NodeStats;
+import io.gramme.storage.DamageRestarts;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.journal.PartialMark;
 import io.gramme.transfer.Transfers;
@@ -32,6 +33,7 @@ import io.gramme.vnode.Fences;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -184,6 +186,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     transfers =
         startBlocking(
             actors.transfers(vnodes, antiEntropy.unsafeUpcast(), ring, admission), Transfers.PATH);
+    startBlocking(DamageWatch.create(damageWatch(dependencies)), "damage-watch");
     dependencies
         .started()
         .complete(
@@ -196,6 +199,15 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 ring,
                 transfers,
                 catalogs));
+  }
+
+  private static DamageWatch.Dependencies damageWatch(Dependencies node) {
+    return new DamageWatch.Dependencies(
+        node.directory().nodeId(),
+        List.of(node.directory().tables(), node.hints().tables()),
+        new DamageRestarts(node.settings().dataDirectory()),
+        node.view(),
+        node.restart());
   }
 
   @Override

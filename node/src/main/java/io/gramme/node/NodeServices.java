@@ -133,6 +133,7 @@ public final class NodeServices {
                 view,
                 node.stats(),
                 directory,
+                node.hints(),
                 backups,
                 settings.storage().safeguards().minFreeBytes(),
                 installation));

@@ -32,6 +32,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
     addClock(found, report.part("figures"));
     addHints(found, report.part("hints"));
     addUnverified(found, report.part("unverified"));
+    addDamagedTable(found, report.number("damaged_table_since_millis"));
     addDamage(found, report.number("damage_millis"));
     addBackup(found, report.part("backup"));
     return found;
@@ -191,6 +192,22 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
             cluster.commandLine().command("members")));
   }
 
+  private void addDamagedTable(List<Problem> found, long sinceMillis) {
+    if (sinceMillis == 0) return;
+    found.add(
+        problem(
+            Severity.CRITICAL,
+            "table_damaged",
+            sinceMillis,
+            member.id() + " has a damaged table on its disk.",
+            "It cannot read some keys, and may reject all writes, until a start sets the table aside.",
+            "It restarts by itself while another member is up, at most three times a day. If it does"
+                + " not, check the disk on "
+                + member.host()
+                + " and restart the node. Show the members:",
+            cluster.commandLine().command("members")));
+  }
+
   private void addDamage(List<Problem> found, long atMillis) {
     if (atMillis == 0 || cluster.nowMillis() - atMillis > DAMAGE_MILLIS) return;
     found.add(
@@ -199,7 +216,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
             "data_damaged",
             atMillis,
             member.id() + " found damaged data on its disk.",
-            "Clients are not affected: the other replicas restore the data automatically.",
+            "The other replicas restore the data automatically. Keys with one replica may be lost.",
             "Check the disk on "
                 + member.host()
                 + ". If it is faulty, replace the node. Show the repair:",

@@ -36,6 +36,7 @@ public final class NodeReport {
 
   private static final long MINUTE_SECONDS = 60;
   private static final String NOT_READY = "not ready";
+  private static final String DAMAGED_TABLE = "damaged_table";
   private static final String UNVERIFIED = "unverified";
   private static final String FAILING = "failing ";
   private static final String UNREACHABLE = "unreachable ";
@@ -59,6 +60,7 @@ public final class NodeReport {
   /**
    * The components that the report describes.
    *
+   * @param hints the directory of the hint store
    * @param minFreeBytes the free disk space below which the node rejects writes
    * @param installation how an operator starts this node
    */
@@ -67,6 +69,7 @@ public final class NodeReport {
       NodeView view,
       NodeStats stats,
       DataDirectory directory,
+      DataDirectory hints,
       Backups backups,
       long minFreeBytes,
       Installation installation) {}
@@ -81,7 +84,7 @@ public final class NodeReport {
   public NodeReport(Sources sources) {
     this.sources = sources;
     this.startedMillis = sources.view().nowMillis();
-    if (sources.directory().damageSetAside()) damageMillis = startedMillis;
+    if (sources.directory().damageSetAside() || sources.hints().damageSetAside()) damageMillis = startedMillis;
   }
 
   /** Updates the times at which conditions began. Call it about once a second. */
@@ -94,6 +97,8 @@ public final class NodeReport {
       if (!each.lastError().isEmpty()) current.add(FAILING + each.partition());
     for (Peers.Peer peer : sources.view().peers().byId().values())
       if (!peer.isReachable()) current.add(UNREACHABLE + peer.id());
+    if (sources.directory().tables().hasFoundDamage() || sources.hints().tables().hasFoundDamage())
+      current.add(DAMAGED_TABLE);
     conditions = conditions.next(current, now);
     long damage = DAMAGE.stream().mapToLong(sources.stats()::total).sum();
     damage += sources.directory().writer().stats().totals().lostBuffered();
@@ -186,6 +191,7 @@ public final class NodeReport {
             "since_millis",
             conditions.since(UNVERIFIED)));
     tree.put("damage_millis", damageMillis);
+    tree.put("damaged_table_since_millis", conditions.since(DAMAGED_TABLE));
     tree.put("installation", sources.installation().tree());
     tree.put("history", history());
     return Collections.unmodifiableSortedMap(tree);

@@ -4,6 +4,7 @@ import io.gramme.storage.engine.DamagedFolder;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineKind;
+import io.gramme.storage.engine.EngineMarker;
 import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.engine.FolderInspection.Damage;
 import io.gramme.storage.engine.LevelTables;
@@ -12,7 +13,6 @@ import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.engine.Table;
 import io.gramme.storage.engine.Tables;
-import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.OwnerOnly;
 import io.gramme.storage.files.StorageFailedException;
@@ -80,7 +80,6 @@ public record Database(Path folder, StorageSettings settings) {
   record Opened(Engine engine, EngineKind kind, boolean damaged) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
-  private static final String MARKER = "engine";
 
   /** The indexes that a start after a clean stop reads: those of about 1 GiB of LevelDB. */
   private static final int INDEXES_AT_CLEAN_START = 512;
@@ -98,7 +97,7 @@ public record Database(Path folder, StorageSettings settings) {
   Opened open(Past past, int startCount, DamageListener listener) {
     try {
       new DamagedFolder(folder).finish();
-      Optional<EngineKind> recorded = recordedKind();
+      Optional<EngineKind> recorded = new EngineMarker(folder).read();
       EngineKind kind = settings.engine().resolve(folder, recorded, this::runsHere);
       if (recorded.isEmpty()) {
         boolean gone = past != Past.NEW && kind.isLasting();
@@ -186,20 +185,7 @@ public record Database(Path folder, StorageSettings settings) {
       Map<Table, String> damaged = new LinkedHashMap<>();
       for (Table table : live) tables.damage(table).ifPresent(what -> damaged.put(table, what));
       if (!damaged.isEmpty()) removeTables(damaged, live);
-      Engine engine = kind.open(folder, settings);
-      try {
-        readBlobs(engine);
-        return engine;
-      } catch (IOException | RuntimeException e) {
-        engine.close();
-        throw e;
-      }
-    }
-
-    /** RocksDB verifies a blob file only when it reads its values. */
-    private void readBlobs(Engine engine) throws IOException {
-      if (new DurableFolder(folder).files(FolderInspection.BLOBS).isEmpty()) return;
-      engine.scan(new byte[] {0}, new byte[] {(byte) 0xFF}, (key, value) -> true);
+      return kind.open(folder, settings);
     }
 
     private void removeTables(Map<Table, String> damaged, List<Table> live) throws IOException {
@@ -265,25 +251,10 @@ public record Database(Path folder, StorageSettings settings) {
       throw new DirectoryRefusedException(
           folder
               + " holds a database but no file '"
-              + MARKER
+              + EngineMarker.NAME
               + "', which names its engine. Restore that file, or move the folder away.");
-    new DurableFile(folder.resolve(MARKER)).replace(kind.name() + "\n");
+    new EngineMarker(folder).write(kind);
     new DurableFolder(folder.toAbsolutePath().getParent()).sync();
     return kind.open(folder, settings);
-  }
-
-  private Optional<EngineKind> recordedKind() throws IOException {
-    DurableFile marker = new DurableFile(folder.resolve(MARKER));
-    if (!marker.exists()) return Optional.empty();
-    String name = marker.text().strip();
-    for (EngineKind kind : EngineKind.values()) {
-      if (kind.name().equals(name)) return Optional.of(kind);
-    }
-    throw new DirectoryRefusedException(
-        folder
-            + " was created by the engine '"
-            + name
-            + "', which this version does not support. Use the version that created it, or an empty"
-            + " data directory, which the peers of the node fill.");
   }
 }

@@ -22,7 +22,7 @@ final class Successor {
 
   /** The files to which an engine never writes after its start. */
   private static final String LINKED =
-      String.join("|", FolderInspection.TABLES, FolderInspection.BLOBS, FolderInspection.LOGS);
+      FolderInspection.TABLES + "|" + FolderInspection.LOGS;
 
   private final DamagedFolder damaged;
   private final Path path;

@@ -221,9 +221,22 @@ class FindingsTest {
         Severity.WARNING,
         "data_damaged",
         "cat found damaged data on its disk.",
-        "Clients are not affected: the other replicas restore the data automatically.",
+        "The other replicas restore the data automatically. Keys with one replica may be lost.",
         "Check the disk on cat.example. If it is faulty, replace the node. Show the repair:",
         "scripts/gramme anti-entropy");
+  }
+
+  @Test
+  void describesDamagedTable() {
+    expect(
+        reported("damaged_table_since_millis", NOW - 60_000),
+        Severity.CRITICAL,
+        "table_damaged",
+        "cat has a damaged table on its disk.",
+        "It cannot read some keys, and may reject all writes, until a start sets the table aside.",
+        "It restarts by itself while another member is up, at most three times a day. If it does"
+            + " not, check the disk on cat.example and restart the node. Show the members:",
+        "scripts/gramme members");
   }
 
   @Test

@@ -150,7 +150,7 @@ class DamagedTableTest {
   @Test
   void startsEmptyWhenRocksDbHasDamagedTableInLevelZero() throws Exception {
     LayeredDatabase database = copyOf(EngineKind.ROCKSDB);
-    flushInto(database, false);
+    flushLog(database);
     Table newest = database.tablesOf(KEYS - 1).get(0);
     assertThat(newest.level()).isZero();
     int tables = database.tables().size();
@@ -160,21 +160,12 @@ class DamagedTableTest {
     assertThat(Scratch.files(aside, ".*\\.sst")).hasSize(tables);
   }
 
-  @Test
-  void startsEmptyWhenBlobFileIsDamaged() throws Exception {
-    LayeredDatabase database = copyOf(EngineKind.ROCKSDB);
-    flushInto(database, true);
-    TableDamage.FLIPPED_DATA.applyTo(Scratch.newest(database.folder(), ".*\\.blob"));
-
-    assertThat(lostAfterRestart(database)).contains(KEYS - 1);
-  }
-
   /** Covers the index, the filter, the properties and the footer. */
   @Tag("long")
   @ParameterizedTest
   @MethodSource("engines")
   void keepsUndamagedTablesWhenAnyByteNearEndOfTableIsFlipped(EngineKind kind) throws IOException {
-    for (int fromEnd = 1; fromEnd < 2_000; fromEnd += fromEnd < 60 ? 3 : 61) {
+    for (int fromEnd = 1; fromEnd < 2_000; fromEnd += fromEnd < 54 ? 1 : 97) {
       LayeredDatabase database =
           new LayeredDatabase(kind, scratch.copyOf(FOLDERS.get(kind), "db" + fromEnd));
       Table table = database.tablesOf(CHANGED).get(0);
@@ -187,8 +178,8 @@ class DamagedTableTest {
     return new LayeredDatabase(kind, scratch.copyOf(FOLDERS.get(kind), "db"));
   }
 
-  private static void flushInto(LayeredDatabase database, boolean blobs) throws RocksDBException {
-    try (Options options = new Options().setDisableAutoCompactions(true).setEnableBlobFiles(blobs);
+  private static void flushLog(LayeredDatabase database) throws RocksDBException {
+    try (Options options = new Options().setDisableAutoCompactions(true);
         RocksDB rocks = RocksDB.open(options, database.folder().toString());
         FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
       rocks.flush(flush);

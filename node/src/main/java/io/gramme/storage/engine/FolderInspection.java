@@ -27,7 +27,6 @@ public record FolderInspection(
 
   public static final String LOGS = "\\d+\\.log";
   public static final String TABLES = "\\d+\\.(sst|ldb)";
-  public static final String BLOBS = "\\d+\\.blob";
   public static final String MANIFESTS = "MANIFEST-\\d+";
 
   private static final Logger LOG = LoggerFactory.getLogger(FolderInspection.class);
