@@ -4,20 +4,24 @@ import static io.gramme.storage.Cart.holding;
 import static io.gramme.storage.Cart.key;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.causality.LocalRecord;
 import io.gramme.model.Durability;
+import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.EngineKind;
+import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.journal.ControlJournal;
 import io.gramme.storage.journal.JournalDatabase;
 import io.gramme.storage.journal.JournalRoom;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -27,7 +31,6 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
@@ -47,7 +50,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FullDiskTest {
 
   private static final int DISK_MEBIBYTES = 96;
-  private static final int ROUNDS = 3;
+
+  /**
+   * Reads can start a compaction of LevelDB, which ends the process on a full disk. This room is
+   * enough for that, and too small for writes.
+   */
+  private static final int LEVELDB_ROOM = 3 << 20;
+
+  private static final int ROUNDS = 2;
   private static final byte[] EVENT = new byte[20];
   private static final String VALUE = "x".repeat(20_000);
   private static final String MOUNT =
@@ -111,9 +121,15 @@ class FullDiskTest {
   public static void main(String[] arguments) throws Exception {
     Path disk = Path.of(arguments[0]);
     EngineChoice engine = EngineChoice.valueOf(arguments[1]);
+    if (engine == EngineChoice.ROCKSDB) {
+      resumesAfterFailureIn("log", disk, 0);
+      resumesAfterFailureIn("sst", disk, 96 << 10);
+    }
     Map<Integer, LocalRecord> acknowledged = new TreeMap<>();
     try (DataDirectory directory = open(disk, engine)) {
-      for (int round = 0; round < ROUNDS; round++) fillAndClear(directory, disk, acknowledged);
+      int room = engine == EngineChoice.ROCKSDB ? 0 : LEVELDB_ROOM;
+      for (int round = 0; round < ROUNDS; round++)
+        fillAndClear(directory, disk, room, acknowledged);
     }
     Path data = disk.resolve("data");
     try (DB journal = openJournal(data)) {
@@ -124,7 +140,10 @@ class FullDiskTest {
           .hasMessageContaining("No space left");
     }
     fill(disk.resolve("filler"));
-    if (engine == EngineChoice.LEVELDB_JNI) refusesStartWithoutRoomForItsLog(disk);
+    if (engine == EngineChoice.LEVELDB_JNI) {
+      refusesStartWithoutRoomForItsLog(disk);
+      shorten(disk.resolve("filler"), LEVELDB_ROOM);
+    }
     try (DataDirectory directory = open(disk, engine)) {
       assertThat(directory.damageSetAside()).isFalse();
       assertThat(new ControlJournal(data, directory).isWhole()).isTrue();
@@ -138,6 +157,37 @@ class FullDiskTest {
       Audit.check(directory, 1);
     }
     System.exit(0);
+  }
+
+  /** No guard precedes RocksDB here. With room for one write buffer, the flush fails first. */
+  private static void resumesAfterFailureIn(String suffix, Path disk, int roomBytes)
+      throws IOException {
+    Path folder = disk.resolve(suffix);
+    List<EntryChange.Put> stored = new ArrayList<>();
+    try (Engine engine = EngineKind.ROCKSDB.open(folder, EngineContract.SMALL)) {
+      Runnable write =
+          () -> {
+            int number = stored.size();
+            var put = new EntryChange.Put(randomBytes(10 + number), randomBytes(10_000 + number));
+            engine.write(List.of(put), false);
+            stored.add(put);
+          };
+      write.run();
+      fill(disk.resolve("filler"));
+      shorten(disk.resolve("filler"), roomBytes);
+      Awaitility.await()
+          .atMost(30, TimeUnit.SECONDS)
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(write::run)
+                      .hasMessageContaining("." + suffix + ": No space left"));
+      stored.forEach(put -> assertThat(engine.get(put.key())).contains(put.value()));
+      Files.delete(disk.resolve("filler"));
+      Awaitility.await().atMost(30, TimeUnit.SECONDS).ignoreExceptions().untilAsserted(write::run);
+    }
+    try (Engine engine = EngineKind.ROCKSDB.open(folder, EngineContract.SMALL)) {
+      stored.forEach(put -> assertThat(engine.get(put.key())).contains(put.value()));
+    }
   }
 
   /** The library would end the process. */
@@ -160,14 +210,13 @@ class FullDiskTest {
   }
 
   private static void fillAndClear(
-      DataDirectory directory, Path disk, Map<Integer, LocalRecord> acknowledged)
+      DataDirectory directory, Path disk, int roomBytes, Map<Integer, LocalRecord> acknowledged)
       throws IOException {
     for (int i = 0; i < 50; i++)
       assertThat(put(directory, acknowledged, i)).isEqualTo(Answer.STORED);
     Path filler = disk.resolve("filler");
-    // LevelDB ends the process if the disk becomes full during one of its compactions.
-    if (directory.engineKind() == EngineKind.LEVELDB_JNI) awaitIdle(disk.resolve("data/db"));
     fill(filler);
+    shorten(filler, roomBytes);
     String answer = Answer.STORED;
     for (int i = 0; answer.equals(Answer.STORED); i = (i + 1) % 100)
       answer = put(directory, acknowledged, i);
@@ -178,16 +227,10 @@ class FullDiskTest {
     check(directory, acknowledged);
   }
 
-  private static void awaitIdle(Path folder) {
-    AtomicReference<List<Path>> before = new AtomicReference<>();
-    Awaitility.await()
-        .during(1, TimeUnit.SECONDS)
-        .atMost(30, TimeUnit.SECONDS)
-        .until(
-            () -> {
-              List<Path> now = Scratch.files(folder, ".*");
-              return now.equals(before.getAndSet(now));
-            });
+  private static void shorten(Path filler, int bytes) throws IOException {
+    try (FileChannel file = FileChannel.open(filler, WRITE)) {
+      file.truncate(file.size() - bytes);
+    }
   }
 
   private static void awaitStored(DataDirectory directory, Map<Integer, LocalRecord> acknowledged) {

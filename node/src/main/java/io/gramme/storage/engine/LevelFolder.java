@@ -14,7 +14,8 @@ import org.iq80.leveldb.Options;
  *
  * <p>Both libraries write through mapped memory, and the system ends a process that does so on a
  * full disk. A node stops writing much earlier, but another program can fill the disk at any time.
- * The free space is therefore measured again immediately before the library writes.
+ * The free space is therefore measured again immediately before each call that writes. That does
+ * not cover compactions, which the library starts by itself, also after reads.
  */
 record LevelFolder(EngineKind kind, Path path, StorageSettings.Memory memory) {
 
