@@ -1,11 +1,11 @@
 package io.gramme.storage.engine;
 
+import io.gramme.storage.engine.LevelErrors.TableGoneException;
 import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,8 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.DBIterator;
@@ -45,15 +43,12 @@ public final class LevelEngine implements Engine {
   private static final long REOPEN_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long REOPEN_WAIT_MILLIS = 200;
 
-  /** The native LevelDB reports a short table or a damaged footer as an invalid argument. */
-  private static final Pattern NATIVE_DAMAGE =
-      Pattern.compile("Corruption|an sstable|\\.sst: (Invalid argument|No such file)");
-
   /** All native databases of a process share one compaction thread. */
   private static final ReentrantLock FILES_LOCK = new ReentrantLock(true);
 
   private final LevelFolder folder;
   private final Path directory;
+  private final LevelErrors errors;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private DB database;
   private LevelCompaction compaction;
@@ -66,6 +61,7 @@ public final class LevelEngine implements Engine {
   private LevelEngine(LevelFolder folder) {
     this.folder = folder;
     this.directory = folder.path();
+    this.errors = new LevelErrors(folder.kind(), directory);
     openDatabase();
   }
 
@@ -84,7 +80,7 @@ public final class LevelEngine implements Engine {
     try {
       database = folder.open();
     } catch (IOException | RuntimeException e) {
-      throw refusal(folder.kind(), directory, e);
+      throw errors.ofOpening(e);
     }
     compaction = new LevelCompaction(database, directory, folder.writeBufferBytes());
     isOpen = true;
@@ -97,7 +93,7 @@ public final class LevelEngine implements Engine {
       requireOpen();
       for (int left = ATTEMPTS; ; left--) {
         try {
-          return reading(key, () -> read(key));
+          return errors.reading(key, () -> read(key));
         } catch (TableGoneException gone) {
           if (left == 1) throw gone.failure;
         }
@@ -135,7 +131,7 @@ public final class LevelEngine implements Engine {
       try {
         compaction.admit(() -> writeBatch(changes, sync));
       } catch (IOException | RuntimeException e) {
-        RuntimeException failure = writeFailure(e);
+        RuntimeException failure = errors.ofWrite(e);
         if (failure instanceof StorageFailedException) hasFailedWrite = true;
         throw failure;
       }
@@ -223,7 +219,7 @@ public final class LevelEngine implements Engine {
     try {
       requireOpen();
       boolean isComplete =
-          reading(
+          errors.reading(
               from, () -> compaction.compact(from, to, () -> !closing && hasRoom.getAsBoolean()));
       if (!isComplete && closing) throw new StorageClosedException(directory.toString());
       return isComplete;
@@ -299,7 +295,7 @@ public final class LevelEngine implements Engine {
 
     void run() throws IOException {
       ReadOptions options = new ReadOptions().verifyChecksums(true).fillCache(false);
-      DBIterator iterator = reading(from, () -> database.iterator(options));
+      DBIterator iterator = errors.reading(from, () -> database.iterator(options));
       try {
         visitAll(iterator);
       } finally {
@@ -308,15 +304,15 @@ public final class LevelEngine implements Engine {
     }
 
     private void visitAll(DBIterator iterator) {
-      reading(
+      errors.reading(
           from,
           () -> {
             iterator.seek(from);
             return from;
           });
-      while (reading(from, iterator::hasNext)) {
+      while (errors.reading(from, iterator::hasNext)) {
         if (closing) throw new StorageClosedException(directory.toString());
-        Map.Entry<byte[], byte[]> entry = reading(from, iterator::next);
+        Map.Entry<byte[], byte[]> entry = errors.reading(from, iterator::next);
         if (Arrays.compareUnsigned(entry.getKey(), to) >= 0) return;
         last = entry.getKey();
         if (!visitor.visit(entry.getKey(), entry.getValue())) return;
@@ -349,63 +345,5 @@ public final class LevelEngine implements Engine {
     if (isClosed) throw new StorageClosedException(directory.toString());
     if (!isOpen)
       throw new StorageFailedException(directory + " has not reopened after a failed write");
-  }
-
-  private <T> T reading(byte[] key, Supplier<T> read) {
-    try {
-      return read.get();
-    } catch (RuntimeException e) {
-      String what = directory + " near key " + HexFormat.of().formatHex(key);
-      if (isDamage(folder.kind(), e))
-        throw new StoreDamagedException(what + ": " + e.getMessage(), e);
-      StorageFailedException failure =
-          new StorageFailedException("reading " + what + ": " + e.getMessage(), e);
-      if (String.valueOf(e.getMessage()).contains("Could not open table"))
-        throw new TableGoneException(failure);
-      throw failure;
-    }
-  }
-
-  /**
-   * The Java LevelDB deletes compacted tables while they are read. A repeated read finds the tables
-   * that replaced them.
-   */
-  private static final class TableGoneException extends RuntimeException {
-
-    private static final long serialVersionUID = 1L;
-
-    private final transient StorageFailedException failure;
-
-    TableGoneException(StorageFailedException failure) {
-      super(failure);
-      this.failure = failure;
-    }
-  }
-
-  /** The native LevelDB rejects all writes after it has found damage during a compaction. */
-  private RuntimeException writeFailure(Exception e) {
-    String what = "writing to " + directory + ": " + e.getMessage();
-    return NATIVE_DAMAGE.matcher(what).find()
-        ? new StoreDamagedException(what, e)
-        : new StorageFailedException(what, e);
-  }
-
-  private static RuntimeException refusal(EngineKind kind, Path directory, Exception e) {
-    String message = directory + ": " + e.getMessage();
-    return isDamage(kind, e)
-        ? new StoreDamagedException(message, e)
-        : new StorageFailedException("opening " + message, e);
-  }
-
-  /**
-   * Whether an exception means damaged bytes, and not a failed disk. The native LevelDB reports
-   * "Corruption". The Java one throws any exception of its decoders, and wraps I/O errors.
-   */
-  private static boolean isDamage(EngineKind kind, Exception e) {
-    String message = String.valueOf(e.getMessage());
-    if (NATIVE_DAMAGE.matcher(message).find() || message.contains("No such file")) return true;
-    return kind == EngineKind.LEVELDB_JAVA
-        && e instanceof RuntimeException
-        && !(e.getCause() instanceof IOException);
   }
 }
