@@ -25,6 +25,7 @@ import io.gramme.storage.WriteListener;
 import io.gramme.storage.backup.BackupManifest;
 import io.gramme.storage.backup.BackupRepository;
 import io.gramme.storage.backup.NodeBackup;
+import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.StorageSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -44,6 +45,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
 
 /** Sends a backup to an HTTP server that records the batches. */
@@ -74,9 +77,10 @@ class BackupUploadTest {
     ring.stop(0);
   }
 
-  @Test
-  void sendsAllRecordsWithTheirDots() throws IOException {
-    Path folder = backUp();
+  @ParameterizedTest
+  @EnumSource(names = {"ROCKSDB", "LEVELDB_JNI"})
+  void sendsAllRecordsWithTheirDots(EngineChoice engine) throws IOException {
+    Path folder = backUp(engine);
     assertThat(run(folder)).as("%s", err).isZero();
     assertThat(keys()).hasSize(RECORDS);
     assertThat(sentCount()).isEqualTo(RECORDS);
@@ -91,7 +95,7 @@ class BackupUploadTest {
 
   @Test
   void continuesAfterLastCompletePartitionWhenInterrupted() {
-    Path folder = backUp();
+    Path folder = backUp(EngineChoice.AUTO);
     rejectedAfter = 5;
     assertThat(run(folder)).isEqualTo(1);
     assertThat(err.toString()).contains("no room");
@@ -104,7 +108,7 @@ class BackupUploadTest {
 
   @Test
   void returnsThreeWhenRingDoesNotAnswer() {
-    Path folder = backUp();
+    Path folder = backUp(EngineChoice.AUTO);
     ring.stop(0);
     assertThat(run(folder)).isEqualTo(3);
     assertThat(err.toString()).contains("does not answer", "continues");
@@ -140,11 +144,11 @@ class BackupUploadTest {
     return batches.stream().mapToInt(batch -> batch.items().size()).sum();
   }
 
-  private Path backUp() {
+  private Path backUp(EngineChoice engine) {
     Path root = scratch.resolve("data");
     Path folder = scratch.resolve("backups");
-    try (DataDirectory data = open(root);
-        DataDirectory hints = open(root.resolve("hints"))) {
+    try (DataDirectory data = open(root, engine);
+        DataDirectory hints = open(root.resolve("hints"), engine)) {
       for (int i = 0; i < RECORDS; i++)
         data.store(i % PARTITIONS)
             .put(key(i), LocalRecord.NONE, record(i), Durability.OS, new Ignored());
@@ -159,8 +163,9 @@ class BackupUploadTest {
     return folder;
   }
 
-  private DataDirectory open(Path root) {
-    return DataDirectory.open(root, ANN, StorageSettings.DEFAULTS, random::nextLong);
+  private DataDirectory open(Path root, EngineChoice engine) {
+    return DataDirectory.open(
+        root, ANN, StorageSettings.DEFAULTS.withEngine(engine), random::nextLong);
   }
 
   private static Key key(int number) {

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A backup during writes can be restored to the node, to the whole ring, and to another ring. */
+/**
+ * A backup during writes can be restored to the node, to the whole ring, and to another ring. The
+ * ring has both engines.
+ */
 class BackupTest {
 
   private static final Path FOLDER = Path.of("target", "nodes", "backups").toAbsolutePath();
@@ -22,7 +25,8 @@ class BackupTest {
   private static final long MAX_SECONDS = 120;
 
   @RegisterExtension
-  static final Jvms JVMS = Jvms.growing("backup", 4, "gramme.backup.dir = \"" + FOLDER + "\"");
+  static final Jvms JVMS =
+      Jvms.growing("backup", 4, "gramme.backup.dir = \"" + FOLDER + "\"").withLevelDbOn(1);
 
   @BeforeAll
   static void deleteOldBackups() {
@@ -50,9 +54,13 @@ class BackupTest {
     for (NodeProcess node : JVMS.all()) {
       node.disk().wipe();
       restore(node, "--whole-cluster");
+      node.configure("gramme.storage.engine = auto");
     }
     JVMS.startAll();
 
+    assertThat(JVMS.all())
+        .extracting(node -> node.client().object("/stats").get("storage_backend"))
+        .containsExactly("LEVELDB_JNI", "ROCKSDB", "ROCKSDB");
     for (NodeProcess node : JVMS.all()) {
       assertThat(before.missingFor(node.client(), 2)).as("read at %s", node).isEmpty();
       assertThat(node.client().object("/admin/ring").get("id")).isEqualTo(ring);

@@ -39,6 +39,7 @@ final class Jvms
   private final List<Network> networks = new ArrayList<>();
   private List<String> zones = List.of();
   private List<String> options = List.of();
+  private Set<Integer> levelDbNodes = Set.of();
   private Supplier<NodeClasses> version = NodeClasses::ofThisBuild;
   private int clusterCount;
   private boolean hasRing;
@@ -106,6 +107,12 @@ final class Jvms
   /** This cluster with another version on all nodes. */
   Jvms running(Supplier<NodeClasses> other) {
     version = other;
+    return this;
+  }
+
+  /** This cluster with LevelDB on the nodes with these numbers. The others have RocksDB. */
+  Jvms withLevelDbOn(Integer... numbers) {
+    levelDbNodes = Set.of(numbers);
     return this;
   }
 
@@ -316,6 +323,7 @@ final class Jvms
     // The other nodes join through an operator.
     if (number <= initialNodes) lines.add("gramme.seeds = [" + String.join(", ", seeds) + "]");
     if (!zones.isEmpty()) lines.add("gramme.node.zone = " + zones.get(number - 1));
+    if (levelDbNodes.contains(number)) lines.add("gramme.storage.engine = leveldb-jni");
     // The deprecated name, because nodes of the released version know only this one.
     lines.add("gramme.dev.detours = {" + String.join(", ", overrides) + "}");
     lines.add("pekko.remote.artery.bind.hostname = \"127.0.0.1\"");
