@@ -6,6 +6,7 @@ import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.EngineMarker;
+import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.engine.LiveTables;
 import io.gramme.storage.engine.LogInspection;
 import io.gramme.storage.engine.StoreDamagedException;
@@ -41,11 +42,9 @@ public record DatabaseSnapshot(Engine engine, GroupCommit writer, Path folder) {
   /** The time that writes and compactions were paused. */
   public record PauseTimes(long writesPausedNanos, long compactionsPausedNanos) {}
 
-  /** The files that never change: tables, and the blob files of RocksDB. */
-  public static final String TABLES = "\\d+\\.(sst|ldb|blob)";
-
   private static final int ATTEMPTS = 20;
   private static final long TIMEOUT_MILLIS = 500;
+  private static final String TABLES = FolderInspection.TABLES;
   private static final String LOGS = "\\d+\\.log";
   private static final String CURRENT = "CURRENT";
   private static final String REST = "engine|" + CURRENT + "|MANIFEST-\\d+|" + LOGS;

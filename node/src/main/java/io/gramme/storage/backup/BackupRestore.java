@@ -165,7 +165,7 @@ public record BackupRestore(Path manifest, Path root) {
     Files.createDirectories(target.getParent());
     FileThrottle throttle = new FileThrottle(() -> Long.MAX_VALUE, listener, () -> false);
     boolean isLinked =
-        mode == FileMode.LINK && file.path().matches(".*/" + DatabaseSnapshot.TABLES);
+        mode == FileMode.LINK && file.path().matches(".*/" + FolderInspection.TABLES);
     FileBytes.Sum sum =
         isLinked
             ? new FileBytes(source).sum(throttle)

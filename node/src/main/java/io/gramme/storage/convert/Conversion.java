@@ -28,6 +28,7 @@ public record Conversion(Path root, StorageSettings settings, LongSupplier freeB
 
   /** The work on one database. */
   public enum Phase {
+    CHECKING,
     COPYING,
     COMPARING,
     REPLACING

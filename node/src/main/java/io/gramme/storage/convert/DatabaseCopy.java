@@ -7,13 +7,16 @@ import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.EngineMarker;
 import io.gramme.storage.engine.FolderInspection;
+import io.gramme.storage.engine.LevelTables;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.engine.Table;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -54,6 +57,7 @@ record DatabaseCopy(
   Entries.Count run(StorageSettings settings, Consumer<Progress> listener) throws IOException {
     long estimate = bytesOf(FolderInspection.TABLES) + bytesOf(FolderInspection.LOGS);
     linkSource();
+    checkSource(listener);
     listener.accept(new Progress(part, Phase.COPYING, 0, estimate));
     OwnerOnly.createDirectory(folders.target());
     if (part != Part.JOURNAL) new EngineMarker(folders.target()).write(to);
@@ -68,16 +72,31 @@ record DatabaseCopy(
     return count;
   }
 
-  /** The Java LevelDB does not verify the checksums of the tables that it reads. */
   private void linkSource() throws IOException {
     OwnerOnly.createDirectory(folders.work());
     OwnerOnly.createDirectory(folders.source());
     DatabaseSnapshot.linkAll(folders.folder(), FolderInspection.TABLES, folders.source());
     DatabaseSnapshot.copyAll(folders.folder(), MUTABLE, folders.source());
-    boolean readsTables = from == EngineKind.LEVELDB_JAVA;
+  }
+
+  /**
+   * Verifies every checksum. LevelDB can skip the entries behind a damaged block without an error,
+   * and the comparison would skip them too.
+   */
+  private void checkSource(Consumer<Progress> listener) throws IOException {
     Optional<FolderInspection.Damage> damage =
-        new FolderInspection(folders.source(), from, readsTables, wasClosed).damage();
+        new FolderInspection(folders.source(), from, false, wasClosed).damageBesideTables();
     if (damage.isPresent()) throw new StoreDamagedException(damage.get().what());
+    LevelTables tables = new LevelTables(folders.source());
+    List<Table> live = tables.live();
+    long total = live.stream().mapToLong(Table::bytes).sum();
+    long done = 0;
+    for (Table table : live) {
+      Optional<String> what = tables.damage(table);
+      if (what.isPresent()) throw new StoreDamagedException(what.get());
+      done += table.bytes();
+      listener.accept(new Progress(part, Phase.CHECKING, done, total));
+    }
   }
 
   /** The comparison opens the new database again, so it reads what a start reads. */

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A conversion keeps every entry, wherever it ends. */
@@ -88,6 +89,7 @@ class ConversionTest {
     Conversion.of(root, SETTINGS)
         .run(
             progress -> {
+              if (progress.phase() == Conversion.Phase.CHECKING) return;
               String step = progress.part() + "-" + progress.phase() + "-" + progress.done();
               steps.add(step);
               copyAsKilled(step + "-start");
@@ -141,17 +143,25 @@ class ConversionTest {
     assertRefused(Conversion.of(root, SETTINGS.withEngine(EngineChoice.LEVELDB_JNI)), "to auto");
     assertRefused(new Conversion(root, SETTINGS, free::get), "the conversion needs");
     free.set(2 * reserve);
-    assertRefused(new Conversion(root, SETTINGS, () -> free.getAndAdd(-reserve / 5)), "fell below");
+    assertThatThrownBy(
+            () ->
+                new Conversion(root, SETTINGS, free::get)
+                    .run(
+                        progress -> {
+                          if (progress.part() == Part.RECORDS) free.set(reserve - 1);
+                        }))
+        .hasMessageContaining("fell below");
 
     assertThat(contents(root)).isEqualTo(before);
   }
 
+  /** The index ends 53 bytes before the end of a table, with the number of its restart points. */
   @ParameterizedTest
-  @EnumSource(names = {"LEVELDB_JNI", "LEVELDB_JAVA"})
-  void leavesDamagedTableToNextStart(EngineChoice engine) throws IOException {
+  @CsvSource({"LEVELDB_JNI,5000", "LEVELDB_JNI,57", "LEVELDB_JAVA,5000"})
+  void leavesDamagedTableToNextStart(EngineChoice engine, int bytesBeforeEnd) throws IOException {
     fill(engine);
     Path table = Scratch.newest(root.resolve("db"), FolderInspection.TABLES);
-    Scratch.flip(table, (int) Files.size(table) / 2);
+    Scratch.flip(table, (int) Files.size(table) - bytesBeforeEnd);
 
     assertRefused(Conversion.of(root, SETTINGS), "is damaged");
 
