@@ -18,9 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The copy of one LevelDB database into a new one of another engine.
@@ -55,9 +58,10 @@ record DatabaseCopy(
    * @throws StoreDamagedException if the old database is damaged
    */
   Entries.Count run(StorageSettings settings, Consumer<Progress> listener) throws IOException {
-    long estimate = bytesOf(FolderInspection.TABLES) + bytesOf(FolderInspection.LOGS);
-    linkSource();
-    checkSource(listener);
+    List<Table> live = linkSource();
+    long tableBytes = live.stream().mapToLong(Table::bytes).sum();
+    verify(live, done -> listener.accept(new Progress(part, Phase.CHECKING, done, tableBytes)));
+    long estimate = tableBytes + bytesOf(FolderInspection.LOGS);
     listener.accept(new Progress(part, Phase.COPYING, 0, estimate));
     OwnerOnly.createDirectory(folders.target());
     if (part != Part.JOURNAL) new EngineMarker(folders.target()).write(to);
@@ -72,30 +76,39 @@ record DatabaseCopy(
     return count;
   }
 
-  private void linkSource() throws IOException {
+  /**
+   * Creates {@link ReplacedFolder#source} with the tables of the manifest. LevelDB would reuse the
+   * name of an unfinished table, and write through its link.
+   *
+   * @return these tables
+   */
+  private List<Table> linkSource() throws IOException {
+    Path source = folders.source();
     OwnerOnly.createDirectory(folders.work());
-    OwnerOnly.createDirectory(folders.source());
-    DatabaseSnapshot.linkAll(folders.folder(), FolderInspection.TABLES, folders.source());
-    DatabaseSnapshot.copyAll(folders.folder(), MUTABLE, folders.source());
+    OwnerOnly.createDirectory(source);
+    DatabaseSnapshot.linkAll(folders.folder(), FolderInspection.TABLES, source);
+    DatabaseSnapshot.copyAll(folders.folder(), MUTABLE, source);
+    Optional<FolderInspection.Damage> damage =
+        new FolderInspection(source, from, false, wasClosed).damageBesideTables();
+    if (damage.isPresent()) throw new StoreDamagedException(damage.get().what());
+    List<Table> live = new LevelTables(source).live();
+    Set<Long> numbers = live.stream().map(Table::number).collect(Collectors.toSet());
+    for (Path file : new DurableFolder(source).files(FolderInspection.TABLES))
+      if (!numbers.contains(Table.numberOf(file))) Files.delete(file);
+    return live;
   }
 
   /**
    * Verifies every checksum. LevelDB can skip the entries behind a damaged block without an error,
    * and the comparison would skip them too.
    */
-  private void checkSource(Consumer<Progress> listener) throws IOException {
-    Optional<FolderInspection.Damage> damage =
-        new FolderInspection(folders.source(), from, false, wasClosed).damageBesideTables();
-    if (damage.isPresent()) throw new StoreDamagedException(damage.get().what());
-    LevelTables tables = new LevelTables(folders.source());
-    List<Table> live = tables.live();
-    long total = live.stream().mapToLong(Table::bytes).sum();
+  private void verify(List<Table> tables, LongConsumer progress) throws IOException {
     long done = 0;
-    for (Table table : live) {
-      Optional<String> what = tables.damage(table);
-      if (what.isPresent()) throw new StoreDamagedException(what.get());
+    for (Table table : tables) {
+      Optional<String> damage = new LevelTables(folders.source()).damage(table);
+      if (damage.isPresent()) throw new StoreDamagedException(damage.get());
       done += table.bytes();
-      listener.accept(new Progress(part, Phase.CHECKING, done, total));
+      progress.accept(done);
     }
   }
 

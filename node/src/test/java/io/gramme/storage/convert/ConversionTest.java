@@ -10,6 +10,7 @@ import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.FolderInspection;
+import io.gramme.storage.engine.Table;
 import io.gramme.storage.files.Checksum;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,6 +50,11 @@ class ConversionTest {
   @EnumSource(names = {"LEVELDB_JNI", "LEVELDB_JAVA"})
   void keepsIdentityAndOldFilesUntilNextStart(EngineChoice engine) throws IOException {
     fill(engine);
+    long log = Table.numberOf(Scratch.newest(root.resolve("db"), FolderInspection.LOGS));
+    for (long next = log + 1; next < log + 5; next++) {
+      Path table = root.resolve("db").resolve("%06d.sst".formatted(next));
+      if (Files.notExists(table)) Files.writeString(table, "a table that a stop left unfinished");
+    }
     String identity = Files.readString(root.resolve("identity"));
     Map<Path, String> old = contents(root.resolve("db"));
 
