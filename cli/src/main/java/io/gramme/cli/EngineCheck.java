@@ -44,8 +44,9 @@ record EngineCheck(Path root, EngineChoice configured) {
       case LEVELDB_JNI ->
           Diagnosis.good(
               ENGINE,
-              "LevelDB JNI. It writes through mapped memory: if another program fills the disk, the"
-                  + " system can end the node. RocksDB is recommended. "
+              "LevelDB JNI, which writes through mapped memory. If another program fills the disk,"
+                  + " the next compaction ends the process, and the node starts again only with"
+                  + " free space. RocksDB is recommended. "
                   + change(hasData));
       case LEVELDB_JAVA ->
           new Diagnosis(

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A conversion keeps every entry, wherever it ends. */
@@ -161,13 +160,13 @@ class ConversionTest {
     assertThat(contents(root)).isEqualTo(before);
   }
 
-  /** The index ends 53 bytes before the end of a table, with the number of its restart points. */
+  /** The Java engine returns a changed value without an error. */
   @ParameterizedTest
-  @CsvSource({"LEVELDB_JNI,5000", "LEVELDB_JNI,57", "LEVELDB_JAVA,5000"})
-  void leavesDamagedTableToNextStart(EngineChoice engine, int bytesBeforeEnd) throws IOException {
+  @EnumSource(names = {"LEVELDB_JNI", "LEVELDB_JAVA"})
+  void leavesDamagedTableToNextStart(EngineChoice engine) throws IOException {
     fill(engine);
     Path table = Scratch.newest(root.resolve("db"), FolderInspection.TABLES);
-    Scratch.flip(table, (int) Files.size(table) - bytesBeforeEnd);
+    Scratch.flip(table, Files.readString(table, StandardCharsets.ISO_8859_1).indexOf("item "));
 
     assertRefused(Conversion.of(root, SETTINGS), "is damaged");
 
@@ -178,6 +177,20 @@ class ConversionTest {
           assertThat(started.records().damageSetAside()).isTrue();
         });
     assertThat(node.convert()).isNotEmpty();
+  }
+
+  /** The native library cannot read a table from a compaction of the Java one. */
+  @Test
+  void keepsCompactedJournalOfJavaEngineReadable() {
+    node.run(
+        EngineChoice.LEVELDB_JAVA,
+        started -> {
+          started.write(0, 20);
+          for (int i = 0; i < 5_000; i++) started.writeEvent(i % 20);
+          for (int i = 0; i < 5_000; i++) started.writeEvent(i % 2 == 0 ? 0 : 20);
+        });
+    node.convert();
+    assertConverted(node, 20);
   }
 
   @Test

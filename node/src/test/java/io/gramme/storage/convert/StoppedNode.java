@@ -39,9 +39,13 @@ record StoppedNode(Path root) {
         Answer hint = new Answer();
         store.put(Cart.key(i), store.get(Cart.key(i)), Cart.holding(i), Durability.OS, record);
         hints.hints().put(Cart.ANN, PARTITION, Cart.key(i), hint(i), Durability.OS, hint);
-        journal.write(List.of(new EntryChange.Put(eventKey(i), event(i))), false);
+        writeEvent(i);
         assertThat(List.of(record.await(), hint.await())).containsOnly(Answer.STORED);
       }
+    }
+
+    void writeEvent(int number) {
+      journal.write(List.of(new EntryChange.Put(eventKey(number), event(number))), false);
     }
 
     void assertHolds(int count) {
