@@ -97,8 +97,7 @@ record NativeLibrary(URL content, String fileName, Consumer<Path> loader) {
 
   /** An obstacle of the folder is an {@link IOException}: the same library loads from another. */
   private void execute(Path file) throws IOException {
-    file.toFile().setExecutable(true);
-    if (!Files.isExecutable(file)) throw new IOException("the file system is mounted with noexec");
+    if (!permitsExecution(file)) throw new IOException("the file system is mounted with noexec");
     try {
       loader.accept(file);
     } catch (UnsatisfiedLinkError e) {
@@ -107,5 +106,13 @@ record NativeLibrary(URL content, String fileName, Consumer<Path> loader) {
         throw new IOException(message, e);
       throw e;
     }
+  }
+
+  /** The permission serves only this question. A library loads without it. */
+  private static boolean permitsExecution(Path file) {
+    file.toFile().setExecutable(true);
+    boolean isExecutable = Files.isExecutable(file);
+    file.toFile().setExecutable(false);
+    return isExecutable;
   }
 }

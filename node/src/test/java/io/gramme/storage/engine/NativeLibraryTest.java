@@ -1,5 +1,7 @@
 package io.gramme.storage.engine;
 
+import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
+import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,6 +32,7 @@ class NativeLibraryTest {
     assertThat(Files.getLastModifiedTime(kept).toMillis()).isZero();
     load("other", loaded::add);
     assertThat(kept).hasContent("other");
+    assertThat(Files.getPosixFilePermissions(kept)).containsOnly(OWNER_READ, OWNER_WRITE);
     assertThat(loaded).containsOnly(kept.toRealPath());
   }
 
