@@ -15,16 +15,18 @@ class ElasticityTest {
 
   /**
    * Few partitions with many pages, so that a crash during a transfer is likely to interrupt it.
+   * Each engine sends and receives partitions.
    */
   @RegisterExtension
   static final Jvms JVMS =
       Jvms.growing(
-          "elastic",
-          5,
-          "gramme.ring.partitions = 16",
-          "gramme.transfers.slice-bytes = 8 KiB",
-          "gramme.admission.min-slices-per-second = 25",
-          "gramme.admission.max-slices-per-second = 25");
+              "elastic",
+              5,
+              "gramme.ring.partitions = 16",
+              "gramme.transfers.slice-bytes = 8 KiB",
+              "gramme.admission.min-slices-per-second = 25",
+              "gramme.admission.max-slices-per-second = 25")
+          .withLevelDbOn(2, 4);
 
   private static final int SOME = 300;
 
