@@ -35,6 +35,9 @@ public final class RocksOptions implements AutoCloseable {
 
   private static final int TABLES_PER_COMPACTION = 8;
   private static final int BUFFERS_IN_FIRST_LEVEL = 8;
+  private static final int COMPACT_AT_TABLES = 5;
+  private static final int SLOW_DOWN_AT_TABLES = 8;
+  private static final long FIRST_SLOW_BYTES_PER_SECOND = 32 << 20;
   private static final long SYNC_EVERY_BYTES = 1 << 20;
   private static final long MANIFEST_BYTES = 16 << 20;
   private static final long INFO_LOG_BYTES = 1 << 20;
@@ -52,6 +55,7 @@ public final class RocksOptions implements AutoCloseable {
     options.setCreateIfMissing(true).setTableFormatConfig(tables());
     bufferWrites(memory.writeBufferBytes());
     shapeLevels(memory.writeBufferBytes());
+    slowWritesEarly();
     compress();
     detectDamage();
     openOnFullDisk();
@@ -76,6 +80,18 @@ public final class RocksOptions implements AutoCloseable {
         .setTargetFileSizeBase(tableBytes)
         .setMaxCompactionBytes(TABLES_PER_COMPACTION * tableBytes)
         .setBytesPerSync(SYNC_EVERY_BYTES);
+  }
+
+  /**
+   * RocksDB prefers the compaction of level 0 in proportion to its tables, and that compaction
+   * rewrites the whole next level. If writes could fill level 0 further, the next level would grow
+   * to gigabytes, and with it the time and the room for each of these compactions.
+   */
+  private void slowWritesEarly() {
+    options
+        .setLevel0FileNumCompactionTrigger(COMPACT_AT_TABLES)
+        .setLevel0SlowdownWritesTrigger(SLOW_DOWN_AT_TABLES)
+        .setDelayedWriteRate(FIRST_SLOW_BYTES_PER_SECOND);
   }
 
   /**
