@@ -2,54 +2,68 @@ package io.gramme.node;
 
 import com.typesafe.config.Config;
 import io.gramme.storage.engine.StorageClosedException;
-import io.gramme.storage.journal.JournalDatabase;
+import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.journal.JournalGuard;
 import io.gramme.storage.journal.JournalRoom;
-import java.io.File;
-import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Supplier;
+import org.apache.pekko.dispatch.Futures;
+import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.journal.leveldb.LeveldbJournal;
-import org.iq80.leveldb.DB;
-import org.iq80.leveldb.DBFactory;
 import org.iq80.leveldb.DBIterator;
-import org.iq80.leveldb.Options;
 import scala.Function1;
+import scala.Option;
+import scala.collection.immutable.Seq;
+import scala.concurrent.Future;
+import scala.runtime.BoxedUnit;
+import scala.util.Try;
 
 /**
  * Pekko's journal on LevelDB, with two additions. It does not write on a full disk ({@link
- * JournalDatabase}). And it closes its database after the last read: other threads read it, also
- * while the node stops, and native code crashes the process if a database is used after it closes.
- * The configuration names this class.
+ * JournalGuard}). And it closes its database after the last read: other threads read it, also while
+ * the node stops, and native code crashes the process if a database is used after it closes. The
+ * configuration names this class.
  */
 // The journal is deprecated for clusters that share it. Each node has its own.
 @SuppressWarnings("deprecation")
 public final class LevelJournal extends LeveldbJournal {
 
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+  private final JournalGuard guard;
   private boolean isClosed;
 
   public LevelJournal(Config config) {
     super(config);
+    guard = new JournalGuard(JournalRoom.of(Path.of(config.getString("dir"))));
   }
 
   @Override
-  public DBFactory leveldbFactory() {
-    DBFactory library = super.leveldbFactory();
-    return new DBFactory() {
-      @Override
-      public DB open(File folder, Options options) throws IOException {
-        return JournalDatabase.open(library, options, JournalRoom.of(folder.toPath()));
-      }
+  public void preStart() {
+    guard.open(super::preStart);
+  }
 
-      @Override
-      public void destroy(File folder, Options options) throws IOException {
-        library.destroy(folder, options);
-      }
+  @Override
+  public Future<Seq<Try<BoxedUnit>>> asyncWriteMessages(Seq<AtomicWrite> messages) {
+    return guarded(() -> super.asyncWriteMessages(messages));
+  }
 
-      @Override
-      public void repair(File folder, Options options) throws IOException {
-        library.repair(folder, options);
-      }
-    };
+  @Override
+  public Future<BoxedUnit> asyncDeleteMessagesTo(String actor, long number) {
+    return guarded(() -> super.asyncDeleteMessagesTo(actor, number));
+  }
+
+  /** This journal completes a write before it returns the future. */
+  private <T> Future<T> guarded(Supplier<Future<T>> write) {
+    Optional<StorageFailedException> refusal = guard.refusal();
+    if (refusal.isPresent()) return Futures.failed(refusal.get());
+    Future<T> result = write.get();
+    Option<Try<T>> outcome = result.value();
+    if (outcome.isDefined() && outcome.get().isFailure())
+      guard.onFailed(outcome.get().failed().get());
+    else guard.onWritten();
+    return result;
   }
 
   @Override

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.causality.LocalRecord;
 import io.gramme.model.Durability;
+import io.gramme.node.RunningJournal;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
@@ -17,8 +18,6 @@ import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.journal.ControlJournal;
-import io.gramme.storage.journal.JournalDatabase;
-import io.gramme.storage.journal.JournalRoom;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -32,9 +31,6 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
-import org.iq80.leveldb.DB;
-import org.iq80.leveldb.Options;
-import org.iq80.leveldb.WriteOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -58,7 +54,6 @@ class FullDiskTest {
   private static final int LEVELDB_ROOM = 3 << 20;
 
   private static final int ROUNDS = 2;
-  private static final byte[] EVENT = new byte[20];
   private static final String VALUE = "x".repeat(20_000);
   private static final String MOUNT =
       "mount -t tmpfs -o size=" + DISK_MEBIBYTES + "m gramme \"$0\" && exec \"$@\"";
@@ -76,6 +71,7 @@ class FullDiskTest {
           List.of(
               Path.of(System.getProperty("java.home"), "bin", "java").toString(),
               "-Xmx128m",
+              "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4",
               "-XX:+UseSerialGC",
               "-XX:TieredStopAtLevel=1",
               "-cp",
@@ -132,12 +128,11 @@ class FullDiskTest {
         fillAndClear(directory, disk, room, acknowledged);
     }
     Path data = disk.resolve("data");
-    try (DB journal = openJournal(data)) {
+    try (RunningJournal journal = openJournal(data)) {
       // Larger than the reserved space of the data directory.
-      journal.put(EVENT, randomBytes(3 << 20), new WriteOptions());
+      assertThat(journal.store(randomBytes(3 << 20))).isEqualTo(RunningJournal.STORED);
       fill(disk.resolve("filler"));
-      assertThatThrownBy(() -> journal.put(EVENT, new byte[1 << 20], new WriteOptions()))
-          .hasMessageContaining("No space left");
+      assertThat(journal.store(new byte[1 << 20])).contains("No space left");
     }
     fill(disk.resolve("filler"));
     if (engine == EngineChoice.LEVELDB_JNI) {
@@ -147,11 +142,11 @@ class FullDiskTest {
     try (DataDirectory directory = open(disk, engine)) {
       assertThat(directory.damageSetAside()).isFalse();
       assertThat(new ControlJournal(data, directory).isWhole()).isTrue();
-      try (DB journal = openJournal(data)) {
-        assertThat(journal.get(EVENT)).isEqualTo(randomBytes(3 << 20));
+      try (RunningJournal journal = openJournal(data)) {
+        assertThat(journal.events()).isDeepEqualTo(new byte[][] {randomBytes(3 << 20)});
         check(directory, acknowledged);
         Files.delete(disk.resolve("filler"));
-        journal.put(EVENT, new byte[1 << 20], new WriteOptions());
+        assertThat(journal.store(new byte[1 << 20])).isEqualTo(RunningJournal.STORED);
       }
       awaitStored(directory, acknowledged);
       Audit.check(directory, 1);
@@ -197,10 +192,9 @@ class FullDiskTest {
         .hasMessageContaining("No space left to open");
   }
 
-  private static DB openJournal(Path data) throws IOException {
+  private static RunningJournal openJournal(Path data) {
     assertThat(EngineKind.LEVELDB_JNI.runsHere(data)).isTrue();
-    JournalRoom room = JournalRoom.of(data.resolve("journal"));
-    return JournalDatabase.open(EngineKind.LEVELDB_JNI.factory(), new Options(), room);
+    return new RunningJournal(data);
   }
 
   private static byte[] randomBytes(int count) {
