@@ -100,9 +100,9 @@ final class DamageWatch extends AbstractBehavior<DamageWatch.Command> {
   private boolean waitsBecause(String reason) {
     if (!reason.equals(obstacle))
       LOG.error(
-              "A table is damaged, and some requests fail until a start sets it aside. The node"
-                  + " does not restart by itself, because {}",
-              reason);
+          "A table is damaged, and some requests fail until a start sets it aside. The node"
+              + " does not restart by itself, because {}",
+          reason);
     obstacle = reason;
     return false;
   }

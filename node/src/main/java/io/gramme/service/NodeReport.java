@@ -84,7 +84,8 @@ public final class NodeReport {
   public NodeReport(Sources sources) {
     this.sources = sources;
     this.startedMillis = sources.view().nowMillis();
-    if (sources.directory().damageSetAside() || sources.hints().damageSetAside()) damageMillis = startedMillis;
+    if (sources.directory().damageSetAside() || sources.hints().damageSetAside())
+      damageMillis = startedMillis;
   }
 
   /** Updates the times at which conditions began. Call it about once a second. */

@@ -29,7 +29,8 @@ public record DamageRestarts(Path root) {
     List<String> recent = new ArrayList<>();
     if (file.exists()) recent.addAll(file.text().lines().toList());
     recent.removeIf(
-        line -> !line.matches("\\d{1,18}") || Math.abs(nowMillis - Long.parseLong(line)) >= DAY_MILLIS);
+        line ->
+            !line.matches("\\d{1,18}") || Math.abs(nowMillis - Long.parseLong(line)) >= DAY_MILLIS);
     if (recent.size() >= MAX_PER_DAY) return false;
     recent.add(Long.toString(nowMillis));
     file.replace(String.join("\n", recent) + "\n");

@@ -102,7 +102,8 @@ public record Database(Path folder, StorageSettings settings) {
       if (recorded.isEmpty()) {
         boolean gone = past != Past.NEW && kind.isLasting();
         if (gone) {
-          LOG.error("The database {} is missing. The node starts empty, and its peers fill it", folder);
+          LOG.error(
+              "The database {} is missing. The node starts empty, and its peers fill it", folder);
           listener.damaged("it is missing", Loss.ALL);
         }
         return new Opened(create(kind), kind, gone);

@@ -21,8 +21,7 @@ import java.util.stream.Collectors;
 final class Successor {
 
   /** The files to which an engine never writes after its start. */
-  private static final String LINKED =
-      FolderInspection.TABLES + "|" + FolderInspection.LOGS;
+  private static final String LINKED = FolderInspection.TABLES + "|" + FolderInspection.LOGS;
 
   private final DamagedFolder damaged;
   private final Path path;
@@ -36,7 +35,8 @@ final class Successor {
   static Successor of(Path folder) throws IOException {
     Successor successor = new Successor(folder);
     Files.createDirectory(successor.path);
-    DatabaseSnapshot.copyAll(folder, "engine|CURRENT|" + FolderInspection.MANIFESTS, successor.path);
+    DatabaseSnapshot.copyAll(
+        folder, "engine|CURRENT|" + FolderInspection.MANIFESTS, successor.path);
     DatabaseSnapshot.linkAll(folder, LINKED, successor.path);
     return successor;
   }

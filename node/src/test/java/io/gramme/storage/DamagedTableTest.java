@@ -209,7 +209,8 @@ class DamagedTableTest {
     List<Integer> lost = new ArrayList<>();
     for (int i = 0; i < KEYS; i++) {
       Optional<byte[]> value = engine.get(key(i));
-      if (value.isPresent()) assertThat(value.get()).as("key %d", i).isEqualTo(newest(i).orElse(null));
+      if (value.isPresent())
+        assertThat(value.get()).as("key %d", i).isEqualTo(newest(i).orElse(null));
       else if (newest(i).isPresent()) lost.add(i);
     }
     return lost;

@@ -59,7 +59,9 @@ record LayeredDatabase(EngineKind kind, Path folder) {
 
   /** A value of the size of the write buffer makes the next write begin a new table. */
   private static void flush(Engine engine, int before) {
-    byte[] filler = (new String(key(before - 1), StandardCharsets.UTF_8) + "+").getBytes(StandardCharsets.UTF_8);
+    byte[] filler =
+        (new String(key(before - 1), StandardCharsets.UTF_8) + "+")
+            .getBytes(StandardCharsets.UTF_8);
     engine.write(List.of(new EntryChange.Put(filler, new byte[70_000])), false);
   }
 

@@ -65,8 +65,13 @@ class TableWatchTest {
   /** LevelDB opens a table at its first read. RocksDB keeps reading a deleted one. */
   @ParameterizedTest
   @CsvSource({
-    "LEVELDB_JNI, EMPTY", "LEVELDB_JNI, HALF", "LEVELDB_JNI, MISSING", "LEVELDB_JNI, FLIPPED_FOOTER",
-    "ROCKSDB, EMPTY", "ROCKSDB, HALF", "ROCKSDB, FLIPPED_DATA"
+    "LEVELDB_JNI, EMPTY",
+    "LEVELDB_JNI, HALF",
+    "LEVELDB_JNI, MISSING",
+    "LEVELDB_JNI, FLIPPED_FOOTER",
+    "ROCKSDB, EMPTY",
+    "ROCKSDB, HALF",
+    "ROCKSDB, FLIPPED_DATA"
   })
   void reportsTableWhenScanMeetsDamage(EngineKind kind, TableDamage damage) throws Exception {
     fill(kind);
@@ -89,8 +94,12 @@ class TableWatchTest {
       damage.applyTo(table);
       for (int i = 0; i < MAX_WRITES && !directory.tables().hasFoundDamage(); i++) {
         Answer answer = new Answer();
-        byte[] key = new StoredKey(1, Key.of("shop", key(i * 7 % RECORDS).name().text() + "-" + i)).toBytes();
-        directory.writer().submit(List.of(new EntryChange.Put(key, bytes(i))), Durability.OS, answer);
+        byte[] key =
+            new StoredKey(1, Key.of("shop", key(i * 7 % RECORDS).name().text() + "-" + i))
+                .toBytes();
+        directory
+            .writer()
+            .submit(List.of(new EntryChange.Put(key, bytes(i))), Durability.OS, answer);
         answer.await();
       }
       assertThat(directory.tables().hasFoundDamage()).isTrue();

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reads and appends the records of a file in LevelDB's log format (doc/log_format.md). Records with a
- * wrong checksum are skipped.
+ * Reads and appends the records of a file in LevelDB's log format (doc/log_format.md). Records with
+ * a wrong checksum are skipped.
  */
 final class LogRecords {
 

@@ -62,7 +62,8 @@ public record Table(long number, int level, long bytes, Blob first, Blob last) {
    * a key at their border. In level 0, the higher number is newer.
    */
   boolean mayHide(Table other) {
-    boolean mayBeNewer = level == other.level ? level > 0 || number > other.number : level < other.level;
+    boolean mayBeNewer =
+        level == other.level ? level > 0 || number > other.number : level < other.level;
     return mayBeNewer && number != other.number && overlaps(other);
   }
 }
