@@ -1,7 +1,10 @@
 package io.gramme.storage;
 
+import io.gramme.storage.engine.EngineKind;
+import io.gramme.storage.engine.EngineMarker;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
+import io.gramme.storage.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +20,11 @@ import java.util.Optional;
  */
 record OutdatedData(Path root) {
 
+  private static final String DATABASE = "db";
+
   /** The records, the hints, the progress of transfers, and the state of trees and repairs. */
   private static final List<String> DATA =
-      List.of("db", "hints", "transfers", "failed-writes", "owed-repairs");
+      List.of(DATABASE, "hints", "transfers", "failed-writes", "owed-repairs");
 
   void request(String reason) throws IOException {
     request().replace(reason + "\n");
@@ -38,13 +43,30 @@ record OutdatedData(Path root) {
   Path setAside(int startCount) throws IOException {
     Path aside = root.resolve("outdated-" + startCount);
     Files.createDirectories(aside);
+    if (Files.exists(aside.resolve(DATABASE))) deleteUnusedDatabase();
     for (String name : DATA) {
       if (Files.exists(root.resolve(name)))
         Files.move(root.resolve(name), aside.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     }
     new DurableFolder(aside).sync();
+    keepEngine(aside);
     new DurableFolder(root).sync();
     return aside;
+  }
+
+  /** The journal stays, and the engine of the records selects the library that can read it. */
+  private void keepEngine(Path aside) throws IOException {
+    Optional<EngineKind> kind = new EngineMarker(aside.resolve(DATABASE)).read();
+    if (kind.isEmpty()) return;
+    OwnerOnly.createDirectory(root.resolve(DATABASE));
+    new EngineMarker(root.resolve(DATABASE)).write(kind.get());
+  }
+
+  /** Deletes what {@link #keepEngine} has written before a crash. */
+  private void deleteUnusedDatabase() throws IOException {
+    DurableFolder database = new DurableFolder(root.resolve(DATABASE));
+    if (database.exists() && database.files("(?!" + EngineMarker.NAME + ").*").isEmpty())
+      database.delete();
   }
 
   /** Deletes the request, after the directory has a new identity. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.causality.LocalRecord;
 import io.gramme.model.Durability;
 import io.gramme.model.ReapMark;
+import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.StorageSettings;
 import java.io.IOException;
@@ -16,6 +17,8 @@ import java.security.SecureRandom;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class OutdatedDataTest {
 
@@ -72,6 +75,21 @@ class OutdatedDataTest {
     try (DataDirectory after = open(LATER)) {
       assertThat(after.store(1).get(CART)).isEqualTo(LocalRecord.NONE);
       assertThat(data.resolve("outdated-1/db")).isNotEmptyDirectory();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LEVELDB_JNI", "LEVELDB_JAVA", "ROCKSDB"})
+  void keepsEngineAlsoWhenCrashFollowsTheMove(EngineChoice engine) throws IOException {
+    try (DataDirectory before =
+        DataDirectory.open(data, SETTINGS.withEngine(engine), random::nextLong)) {
+      before.requestSetAside("outdated");
+    }
+    new OutdatedData(data).setAside(1);
+    try (DataDirectory after =
+        DataDirectory.open(data, SETTINGS.withEngine(EngineChoice.AUTO), random::nextLong)) {
+      assertThat(after.engineKind().name()).isEqualTo(engine.name());
+      assertThat(after.damageSetAside()).isFalse();
     }
   }
 
