@@ -105,7 +105,7 @@ groups:
           severity: critical
         annotations:
           summary: 'A Gramme node could not write to its disk.'
-          description: '{{ $labels.instance }} could not write to its disk. Its replicas reject writes, which then depend on the other replicas. Check the log and the disk, then restart the node: scripts/gramme stop && scripts/gramme start'
+          description: '{{ $labels.instance }} could not write to its disk. Its replicas reject writes, which then depend on the other replicas. Writes resume when the disk accepts them. Check the log and the disk: df -h'
           runbook_url: docs/OPERATIONS.md#grammewritesfailondisk
 
       - alert: GrammeDataDamaged
