@@ -129,14 +129,7 @@ public final class NodeServices {
     NodeReport report =
         new NodeReport(
             new NodeReport.Sources(
-                admin,
-                view,
-                node.stats(),
-                directory,
-                node.hints(),
-                backups,
-                settings.storage().safeguards().minFreeBytes(),
-                installation));
+                admin, view, node.stats(), directory, node.hints(), backups, installation));
     overview =
         new OverviewService(
             directory.nodeId(),

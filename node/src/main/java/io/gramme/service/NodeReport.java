@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -52,7 +51,7 @@ public final class NodeReport {
   private final long startedMillis;
   private volatile ConditionTimes conditions = ConditionTimes.NONE;
   private volatile Disk disk = Disk.UNKNOWN;
-  private volatile OptionalLong freeBytes = OptionalLong.empty();
+  private volatile Optional<Space> space = Optional.empty();
   private volatile Optional<SortedMap<String, Object>> lastTree = Optional.empty();
   private volatile long damageMillis;
   private long damageCount;
@@ -61,7 +60,6 @@ public final class NodeReport {
    * The components that the report describes.
    *
    * @param hints the directory of the hint store
-   * @param minFreeBytes the free disk space below which the node rejects writes
    * @param installation how an operator starts this node
    */
   public record Sources(
@@ -71,7 +69,6 @@ public final class NodeReport {
       DataDirectory directory,
       DataDirectory hints,
       Backups backups,
-      long minFreeBytes,
       Installation installation) {}
 
   /** The data from disk. */
@@ -80,6 +77,9 @@ public final class NodeReport {
 
     static final Disk UNKNOWN = new Disk(0, new TreeMap<>(), new TreeMap<>());
   }
+
+  /** The free disk space, and the limit below which the node rejects writes. */
+  private record Space(long freeBytes, long minFreeBytes) {}
 
   public NodeReport(Sources sources) {
     this.sources = sources;
@@ -125,10 +125,10 @@ public final class NodeReport {
 
   /**
    * Updates the free space of the disk. Unlike the sizes of files, it needs no time, so that a full
-   * disk appears soon.
+   * disk appears soon. It can wait for the engine.
    */
   public void readFreeSpace(long bytes) {
-    freeBytes = OptionalLong.of(bytes);
+    space = Optional.of(new Space(bytes, sources.directory().minFreeBytes()));
   }
 
   private void addPartitionBytes(SortedMap<String, Object> partitionBytes, Ring ring) {
@@ -176,9 +176,11 @@ public final class NodeReport {
     tree.put("waiting_for", sources.view().waitingFor());
     tree.put("not_ready_since_millis", conditions.since(NOT_READY));
     tree.put("figures", figures(now));
-    freeBytes.ifPresent(
+    space.ifPresent(
         free ->
-            tree.put("disk", tree("free_bytes", free, "min_free_bytes", sources.minFreeBytes())));
+            tree.put(
+                "disk",
+                tree("free_bytes", free.freeBytes(), "min_free_bytes", free.minFreeBytes())));
     tree.put("hints", hints());
     tree.put("transfers", transfers());
     tree.put("partition_bytes", now.partitionBytes());
@@ -208,7 +210,7 @@ public final class NodeReport {
     SortedMap<String, Object> tree = new TreeMap<>();
     tree.put("uptime_seconds", uptime);
     tree.put("disk_used_bytes", now.usedBytes());
-    tree.put("disk_free_bytes", freeBytes.orElse(0));
+    tree.put("disk_free_bytes", space.map(Space::freeBytes).orElse(0L));
     tree.put("reads_per_second", RingReport.rounded((double) reads.count() / period));
     tree.put("writes_per_second", RingReport.rounded((double) writes.count() / period));
     tree.put("read_p99_micros", reads.p99());

@@ -69,6 +69,7 @@ public final class DataDirectory implements AutoCloseable {
   private final DirectoryState state;
   private final EngineKind kind;
   private final Engine engine;
+  private final SpaceGuard space;
   private final GroupCommit writer;
   private final boolean damageSetAside;
   private final ConcurrentMap<Integer, Store> stores = new ConcurrentHashMap<>();
@@ -94,15 +95,16 @@ public final class DataDirectory implements AutoCloseable {
             databaseFolder(),
             new DirectoryState.Start(naming, firstStart, isLasting, dependencies.boot()),
             dependencies.randomness());
+    // Every counted start must be recorded, also one that fails.
+    Sweep sweep = new Sweep(root, previousStart(), startCount());
     Database.Opened opened =
-        new Database(databaseFolder(), settings)
-            .open(state.past(), startCount(), state::onSetAside);
+        new Database(databaseFolder(), settings).open(state.past(), startCount(), this::onSetAside);
     this.kind = opened.kind();
     this.damageSetAside = opened.damaged();
     state.onOpened();
     this.engine =
         new FailureMarkingEngine(dependencies.engines().apply(opened.engine()), state.validity());
-    SpaceGuard space =
+    this.space =
         new SpaceGuard(
             dependencies.freeBytes(),
             settings.safeguards().minFreeBytes(),
@@ -111,8 +113,12 @@ public final class DataDirectory implements AutoCloseable {
     this.writer = new GroupCommit(engine, settings, space, state::onWriteFailed);
     this.hints = new HintStore(writer, state);
     this.tables = new TableWatch(databaseFolder(), kind, state);
-    Sweep sweep = new Sweep(root, previousStart(), startCount());
     this.compactions = new Compactions(engine, writer, space, state, sweep);
+  }
+
+  private void onSetAside(String what, Database.Loss loss) throws IOException {
+    new OldDatabase(databaseFolder()).setAside(startCount());
+    state.onSetAside(what, loss);
   }
 
   /**
@@ -401,6 +407,14 @@ public final class DataDirectory implements AutoCloseable {
    */
   public boolean isSuspect() {
     return state.identity().suspect();
+  }
+
+  /**
+   * The free disk space below which writes that add data are rejected: the setting, or more if the
+   * engine needs it. The call can wait for the disk.
+   */
+  public long minFreeBytes() {
+    return space.limitBytes();
   }
 
   /** The compactions that return the space of deleted entries. */

@@ -290,14 +290,8 @@ final class DirectoryState implements DamageReporter {
    */
   @Override
   public synchronized void reportDamage(StoreDamagedException damage) {
-    if (damage.isInFile()) reportDamagedFile(damage);
-    else markSuspect(damage);
-  }
-
-  /** Like {@link #reportDamage}, for damage that stays until a start sets its file aside. */
-  synchronized void reportDamagedFile(StoreDamagedException damage) {
     markSuspect(damage);
-    hasDamagedFile = true;
+    if (damage.isInFile()) hasDamagedFile = true;
   }
 
   boolean hasDamagedFile() {

@@ -140,7 +140,7 @@ record PartitionEntries(int partition, GroupCommit writer) {
   }
 
   /**
-   * Corrects entries.
+   * Corrects entries. Reaping and expiry wait for corrections, so these pass on a low disk.
    *
    * @throws StorageFailedException if the writer rejects the changes
    */
@@ -161,7 +161,7 @@ record PartitionEntries(int partition, GroupCommit writer) {
                 reason);
           }
         };
-    if (!writer.submit(changes, Durability.OS, listener))
+    if (!writer.submitShrinking(changes, 0, Durability.OS, listener))
       throw new StorageFailedException(
           "the entries of partition "
               + partition

@@ -26,8 +26,12 @@ public final class SpaceGuard {
   /** With this much space above the limit, the guard does not ask the engine. */
   private static final long AMPLE_BYTES = 16L << 30;
 
-  /** The free bytes above each limit; negative below it. */
-  private record Room(long toGrow, long toShrink) {}
+  /**
+   * The free bytes above each limit; negative below it.
+   *
+   * @param limitBytes the limit for writes that add data
+   */
+  private record Room(long toGrow, long toShrink, long limitBytes) {}
 
   private final LongSupplier freeBytes;
   private final long minFreeBytes;
@@ -64,6 +68,11 @@ public final class SpaceGuard {
     return current().toGrow() < 0;
   }
 
+  /** The free space below which {@link #isLow} is true now. */
+  long limitBytes() {
+    return current().limitBytes();
+  }
+
   /** Whether a write may proceed. If so, its size counts toward the next check. */
   boolean admits(long bytes, boolean isShrinking) {
     Room now = current();
@@ -98,10 +107,8 @@ public final class SpaceGuard {
   private void measure() {
     long free = freeBytes.getAsLong();
     Headroom needed = free - minFreeBytes > AMPLE_BYTES ? Headroom.NONE : headroom();
-    Room now =
-        new Room(
-            free - Math.max(minFreeBytes, needed.maxBytes() + 2 * floorBytes),
-            free - needed.minBytes() - floorBytes);
+    long limit = Math.max(minFreeBytes, needed.maxBytes() + 2 * floorBytes);
+    Room now = new Room(free - limit, free - needed.minBytes() - floorBytes, limit);
     room = now;
     long nearest = now.toGrow() < 0 ? now.toShrink() : now.toGrow();
     bytesUntilCheck.set(Math.max(MIN_CHECK_BYTES, nearest / 4));

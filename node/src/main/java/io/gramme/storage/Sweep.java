@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * DeadRanges} may have deleted entries: the file then does not name the previous start. Not
  * thread-safe.
  */
-final class Sweep {
+public final class Sweep {
 
   private static final Logger LOG = LoggerFactory.getLogger(Sweep.class);
   private static final Pattern TEXT = Pattern.compile("start=(\\d+)\nuntil=((?:[0-9a-f]{2})+)\n");
@@ -34,6 +34,11 @@ final class Sweep {
     this.start = start;
     this.rest = previousStart == 0 ? KeyRange.ALL.after(KeyRange.ALL) : read(previousStart);
     store();
+  }
+
+  /** Records that the database of a stopped node has no deleted entries. */
+  public static void skip(Path root, int lastStart) {
+    new Sweep(root, 0, lastStart);
   }
 
   /** The keys that are not compacted yet. */

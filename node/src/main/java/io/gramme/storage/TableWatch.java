@@ -69,6 +69,6 @@ public final class TableWatch {
     Set<Long> live = tables.live().stream().map(Table::number).collect(Collectors.toSet());
     round.removeIf(next -> !live.contains(next.number()));
     if (live.contains(table.number()))
-      state.reportDamagedFile(new StoreDamagedException(damage.get()));
+      state.reportDamage(StoreDamagedException.inFile(damage.get()));
   }
 }

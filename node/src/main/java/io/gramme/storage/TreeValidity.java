@@ -112,7 +112,8 @@ final class TreeValidity {
     byte[] key = key(entries);
     entries
         .writer()
-        .submit(List.of(ChecksummedValue.ofLong(startCount).under(key)), Durability.OS, listener);
+        .submitShrinking(
+            List.of(ChecksummedValue.ofLong(startCount).under(key)), 0, Durability.OS, listener);
   }
 
   private static byte[] key(PartitionEntries entries) {

@@ -2,13 +2,16 @@ package io.gramme.storage;
 
 import static io.gramme.storage.Cart.key;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.causality.LocalRecord;
 import io.gramme.model.Durability;
+import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.EntryChange;
+import io.gramme.storage.engine.Headroom;
 import io.gramme.storage.engine.StorageSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,8 +36,7 @@ class CompactionsTest {
   private static final int VALUE_BYTES = 100_000;
   private static final long MEBIBYTE = 1 << 20;
 
-  /** The Java port reserves 1 MiB for each of its log and its manifest. */
-  private static final long EMPTY_BYTES = 2 * MEBIBYTE + 100_000;
+  private static final long EMPTY_BYTES = 2 * MEBIBYTE;
 
   private final Scratch scratch = Scratch.create();
   private final Path data = scratch.at("data");
@@ -48,7 +50,7 @@ class CompactionsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"LEVELDB_JNI", "LEVELDB_JAVA", "ROCKSDB"})
+  @EnumSource(names = {"LEVELDB_JNI", "ROCKSDB"})
   void returnsTheSpaceOfDeletedKeysAndKeepsTheOthers(EngineChoice engine) {
     try (DataDirectory directory = open(data, engine)) {
       write(directory, 1, this::large);
@@ -151,6 +153,51 @@ class CompactionsTest {
       compact(directory);
       assertThat(diskBytes(data)).isLessThan(EMPTY_BYTES);
     }
+  }
+
+  @Test
+  void endsItsStepsWithoutACompactionInTheJavaPort() {
+    try (DataDirectory directory = open(data, EngineChoice.LEVELDB_JAVA)) {
+      write(directory, 1, this::large);
+      write(directory, 1, number -> LocalRecord.NONE);
+      compact(directory);
+      assertThat(directory.compactions().prepare()).isEmpty();
+      assertThat(Scratch.files(data.resolve("db"), ".*\\.sst")).isEmpty();
+    }
+  }
+
+  @Test
+  void compactsNothingAfterAFailedStart() {
+    open(data, EngineChoice.ROCKSDB).close();
+    assertThatThrownBy(() -> open(data, EngineChoice.LEVELDB_JAVA))
+        .isInstanceOf(DirectoryRefusedException.class);
+    try (DataDirectory directory = open(data, EngineChoice.ROCKSDB)) {
+      assertThat(directory.compactions().prepare()).isEmpty();
+    }
+  }
+
+  @Test
+  void correctsTreesOnALowDisk() {
+    try (DataDirectory directory = open(data, EngineChoice.MEMORY)) {
+      put(directory, 0, Cart.deleted(1, 3));
+      List<EntryChange> lost = new ArrayList<>();
+      new PartitionEntries(0, directory.writer())
+          .forEach(EntryKind.TOMBSTONE, (key, any) -> lost.add(new EntryChange.Delete(key)));
+      directory.writer().submit(lost, Durability.OS, new Answer());
+      setFree(100 * MEBIBYTE);
+      assertThat(directory.store(0).recount()).isEqualTo(1);
+      assertThat(directory.store(0).tombstones()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void reportsTheLimitOfAnEngineThatNeedsMoreThanTheSetting() {
+    SpaceGuard space = new SpaceGuard(freeBytes::get, 40, () -> new Headroom(50, 100), nanos::get);
+    setFree(119);
+    assertThat(space.limitBytes()).isEqualTo(120);
+    assertThat(space.isLow()).isTrue();
+    setFree(120);
+    assertThat(space.isLow()).isFalse();
   }
 
   /** A scan of LevelDB ends at the second live entry after its range. */

@@ -17,6 +17,7 @@ import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.engine.Table;
 import io.gramme.storage.engine.Tables;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -130,6 +131,20 @@ class TableWatchTest {
       }
       assertThat(directory.tables().hasFoundDamage()).isFalse();
     }
+  }
+
+  @Test
+  void reportsDamagedIndexBeforeAStepCompactsIt() throws Exception {
+    fill(EngineKind.LEVELDB_JNI);
+    Path table = table(EngineKind.LEVELDB_JNI);
+    Files.delete(data.resolve("swept"));
+    try (DataDirectory directory = open(EngineKind.LEVELDB_JNI)) {
+      assertThat(directory.compactions().prepare()).isPresent();
+      TableDamage.FLIPPED_INDEX.applyTo(table);
+      directory.compactions().perform();
+      assertThat(directory.tables().hasFoundDamage()).isTrue();
+    }
+    assertRecovers(EngineKind.LEVELDB_JNI);
   }
 
   @Test

@@ -145,5 +145,6 @@ public record Conversion(Path root, StorageSettings settings, LongSupplier freeB
       moves.get(i).make();
       listener.accept(new Progress(copy.part(), Phase.REPLACING, i + 1, moves.size()));
     }
+    if (copy.part() != Part.JOURNAL) source.skipSweep(copy.part());
   }
 }

@@ -22,20 +22,16 @@ public record ConversionRemains(Path root, DataDirectory directory, DataDirector
 
   /** Call this after the node has opened all databases. Failures are logged. */
   public void onStarted() {
-    clear(Part.JOURNAL, false);
-    clear(Part.HINTS, hints.damageSetAside());
-    clear(Part.RECORDS, directory.damageSetAside());
+    for (Part part : Part.values()) clear(part);
     recommend(directory.engineKind() == EngineKind.ROCKSDB ? hints : directory);
   }
 
-  /** Beside a damaged database, the old files may be the best copy, so they stay for good. */
-  private void clear(Part part, boolean isDamaged) {
+  /** A start that found damage has already renamed the old files, so they stay. */
+  private void clear(Part part) {
     ReplacedFolder folders = new ReplacedFolder(part.folderIn(root));
     try {
       folders.deleteWork();
-      if (!Files.exists(folders.old())) return;
-      if (isDamaged) setAside(folders.old());
-      else delete(folders);
+      if (Files.exists(folders.old())) delete(folders);
     } catch (IOException e) {
       LOG.warn(
           "Cannot delete what a conversion left beside {}. The next start tries again: {}",
@@ -48,15 +44,6 @@ public record ConversionRemains(Path root, DataDirectory directory, DataDirector
     folders.deleteOld();
     folders.deleteWork();
     LOG.info("Deleted {}, because the converted database has opened", folders.old());
-  }
-
-  private void setAside(Path old) throws IOException {
-    Path aside = old.resolveSibling(old.getFileName() + "-" + directory.startCount());
-    new ReplacedFolder.Move(old, aside).make();
-    LOG.warn(
-        "The converted database is damaged, so its old files stay in {}. Delete them after the"
-            + " peers have repaired this node",
-        aside);
   }
 
   private void recommend(DataDirectory opened) {

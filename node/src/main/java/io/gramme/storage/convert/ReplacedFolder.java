@@ -1,5 +1,6 @@
 package io.gramme.storage.convert;
 
+import io.gramme.storage.OldDatabase;
 import io.gramme.storage.engine.DamagedFolder;
 import io.gramme.storage.files.DurableFolder;
 import java.io.IOException;
@@ -49,7 +50,7 @@ record ReplacedFolder(Path folder) {
 
   /** The old database after its replacement. */
   Path old() {
-    return sibling(".before-conversion");
+    return new OldDatabase(folder).path();
   }
 
   /** The moves that replace the folder by the complete, synced {@link #target}. */

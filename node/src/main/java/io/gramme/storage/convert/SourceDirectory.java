@@ -2,6 +2,7 @@ package io.gramme.storage.convert;
 
 import io.gramme.storage.ClosedFiles;
 import io.gramme.storage.Identity;
+import io.gramme.storage.Sweep;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineKind;
@@ -120,6 +121,11 @@ record SourceDirectory(Path root) {
   void deleteJournalLengths() throws IOException {
     Files.deleteIfExists(journalLengths().path());
     new DurableFolder(root).sync();
+  }
+
+  /** A copy contains no deleted entries, so the next start need not compact it. */
+  void skipSweep(Part part) throws IOException {
+    Sweep.skip(part.folderIn(root).getParent(), Identity.readFrom(identityFile(part)).startCount());
   }
 
   /**

@@ -83,7 +83,8 @@ public interface Engine extends AutoCloseable {
 
   /**
    * Removes the deleted and replaced entries of a range from tables and logs. Reads and writes
-   * continue. The caller ensures the minimum of {@link #headroom}.
+   * continue. The caller ensures the minimum of {@link #headroom}. An engine that cannot compact on
+   * request does nothing, and returns true.
    *
    * @param hasRoom whether the compaction may continue; an engine that can cancel asks it often
    * @return false if the compaction was cancelled, also by {@link #withStableFiles}

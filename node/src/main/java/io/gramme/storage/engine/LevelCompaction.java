@@ -1,6 +1,7 @@
 package io.gramme.storage.engine;
 
 import io.gramme.storage.files.DurableFolder;
+import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.regex.Pattern;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.impl.DbImpl;
-import org.iq80.leveldb.util.Slices;
 
 /**
  * The compactions of a {@link LevelEngine} on request, and the room that they need. LevelDB cannot
@@ -22,7 +22,6 @@ final class LevelCompaction {
   /** The size of level 2, which one large table of level 1 can overlap completely. */
   private static final long SECOND_LEVEL_BYTES = 100L << 20;
 
-  private static final int LAST_LEVEL = 6;
   private static final byte[] BEYOND_ALL = {-1, -1, -1};
 
   /** A line of the property {@code leveldb.stats}: level, tables, and their size in MiB. */
@@ -37,11 +36,14 @@ final class LevelCompaction {
   private final DB database;
   private final Path directory;
   private final long writeBufferBytes;
+  private final LevelErrors errors;
+  private volatile boolean hasFailedWrite;
 
-  LevelCompaction(DB database, Path directory, long writeBufferBytes) {
+  LevelCompaction(DB database, LevelFolder folder) {
     this.database = database;
-    this.directory = directory;
-    this.writeBufferBytes = writeBufferBytes;
+    this.directory = folder.path();
+    this.writeBufferBytes = folder.writeBufferBytes();
+    this.errors = new LevelErrors(folder.kind(), directory);
   }
 
   /**
@@ -64,13 +66,29 @@ final class LevelCompaction {
     return new Headroom(bytes, bytes);
   }
 
-  /** Performs a write. Every write must pass through this method, because of {@link #span}. */
-  synchronized void admit(Write write) throws IOException {
-    write.run();
+  /**
+   * Performs a write, unless one has failed. Every write must pass through this method, because of
+   * {@link #span}. Throws like {@link Engine#write}.
+   */
+  synchronized void admit(Write write) {
+    if (hasFailedWrite)
+      throw new StorageFailedException(directory + " has not reopened after a failed write");
+    try {
+      write.run();
+    } catch (IOException | RuntimeException e) {
+      RuntimeException failure = errors.ofWrite(e);
+      if (failure instanceof StorageFailedException) hasFailedWrite = true;
+      throw failure;
+    }
+  }
+
+  /** Whether the database must reopen before the next write. */
+  boolean hasFailedWrite() {
+    return hasFailedWrite;
   }
 
   /**
-   * Compacts a range through all levels.
+   * Compacts a range of the native library through all levels.
    *
    * <p>The native library rewrites a table of its last level only if a newer table overlaps it, and
    * a write buffer with deleted entries can go straight to that level. So the buffer becomes a
@@ -80,10 +98,6 @@ final class LevelCompaction {
    * @return false if the range is not compacted
    */
   boolean compact(byte[] from, byte[] to, BooleanSupplier mayContinue) {
-    if (database instanceof DbImpl port) {
-      compactByLevel(port, from, to);
-      return true;
-    }
     database.compactRange(BEYOND_ALL, BEYOND_ALL);
     if (!mayContinue.getAsBoolean()) return false;
     span(from, to);
@@ -95,16 +109,8 @@ final class LevelCompaction {
   private synchronized void span(byte[] first, byte[] last) {
     for (byte[] key : List.of(first, last)) {
       byte[] value = database.get(key, new ReadOptions().verifyChecksums(true));
-      if (value == null) database.delete(key);
-      else database.put(key, value);
+      if (value == null) admit(() -> database.delete(key));
+      else admit(() -> database.put(key, value));
     }
-  }
-
-  /** The Java port compacts one level at a time. Level 0 goes as a whole, to keep its order. */
-  private static void compactByLevel(DbImpl port, byte[] from, byte[] to) {
-    port.flushMemTable();
-    port.compactRange(0, Slices.wrappedBuffer(new byte[0]), Slices.wrappedBuffer(BEYOND_ALL));
-    for (int level = 1; level < LAST_LEVEL; level++)
-      port.compactRange(level, Slices.wrappedBuffer(from), Slices.wrappedBuffer(to));
   }
 }

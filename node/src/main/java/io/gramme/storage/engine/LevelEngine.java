@@ -1,5 +1,6 @@
 package io.gramme.storage.engine;
 
+import io.gramme.model.Blob;
 import io.gramme.storage.engine.LevelErrors.TableGoneException;
 import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
@@ -51,10 +52,9 @@ public final class LevelEngine implements Engine {
   private final LevelErrors errors;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private DB database;
-  private LevelCompaction compaction;
+  private volatile LevelCompaction compaction;
   private boolean isOpen;
   private boolean isClosed;
-  private volatile boolean hasFailedWrite;
   private volatile long reopenAtNanos = System.nanoTime();
   private volatile boolean closing;
 
@@ -82,7 +82,7 @@ public final class LevelEngine implements Engine {
     } catch (IOException | RuntimeException e) {
       throw errors.ofOpening(e);
     }
-    compaction = new LevelCompaction(database, directory, folder.writeBufferBytes());
+    compaction = new LevelCompaction(database, folder);
     isOpen = true;
   }
 
@@ -109,13 +109,13 @@ public final class LevelEngine implements Engine {
 
   @Override
   public void write(List<EntryChange> changes, boolean sync) {
-    if (hasFailedWrite) reopen();
+    if (compaction.hasFailedWrite()) reopen();
     try {
       writeOnce(changes, sync);
     } catch (StorageFailedException failure) {
       // The log may contain the write. Reads then return it from now on, and not from later.
       try {
-        if (hasFailedWrite) reopen();
+        if (compaction.hasFailedWrite()) reopen();
       } catch (StorageFailedException e) {
         failure.addSuppressed(e);
       }
@@ -128,13 +128,7 @@ public final class LevelEngine implements Engine {
     try {
       requireOpen();
       folder.requireRoomToWrite(changes);
-      try {
-        compaction.admit(() -> writeBatch(changes, sync));
-      } catch (IOException | RuntimeException e) {
-        RuntimeException failure = errors.ofWrite(e);
-        if (failure instanceof StorageFailedException) hasFailedWrite = true;
-        throw failure;
-      }
+      compaction.admit(() -> writeBatch(changes, sync));
     } finally {
       lock.readLock().unlock();
     }
@@ -144,18 +138,18 @@ public final class LevelEngine implements Engine {
   private void reopen() {
     if (closing) throw new StorageClosedException(directory.toString());
     folder.requireRoomToWrite(List.of());
+    folder.requireRoomToOpen();
     if (System.nanoTime() - reopenAtNanos < 0 || !Files.isWritable(directory) || !isLockedAlone())
       throw new StorageFailedException(
           directory + " accepts no writes until it has reopened after a failed one");
     try {
-      if (isClosed || !hasFailedWrite) return;
+      if (isClosed || !compaction.hasFailedWrite()) return;
       closeDatabase();
       Optional<FolderInspection.Damage> damage =
           new FolderInspection(directory, folder.kind(), false, false).damage();
       if (damage.isPresent())
-        throw new StoreDamagedException(directory + ": " + damage.get().what());
+        throw StoreDamagedException.inFile(directory + ": " + damage.get().what());
       openDatabase();
-      hasFailedWrite = false;
       LOG.info("Reopened {} after a failed write", directory);
     } catch (IOException e) {
       throw new StorageFailedException("reopening " + directory + ": " + e, e);
@@ -212,12 +206,16 @@ public final class LevelEngine implements Engine {
     }
   }
 
+  /** Does nothing in the Java port: there, a call whose compaction fails never returns. */
   @Override
   public boolean compact(byte[] from, byte[] to, BooleanSupplier hasRoom) {
+    if (compaction.hasFailedWrite()) reopen();
     FILES_LOCK.lock();
     lock.readLock().lock();
     try {
       requireOpen();
+      if (folder.kind() == EngineKind.LEVELDB_JAVA) return true;
+      new LevelTables(directory).verifyIndexes(Blob.wrap(from), Blob.wrap(to));
       boolean isComplete =
           errors.reading(
               from, () -> compaction.compact(from, to, () -> !closing && hasRoom.getAsBoolean()));
@@ -225,6 +223,8 @@ public final class LevelEngine implements Engine {
       return isComplete;
     } catch (TableGoneException gone) {
       throw gone.failure;
+    } catch (IOException e) {
+      throw new StorageFailedException("reading " + directory + ": " + e.getMessage(), e);
     } finally {
       lock.readLock().unlock();
       FILES_LOCK.unlock();

@@ -34,6 +34,14 @@ record LevelFolder(EngineKind kind, Path path, StorageSettings.Memory memory) {
   /** For what other programs write between the measurement and the write. */
   private static final long WRITE_MARGIN_BYTES = 4 << 20;
 
+  /** The Java port maps every open table, and the system limits the mappings of a process. */
+  private static final int MAX_MAPPED_FILES = 1_000;
+
+  private int openFiles() {
+    if (kind == EngineKind.LEVELDB_JNI) return memory.openFiles();
+    return Math.min(memory.openFiles(), MAX_MAPPED_FILES);
+  }
+
   int writeBufferBytes() {
     if (kind == EngineKind.LEVELDB_JNI) return memory.writeBufferBytes();
     long ofHeap = Runtime.getRuntime().maxMemory() / HEAP_PER_BUFFER;
@@ -49,6 +57,7 @@ record LevelFolder(EngineKind kind, Path path, StorageSettings.Memory memory) {
             .verifyChecksums(true)
             .compressionType(CompressionType.NONE)
             .blockSize(BLOCK_BYTES)
+            .maxOpenFiles(openFiles())
             .cacheSize(memory.cacheBytes())
             .writeBufferSize(writeBufferBytes());
     CompactionThread.Opening opening = () -> kind.factory().open(path.toFile(), options);

@@ -1,6 +1,7 @@
 package io.gramme.storage.engine;
 
 import io.gramme.codec.MalformedBytesException;
+import io.gramme.model.Blob;
 import io.gramme.storage.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,6 +74,25 @@ public record LevelTables(Path folder) implements Tables {
       if (damage.isPresent()) return damage;
     }
     return Optional.empty();
+  }
+
+  /**
+   * Verifies the indexes that a compaction of a key range reads: in level 0, in the range, and one
+   * level below these. It would drop the entries behind a damaged one. The database can be open.
+   *
+   * @throws StoreDamagedException if one is damaged
+   */
+  void verifyIndexes(Blob from, Blob to) throws IOException {
+    List<Table> live = live();
+    List<Table> upper =
+        live.stream().filter(table -> table.level() == 0 || table.overlaps(from, to)).toList();
+    for (Table table : live) {
+      if (upper.stream().noneMatch(table::isCompactedWith)) continue;
+      Optional<String> damage = damageOfIndex(table);
+      // A compaction deletes a table only after the manifest has stopped naming it.
+      if (damage.isPresent() && live().stream().anyMatch(now -> now.number() == table.number()))
+        throw StoreDamagedException.inFile(folder + ": " + damage.get());
+    }
   }
 
   /** The damage, if the file of a table is missing or has another length. */

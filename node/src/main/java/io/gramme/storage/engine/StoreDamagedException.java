@@ -11,12 +11,28 @@ public final class StoreDamagedException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
+  private final boolean isInFile;
+
   public StoreDamagedException(String message) {
-    super(message);
+    this(message, false);
   }
 
   public StoreDamagedException(String message, Throwable cause) {
     super(message, cause);
+    this.isInFile =
+        cause instanceof StoreDamagedException inner
+            ? inner.isInFile
+            : !(cause instanceof MalformedBytesException);
+  }
+
+  private StoreDamagedException(String message, boolean isInFile) {
+    super(message);
+    this.isInFile = isInFile;
+  }
+
+  /** Damage that a check of a file has found. It stays until a start sets the file aside. */
+  public static StoreDamagedException inFile(String message) {
+    return new StoreDamagedException(message, true);
   }
 
   /**
@@ -24,7 +40,6 @@ public final class StoreDamagedException extends RuntimeException {
    * or format is wrong, and a write can replace that entry.
    */
   public boolean isInFile() {
-    if (getCause() instanceof StoreDamagedException inner) return inner.isInFile();
-    return getCause() != null && !(getCause() instanceof MalformedBytesException);
+    return isInFile;
   }
 }

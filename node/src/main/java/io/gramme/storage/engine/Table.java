@@ -47,7 +47,16 @@ public record Table(long number, int level, long bytes, Blob first, Blob last) {
   }
 
   boolean overlaps(Table other) {
-    return first.compareTo(other.last) <= 0 && other.first.compareTo(last) <= 0;
+    return overlaps(other.first, other.last);
+  }
+
+  boolean overlaps(Blob from, Blob to) {
+    return first.compareTo(to) <= 0 && from.compareTo(last) <= 0;
+  }
+
+  /** Whether a compaction of a table reads this one. */
+  boolean isCompactedWith(Table upper) {
+    return number == upper.number || level == upper.level + 1 && overlaps(upper);
   }
 
   /** The part of this table inside the key range of an overlapping one. */

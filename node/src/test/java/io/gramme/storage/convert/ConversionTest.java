@@ -4,6 +4,7 @@ import static io.gramme.storage.convert.StoppedNode.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gramme.storage.DataDirectory;
 import io.gramme.storage.Database;
 import io.gramme.storage.Scratch;
 import io.gramme.storage.engine.DirectoryRefusedException;
@@ -12,6 +13,7 @@ import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.engine.Table;
 import io.gramme.storage.files.Checksum;
+import io.gramme.storage.journal.ControlJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -207,10 +209,21 @@ class ConversionTest {
     node.convert();
     Files.delete(root.resolve("db/CURRENT"));
 
-    node.run(started -> assertThat(started.records().damageSetAside()).isTrue());
+    try (DataDirectory failedStart = StoppedNode.open(root, EngineChoice.AUTO)) {
+      assertThat(failedStart.damageSetAside()).isTrue();
+      new ControlJournal(root, failedStart).onClosed();
+    }
     node.run(started -> {});
 
     assertThat(contents(root.resolve("db.before-conversion-3"))).isEqualTo(old);
+  }
+
+  @Test
+  void causesNoCompactionOfEverything() throws IOException {
+    fill(EngineChoice.LEVELDB_JNI);
+    Files.delete(root.resolve("swept"));
+    node.convert();
+    node.run(started -> assertThat(started.records().compactions().prepare()).isEmpty());
   }
 
   private static void assertRefused(Conversion conversion, String reason) {

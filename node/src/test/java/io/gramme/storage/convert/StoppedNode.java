@@ -94,7 +94,7 @@ record StoppedNode(Path root) {
     return Conversion.of(root, SETTINGS).run(progress -> {});
   }
 
-  private static DataDirectory open(Path folder, EngineChoice engine) {
+  static DataDirectory open(Path folder, EngineChoice engine) {
     return DataDirectory.open(folder, Cart.ANN, SETTINGS.withEngine(engine), RANDOM::nextLong);
   }
 }

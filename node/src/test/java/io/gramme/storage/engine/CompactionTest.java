@@ -31,7 +31,7 @@ class CompactionTest {
    * larger than the library compacts at once in other levels.
    */
   @ParameterizedTest
-  @EnumSource(names = {"LEVELDB_JNI", "LEVELDB_JAVA", "ROCKSDB"})
+  @EnumSource(names = {"LEVELDB_JNI", "ROCKSDB"})
   void keepsTheDeletesOfANewerTable(EngineKind kind) {
     try (Scratch scratch = Scratch.create()) {
       try (Engine engine = kind.open(scratch.path(), SETTINGS)) {
@@ -50,7 +50,7 @@ class CompactionTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"LEVELDB_JNI", "LEVELDB_JAVA", "ROCKSDB"})
+  @EnumSource(names = {"LEVELDB_JNI", "ROCKSDB"})
   void keepsWritesAndDeletesThatRunMeanwhile(EngineKind kind) {
     try (Scratch scratch = Scratch.create();
         Engine engine = kind.open(scratch.path(), SETTINGS)) {
