@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * match the records. Write buffers are small, so that most kills interrupt a flush or a compaction.
  * The seed fixes the rounds and their writes, but not the moment of a kill.
  */
+@Tag("cluster")
 class CrashTest {
 
   /** One start of the directory, and its end. */
