@@ -111,7 +111,9 @@ public record AddressBook(SortedMap<NodeId, NodeAddress> entries) {
           + known.http()
           + " since start "
           + known.startCount()
-          + ": stop it, or give this one another id";
+          + (known.directoryId().equals(newcomer.directoryId())
+              ? ", and this one has a copy of the data directory: stop one of them"
+              : ": stop it, or give this one another id");
     }
   }
 
