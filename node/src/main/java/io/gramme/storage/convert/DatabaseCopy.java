@@ -120,6 +120,8 @@ record DatabaseCopy(
       count =
           entries.copyTo(
               target, done -> listener.accept(new Progress(part, Phase.COPYING, done, estimate)));
+      // A damaged table of RocksDB's level 0 would cost the whole database.
+      if (to == EngineKind.ROCKSDB) target.compact(new byte[0], Entries.END, () -> true);
     }
     listener.accept(new Progress(part, Phase.COMPARING, 0, count.bytes()));
     try (Engine target = to.open(folders.target(), settings)) {

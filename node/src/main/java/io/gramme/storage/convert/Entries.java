@@ -27,7 +27,7 @@ record Entries(Engine engine) {
   private static final byte[] FIRST = {0};
 
   /** The highest bytes, and more of them than any key has. */
-  private static final byte[] END = HexFormat.of().parseHex("ff".repeat(1 << 16));
+  static final byte[] END = HexFormat.of().parseHex("ff".repeat(1 << 16));
 
   /**
    * Writes all entries, without a sync. Tables of sorted input do not overlap, so the target has

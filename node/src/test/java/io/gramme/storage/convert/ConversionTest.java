@@ -11,7 +11,9 @@ import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.FolderInspection;
+import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.engine.Table;
+import io.gramme.storage.engine.Tables;
 import io.gramme.storage.files.Checksum;
 import io.gramme.storage.journal.ControlJournal;
 import java.io.IOException;
@@ -64,6 +66,9 @@ class ConversionTest {
 
     assertThat(root.resolve("identity")).hasContent(identity);
     assertThat(contents(root.resolve("db.before-conversion"))).isEqualTo(old);
+    assertThat(Tables.of(EngineKind.ROCKSDB, root.resolve("db"), StorageSettings.DEFAULTS).live())
+        .isNotEmpty()
+        .noneMatch(table -> table.level() == 0);
     assertConverted(node, COUNT);
   }
 
