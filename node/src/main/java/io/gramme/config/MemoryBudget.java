@@ -90,7 +90,10 @@ public record MemoryBudget(
     OptionalLong stated = size(reader, "memory", MAX_BYTES);
     if (stated.orElse(MIN_BYTES) < MIN_BYTES)
       throw new SettingRefusedException(
-          reader.stated("memory") + " is too small: a node needs " + MIN_BYTES / MEBIBYTE + " MiB");
+          reader.stated("memory")
+              + " is too small: a node needs "
+              + MIN_BYTES / MEBIBYTE
+              + " MiB. A number without a unit counts bytes");
     return new MemoryBudget(
         ProcessLimits.ofThisProcess(reader),
         stated,
