@@ -178,8 +178,8 @@ class RingKeeperTest {
     answering.put("bob:8098", answer(BOB, 1));
     introduce(
         twin,
-        "node bob runs already at bob:8098 since start 1: stop it, or give this one"
-            + " another id");
+        "node bob runs already at bob:8098 since start 1, and this one has a copy of the data"
+            + " directory: stop one of them");
     answering.clear();
     introduce(twin, "");
     introduce(
