@@ -302,9 +302,16 @@ class ReadmeTest {
 
   @Test
   @Order(18)
-  void singleNodeCreatesItsOwnRing() {
-    run.typed(README.command("scripts/gramme start --alone") + host(3));
+  void singleNodeCreatesItsOwnRingAndConvertsToRocksDb() {
+    String engine = " -Dgramme.storage.engine=";
+    run.typed(README.command("scripts/gramme start --alone") + host(3) + engine + "leveldb-jni");
     assertThat(run.typed("scripts/gramme status" + run(3)).text()).contains("ready    yes");
+    run.typed("scripts/gramme put notes/first bread --node " + address(3));
+    for (String line : run.markAsTyped(OPERATIONS.block("scripts/gramme stop")))
+      run.typed(line.endsWith("stop") ? line + run(3) : line + host(3) + engine + "auto");
+    assertThat(run.shell().room().resolve("hosts/n3/data/db/engine")).hasContent("ROCKSDB");
+    assertThat(run.typed("scripts/gramme get notes/first --node " + address(3)).text())
+        .contains("bread");
     assertThat(run.typed("scripts/gramme stop" + run(3)).text()).contains("Stopped.");
   }
 
