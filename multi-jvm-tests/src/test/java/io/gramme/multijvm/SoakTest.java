@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Five real nodes keep their promises under the faults of {@code scripts/soak}. */
@@ -17,6 +18,7 @@ class SoakTest {
   private static final long TIMEOUT_MINUTES = 20;
 
   @Test
+  @Timeout(value = TIMEOUT_MINUTES + 1, unit = TimeUnit.MINUTES)
   void historyHasNoViolationUnderEveryKindOfFault(@TempDir Path folder)
       throws IOException, InterruptedException {
     Path output = folder.resolve("output");
