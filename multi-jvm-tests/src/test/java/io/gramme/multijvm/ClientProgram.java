@@ -41,7 +41,7 @@ final class ClientProgram implements AutoCloseable {
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
   private final AtomicInteger rounds = new AtomicInteger();
   private final List<Thread> threads = new ArrayList<>();
-  private volatile String ending = "";
+  private volatile List<String> endings = List.of();
   private volatile boolean closed;
 
   private ClientProgram(String name, ClientSettings settings) {
@@ -76,11 +76,15 @@ final class ClientProgram implements AutoCloseable {
   }
 
   /**
-   * Accepts connection resets by a stopping node. The first release can reset a request that
-   * arrives in its last moment, and the client must not repeat a blind write then.
+   * Accepts that a stopping node of a release ends a connection without a response. It can do so
+   * with a request that arrives at that moment, and the client must not repeat a blind write there.
    */
   void acceptResetsBy(NodeProcess node) {
-    ending = node.client().address() + ": java.net.SocketException: Connection reset";
+    String address = node.client().address();
+    endings =
+        List.of(
+            address + ": java.net.SocketException: Connection reset",
+            address + ": org.apache.hc.core5.http.NoHttpResponseException");
   }
 
   /** Waits for more requests, and asserts that none has failed. */
@@ -127,7 +131,7 @@ final class ClientProgram implements AutoCloseable {
     try {
       request.run();
     } catch (GrammeException e) {
-      boolean isAccepted = !ending.isEmpty() && String.valueOf(e.getMessage()).contains(ending);
+      boolean isAccepted = endings.stream().anyMatch(String.valueOf(e.getMessage())::contains);
       if (!isAccepted) failures.add(what + " at " + begun + ": " + e);
     }
   }

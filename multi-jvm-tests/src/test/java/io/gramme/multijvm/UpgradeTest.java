@@ -63,12 +63,15 @@ class UpgradeTest {
     updates.add(SampleUpdates.create("forwarded", 1, JVMS.all()));
     try (Registers registers = Registers.begin("upgrade", JVMS.all());
         ClientProgram program = ClientProgram.begin("upgraded-program", JVMS.all())) {
+      program.acceptResetsBy(first);
       upgrade.replace(first, thisVersion, registers, program);
       write("today", first);
       updateEverywhere();
       upgrade.assertReadEverywhere();
 
+      program.acceptResetsBy(second);
       upgrade.replace(second, thisVersion, registers, program);
+      program.acceptResetsBy(third);
       upgrade.replace(third, thisVersion, registers, program);
       upgrade.fillJournals();
       write("only-today", second);
