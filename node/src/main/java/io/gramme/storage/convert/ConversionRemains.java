@@ -49,7 +49,7 @@ public record ConversionRemains(Path root, DataDirectory directory, DataDirector
   private void recommend(DataDirectory opened) {
     EngineKind kind = opened.engineKind();
     String text =
-        "{} uses the engine {}. RocksDB is faster with much data, and survives a full disk. To"
+        "{} uses the engine {}. RocksDB compresses values, and survives a full disk. To"
             + " convert the directory, stop the node and run: gramme convert --to rocksdb";
     if (kind == EngineKind.LEVELDB_JAVA) LOG.warn(text, root, kind);
     else if (kind == EngineKind.LEVELDB_JNI) LOG.info(text, root, kind);
