@@ -144,7 +144,7 @@ class ReadmeTest {
     Files.writeString(ROOT.resolve("target/Examples.java"), source);
     Outcome outcomes =
         run.type(
-            "java -cp 'api-http/target/gramme-0.1.0/lib/*' target/Examples.java 127.0.0.1:8098");
+            "java -cp 'api-http/target/gramme-0.2.0/lib/*' target/Examples.java 127.0.0.1:8098");
     assertThat(outcomes).matches(Outcome::isDone);
     assertThat(outcomes.text())
         .contains(
