@@ -34,9 +34,9 @@
 
     <scala.binary>2.13</scala.binary>
     <pekko.version>1.7.0</pekko.version>
-    <pekko-http.version>1.3.0</pekko-http.version>
-    <jackson.version>2.21.6</jackson.version>
-    <logback.version>1.5.32</logback.version>
+    <pekko-http.version>1.4.2</pekko-http.version>
+    <jackson.version>2.23.1</jackson.version>
+    <logback.version>1.6.10</logback.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <leveldb-java.version>0.12</leveldb-java.version>
     <rocksdbjni.version>11.8.1</rocksdbjni.version>
@@ -44,16 +44,16 @@
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
 
     <junit.version>5.14.4</junit.version>
     <!-- Later versions print notices into every run. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <archunit.version>1.4.1</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <selenium.version>4.53.0</selenium.version>
+    <awaitility.version>4.4.0</awaitility.version>
+    <selenium.version>4.55.0</selenium.version>
 
     <!-- The newest that runs on Java 17; the profile below has the one for later JDKs. -->
     <google-java-format.version>1.28.0</google-java-format.version>
