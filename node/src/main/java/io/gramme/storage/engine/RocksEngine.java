@@ -56,7 +56,18 @@ public final class RocksEngine implements Engine {
    */
   public static RocksEngine open(Path directory, StorageSettings settings) {
     RocksDB.loadLibrary();
+    return open(directory, new RocksOptions(settings.memory()));
+  }
+
+  /** Like {@link #open}, but starts no compactions. It writes only the content of the logs. */
+  public static RocksEngine openToRead(Path directory, StorageSettings settings) {
+    RocksDB.loadLibrary();
     RocksOptions options = new RocksOptions(settings.memory());
+    options.opening().setDisableAutoCompactions(true);
+    return open(directory, options);
+  }
+
+  private static RocksEngine open(Path directory, RocksOptions options) {
     try {
       return new RocksEngine(
               directory, options, RocksDB.open(options.opening(), directory.toString()))
