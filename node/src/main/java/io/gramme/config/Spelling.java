@@ -1,5 +1,6 @@
 package io.gramme.config;
 
+import io.gramme.model.EditDistance;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -54,20 +55,8 @@ record Spelling(String name) {
     return name.substring(name.lastIndexOf('.') + 1);
   }
 
-  /** The number of letters to insert, delete or replace (Levenshtein), in lower case. */
+  /** The distance in letters, in lower case. */
   private int distanceTo(String other) {
-    String from = name.toLowerCase(Locale.ROOT);
-    int[] row = new int[other.length() + 1];
-    for (int to = 0; to <= other.length(); to++) row[to] = to;
-    for (int at = 1; at <= from.length(); at++) {
-      int diagonal = row[0];
-      row[0] = at;
-      for (int to = 1; to <= other.length(); to++) {
-        int replaced = diagonal + (from.charAt(at - 1) == other.charAt(to - 1) ? 0 : 1);
-        diagonal = row[to];
-        row[to] = Math.min(replaced, 1 + Math.min(row[to], row[to - 1]));
-      }
-    }
-    return row[other.length()];
+    return EditDistance.between(name.toLowerCase(Locale.ROOT), other);
   }
 }
