@@ -46,6 +46,11 @@ record HttpNodeClient(
   }
 
   @Override
+  public NodeClient within(Duration other) {
+    return new HttpNodeClient(connections, other, operatorAddresses);
+  }
+
+  @Override
   public NodeResponse send(String node, String method, String path, JsonNode body)
       throws NodeUnreachableException {
     ObjectRequest request = ObjectRequest.of(method, path).with("Content-Type", "application/json");

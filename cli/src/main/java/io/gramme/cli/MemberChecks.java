@@ -54,7 +54,7 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
   private Map<String, String> members() {
     Map<String, String> others = new LinkedHashMap<>();
     try {
-      JsonNode members = session.get("/admin/members").tree();
+      JsonNode members = session.brief().get("/admin/members").tree();
       String self = "";
       for (JsonNode each : members) if (each.path("self").asBoolean()) self = id(each);
       for (JsonNode each : members)
@@ -74,7 +74,7 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
    * @param listeners the open ports of this node; none if it runs
    */
   private List<Diagnosis> check(String address, String self, PortListeners listeners) {
-    NodeSession other = new NodeSession(session.client(), address);
+    NodeSession other = new NodeSession(session.client(), address).brief();
     try {
       long before = clock.getAsLong();
       NodeResponse response = other.get("/internal/self");
@@ -96,9 +96,11 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
   }
 
   /** Returns empty if the member has an earlier version, which cannot check ports. */
-  private static Optional<Diagnosis> connectBack(NodeSession other, PortListeners listeners)
+  private Optional<Diagnosis> connectBack(NodeSession other, PortListeners listeners)
       throws NodeUnreachableException {
-    NodeResponse response = other.get("/admin/connect-back?" + listeners.query());
+    NodeResponse response =
+        new NodeSession(session.client(), other.node())
+            .get("/admin/connect-back?" + listeners.query());
     if (response.status() == NOT_FOUND) return Optional.empty();
     if (!response.isDone())
       return Optional.of(

@@ -1,12 +1,18 @@
 package io.gramme.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 
 /** A client for the HTTP interface of all nodes. It runs one request at a time. */
 interface NodeClient {
 
   /** Returns a client for the connections that a command selects. */
   NodeClient with(ConnectionOptions options);
+
+  /** Returns a client that waits at most this long for each response. */
+  default NodeClient within(Duration timeout) {
+    return this;
+  }
 
   /**
    * Sends a request with JSON to one node.

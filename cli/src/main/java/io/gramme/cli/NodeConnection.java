@@ -56,8 +56,9 @@ final class NodeConnection extends DefaultBHttpClientConnection {
     bind(socket);
     try {
       socket.setTcpNoDelay(true);
-      socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
-      socket.setSoTimeout(CONNECT_MILLIS);
+      int connectMillis = (int) Math.min(CONNECT_MILLIS, timeout.toMillis());
+      socket.connect(new InetSocketAddress(host, port), connectMillis);
+      socket.setSoTimeout(connectMillis);
       if (encryption.isPresent()) encrypt(encryption.get(), socket, host);
       socket.setSoTimeout((int) timeout.toMillis());
     } catch (IOException e) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 
 /**
  * The node that a command uses, and the console of the command.
@@ -17,9 +18,32 @@ record NodeSession(NodeClient client, String node, Console console) {
   private static final int UNAUTHORIZED = 401;
   private static final int UNAVAILABLE = 503;
 
+  /** The timeout of a request that a node answers from memory. A paused node never does. */
+  private static final Duration BRIEF = Duration.ofSeconds(10);
+
+  /** The timeout for a member that the ring does not reach. The operator may still reach it. */
+  private static final Duration UNREACHABLE = Duration.ofSeconds(2);
+
   /** A session without output. */
   NodeSession(NodeClient client, String node) {
     this(client, node, Console.silent());
+  }
+
+  /** This session for requests that a node answers at once. */
+  NodeSession brief() {
+    return new NodeSession(client.within(BRIEF), node, console);
+  }
+
+  /**
+   * A brief session with a member.
+   *
+   * @param member an element of {@code GET /admin/members}
+   */
+  NodeSession briefWith(JsonNode member) {
+    // The node can have another address on this host.
+    if (member.path("self").asBoolean()) return brief();
+    Duration timeout = member.path("reachable").asBoolean() ? BRIEF : UNREACHABLE;
+    return new NodeSession(client.within(timeout), member.path("http").asText(), console);
   }
 
   NodeResponse get(String path) throws NodeUnreachableException {
@@ -62,7 +86,7 @@ record NodeSession(NodeClient client, String node, Console console) {
    * any member fails, and 401 if one needs a user: only its own node accepts an operator without.
    */
   NodeResponse sendToAll(String method, String path) throws NodeUnreachableException {
-    NodeResponse members = get("/admin/members");
+    NodeResponse members = brief().get("/admin/members");
     if (!members.isDone()) return members;
     ObjectNode all = document();
     var nodes = all.putArray("nodes");
@@ -72,9 +96,8 @@ record NodeSession(NodeClient client, String node, Console console) {
       ObjectNode entry = nodes.addObject().put("id", member.path("id").asText());
       try {
         JsonNode body = method.equals("POST") ? document() : MissingNode.getInstance();
-        // The node can have another address on this host.
-        String address = member.path("self").asBoolean() ? node : member.path("http").asText();
-        NodeResponse one = client.send(address, method, path, body);
+        NodeSession other = briefWith(member);
+        NodeResponse one = other.client().send(other.node(), method, path, body);
         if (one.isDone()) entry.set("answer", one.tree());
         else entry.put("error", one.status() == UNAUTHORIZED ? "needs a user" : reasons(one));
         isComplete &= one.isDone();
