@@ -101,6 +101,15 @@ public record ConfigReader(Config config, String name) {
             + min
             + (max == Long.MAX_VALUE ? "" : " and at most " + max)
             + " bytes, for example 64 KiB";
+    return bytes(path, min, max, form);
+  }
+
+  /**
+   * The same for a setting that needs another example.
+   *
+   * @param form the valid values, for the error text
+   */
+  long bytes(String path, long min, long max, String form) {
     long value = read(path, config::getBytes, form);
     if (value < min || value > max) throw refused(path, form);
     return value;

@@ -3,7 +3,7 @@ package io.gramme.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigOrigin;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,18 +34,27 @@ public final class Configuration {
     try {
       Config config =
           ConfigFactory.defaultOverrides()
-              .withFallback(ConfigFactory.defaultApplication())
+              .withFallback(application())
               .withFallback(ConfigFactory.parseResources(NODE))
               .withFallback(ConfigFactory.defaultReference())
               .resolve();
       return new DeprecatedSettings(config).copied();
     } catch (ConfigException e) {
-      throw new SettingRefusedException(message(e));
+      throw new SettingRefusedException(
+          e.getMessage().replaceAll(EXCEPTION, "").replaceAll("\\s+", " ").trim());
+    } catch (IllegalArgumentException e) {
+      throw new SettingRefusedException(e.getMessage());
     }
   }
 
+  private static Config application() {
+    return Optional.ofNullable(System.getProperty("config.file"))
+        .map(file -> new ConfigFile(Path.of(file)).parse())
+        .orElseGet(ConfigFactory::defaultApplication);
+  }
+
   /**
-   * The same, without names that do not exist.
+   * The same, without names that do not exist, and without mistyped paths.
    *
    * @throws SettingRefusedException also for an unknown name; it names the nearest one that exists
    */
@@ -53,19 +62,12 @@ public final class Configuration {
     Config config = load();
     SettingNames.of(DEFAULTS).check(new DeprecatedSettings(config).removed());
     new PlatformConfig(config, DEFAULTS).check();
+    PathSettings.of(config).check();
     return config;
   }
 
   /** The settings of Pekko that the operator has set, with their values and origins. */
   public static List<String> ownPlatformSettings(Config config) {
     return new PlatformConfig(config, DEFAULTS).own().map(SettingValue::stated).toList();
-  }
-
-  private static String message(ConfigException failure) {
-    return Optional.ofNullable(failure.origin())
-        .map(ConfigOrigin::filename)
-        .flatMap(TextFile::objection)
-        .orElseGet(
-            () -> failure.getMessage().replaceAll(EXCEPTION, "").replaceAll("\\s+", " ").trim());
   }
 }

@@ -29,8 +29,6 @@ record SettingNames(ConfigObject known) {
           "gramme.vnode-dispatcher",
           HTTP_SERVER + ".parsing.header-cache");
 
-  private static final char REPLACED = '\uFFFD';
-
   /**
    * Reads the names.
    *
@@ -56,20 +54,10 @@ record SettingNames(ConfigObject known) {
   void check(Config config) {
     for (Map.Entry<String, ConfigValue> each : config.root().entrySet()) {
       String name = each.getKey();
-      requireReadable(each.getValue());
+      if (name.indexOf(TextFile.REPLACEMENT) >= 0) throw notUtf8(name, each.getValue());
       if (new Spelling(name).isAlmost(ROOT)) throw unknown(name, each.getValue());
     }
     check(ROOT, config.getObject(ROOT), known);
-  }
-
-  /** The parser accepts some files in UTF-16, and finds odd names in them. */
-  private static void requireReadable(ConfigValue value) {
-    Optional.ofNullable(value.origin().filename())
-        .flatMap(TextFile::objection)
-        .ifPresent(
-            objection -> {
-              throw new SettingRefusedException(objection);
-            });
   }
 
   private void check(String block, ConfigObject given, ConfigObject expected) {
@@ -77,8 +65,8 @@ record SettingNames(ConfigObject known) {
       String name = joined(block, each.getKey());
       ConfigValue value = each.getValue();
       ConfigValue standard = expected.get(each.getKey());
+      if (hasReplacement(name, value)) throw notUtf8(name, value);
       if (standard == null) throw unknown(name, value);
-      requireUtf8(name, value);
       if (!(standard instanceof ConfigObject inner)) continue;
       if (value.valueType() != ConfigValueType.OBJECT)
         throw new SettingRefusedException(
@@ -88,13 +76,17 @@ record SettingNames(ConfigObject known) {
     }
   }
 
-  /** The parser replaces what is not UTF-8. */
-  private static void requireUtf8(String name, ConfigValue value) {
-    if (value.valueType() == ConfigValueType.STRING
-        && value.unwrapped().toString().indexOf(REPLACED) >= 0)
-      throw new SettingRefusedException(
-          new SettingValue(name, Optional.of(value)).stated()
-              + " has characters that are not UTF-8; save the file as UTF-8");
+  private static boolean hasReplacement(String name, ConfigValue value) {
+    String text = value instanceof ConfigObject ? name : name + value.unwrapped();
+    return text.indexOf(TextFile.REPLACEMENT) >= 0;
+  }
+
+  private static SettingRefusedException notUtf8(String name, ConfigValue value) {
+    boolean isInFile = ConfigFile.nameIn(value.origin()).isPresent();
+    return new SettingRefusedException(
+        new SettingValue(name, Optional.of(value)).stated()
+            + " has characters that are not UTF-8; "
+            + (isInFile ? "save the file as UTF-8" : "use UTF-8, and a locale that has it"));
   }
 
   private SettingRefusedException unknown(String name, ConfigValue value) {

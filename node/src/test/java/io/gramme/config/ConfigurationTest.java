@@ -1,22 +1,23 @@
 package io.gramme.config;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.Config;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigurationTest {
@@ -46,27 +47,66 @@ class ConfigurationTest {
     return Configuration.loadChecked();
   }
 
-  @Test
-  void readsCarriageReturnsTabsAndAByteOrderMark() throws IOException {
-    Config config = loaded("\uFEFF" + TEXT.replace("\n", "\r\n"), UTF_8);
+  @ParameterizedTest
+  @EnumSource
+  void readsFileAndItsIncludesAsTheyAreSaved(SavedForm form) throws IOException {
+    Files.write(file(), form.bytesOf(TEXT + "include \"parts/ring\""));
+    Path parts = Files.createDirectory(folder.resolve("parts"));
+    Files.write(
+        parts.resolve("ring.conf"),
+        form.bytesOf("# Ring\ngramme.ring.replicas = 5\ninclude required(\"city.json\")"));
+    Files.write(parts.resolve("city.json"), form.bytesOf("{\"city\": \"Zürich\"}"));
+    Config config = Configuration.loadChecked();
     assertThat(NodeSettings.from(config).id()).isEqualTo("ann");
     assertThat(NodeSettings.from(config).member().zone()).isEqualTo("rack-a");
+    assertThat(NodeSettings.from(config).ring().replicas()).isEqualTo(5);
+    assertThat(config.getString("city")).isEqualTo("Zürich");
   }
 
   @Test
-  void namesTheEncodingOfAFileInUtf16() {
-    for (String text : new String[] {TEXT, "gramme.node.id = ann", "{\"gramme\": {}}"})
-      for (Charset charset : new Charset[] {UTF_16, UTF_16LE})
-        assertThatThrownBy(() -> loaded(text, charset))
-            .hasMessage(file() + " is saved as UTF-16; save it as UTF-8");
+  void namesLineOfIncludedFileWithCarriageReturns() throws IOException {
+    Path ring = Files.writeString(folder.resolve("ring.conf"), "# Ring\r\rgramme.sedes = []\r");
+    assertThatThrownBy(() -> loaded("include file(\"" + ring + "\")", UTF_8))
+        .hasMessageContaining("gramme.sedes (" + ring + ", line 3)");
   }
 
   @Test
-  void namesTheEncodingOfAnIncludedFile() throws IOException {
-    Path ring = folder.resolve("ring.conf");
-    Files.write(ring, TEXT.getBytes(UTF_16));
+  void skipsOnlyIncludesThatAreMissingAndNotRequired() throws IOException {
+    assertThat(loaded(TEXT + "include \"none.conf\"", UTF_8).hasPath("gramme.node.id")).isTrue();
+    for (String name : List.of("\"none.conf\"", "file(\"none.conf\")"))
+      assertThatThrownBy(() -> loaded("include required(" + name + ")", UTF_8))
+          .hasMessageContaining("none.conf");
+    Path unreadable = Files.createDirectory(folder.resolve("ring.conf"));
     assertThatThrownBy(() -> loaded("include \"ring.conf\"", UTF_8))
-        .hasMessage(ring + " is saved as UTF-16; save it as UTF-8");
+        .hasMessageStartingWith(unreadable + " cannot be read");
+    assertThatThrownBy(() -> loaded("include \"application.conf\"", UTF_8))
+        .hasMessage(file() + " includes itself");
+  }
+
+  @Test
+  void namesFileThatIsNoText() {
+    assertThatThrownBy(() -> loaded("\uFEFF" + TEXT, Charset.forName("UTF-32LE")))
+        .hasMessage(file() + " is not a text in UTF-8; save it as UTF-8");
+  }
+
+  @Test
+  void namesLineOfPathInSingleQuotes() {
+    assertThatThrownBy(() -> loaded(TEXT + "gramme.data-dir = '/srv/store'", UTF_8))
+        .hasMessageContainingAll(file() + ", line 6", "double quotes");
+  }
+
+  @Test
+  void namesIndentationOfAnotherEncoding() {
+    assertThatThrownBy(() -> loaded("\u00A0\u00A0gramme.data-dir = /srv/store", ISO_8859_1))
+        .hasMessageEndingWith("save the file as UTF-8");
+  }
+
+  @Test
+  void showsValidExampleOfMemory() throws IOException {
+    Config lots = loaded("gramme.memory = plenty", UTF_8);
+    String example = catchThrowable(() -> MemoryBudget.from(lots)).getMessage().split("example ", 2)[1];
+    assertThat(MemoryBudget.from(loaded("gramme.memory = " + example, UTF_8)).statedBytes())
+        .isPresent();
   }
 
   @Test

@@ -9,6 +9,8 @@ import com.typesafe.config.Config;
 import io.gramme.config.ConfigReader;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.config.TextFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -138,13 +140,12 @@ record LogSettings(LoggerContext context, ConfigReader log) {
 
   private String reason() {
     String file = System.getProperty(FILE, "logback.xml");
-    return TextFile.objection(file)
-        .or(
-            () ->
-                context.getStatusManager().getCopyOfStatusList().stream()
-                    .filter(each -> each.getEffectiveLevel() == Status.ERROR)
-                    .findFirst()
-                    .map(each -> file + ": " + each.getMessage()))
+    if (Files.isReadable(Path.of(file)) && TextFile.read(Path.of(file)).isUtf16())
+      return file + " is saved as UTF-16; save it as UTF-8";
+    return context.getStatusManager().getCopyOfStatusList().stream()
+        .filter(each -> each.getEffectiveLevel() == Status.ERROR)
+        .findFirst()
+        .map(each -> file + ": " + each.getMessage())
         .orElse("gramme.log.to = " + current("to") + " is not an appender of " + file);
   }
 }
