@@ -79,7 +79,7 @@ record CertificateAuthority(Path folder) {
     List<X509Certificate> trusted = trusted().certificates();
     X509Certificate own = trusted.get(0);
     Keytool.KeyPair authority =
-        new Keytool.KeyPair(key().privateKey(own.getPublicKey().getAlgorithm()), own);
+        new Keytool.KeyPair(key().privateKeyOf(trusted()), own);
     int daysLeft = (int) Duration.between(Instant.now(), expiry(own)).toDays();
     if (daysLeft < 1)
       throw new IllegalArgumentException(

@@ -9,11 +9,14 @@ import io.gramme.cli.NodeResponse.Exit;
 import io.gramme.config.ConfigReader;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.NodeSettings;
+import io.gramme.config.PathSettings;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.model.Endpoint;
 import io.gramme.model.Host;
+import io.gramme.tls.Certificates;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +32,7 @@ final class DoctorCommand {
   private static final String PID = LocalSettings.OWN + "pid";
 
   private static final String SETTINGS = "settings";
+  private static final String CERTIFICATE = "certificate";
   private static final String PORTS = "ports";
 
   private DoctorCommand() {}
@@ -55,6 +59,9 @@ final class DoctorCommand {
       settings = Optional.of(NodeSettings.from(config));
       ConfigReader reader = new ConfigReader(config, "gramme");
       all.add(settings(settings.get()));
+      for (String warning : PathSettings.of(config).warnings())
+        all.add(new Diagnosis(SETTINGS, warning, "Set the full path of the directory."));
+      if (!reader.text("tls.dir").isEmpty()) all.add(certificate(reader.path("tls.dir")));
       if (pid.isPresent()) {
         all.add(Diagnosis.good(PORTS, "The node runs as process " + pid.get()));
       } else {
@@ -94,6 +101,22 @@ final class DoctorCommand {
         isLocal && hasRemoteSeed,
         "The seeds are on other hosts, which cannot reach this address. Set gramme.http.host and"
             + " gramme.artery.host to the address of this machine.");
+  }
+
+  /** Checks the files of {@code gramme.tls.dir} as a start does. */
+  static Diagnosis certificate(Path folder) {
+    String repair = "Correct the files in " + folder + ".";
+    // Only the user of the node can read its key.
+    Path key = folder.resolve("node.key");
+    if (!Files.notExists(key) && !Files.isReadable(key))
+      return Diagnosis.good(CERTIFICATE, "not checked, because this user cannot read " + key);
+    try {
+      return Certificates.faultIn(folder)
+          .map(fault -> new Diagnosis(CERTIFICATE, fault, repair))
+          .orElse(Diagnosis.good(CERTIFICATE, "the files in " + folder + " are valid"));
+    } catch (SettingRefusedException e) {
+      return new Diagnosis(CERTIFICATE, e.getMessage(), repair);
+    }
   }
 
   private static boolean isLoopback(String address) {

@@ -1,5 +1,6 @@
 package io.gramme.cli;
 
+import io.gramme.config.TextFile;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.tls.Pem;
 import java.io.IOException;
@@ -11,7 +12,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * A file with a private key in PKCS#8, or with certificates, in the text format PEM. Only the owner
+ * A file with a private key or with certificates, in the text format PEM. Only the owner
  * can read new files. The methods that read it throw an {@link IllegalArgumentException} if it
  * cannot be read, or has another format.
  *
@@ -23,17 +24,13 @@ record PemFile(Path path) {
     return content().certificates();
   }
 
-  /**
-   * Reads a private key.
-   *
-   * @param algorithm the algorithm of the public key
-   */
-  PrivateKey privateKey(String algorithm) {
-    return content().privateKey(algorithm);
+  /** Reads the private key of the first certificate in another file. */
+  PrivateKey privateKeyOf(PemFile chain) {
+    return content().privateKeyOf(chain.content());
   }
 
   private Pem content() {
-    return new Pem(path, new LocalFile(path).text());
+    return Pem.of(path, TextFile.read(path).content());
   }
 
   void write(PrivateKey key) throws IOException {

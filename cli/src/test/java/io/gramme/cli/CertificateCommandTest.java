@@ -71,7 +71,8 @@ class CertificateCommandTest {
     assertThat(certificates("nodes/n1/ca.pem")).containsExactly(authority);
     ECPublicKey key = (ECPublicKey) node.getPublicKey();
     assertThat(key.getParams().getCurve().getField().getFieldSize()).isEqualTo(CURVE_BITS);
-    assertMatches(new PemFile(file("nodes/n1/node.key")).privateKey("EC"), node);
+    PemFile chain = new PemFile(file("nodes/n1/node.pem"));
+    assertMatches(new PemFile(file("nodes/n1/node.key")).privateKeyOf(chain), node);
     assertThat(runner.nodes.requests()).isEmpty();
     assertOnlyOwnerReads("ca.key", "nodes/n1/node.key");
   }
@@ -132,11 +133,11 @@ class CertificateCommandTest {
   }
 
   @Test
-  void returnsTwoWhenKeyOfAuthorityHasAnotherFormat() throws Exception {
+  void returnsTwoWhenKeyOfAuthorityIsCut() throws Exception {
     assertThat(create("ca")).isZero();
     Files.writeString(file("ca.key"), "-----BEGIN EC PRIVATE KEY-----\nAA\n");
     assertThat(create("user shop")).isEqualTo(2);
-    assertThat(runner.err()).contains("ca.key is not a private key in PKCS#8");
+    assertThat(runner.err()).contains("ca.key is cut: it lacks -----END EC PRIVATE KEY-----");
   }
 
   @ParameterizedTest

@@ -88,9 +88,10 @@ class ConnectionsTest {
   private String serveAs(String node) throws Exception {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
-    Certificate[] chain = {new PemFile(folderOf(node).resolve("node.pem")).certificates().get(0)};
+    PemFile file = new PemFile(folderOf(node).resolve("node.pem"));
+    Certificate[] chain = {file.certificates().get(0)};
     store.setKeyEntry(
-        "node", new PemFile(folderOf(node).resolve("node.key")).privateKey("EC"), PASSWORD, chain);
+        "node", new PemFile(folderOf(node).resolve("node.key")).privateKeyOf(file), PASSWORD, chain);
     KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
     keys.init(store, PASSWORD);
     SSLContext context = SSLContext.getInstance("TLS");

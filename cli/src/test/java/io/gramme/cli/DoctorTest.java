@@ -59,6 +59,14 @@ class DoctorTest {
   }
 
   @Test
+  void namesInvalidFileOfCertificate() throws IOException {
+    write("ca.pem", "");
+    Diagnosis diagnosis = DoctorCommand.certificate(root);
+    assertThat(diagnosis.isGood()).isFalse();
+    assertThat(diagnosis.text()).startsWith(root + "/ca.pem has no certificate");
+  }
+
+  @Test
   void findsLowLimitsOfFilesAndThreads() throws IOException {
     write(
         "proc/self/limits",

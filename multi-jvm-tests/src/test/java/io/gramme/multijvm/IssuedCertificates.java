@@ -193,7 +193,7 @@ record IssuedCertificates(Path folder) {
       store.load(null, null);
       store.setKeyEntry(
           "key",
-          new Pem(key, Files.readString(key)).privateKey("EC"),
+          new Pem(key, Files.readString(key)).privateKey(),
           PASSWORD.toCharArray(),
           new Certificate[] {own});
       store.store(out, PASSWORD.toCharArray());

@@ -1,11 +1,9 @@
 package io.gramme.tls;
 
 import io.gramme.config.SettingRefusedException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import io.gramme.config.TextFile;
+import io.gramme.model.Blob;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
@@ -15,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -23,9 +21,9 @@ import java.util.regex.Pattern;
  * SettingRefusedException} with the file and the reason if a file is invalid.
  *
  * @param folder the directory
- * @param texts the texts by file name, without missing files
+ * @param contents the bytes by file name, without missing files
  */
-record CertificateFiles(Path folder, Map<String, String> texts) {
+record CertificateFiles(Path folder, Map<String, Blob> contents) {
 
   static final String KEY = "node.key";
   static final String CERTIFICATE = "node.pem";
@@ -36,44 +34,38 @@ record CertificateFiles(Path folder, Map<String, String> texts) {
   private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
 
   CertificateFiles {
-    texts = Map.copyOf(texts);
+    contents = Map.copyOf(contents);
   }
 
   /** Reads all files. */
   static CertificateFiles read(Path folder) {
-    Map<String, String> texts = new HashMap<>();
+    Map<String, Blob> contents = new HashMap<>();
     for (String name : List.of(KEY, CERTIFICATE, AUTHORITIES, REVOKED)) {
       Path file = folder.resolve(name);
-      try (InputStream in = Files.newInputStream(file)) {
-        texts.put(name, new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1));
-      } catch (NoSuchFileException e) {
-        continue;
-      } catch (IOException e) {
-        throw new SettingRefusedException(file + " cannot be read: " + e);
-      }
+      if (!Files.notExists(file))
+        contents.put(name, checked(() -> Blob.wrap(TextFile.bytesOf(file, MAX_BYTES))));
     }
-    return new CertificateFiles(folder, texts);
+    return new CertificateFiles(folder, contents);
   }
 
   /** The certificates in a file, at least one. */
   List<X509Certificate> certificates(String name) {
-    return parsed(name, Pem::certificates);
+    return checked(() -> pem(name).certificates());
   }
 
-  /**
-   * The private key.
-   *
-   * @param algorithm of the public key in the certificate
-   */
-  PrivateKey key(String algorithm) {
-    return parsed(KEY, pem -> pem.privateKey(algorithm));
+  /** The private key of the first certificate in {@link #CERTIFICATE}. */
+  PrivateKey key() {
+    return checked(() -> pem(KEY).privateKeyOf(pem(CERTIFICATE)));
   }
 
-  private <T> T parsed(String name, Function<Pem, T> parser) {
-    String text = texts.get(name);
-    if (text == null) throw refused(name, "is missing");
+  private Pem pem(String name) {
+    if (!contents.containsKey(name)) throw refused(name, "is missing");
+    return Pem.of(folder.resolve(name), contents.get(name));
+  }
+
+  private static <T> T checked(Supplier<T> reading) {
     try {
-      return parser.apply(new Pem(folder.resolve(name), text));
+      return reading.get();
     } catch (IllegalArgumentException e) {
       throw new SettingRefusedException(e.getMessage());
     }
@@ -82,7 +74,9 @@ record CertificateFiles(Path folder, Map<String, String> texts) {
   /** The SHA-256 fingerprints of revoked certificates: 64 hexadecimal digits each. */
   Set<String> revoked() {
     Set<String> all = new HashSet<>();
-    for (String line : texts.getOrDefault(REVOKED, "").lines().map(String::trim).toList()) {
+    TextFile file =
+        new TextFile(folder.resolve(REVOKED).toString(), contents.getOrDefault(REVOKED, Blob.EMPTY));
+    for (String line : checked(file::textWithReplacements).lines().map(String::strip).toList()) {
       if (line.isEmpty() || line.startsWith("#")) continue;
       // openssl prints "sha256 Fingerprint=AB:CD…".
       String digits =

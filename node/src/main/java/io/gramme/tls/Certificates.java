@@ -112,6 +112,11 @@ public final class Certificates implements AutoCloseable {
     return current.name();
   }
 
+  /** The directory of the files. */
+  public Path folder() {
+    return folder;
+  }
+
   /** The file with the trusted CAs. */
   Path authorities() {
     return folder.resolve(CertificateFiles.AUTHORITIES);
@@ -120,6 +125,38 @@ public final class Certificates implements AutoCloseable {
   /** The time at which the certificate of this node, or one that signs it, expires. */
   public Instant expiry() {
     return current.expiry();
+  }
+
+  /** The file, the fault and the repair if the certificate is expired, early or revoked. */
+  public Optional<String> fault() {
+    return faultOf(folder, current);
+  }
+
+  /**
+   * The same for the files in a directory.
+   *
+   * @throws SettingRefusedException with file and reason if a file is invalid
+   */
+  public static Optional<String> faultIn(Path folder) {
+    return faultOf(folder, NodeCertificate.of(CertificateFiles.read(folder)));
+  }
+
+  private static Optional<String> faultOf(Path folder, NodeCertificate certificate) {
+    return certificate
+        .objection()
+        .map(
+            reason ->
+                "%s %s, so nodes and clients reject it. Check the clock, or replace %s and %s; a restart is not necessary"
+                    .formatted(
+                        folder.resolve(CertificateFiles.CERTIFICATE),
+                        reason,
+                        CertificateFiles.KEY,
+                        CertificateFiles.CERTIFICATE));
+  }
+
+  /** Detects that the peers have another CA than the current files. */
+  ForeignPeers foreignPeers() {
+    return current.foreign();
   }
 
   /**
@@ -174,16 +211,7 @@ public final class Certificates implements AutoCloseable {
 
   private void logCurrent() {
     LOG.info("Certificate {} from {} applies, expires {}", name(), folder, expiry());
-    current
-        .objection()
-        .ifPresent(
-            reason ->
-                LOG.error(
-                    "Other nodes refuse this node: {} {}. Replace {} and {}",
-                    folder.resolve(CertificateFiles.CERTIFICATE),
-                    reason,
-                    CertificateFiles.KEY,
-                    CertificateFiles.CERTIFICATE));
+    fault().ifPresent(fault -> LOG.error("{}", fault));
     warnIfReadable();
     warnBeforeExpiry();
   }

@@ -24,11 +24,16 @@ record Handshake(SSLSession client, SSLSession server) {
    * @throws SSLException if one of them refuses the other
    */
   static Handshake between(SSLContext client, SSLContext server) throws SSLException {
+    SSLEngine other = server.createSSLEngine();
+    other.setNeedClientAuth(true);
+    return between(client, other);
+  }
+
+  /** The same with a new engine of the server. */
+  static Handshake between(SSLContext client, SSLEngine other) throws SSLException {
     SSLEngine one = client.createSSLEngine();
     one.setUseClientMode(true);
-    SSLEngine other = server.createSSLEngine();
     other.setUseClientMode(false);
-    other.setNeedClientAuth(true);
     ByteBuffer there = ByteBuffer.allocate(2 * one.getSession().getPacketBufferSize());
     ByteBuffer back = ByteBuffer.allocate(there.capacity());
     for (int step = 0; step < MAX_STEPS; step++) {

@@ -4,7 +4,6 @@ import io.gramme.config.SettingRefusedException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -24,7 +23,8 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509KeyManager;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * The certificate of this node with its key and the CAs that it trusts.
@@ -33,15 +33,14 @@ import javax.net.ssl.X509KeyManager;
  * @param leaf the certificate itself
  * @param expiry the end of the first certificate that expires, from the node to the CA
  * @param peers checks the certificates of peers
+ * @param foreign detects that the peers have another CA
  * @param context for connections in both directions
  */
 record NodeCertificate(
-    String name, X509Certificate leaf, Instant expiry, PeerTrust peers, SSLContext context) {
+    String name, X509Certificate leaf, Instant expiry, PeerTrust peers, ForeignPeers foreign, SSLContext context) {
 
   /** Of the key store in memory, which requires one. */
   private static final char[] PASSWORD = "memory".toCharArray();
-
-  private static final byte[] SAMPLE = {1, 2, 3};
 
   /**
    * Creates a certificate from its files.
@@ -53,10 +52,8 @@ record NodeCertificate(
     List<X509Certificate> authorities = files.certificates(CertificateFiles.AUTHORITIES);
     List<X509Certificate> chain = withoutRoot(files.certificates(CertificateFiles.CERTIFICATE));
     X509Certificate leaf = chain.get(0);
-    PrivateKey key = files.key(leaf.getPublicKey().getAlgorithm());
-    if (!isPair(key, leaf))
-      throw files.refused(
-          CertificateFiles.KEY, "is not the key of " + CertificateFiles.CERTIFICATE);
+    PrivateKey key = files.key();
+    requireOrder(files, chain);
     try {
       String name =
           CertificateKind.uriIn(leaf)
@@ -70,13 +67,15 @@ record NodeCertificate(
                               + " as subject alternative name"));
       requireUsages(files, leaf);
       X509Certificate root = root(files, chain, authorities);
-      PeerTrust peers = new PeerTrust(files);
+      ForeignPeers foreign = new ForeignPeers(files.folder(), chain);
+      PeerTrust peers = new PeerTrust(files, foreign::onUntrusted);
       Instant expiry =
           Stream.concat(chain.stream(), Stream.of(root))
               .map(each -> each.getNotAfter().toInstant())
               .min(Comparator.naturalOrder())
               .orElseThrow();
-      return new NodeCertificate(name, leaf, expiry, peers, context(key, chain, peers));
+      KeyManager keys = new ObservedKeys(keyManager(key, chain), foreign);
+      return new NodeCertificate(name, leaf, expiry, peers, foreign, context(keys, peers));
     } catch (GeneralSecurityException e) {
       throw files.refused(CertificateFiles.CERTIFICATE, "cannot be used: " + e.getMessage());
     }
@@ -107,24 +106,16 @@ record NodeCertificate(
         .toList();
   }
 
-  private static boolean isPair(PrivateKey key, X509Certificate leaf) {
-    String algorithm = key.getAlgorithm();
-    String signing =
-        switch (algorithm) {
-          case "EC" -> "SHA256withECDSA";
-          case "RSA" -> "SHA256withRSA";
-          default -> algorithm;
-        };
-    try {
-      Signature signature = Signature.getInstance(signing);
-      signature.initSign(key);
-      signature.update(SAMPLE);
-      byte[] signed = signature.sign();
-      signature.initVerify(leaf.getPublicKey());
-      signature.update(SAMPLE);
-      return signature.verify(signed);
-    } catch (GeneralSecurityException e) {
-      return false;
+  private static void requireOrder(CertificateFiles files, List<X509Certificate> chain) {
+    List<X500Principal> subjects =
+        chain.stream().map(X509Certificate::getSubjectX500Principal).toList();
+    for (int i = 0; i < chain.size(); i++) {
+      int signer = subjects.indexOf(chain.get(i).getIssuerX500Principal());
+      if (signer > i + 1)
+        throw files.refused(
+            CertificateFiles.CERTIFICATE,
+            "has its certificates in the wrong order: that at position %d must follow that at %d"
+                .formatted(signer + 1, i + 1));
     }
   }
 
@@ -159,10 +150,10 @@ record NodeCertificate(
     return now.before(leaf.getNotBefore()) ? leaf.getNotBefore() : now;
   }
 
-  private static SSLContext context(PrivateKey key, List<X509Certificate> chain, PeerTrust peers)
+  private static SSLContext context(KeyManager keys, PeerTrust peers)
       throws GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(new KeyManager[] {keyManager(key, chain)}, new TrustManager[] {peers}, null);
+    context.init(new KeyManager[] {keys}, new TrustManager[] {peers}, null);
     return context;
   }
 
@@ -170,13 +161,13 @@ record NodeCertificate(
    * Creates a manager that keeps the key decrypted. A manager of type {@code PKIX} decrypts it in
    * each handshake, with 10,000 rounds of a hash.
    */
-  static X509KeyManager keyManager(PrivateKey key, List<X509Certificate> chain)
+  static X509ExtendedKeyManager keyManager(PrivateKey key, List<X509Certificate> chain)
       throws GeneralSecurityException {
     KeyStore store = Authorities.emptyStore();
     store.setKeyEntry("node", key, PASSWORD, chain.toArray(X509Certificate[]::new));
     KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
     keys.init(store, PASSWORD);
-    return (X509KeyManager) keys.getKeyManagers()[0];
+    return (X509ExtendedKeyManager) keys.getKeyManagers()[0];
   }
 
   /** The reason why peers reject this certificate now; empty if they accept it. */

@@ -7,6 +7,7 @@ import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -127,6 +129,18 @@ public final class NodeTls implements AutoCloseable {
     return certificates;
   }
 
+  /**
+   * The file, the fault and the repair if peers reject the certificate of this node; empty if there
+   * is no sign of that. Files of another CA show after the first connection to a peer.
+   */
+  public Optional<String> fault() {
+    return certificates.fault().or(() -> certificates.foreignPeers().fault(this::isAccepted));
+  }
+
+  private boolean isAccepted(String name) {
+    return node(name).filter(membership::isAccepted).isPresent();
+  }
+
   /** The level that this node applies. */
   public RingLevel level() {
     return level;
@@ -212,9 +226,21 @@ public final class NodeTls implements AutoCloseable {
     if (node.filter(membership::isAccepted).isPresent()) return Optional.empty();
     String reason =
         name.map(it -> it + (node.isPresent() ? " is not a member of this ring" : " is not a node"))
-            .orElse("the certificate of the peer is not valid any more");
+            .orElseGet(() -> withoutIdentity(session));
     refusals.log(reason);
     return Optional.of(reason);
+  }
+
+  private String withoutIdentity(SSLSession session) {
+    try {
+      X509Certificate peer = (X509Certificate) session.getPeerCertificates()[0];
+      boolean isNamed = CertificateKind.uriIn(peer).isPresent();
+      return "the certificate of "
+          + PeerTrust.nameOf(peer)
+          + (isNamed ? " is not valid any more" : " names no node");
+    } catch (SSLPeerUnverifiedException e) {
+      return "the peer has sent no certificate of a CA in " + certificates.authorities();
+    }
   }
 
   private static Optional<NodeId> node(String name) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import javax.net.ssl.X509TrustManager;
 
 /**
@@ -35,16 +36,19 @@ final class PeerTrust extends IdentityTrust {
   private final Path folder;
   private final X509TrustManager authorities;
   private final Set<String> revoked;
+  private final Consumer<String> untrusted;
 
   /**
    * @param files the trusted CAs and the revoked certificates
+   * @param untrusted receives the name of each server that no trusted CA has signed
    * @throws io.gramme.config.SettingRefusedException with file and reason if one is invalid
    */
-  PeerTrust(CertificateFiles files) throws GeneralSecurityException {
+  PeerTrust(CertificateFiles files, Consumer<String> untrusted) throws GeneralSecurityException {
     this.folder = files.folder();
     this.authorities =
         new Authorities(files.certificates(CertificateFiles.AUTHORITIES)).trustManager();
     this.revoked = files.revoked();
+    this.untrusted = untrusted;
   }
 
   /**
@@ -116,10 +120,14 @@ final class PeerTrust extends IdentityTrust {
     }
   }
 
+  /** The identity in a certificate, or else its subject. */
+  static String nameOf(X509Certificate certificate) {
+    return CertificateKind.uriIn(certificate)
+        .orElse(certificate.getSubjectX500Principal().getName());
+  }
+
   private CertificateException refused(X509Certificate certificate, String reason) {
-    String subject = certificate.getSubjectX500Principal().getName();
-    String name = CertificateKind.uriIn(certificate).orElse(subject);
-    String text = "The certificate of " + name + " " + reason;
+    String text = "The certificate of " + nameOf(certificate) + " " + reason;
     refusals.log(text);
     return new CertificateException(text);
   }
@@ -131,7 +139,17 @@ final class PeerTrust extends IdentityTrust {
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    check(chain, type, authorities::checkServerTrusted);
+    check(chain, type, this::checkSignaturesOfServer);
+  }
+
+  private void checkSignaturesOfServer(X509Certificate[] chain, String type)
+      throws CertificateException {
+    try {
+      authorities.checkServerTrusted(chain, type);
+    } catch (CertificateException e) {
+      untrusted.accept(nameOf(chain[0]));
+      throw e;
+    }
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.config.SavedForm;
 import io.gramme.config.SettingRefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class CertificatesTest {
 
@@ -101,7 +104,7 @@ class CertificatesTest {
     CertificateFiles files = CertificateFiles.read(folder);
     X509KeyManager keys =
         NodeCertificate.keyManager(
-            files.key("EC"), files.certificates(CertificateFiles.CERTIFICATE));
+            files.key(), files.certificates(CertificateFiles.CERTIFICATE));
     assertThat(keys.getPrivateKey(keys.chooseServerAlias("EC", null, null)))
         .isNotNull()
         .isSameAs(keys.getPrivateKey(keys.chooseServerAlias("EC", null, null)));
@@ -124,11 +127,27 @@ class CertificatesTest {
   }
 
   @Test
-  void namesCommandThatConvertsKey() throws IOException {
-    Files.writeString(
-        folder.resolve("node.key"),
-        "-----BEGIN EC PRIVATE KEY-----\nAAAA\n-----END EC PRIVATE KEY-----\n");
-    assertRefused("openssl pkcs8 -topk8 -nocrypt -in " + folder.resolve("node.key"));
+  void namesCommandThatDecryptsKey() throws IOException {
+    Path key = folder.resolve("node.key");
+    Files.writeString(key, Files.readString(key).replace("PRIVATE", "ENCRYPTED PRIVATE"));
+    assertRefused("openssl pkey -in " + key);
+  }
+
+  @Test
+  void namesWrongOrderOfChain() throws IOException {
+    Path chain = folder.resolve("node.pem");
+    Files.writeString(chain, authority.certificate() + Files.readString(chain));
+    assertRefused("node.pem has its certificates in the wrong order");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void readsAllFilesAsTheyAreSaved(SavedForm form) throws Exception {
+    String own = PeerTrust.fingerprint(NodeCertificate.of(CertificateFiles.read(folder)).leaf());
+    Files.writeString(folder.resolve("revoked"), "# Stolen\n" + own);
+    for (String name : List.of("node.key", "node.pem", "ca.pem", "revoked"))
+      Files.write(folder.resolve(name), form.bytesOf(Files.readString(folder.resolve(name))));
+    assertThat(Certificates.faultIn(folder)).get().asString().contains("node.pem is revoked");
   }
 
   @Test
@@ -172,6 +191,8 @@ class CertificatesTest {
                 issued.resolve(start), "gramme:node:bob", "-startdate", start, "-validity", "1"));
     assertThatThrownBy(() -> Handshake.between(certificates.context(), peer.context()))
         .hasStackTraceContaining("gramme:node:bob " + reason);
+    assertThat(peer.fault()).get().asString().startsWith(peer.folder() + "/node.pem " + reason);
+    assertThat(certificates.fault()).isEmpty();
     peer.close();
   }
 

@@ -11,6 +11,8 @@ import io.gramme.access.NodeLevel;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
@@ -108,12 +111,50 @@ class NodeTlsTest {
     user.init(
         new KeyManager[] {
           NodeCertificate.keyManager(
-              files.key("EC"), files.certificates(CertificateFiles.CERTIFICATE))
+              files.key(), files.certificates(CertificateFiles.CERTIFICATE))
         },
-        new TrustManager[] {new PeerTrust(files)},
+        new TrustManager[] {new PeerTrust(files, untrusted -> {})},
         null);
     assertThat(tls.objection(Handshake.between(user, ann.context()).server()))
         .contains("gramme:user:shop is not a node");
+  }
+
+  @Test
+  void namesPeerWithoutCertificate() throws GeneralSecurityException, SSLException {
+    SSLContext anonymous = SSLContext.getInstance("TLS");
+    PeerTrust trust = new PeerTrust(CertificateFiles.read(ann.folder()), untrusted -> {});
+    anonymous.init(new KeyManager[0], new TrustManager[] {trust}, null);
+    SSLEngine server = ann.context().createSSLEngine();
+    server.setWantClientAuth(true);
+    assertThat(tls.objection(Handshake.between(anonymous, server).server()))
+        .contains("the peer has sent no certificate of a CA in " + ann.authorities());
+  }
+
+  @Test
+  void reportsFilesOfAnotherCaUntilOnePeerHasTheSame() throws IOException {
+    TestAuthority other = TestAuthority.create(Files.createDirectory(issued.resolve("other")));
+    Path files = other.issue(issued.resolve("foreign"), "gramme:node:ann");
+    try (Certificates foreign = new Certificates(files);
+        Certificates friend = new Certificates(other.issue(issued.resolve("b"), "gramme:node:bob"));
+        NodeTls own = new NodeTls(foreign, data)) {
+      own.begin(ANN, RING);
+      assertThatThrownBy(() -> Handshake.between(foreign.context(), cat.context()));
+      assertThat(own.fault()).as("cat is no member").isEmpty();
+      assertThatThrownBy(() -> Handshake.between(foreign.context(), bob.context()));
+      Handshake.between(foreign.context(), foreign.context());
+      assertThat(own.fault())
+          .get()
+          .asString()
+          .contains(files + "/node.pem is of another CA", "gramme:node:bob is not signed");
+      Handshake.between(foreign.context(), friend.context());
+      assertThat(own.fault()).isEmpty();
+    }
+    Files.writeString(files.resolve("ca.pem"), other.certificate() + authority.certificate());
+    try (Certificates trusting = new Certificates(files);
+        NodeTls own = new NodeTls(trusting, data)) {
+      assertThatThrownBy(() -> Handshake.between(trusting.context(), bob.context()));
+      assertThat(own.fault()).get().asString().contains("gramme:node:bob does not have its CA");
+    }
   }
 
   @Test

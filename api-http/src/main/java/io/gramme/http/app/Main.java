@@ -11,6 +11,7 @@ import io.gramme.config.HeapFraction;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.MemoryPlan;
 import io.gramme.config.NodeSettings;
+import io.gramme.config.PathSettings;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpSettings;
@@ -26,8 +27,8 @@ import io.gramme.tls.NodeTls;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +132,7 @@ public final class Main {
     LOG.info("Memory: {}", memory.summary());
     memory.warning().ifPresent(LOG::warn);
     HeapFraction.warnings(config).forEach(LOG::warn);
-    describe(settings, http, new ConfigReader(config, "gramme.tls"));
+    describe(config, settings, http, certificates);
     RunDirectory.ofThisProcess().writeAddress(http.host(), http.port());
     Optional<NodeTls> tls = certificates.map(it -> new NodeTls(it, settings.dataDirectory()));
     try (HttpPeerProbe probe = new HttpPeerProbe(PROBE_TIMEOUT, httpOverrides(config), tls)) {
@@ -156,16 +157,17 @@ public final class Main {
     }
   }
 
-  /** Describes the node for the scripts, and warns if it is open to other machines. */
-  private static void describe(NodeSettings settings, HttpSettings http, ConfigReader tls) {
+  /** Describes the node for the scripts, with the warnings that they show after the start. */
+  private static void describe(
+      Config config, NodeSettings settings, HttpSettings http, Optional<Certificates> certificates) {
     RunDirectory folder = RunDirectory.ofThisProcess();
-    Optional<Path> certificates =
-        tls.text("dir").isEmpty() ? Optional.empty() : Optional.of(tls.path("dir"));
-    folder.writeFolders(settings.dataDirectory(), certificates);
-    if (certificates.isPresent()) return;
-    Optional<String> warning = Exposure.of(settings, http).warning();
-    warning.ifPresent(LOG::warn);
-    warning.ifPresent(folder::writeWarning);
+    folder.writeFolders(settings.dataDirectory(), certificates.map(Certificates::folder));
+    List<String> warnings = new ArrayList<>(PathSettings.of(config).warnings());
+    if (certificates.isEmpty()) Exposure.of(settings, http).warning().ifPresent(warnings::add);
+    warnings.forEach(LOG::warn);
+    // The certificates have logged it.
+    certificates.flatMap(Certificates::fault).ifPresent(warnings::add);
+    folder.writeWarnings(warnings);
   }
 
   /** The addresses that replace those of other nodes in tests. */

@@ -5,11 +5,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The files that {@code scripts/gramme} reads from a node that it started: the address, the folders
- * with certificates and data, a warning, and the reason of a failed start. The script thus does not
+ * with certificates and data, warnings, and the reason of a failed start. The script thus does not
  * parse the configuration.
  *
  * @param folder the directory; empty if no script started this process
@@ -44,9 +45,9 @@ record RunDirectory(Optional<Path> folder) {
     certificates.ifPresent(path -> write(CERTIFICATES, path.toAbsolutePath().toString()));
   }
 
-  /** Writes a warning in one line, which the script shows after the start. */
-  void writeWarning(String line) {
-    write(WARNING, line);
+  /** Writes warnings, one per line, which the script shows after the start. */
+  void writeWarnings(List<String> lines) {
+    if (!lines.isEmpty()) write(WARNING, String.join("\n", lines));
   }
 
   /** Writes the reason of a failed start in one line. */
