@@ -1,5 +1,6 @@
 package io.gramme.cli;
 
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
@@ -18,14 +19,23 @@ record Credentials(String name, String secret) {
    */
   static Credentials read(String name, Optional<String> file) {
     if (file.isPresent())
-      return new Credentials(name, LocalFile.secretIn(file.get(), Console.silent()));
+      return new Credentials(name, LocalFile.secretIn(file.get(), ofThisProcess()));
     // The JDK has no console if a stream goes to a file.
     java.io.Console terminal = System.console();
     char[] typed = terminal == null ? null : terminal.readPassword("Secret of %s: ", name);
     if (typed == null)
       throw new IllegalArgumentException(
           "--user needs --secret-file FILE, because there is no terminal to ask for the secret");
-    return new Credentials(name, new String(typed));
+    String secret = new String(typed);
+    Optional<String> objection = ArgumentText.OF_THIS_PROCESS.objection("the secret", secret);
+    if (objection.isPresent()) throw new IllegalArgumentException(objection.get());
+    return new Credentials(name, secret);
+  }
+
+  /** The standard input for a secret, and the error stream for warnings. */
+  private static Console ofThisProcess() {
+    PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+    return new Console(err, err, System.err, System.in, Console.Screen.NONE);
   }
 
   /** Returns the value of the header {@code Authorization}. */

@@ -257,6 +257,9 @@ public record Gramme(
     Map<String, String> options = new HashMap<>(defaults);
     options.putAll(optionsOf(parsed));
     options.putAll(optionsOf(command));
+    Optional<String> objection = new TypedInput(parsed, defaults).objection();
+    if (objection.isPresent())
+      return fail(new IllegalArgumentException(objection.get()), console, options);
     if (command.commandSpec().userObject() instanceof NodeCommand nodeCommand)
       return call(nodeCommand, parsed, console, options);
     List<String> arguments = new ArrayList<>();
@@ -282,6 +285,10 @@ public record Gramme(
       if (!(e.getCause() instanceof Exception cause)) throw e;
       failure = cause;
     }
+    return fail(failure, console, options);
+  }
+
+  private static int fail(Exception failure, Console console, Map<String, String> options) {
     NodeResponse response = NodeResponse.failed(failure);
     show(response, tree -> List.of(), console, options.containsKey(JSON));
     return response.exit().code();

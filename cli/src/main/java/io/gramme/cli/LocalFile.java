@@ -1,7 +1,9 @@
 package io.gramme.cli;
 
+import io.gramme.access.Secret;
+import io.gramme.config.TextFile;
+import io.gramme.model.Blob;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,29 +41,33 @@ record LocalFile(Path path) {
   }
 
   /**
-   * Returns the secret or password in a file: its only line, or that of the input for {@code -}.
+   * Returns the secret or password in a file, or in the input for {@code -}: the only line that is
+   * not blank. Spaces around it belong to a password, but never to a secret.
    */
   static String secretIn(String file, Console console) {
-    byte[] bytes = file.equals("-") ? valueOf(file, console) : of(file).bytes();
-    List<String> lines = new String(bytes, StandardCharsets.UTF_8).lines().toList();
-    if (lines.size() != 1 || lines.get(0).isBlank())
-      throw new IllegalArgumentException(file + " must have exactly one line, with the secret");
-    return lines.get(0);
+    TextFile content =
+        file.equals("-")
+            ? new TextFile("the input", Blob.wrap(valueOf(file, console)))
+            : TextFile.read(Path.of(file));
+    List<String> lines = content.text().lines().filter(line -> !line.isBlank()).toList();
+    if (lines.size() != 1)
+      throw new IllegalArgumentException(
+          content.name() + " must have one line with the secret, and has " + lines.size());
+    String line = lines.get(0);
+    if (Secret.isValid(line.strip())) return line.strip();
+    if (line.matches("(?s)\\h.*|.*\\h"))
+      console.errorLine(
+          "Warning: the line in %s begins or ends with a space, which is part of the password."
+              .formatted(content.name()));
+    return line;
   }
 
   byte[] bytes() {
-    try (InputStream in = Files.newInputStream(path)) {
-      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-      if (bytes.length > MAX_BYTES)
-        throw new IllegalArgumentException(path + " has more than " + MAX_BYTES + " bytes");
-      return bytes;
-    } catch (IOException e) {
-      throw new IllegalArgumentException(path + " cannot be read: " + e.getMessage(), e);
-    }
+    return TextFile.bytesOf(path, MAX_BYTES);
   }
 
   String text() {
-    return new String(bytes(), StandardCharsets.UTF_8);
+    return TextFile.read(path).text();
   }
 
   void write(String text) {
@@ -72,7 +78,7 @@ record LocalFile(Path path) {
     try {
       Files.write(path, bytes);
     } catch (IOException e) {
-      throw new IllegalArgumentException(path + " cannot be written: " + e.getMessage(), e);
+      throw new IllegalArgumentException(path + " cannot be written: " + TextFile.cause(path, e), e);
     }
   }
 

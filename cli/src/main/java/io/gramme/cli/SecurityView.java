@@ -15,26 +15,28 @@ import java.util.stream.StreamSupport;
 record SecurityView(JsonNode tree) {
 
   private static final String NEXT = "Next: " + Gramme.PROGRAM + " ";
+  private static final String NEXT_WHEN_POSSIBLE =
+      "Next, when nothing blocks it: " + Gramme.PROGRAM + " ";
   private static final String SINCE = "refusals_since";
 
   /** Shows the levels with their next steps, the members, and requests that a step would reject. */
   List<String> levels() {
     Table levels = Table.of("", "level", "next", "blocked by");
-    List<String> possible = new ArrayList<>();
+    List<String> steps = new ArrayList<>();
     for (String each : List.of("nodes", "clients", "access")) {
       JsonNode next = tree.path("next").path(each);
       String level = next.path("level").asText("");
       String reasons = joined(next.path("blocked_by"), "; ");
       levels = levels.row(each, tree.path(each).asText(), orDash(level), orDash(reasons));
-      if (!level.isEmpty() && reasons.isEmpty())
-        possible.add(NEXT + "secure " + each + " " + level);
+      String when = reasons.isEmpty() ? NEXT : NEXT_WHEN_POSSIBLE;
+      if (!level.isEmpty()) steps.add(when + "secure " + each + " " + level);
     }
     List<String> lines = new ArrayList<>(levels.lines());
     lines.add("");
     lines.addAll(members());
     lines.addAll(requests());
-    if (!hasCertificates()) possible = List.of(NEXT + "cert ca");
-    possible.stream().limit(1).forEach(lines::add);
+    if (!hasCertificates()) steps = List.of(NEXT + "cert ca");
+    steps.stream().limit(1).forEach(lines::add);
     return lines;
   }
 

@@ -2,8 +2,12 @@ package io.gramme.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,8 +93,16 @@ class AccessCommandsTest {
             Requests without TLS in the last hour: 12, from 10.0.0.5, 10.0.0.6
             Requests that access enforce rejects, in the last hour: 3. The audit log lists them.
             Counted since 2026-12-23T10:00:00Z by n1, and not by n3.
-            Next: scripts/gramme secure access watch
+            Next, when nothing blocks it: scripts/gramme secure nodes require
             """);
+  }
+
+  @Test
+  void proposesNoLaterStepWhileFirstOneIsBlocked() {
+    String open = LEVELS.replace("[\"n3 has no certificate\"]", "[]");
+    runner.nodes.respond("GET h1:8098/admin/security", 200, open);
+    assertThat(runner.run("secure")).isZero();
+    assertThat(runner.out()).endsWith("nodes require\n").doesNotContain("secure clients");
   }
 
   @Test
@@ -190,6 +202,35 @@ class AccessCommandsTest {
             "POST h1:8098/admin/users {\"name\":\"shop\",\"from\":[],\"password\":\"c\"}");
     Files.writeString(file, "a\nb\n");
     assertThat(runner.run("user", "add", "shop", "--password-file", file.toString())).isEqualTo(2);
+    assertThat(runner.err()).contains("ends with a space", "one line with the secret, and has 2");
+  }
+
+  private int addUser(Path folder, String password, String encoding) throws IOException {
+    Path file = Files.writeString(folder.resolve("password"), password, Charset.forName(encoding));
+    runner.nodes.respond("POST h1:8098/admin/users", 200, "{\"name\":\"shop\"}");
+    return runner.run("user", "add", "shop", "--password-file", file.toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void readsPasswordAsItIsSaved(String encoding, @TempDir Path folder) throws IOException {
+    for (String text : List.of("süß", "\uFEFFsüß\r\n", "\nsüß\n \n\n", "süß\r"))
+      assertThat(addUser(folder, text, encoding)).as(runner.err()).isZero();
+    assertThat(runner.nodes.requests()).hasSize(4).allMatch(sent -> sent.contains(":\"süß\""));
+  }
+
+  @Test
+  void refusesPasswordOfAnotherEncoding(@TempDir Path folder) throws IOException {
+    assertThat(addUser(folder, "süß\n", "ISO-8859-1")).isEqualTo(2);
+    assertThat(runner.err()).contains("password is not UTF-8");
+    assertThat(runner.nodes.requests()).isEmpty();
+  }
+
+  @Test
+  void removesSpacesAroundSecret(@TempDir Path folder) throws IOException {
+    String secret = "s".repeat(43);
+    Path file = Files.writeString(folder.resolve("secret"), " " + secret + " \t\n");
+    assertThat(Credentials.read("shop", Optional.of(file.toString())).secret()).isEqualTo(secret);
   }
 
   @ParameterizedTest
