@@ -40,6 +40,10 @@ public final class AccessCheck {
       Response.text(401, "the request needs the name and the secret of a user\n")
           .with("WWW-Authenticate", "Basic realm=\"Riak\"");
 
+  private static final Response NOT_UTF8 =
+      Response.text(401, "the name or the secret is not UTF-8; send both in UTF-8\n")
+          .with("WWW-Authenticate", "Basic realm=\"Riak\", charset=\"UTF-8\"");
+
   private static final Response BUSY =
       Response.text(503, "overloaded: the node cannot check users now; try again\n")
           .with("Retry-After", "1");
@@ -112,7 +116,7 @@ public final class AccessCheck {
     return callerOf(head, peer, needs)
         .thenApply(
             caller -> {
-              Optional<Response> refusal = refusal(catalog, caller, needs);
+              Optional<Response> refusal = refusal(catalog, caller, head, needs);
               if (refusal.isPresent() && refusal.get() != BUSY)
                 audit.refused(head, peer, caller, needs, refusal.get().status(), isBinding);
               if (refusal.isEmpty() && entry.isEmpty())
@@ -139,7 +143,7 @@ public final class AccessCheck {
               Client client = new Caller.Identified(head.client(), caller, isProven);
               return new Result(
                   head.with(head.body(), client),
-                  isProven ? refusal(access.catalog(), caller, needs) : Optional.of(CLOSED));
+                  isProven ? refusal(access.catalog(), caller, head, needs) : Optional.of(CLOSED));
             });
   }
 
@@ -201,9 +205,9 @@ public final class AccessCheck {
   }
 
   /** The response to a caller that may not send the request. */
-  private Optional<Response> refusal(AccessCatalog catalog, Caller caller, Requirement needs) {
+  private Optional<Response> refusal(AccessCatalog catalog, Caller caller, Request head, Requirement needs) {
     if (caller instanceof Caller.Unchecked) return Optional.of(BUSY);
-    if (caller instanceof Caller.Unknown) return Optional.of(UNKNOWN);
+    if (caller instanceof Caller.Unknown) return Optional.of(Credentials.isNotUtf8(head) ? NOT_UTF8 : UNKNOWN);
     if (caller instanceof Caller.OfNode node)
       return needs.sender() == Sender.NODE || isMember.test(node.id())
           ? Optional.empty()

@@ -1,6 +1,8 @@
 package io.gramme.http.access;
 
 import io.gramme.http.exchange.Request;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -19,19 +21,37 @@ record Credentials(String name, String secret) {
 
   /** The credentials of a request; empty if it has none, several, or malformed ones. */
   static Optional<Credentials> of(Request head) {
-    List<String> lines = head.headerLines(HEADER);
-    return lines.size() == 1 ? parse(lines.get(0)) : Optional.empty();
+    return bytesIn(head).flatMap(Credentials::text).flatMap(Credentials::parse);
   }
 
-  private static Optional<Credentials> parse(String line) {
-    if (!line.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) return Optional.empty();
-    byte[] bytes;
+  /** Whether the credentials of a request have another encoding, as some HTTP libraries send. */
+  static boolean isNotUtf8(Request head) {
+    return bytesIn(head).filter(bytes -> text(bytes).isEmpty()).isPresent();
+  }
+
+  private static Optional<byte[]> bytesIn(Request head) {
+    List<String> lines = head.headerLines(HEADER);
+    if (lines.size() != 1 || !lines.get(0).regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
+      return Optional.empty();
     try {
-      bytes = Base64.getDecoder().decode(line.substring(SCHEME.length()).strip());
+      return Optional.of(
+          Base64.getDecoder().decode(lines.get(0).substring(SCHEME.length()).strip()));
     } catch (IllegalArgumentException malformed) {
       return Optional.empty();
     }
-    String text = new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  /** With replaced bytes, different passwords would be the same. */
+  private static Optional<String> text(byte[] bytes) {
+    try {
+      return Optional.of(
+          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+    } catch (CharacterCodingException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<Credentials> parse(String text) {
     int colon = text.indexOf(':');
     return colon < 0
         ? Optional.empty()

@@ -11,7 +11,9 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.Network;
 import io.gramme.service.Access;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +45,17 @@ class AccessCheckTest {
 
   private static Request certified(String path, String identity, String... headers) {
     return Senders.request("GET", path, true, identity, headers);
+  }
+
+  @Test
+  void namesEncodingOfCredentialsThatAreNotUtf8() {
+    byte[] latin1 = "shop:süß".getBytes(StandardCharsets.ISO_8859_1);
+    String header = "Basic " + Base64.getEncoder().encodeToString(latin1);
+    Request request = Senders.request("GET", KEY, "Authorization", header);
+    assertThat(Credentials.of(request)).isEmpty();
+    assertThat(status(request)).isEqualTo(401);
+    assertThat(refusal(request).orElseThrow().header("WWW-Authenticate"))
+        .contains("Basic realm=\"Riak\", charset=\"UTF-8\"");
   }
 
   @Test
