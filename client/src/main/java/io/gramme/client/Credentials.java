@@ -1,7 +1,10 @@
 package io.gramme.client;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -45,6 +48,24 @@ public final class Credentials {
     if (user.isEmpty() || user.indexOf(':') >= 0)
       throw new IllegalArgumentException("'" + user + "' is not a user name without a colon");
     return new Credentials(user, Objects.requireNonNull(secret, "secret"), false);
+  }
+
+  /**
+   * A user with the secret in a file: its only line that is not blank, without the spaces around
+   * it. The file can be in UTF-8 or UTF-16.
+   *
+   * @param user a name without a colon
+   * @throws IllegalArgumentException if the file is missing or invalid
+   */
+  public static Credentials read(String user, Path file) {
+    try {
+      List<String> lines = TextFile.lines(file);
+      if (lines.size() == 1) return of(user, lines.get(0).strip());
+      throw new IllegalArgumentException(
+          file + " must have one line with the secret, and has " + lines.size());
+    } catch (IOException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 
   /**

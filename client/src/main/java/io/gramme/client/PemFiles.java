@@ -59,7 +59,7 @@ public final class PemFiles implements Tls {
    * These CAs, and a certificate that identifies the client.
    *
    * @param chain the certificate, then intermediate certificates
-   * @param key its private key in PKCS#8, not encrypted
+   * @param key its private key in PKCS#8, PKCS#1 or SEC1, not encrypted
    * @throws IllegalArgumentException if a file is missing or invalid, or if they do not match
    */
   public PemFiles withCertificate(Path chain, Path key) {
@@ -122,7 +122,7 @@ public final class PemFiles implements Tls {
   private KeyManager[] keyManagers() throws IOException, GeneralSecurityException {
     if (certificate.isEmpty()) return new KeyManager[0];
     List<X509Certificate> chain = Pem.certificates(certificate.get(0));
-    PrivateKey key = Pem.key(certificate.get(1), chain.get(0).getPublicKey());
+    PrivateKey key = Pem.key(certificate.get(1), chain);
     KeyStore store = emptyStore();
     store.setKeyEntry("client", key, IN_MEMORY, chain.toArray(new X509Certificate[0]));
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());

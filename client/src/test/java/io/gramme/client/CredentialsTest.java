@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gramme.client.FakeNode.Answer;
+import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Where the client sends its user and secret, and what it does when a node denies access. */
 class CredentialsTest {
@@ -31,6 +37,22 @@ class CredentialsTest {
       notes(client).put("monday", "milk");
       assertThat(user(node)).isEqualTo("shop:tea");
     }
+  }
+
+  @Test
+  void readsSecretAsItIsSavedOrNamesTheCause(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("secret");
+    Endpoint node = new Endpoint("https://h1:8098");
+    for (Charset encoding : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+      Files.writeString(file, "\uFEFFsüß \r\n\r\n", encoding);
+      assertThat(Credentials.read("shop", file).authorization(node))
+          .isNotEmpty()
+          .isEqualTo(Credentials.of("shop", "süß").authorization(node));
+    }
+    Files.writeString(file, "süß", StandardCharsets.ISO_8859_1);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Credentials.read("shop", file))
+        .withMessageStartingWith(file + " is not UTF-8");
   }
 
   private static String user(FakeNode node) {

@@ -6,9 +6,6 @@ import io.gramme.client.GrammeClient;
 import io.gramme.client.GrammeException;
 import io.gramme.client.Tls;
 import io.gramme.client.UnavailableException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 import site.ycsb.Status;
@@ -37,14 +34,10 @@ abstract class ClientBinding extends StoreBinding {
         ClientSettings.of(properties.getProperty(NODES, "127.0.0.1:8098").split(","));
     String ca = properties.getProperty(CA, "");
     if (ca.isEmpty()) return settings;
-    try {
-      String secret = Files.readString(Path.of(properties.getProperty(SECRET_FILE))).strip();
-      return settings
-          .with(Tls.trusting(Path.of(ca)))
-          .with(Credentials.of(properties.getProperty(USER), secret));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Path secret = Path.of(properties.getProperty(SECRET_FILE));
+    return settings
+        .with(Tls.trusting(Path.of(ca)))
+        .with(Credentials.read(properties.getProperty(USER), secret));
   }
 
   @Override

@@ -3,9 +3,6 @@ package io.gramme.bench.http;
 import io.gramme.client.ClientSettings;
 import io.gramme.client.Credentials;
 import io.gramme.client.Tls;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -41,15 +38,7 @@ public record Login(Optional<Path> authorities, Optional<String> user, Optional<
     if (authorities.isEmpty()) return settings;
     ClientSettings encrypted = settings.with(Tls.trusting(authorities.get()));
     return user.isPresent() && secretFile.isPresent()
-        ? encrypted.with(Credentials.of(user.get(), secret(secretFile.get())))
+        ? encrypted.with(Credentials.read(user.get(), secretFile.get()))
         : encrypted;
-  }
-
-  private static String secret(Path file) {
-    try {
-      return Files.readString(file).strip();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

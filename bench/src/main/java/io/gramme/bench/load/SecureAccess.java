@@ -1,18 +1,16 @@
 package io.gramme.bench.load;
 
+import io.gramme.config.TextFile;
+import io.gramme.tls.Authorities;
+import io.gramme.tls.Pem;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 
 /**
  * The access to nodes that accept only https and known users.
@@ -29,19 +27,15 @@ record SecureAccess(SSLContext tls, String authorization) {
    * @throws IOException if a file is missing or invalid
    */
   static SecureAccess read(Path ca, String user, Path secret) throws IOException {
-    String login = user + ":" + Files.readString(secret).strip();
-    String encoded = Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
-    try (InputStream in = Files.newInputStream(ca)) {
-      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-      trusted.load(null, null);
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in))
-        trusted.setCertificateEntry("ca-" + trusted.size(), each);
-      TrustManagerFactory trust =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(trusted);
+    try {
+      String login = user + ":" + TextFile.read(secret).text().strip();
+      String encoded = Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
+      Authorities trusted = new Authorities(Pem.of(ca, TextFile.read(ca).content()).certificates());
       SSLContext tls = SSLContext.getInstance("TLS");
-      tls.init(null, trust.getTrustManagers(), null);
+      tls.init(null, new TrustManager[] {trusted.trustManager()}, null);
       return new SecureAccess(tls, "Basic " + encoded);
+    } catch (IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
     } catch (GeneralSecurityException e) {
       throw new IOException(ca + " contains no valid certificate: " + e.getMessage(), e);
     }
