@@ -101,7 +101,7 @@ tests:
   - name: a node without any backup, and one with a backup of yesterday
     interval: 1m
     input_series:
-      - {series: 'gramme_backup_age_seconds{job="gramme",instance="n1"}', values: '1e300x70'}
+      - {series: 'gramme_backup_age_seconds{job="gramme",instance="n1"}', values: 'Infx70'}
       - {series: 'gramme_backup_age_seconds{job="gramme",instance="n2"}', values: '86400+60x70'}
     alert_rule_test:
       - eval_time: 65m
@@ -112,6 +112,22 @@ tests:
               summary: 'A Gramme node has no recent backup.'
               description: 'n1 has no backup of the last two days. If all replicas of a key are lost, nothing restores its later writes. Back up the node: scripts/gramme --node n1 backup'
               runbook_url: docs/OPERATIONS.md#grammebackupold
+
+  - name: a backup becomes older than two days, and the next one ends the alert
+    interval: 1m
+    input_series:
+      - {series: 'gramme_backup_age_seconds{job="gramme",instance="n1"}', values: '172200+60x80 0+60x10'}
+    alert_rule_test:
+      - {eval_time: 65m, alertname: GrammeBackupOld, exp_alerts: []}
+      - eval_time: 75m
+        alertname: GrammeBackupOld
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gramme, instance: n1}
+            exp_annotations:
+              summary: 'A Gramme node has no recent backup.'
+              description: 'n1 has no backup of the last two days. If all replicas of a key are lost, nothing restores its later writes. Back up the node: scripts/gramme --node n1 backup'
+              runbook_url: docs/OPERATIONS.md#grammebackupold
+      - {eval_time: 85m, alertname: GrammeBackupOld, exp_alerts: []}
 
   - name: different versions are normal during an upgrade, but not for longer than a day
     interval: 1m

@@ -37,6 +37,13 @@ class BackupExchangesTest {
   }
 
   @Test
+  void returnsCoverageOnlyForNamedMembers() {
+    assertThat(server.send("GET /admin/backups HTTP/1.1\n\n").body()).doesNotContain("coverage");
+    assertThat(server.send("GET /admin/backups?of=n2,,n1&unrepaired=n2 HTTP/1.1\n\n").body())
+        .contains("[\"n1\",\"n2\"]", "\"partitions\":1");
+  }
+
+  @Test
   void ignoresDirectoryInBackupRequest() {
     RawResponse response =
         post("/admin/backups", "application/json", "{\"dir\":\"/etc\",\"keep\":2}");

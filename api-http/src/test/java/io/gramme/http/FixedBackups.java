@@ -1,9 +1,14 @@
 package io.gramme.http;
 
+import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
 import io.gramme.service.Backups;
 import io.gramme.service.RecordBatch;
+import io.gramme.storage.backup.Coverage;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +32,12 @@ final class FixedBackups implements Backups {
   @Override
   public SortedMap<String, Object> tree() {
     return new TreeMap<>(Map.of("state", "none"));
+  }
+
+  @Override
+  public Optional<Coverage> coverage(Set<NodeId> members, Set<NodeId> unrepaired) {
+    List<NodeId> sorted = members.stream().sorted().toList();
+    return Optional.of(new Coverage(unrepaired.size(), sorted, List.of(), List.of(), List.of()));
   }
 
   @Override

@@ -1,13 +1,17 @@
 package io.gramme.service;
 
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.backup.BackupManifest.RingInfo;
 import io.gramme.storage.backup.BackupRepository;
+import io.gramme.storage.backup.Coverage;
 import io.gramme.storage.backup.NodeBackup;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,9 +19,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -34,11 +42,20 @@ public final class BackupService implements Backups {
    * @param backup the directories and the repository; empty if no backup directory is configured
    * @param bytesPerSecond maximum rate
    * @param grace minimum age of reaped tombstones, which the manifest records
+   * @param checkEvery the time between two searches for the newest backup, which other programs can
+   *     delete
    */
-  public record Settings(List<NodeBackup> backup, long bytesPerSecond, Duration grace) {
+  public record Settings(
+      List<NodeBackup> backup, long bytesPerSecond, Duration grace, Duration checkEvery) {
+
+    private static final Duration CHECK_EVERY = Duration.ofSeconds(30);
 
     public Settings {
       backup = List.copyOf(backup);
+    }
+
+    public Settings(List<NodeBackup> backup, long bytesPerSecond, Duration grace) {
+      this(backup, bytesPerSecond, grace, CHECK_EVERY);
     }
   }
 
@@ -49,6 +66,9 @@ public final class BackupService implements Backups {
   private final Function<RecordBatch, CompletionStage<AdminResult>> recordImport;
   private final ImportProgress imports;
   private final AtomicReference<Optional<Thread>> running = new AtomicReference<>(Optional.empty());
+  private final ScheduledExecutorService watcher =
+      Executors.newSingleThreadScheduledExecutor(BackupService::thread);
+  private boolean isUnreadable;
   private volatile SortedMap<String, Object> last = stateOf("none");
   private volatile boolean stopped;
   private volatile long bytesPerSecond;
@@ -66,9 +86,17 @@ public final class BackupService implements Backups {
     this.view = view;
     this.recordImport = recordImport;
     this.imports = new ImportProgress(view::nowMillis);
-    // The disk of the backups can be slow, and the node must start without it.
-    for (NodeBackup backup : settings.backup())
-      thread(() -> publishNewest(backup.repository())).start();
+    for (NodeBackup backup : settings.backup()) watch(backup.repository());
+  }
+
+  /** The disk of the backups can be slow or hang, and the node must start without it. */
+  private void watch(BackupRepository repository) {
+    view.publishNewestBackup(Instant.MIN);
+    watcher.scheduleWithFixedDelay(
+        () -> publishNewest(repository),
+        0,
+        settings.checkEvery().toMillis(),
+        TimeUnit.MILLISECONDS);
   }
 
   private static Thread thread(Runnable task) {
@@ -77,11 +105,16 @@ public final class BackupService implements Backups {
     return thread;
   }
 
-  private void publishNewest(BackupRepository repository) {
+  /** A folder that cannot be read has no backup that an operator could restore. */
+  private synchronized void publishNewest(BackupRepository repository) {
     try {
-      view.publishNewestBackup(repository.newest().orElse(Instant.MIN));
-    } catch (StorageFailedException e) {
-      LOG.warn("The age of the newest backup is unknown: {}", e.getMessage());
+      Instant now = Instant.ofEpochMilli(view.nowMillis());
+      view.publishNewestBackup(repository.newestComplete(now).orElse(Instant.MIN));
+      isUnreadable = false;
+    } catch (StorageFailedException | UncheckedIOException e) {
+      view.publishNewestBackup(Instant.MIN);
+      if (!isUnreadable) LOG.warn("The backups cannot be read: {}", e.getMessage());
+      isUnreadable = true;
     }
   }
 
@@ -104,6 +137,18 @@ public final class BackupService implements Backups {
               .toList());
     }
     return tree;
+  }
+
+  @Override
+  public Optional<Coverage> coverage(Set<NodeId> members, Set<NodeId> unrepaired) {
+    Optional<Ring> ring = view.ring();
+    Optional<BucketCatalog> catalog = view.catalog();
+    if (ring.isEmpty() || catalog.isEmpty()) return Optional.empty();
+    List<Coverage.Source> sources =
+        members.stream()
+            .map(member -> new Coverage.Source(member, ring.get(), unrepaired.contains(member)))
+            .toList();
+    return Optional.of(Coverage.of(ring.get(), catalog.get(), sources));
   }
 
   @Override
@@ -146,6 +191,7 @@ public final class BackupService implements Backups {
   /** Cancels the current backup when the node stops. */
   public void stop() {
     stopped = true;
+    watcher.shutdown();
   }
 
   private void run(NodeBackup backup, int keep) {

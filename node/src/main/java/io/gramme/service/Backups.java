@@ -1,5 +1,9 @@
 package io.gramme.service;
 
+import io.gramme.model.NodeId;
+import io.gramme.storage.backup.Coverage;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 
@@ -20,6 +24,14 @@ public interface Backups {
 
   /** {@link #current} with the {@code folder} and the list of {@code backups} on its disk. */
   SortedMap<String, Object> tree();
+
+  /**
+   * What backups of these members cover, if they were made in the current ring; empty while this
+   * node lacks the ring or the bucket properties.
+   *
+   * @param unrepaired those of the members whose backups have {@code repair_pending}
+   */
+  Optional<Coverage> coverage(Set<NodeId> members, Set<NodeId> unrepaired);
 
   /**
    * Starts a backup and returns immediately. Rejected while another backup runs, and if no backup

@@ -40,6 +40,11 @@ record HintKey(NodeId target, int partition, Key key) {
     return begin(EntryKind.PENDING_REPAIR, target).writeInt(partition).toByteArray();
   }
 
+  /** The lower bound of the hints of a partition for a target, inclusive. */
+  static byte[] firstOf(NodeId target, int partition) {
+    return begin(EntryKind.HINT, target).writeInt(partition).toByteArray();
+  }
+
   /** The lower bound of the keys of a kind for a target, inclusive. */
   static byte[] firstOf(EntryKind kind, NodeId target) {
     return begin(kind, target).toByteArray();

@@ -9,15 +9,18 @@ import io.gramme.storage.backup.BackupManifest;
 import io.gramme.storage.backup.NodeBackup;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.StorageSettings;
+import io.gramme.storage.files.DurableFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +32,12 @@ class BackupServiceTest {
 
   private final SecureRandom random = new SecureRandom();
   private final NodeView view = new NodeView();
+  private final List<BackupService> services = new ArrayList<>();
+
+  @AfterEach
+  void stopServices() {
+    services.forEach(BackupService::stop);
+  }
 
   @Test
   void refusesBackupWithoutDirectory() {
@@ -59,6 +68,45 @@ class BackupServiceTest {
   }
 
   @Test
+  void publishesNewestCompleteBackupAtStartAndAfterDeletes() throws IOException {
+    try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
+        DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
+      NodeBackup backup = what(directory, hints).get(0);
+      backUp(backup, 1_000, 9);
+      backUp(backup, 2_000, 9);
+      backUp(backup, view.nowMillis() + Duration.ofDays(400).toMillis(), 9);
+      service(List.of(backup), Long.MAX_VALUE);
+      awaitNewest(Instant.ofEpochMilli(2_000));
+      Files.writeString(backup.repository().manifests().get(1), "format=1\n");
+      awaitNewest(Instant.ofEpochMilli(1_000));
+      new DurableFolder(backup.repository().files()).delete();
+      awaitNewest(Instant.MIN);
+    }
+  }
+
+  @Test
+  void keepsNewBackupWhenClockWasSetBack() {
+    try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
+        DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
+      NodeBackup backup = what(directory, hints).get(0);
+      backUp(backup, 2_000, 1);
+      backUp(backup, 1_000, 1);
+      assertThat(backup.repository().newestComplete(Instant.now()))
+          .contains(Instant.ofEpochMilli(1_000));
+    }
+  }
+
+  private static void backUp(NodeBackup backup, long millis, int keep) {
+    BackupManifest.RingInfo ring = new BackupManifest.RingInfo(1, 8, 0);
+    backup.run(
+        new NodeBackup.Options(ring, keep, () -> Long.MAX_VALUE), millis, far -> {}, () -> false);
+  }
+
+  private void awaitNewest(Instant begin) {
+    await().untilAsserted(() -> assertThat(view.newestBackup()).contains(begin));
+  }
+
+  @Test
   void refusesSecondBackupUntilFirstEnds() {
     try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
         DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
@@ -69,6 +117,7 @@ class BackupServiceTest {
       service.stop();
       await().until(() -> service.tree().get("state").equals("failed"));
       assertThat(service.tree()).containsEntry("backups", List.of()).containsKey("error");
+      assertThat(view.newestBackup()).contains(Instant.MIN);
     }
   }
 
@@ -90,10 +139,14 @@ class BackupServiceTest {
   }
 
   private BackupService service(List<NodeBackup> what, long bytesPerSecond) {
-    return new BackupService(
-        new BackupService.Settings(what, bytesPerSecond, Duration.ofHours(1)),
-        view,
-        batch -> CompletableFuture.completedStage(AdminResult.refused("imports are disabled")));
+    BackupService service =
+        new BackupService(
+            new BackupService.Settings(
+                what, bytesPerSecond, Duration.ofHours(1), Duration.ofMillis(20)),
+            view,
+            batch -> CompletableFuture.completedStage(AdminResult.refused("imports are disabled")));
+    services.add(service);
+    return service;
   }
 
   private DataDirectory open(Path root, EngineChoice engine) {

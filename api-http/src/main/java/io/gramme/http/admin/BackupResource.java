@@ -5,10 +5,16 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import io.gramme.model.NodeId;
 import io.gramme.service.Backups;
 import io.gramme.service.RecordBatch;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Backups of the node, and records from backups of another ring. Its status codes are those of
@@ -31,13 +37,30 @@ public final class BackupResource {
   /** {@code /admin/backups}: GET returns their state; {@code POST {"keep": 3}} starts one. */
   public DeferredResponse backups(Request request) {
     return switch (request.method()) {
-      case "GET", "HEAD" ->
-          DeferredResponse.now(Response.json(200, DeprecatedFields.added(backups.tree())));
+      case "GET", "HEAD" -> state(request);
       case POST ->
           requests.posted(
               request, document -> CompletableFuture.completedStage(backups.begin(kept(document))));
       default -> DeferredResponse.now(Response.notAllowed(request, "GET, HEAD, POST"));
     };
+  }
+
+  /** With {@code ?of=n1,n2&unrepaired=n2}, also what backups of these members cover. */
+  private DeferredResponse state(Request request) {
+    SortedMap<String, Object> tree = new TreeMap<>(backups.tree());
+    if (request.query().first("of").isPresent())
+      backups
+          .coverage(nodes(request, "of"), nodes(request, "unrepaired"))
+          .ifPresent(coverage -> tree.put("coverage", coverage.tree()));
+    return DeferredResponse.now(Response.json(200, DeprecatedFields.added(tree)));
+  }
+
+  /** An invalid name is no member, so it covers nothing. */
+  private static Set<NodeId> nodes(Request request, String name) {
+    return Stream.of(request.query().first(name).orElse("").split(","))
+        .filter(NodeId::isValid)
+        .map(NodeId::new)
+        .collect(Collectors.toSet());
   }
 
   private static int kept(Document document) {

@@ -43,20 +43,27 @@ public record BackupCheck(Path manifest) {
    */
   public Result run(LongConsumer listener) {
     BackupManifest backup = BackupManifest.read(manifest);
-    BackupRepository repository = new BackupRepository(manifest.toAbsolutePath().getParent());
+    BackupRepository repository = BackupRepository.of(manifest);
     try {
-      List<String> problems = new ArrayList<>();
-      FileThrottle throttle = new FileThrottle(() -> Long.MAX_VALUE, listener, () -> false);
-      for (Entry file : backup.files()) {
-        Optional<String> problem = repository.problemWith(file);
-        if (problem.isEmpty() && !repository.matchesChecksum(file, throttle))
-          problem = Optional.of(BackupRepository.changed(file, repository.fileOf(file.sha256())));
-        problem.ifPresent(problems::add);
-      }
-      return new Result(backup, problems, unknownFiles(repository));
+      return new Result(backup, problems(backup, repository, listener), unknownFiles(repository));
     } catch (IOException e) {
       throw new StorageFailedException("checking " + manifest + ": " + e, e);
     }
+  }
+
+  /** Reads every file completely, and returns one line for each that is missing or damaged. */
+  static List<String> problems(
+      BackupManifest backup, BackupRepository repository, LongConsumer listener)
+      throws IOException {
+    List<String> problems = new ArrayList<>();
+    FileThrottle throttle = new FileThrottle(() -> Long.MAX_VALUE, listener, () -> false);
+    for (Entry file : backup.files()) {
+      Optional<String> problem = repository.problemWith(file);
+      if (problem.isEmpty() && !repository.matchesChecksum(file, throttle))
+        problem = Optional.of(BackupRepository.changed(file, repository.fileOf(file.sha256())));
+      problem.ifPresent(problems::add);
+    }
+    return problems;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.gramme.storage.backup;
 
 import io.gramme.storage.backup.BackupManifest.Entry;
+import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
@@ -8,15 +9,18 @@ import io.gramme.storage.files.FileBytes;
 import io.gramme.storage.files.FileThrottle;
 import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +43,36 @@ public record BackupRepository(Path folder) {
   private static final String MANIFESTS = "\\d{8}T\\d{6}\\.\\d{3}Z\\.backup";
   private static final String SUM = "[0-9a-f]{64}";
   private static final String PART = ".part";
+
+  /** The number of backups among which {@link #newestComplete} searches. */
+  private static final int MAX_SEARCHED = 20;
+
+  /** A backup that began this much later than now was made with a wrong clock. */
+  private static final Duration MAX_CLOCK_STEP = Duration.ofHours(1);
+
+  /** The repository that contains a manifest. */
+  static BackupRepository of(Path manifest) {
+    return new BackupRepository(manifest.toAbsolutePath().getParent());
+  }
+
+  /**
+   * The repository in a folder, or else one for each folder in it.
+   *
+   * @throws StorageFailedException if a folder cannot be read
+   */
+  static List<BackupRepository> allIn(Path folder) {
+    BackupRepository own = new BackupRepository(folder);
+    if (!own.manifests().isEmpty()) return List.of(own);
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries
+          .filter(each -> !RestoreTarget.OF_FILE_SYSTEM.contains(each.getFileName().toString()))
+          .sorted()
+          .map(BackupRepository::new)
+          .toList();
+    } catch (IOException e) {
+      throw own.unreadable(e);
+    }
+  }
 
   /** Creates the folders, and deletes the partial files of an interrupted backup. */
   void prepare() throws IOException {
@@ -73,19 +107,39 @@ public record BackupRepository(Path folder) {
       for (Path each : oldestFirst) newestFirst.add(0, each);
       return newestFirst;
     } catch (IOException e) {
-      throw new StorageFailedException("reading " + folder + ": " + e, e);
+      throw unreadable(e);
     }
   }
 
+  private StorageFailedException unreadable(IOException cause) {
+    String reason =
+        cause instanceof AccessDeniedException
+            ? "this user has no permission. Run the command as the user of the node, or as root"
+            : cause.toString();
+    return new StorageFailedException("reading " + folder + ": " + reason, cause);
+  }
+
   /**
-   * The start time of the newest backup; empty without one.
+   * The start time of the newest backup whose manifest is undamaged, and whose files all exist with
+   * their lengths; empty without one. It does not read the files.
    *
    * @throws StorageFailedException if the folder cannot be read
    */
-  public Optional<Instant> newest() {
-    return manifests().stream()
-        .findFirst()
-        .map(each -> Instant.ofEpochMilli(BackupManifest.millisOf(each.getFileName().toString())));
+  public Optional<Instant> newestComplete(Instant now) {
+    List<Path> newestFirst = manifests();
+    for (Path each : newestFirst.subList(0, Math.min(MAX_SEARCHED, newestFirst.size()))) {
+      try {
+        BackupManifest backup = BackupManifest.read(each);
+        BackupCheck.requireComplete(backup, this);
+        Instant begin = Instant.ofEpochMilli(backup.takenMillis());
+        if (begin.isBefore(now.plus(MAX_CLOCK_STEP))) return Optional.of(begin);
+      } catch (DirectoryRefusedException incomplete) {
+        LOG.debug("{} does not count for the age of backups", each, incomplete);
+      } catch (IOException e) {
+        throw unreadable(e);
+      }
+    }
+    return Optional.empty();
   }
 
   /** The reason why a file is damaged, as far as its length shows. */
@@ -148,12 +202,14 @@ public record BackupRepository(Path folder) {
    * Deletes all backups except the newest, and the files that no manifest names. If a manifest is
    * unreadable, its files are unknown, so no file is deleted.
    *
+   * @param latest the backup that was just made; it stays, also if the clock was set back
    * @param backups the number of backups that stay, at least 1
    * @return the number of deleted backups
    */
-  int prune(int backups) throws IOException {
-    List<Path> newestFirst = manifests();
-    List<Path> old = newestFirst.subList(Math.min(backups, newestFirst.size()), newestFirst.size());
+  int prune(BackupManifest latest, int backups) throws IOException {
+    Path own = manifestOf(latest.name());
+    List<Path> old =
+        manifests().stream().filter(each -> !each.equals(own)).skip(backups - 1L).toList();
     for (Path each : old) Files.delete(each);
     new DurableFolder(folder).sync();
     Set<String> named = new HashSet<>();

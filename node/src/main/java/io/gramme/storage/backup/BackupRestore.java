@@ -14,6 +14,7 @@ import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.FileBytes;
+import io.gramme.storage.files.FileOwner;
 import io.gramme.storage.files.FileThrottle;
 import io.gramme.storage.files.OwnerOnly;
 import io.gramme.storage.files.StorageFailedException;
@@ -26,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -43,11 +43,9 @@ import java.util.stream.Stream;
  * partial restore is never used.
  *
  * @param manifest the manifest file of the backup
- * @param root the data directory, which must be empty or missing
+ * @param root the data directory, which must be empty or missing; see {@link RestoreTarget}
  */
 public record BackupRestore(Path manifest, Path root) {
-
-  private static final String MARKER = "restoring";
 
   /** How the files get into the data directory. */
   private enum FileMode {
@@ -99,47 +97,36 @@ public record BackupRestore(Path manifest, Path root) {
   private BackupManifest restoreFiles(
       FileMode mode, LongSupplier randomness, Instant now, LongConsumer listener) {
     BackupManifest backup = BackupManifest.read(manifest);
-    BackupRepository repository = new BackupRepository(manifest.toAbsolutePath().getParent());
+    BackupRepository repository = BackupRepository.of(manifest);
     try {
       BackupCheck.requireComplete(backup, repository);
-      requireEmpty();
-      OwnerOnly.createDirectory(root);
-      OwnerOnly.restrict(root);
+      RestoreTarget target = RestoreTarget.prepare(root);
       if (mode == FileMode.COPY) requireRoom(backup);
       try {
-        new DurableFile(root.resolve(MARKER)).replace(backup.name() + "\n");
+        new DurableFile(target.marker()).replace(backup.name() + "\n");
         for (Entry file : backup.files()) restoreFile(mode, backup, repository, file, listener);
         requireUsable(backup);
         requireRepair(backup, startCount(backup, now));
         ReapMarkFile.create(root);
         new PartialMark(root).setRestored();
         writeIdentity(root.resolve("hints"), backup, startCount(backup, now), randomness);
+        for (Path each : target.entries()) syncFolders(each);
         writeIdentity(root, backup, startCount(backup, now), randomness);
-        Files.delete(root.resolve(MARKER));
+        if (mode == FileMode.COPY) target.handOver();
+        Files.delete(target.marker());
         new DurableFolder(root).sync();
       } catch (IOException | RuntimeException | Error e) {
-        clear();
+        target.clear();
         throw e;
       }
       return backup;
     } catch (IOException e) {
-      throw new StorageFailedException("restoring " + root + ": " + e, e);
+      throw new StorageFailedException("restoring " + root + ": " + FileOwner.explain(e, root), e);
     }
   }
 
   private static int startCount(BackupManifest backup, Instant now) {
     return Math.max(backup.origin().startCount(), new FirstStart(now).count());
-  }
-
-  /** Deletes the files of an interrupted restore. */
-  private void requireEmpty() throws IOException {
-    if (Files.exists(root.resolve(MARKER)) && Files.notExists(root.resolve("identity"))) clear();
-    if (Files.notExists(root)) return;
-    try (Stream<Path> entries = Files.list(root)) {
-      if (entries.findAny().isPresent())
-        throw new DirectoryRefusedException(
-            root + " is not empty. Move it away, or restore into another directory");
-    }
   }
 
   private void requireRoom(BackupManifest backup) throws IOException {
@@ -197,7 +184,8 @@ public record BackupRestore(Path manifest, Path root) {
   private static void writeIdentity(
       Path directory, BackupManifest backup, int startCount, LongSupplier randomness)
       throws IOException {
-    for (Path folder : folders(directory)) new DurableFolder(folder).sync();
+    OwnerOnly.createDirectory(directory);
+    new DurableFolder(directory).sync();
     new Identity(
             Identity.FIRST_FORMAT,
             backup.origin().node(),
@@ -210,10 +198,9 @@ public record BackupRestore(Path manifest, Path root) {
         .writeTo(new DurableFile(directory.resolve("identity")));
   }
 
-  private static List<Path> folders(Path directory) throws IOException {
-    OwnerOnly.createDirectory(directory);
-    try (Stream<Path> all = Files.walk(directory)) {
-      return all.filter(Files::isDirectory).toList();
+  private static void syncFolders(Path top) throws IOException {
+    try (Stream<Path> all = Files.walk(top)) {
+      for (Path folder : all.filter(Files::isDirectory).toList()) new DurableFolder(folder).sync();
     }
   }
 
@@ -221,22 +208,5 @@ public record BackupRestore(Path manifest, Path root) {
     long newId = randomness.getAsLong();
     while (newId == 0) newId = randomness.getAsLong();
     return newId;
-  }
-
-  /**
-   * Deletes the restored files, and the marker last. After a crash the marker shows that the rest
-   * belongs to a restore.
-   */
-  private void clear() throws IOException {
-    if (Files.notExists(root)) return;
-    TreeSet<Path> entries = new TreeSet<>();
-    try (Stream<Path> all = Files.list(root)) {
-      all.filter(each -> !each.endsWith(MARKER)).forEach(entries::add);
-    }
-    for (Path each : entries) {
-      if (Files.isDirectory(each)) new DurableFolder(each).delete();
-      else Files.deleteIfExists(each);
-    }
-    Files.deleteIfExists(root.resolve(MARKER));
   }
 }

@@ -8,6 +8,7 @@ import io.gramme.storage.backup.BackupManifest.Origin;
 import io.gramme.storage.backup.BackupManifest.RingInfo;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.files.DurableFolder;
+import io.gramme.storage.files.FileOwner;
 import io.gramme.storage.files.FileThrottle;
 import io.gramme.storage.files.OwnerOnly;
 import io.gramme.storage.files.StorageFailedException;
@@ -123,7 +124,9 @@ public record NodeBackup(
         lock.close();
       }
     } catch (IOException e) {
-      throw new StorageFailedException("backing up to " + repository.folder() + ": " + e, e);
+      throw new StorageFailedException(
+          "backing up to " + repository.folder() + ": " + FileOwner.explain(e, repository.folder()),
+          e);
     }
   }
 
@@ -152,7 +155,7 @@ public record NodeBackup(
     List<Entry> files = shelving.all(options.bytesPerSecond(), stopped);
     BackupManifest manifest = new BackupManifest(origin, options.ringInfo(), takenMillis, files);
     repository.publish(manifest);
-    int pruned = repository.prune(options.backups());
+    int pruned = repository.prune(manifest, options.backups());
     return new Result(
         manifest,
         shelving.written,

@@ -26,7 +26,6 @@ final class JournalIndex {
   private static final int ACTOR_NUMBERS = 1;
   private static final int FIRST_ACTOR = 10;
   private static final int KEY_BYTES = 20;
-  private static final int PERSISTENCE_ID = 3;
 
   private final SortedMap<Integer, String> names = new TreeMap<>();
   private final SortedMap<Integer, Long> lastEvents = new TreeMap<>();
@@ -50,6 +49,22 @@ final class JournalIndex {
     List<EntryChange> changes = new ArrayList<>(index.strays);
     changes.addAll(index.missing());
     if (!changes.isEmpty()) journal.write(changes, true);
+  }
+
+  /** The events of all actors, in the order of each actor. */
+  static List<EventFields> events(Engine journal) {
+    List<EventFields> events = new ArrayList<>();
+    journal.scan(
+        key(FIRST_ACTOR, 0, 0),
+        key(Integer.MAX_VALUE, 0, 0),
+        (key, value) -> {
+          ByteReader in = ByteReader.of(key);
+          in.readInt();
+          // The number 0 is the counter of the actor.
+          if (in.readLong() != 0) events.add(new EventFields(Blob.wrap(value)));
+          return true;
+        });
+    return events;
   }
 
   private void take(byte[] keyBytes, byte[] value) {
@@ -102,32 +117,11 @@ final class JournalIndex {
         .toByteArray();
   }
 
-  /** The actor that an event names (PersistentMessage in MessageFormats.proto). */
   private static Optional<String> actorOf(byte[] event) {
     try {
-      ByteReader in = ByteReader.of(event);
-      while (!in.isAtEnd()) {
-        long tag = in.readVarLong();
-        Optional<Blob> bytes = field(in, (int) (tag & 7));
-        if (tag >>> 3 == PERSISTENCE_ID)
-          return bytes.map(name -> new String(name.bytes(), StandardCharsets.UTF_8));
-      }
+      return new EventFields(Blob.wrap(event)).actor();
     } catch (MalformedBytesException e) {
       return Optional.empty();
     }
-    return Optional.empty();
-  }
-
-  private static Optional<Blob> field(ByteReader in, int wireType) {
-    switch (wireType) {
-      case 0 -> in.readVarLong();
-      case 1 -> in.readLong();
-      case 2 -> {
-        return Optional.of(in.readBlob());
-      }
-      case 5 -> in.readInt();
-      default -> throw new MalformedBytesException("a field of the type " + wireType);
-    }
-    return Optional.empty();
   }
 }

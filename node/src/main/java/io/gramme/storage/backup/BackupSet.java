@@ -1,0 +1,237 @@
+package io.gramme.storage.backup;
+
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.causality.LocalRecord;
+import io.gramme.causality.Reconciliation;
+import io.gramme.causality.ReplicationPolicy;
+import io.gramme.causality.Siblings;
+import io.gramme.model.Key;
+import io.gramme.ring.Ring;
+import io.gramme.ringstate.RingState;
+import io.gramme.storage.RecordCursor;
+import io.gramme.storage.engine.DirectoryRefusedException;
+import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.files.StorageFailedException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+
+/**
+ * Backups of one ring, read together without a node: their bucket properties, their coverage, and
+ * each key once. It never writes into the backups. Its memory grows with the number of backups, and
+ * not with their size. Not thread-safe.
+ */
+public final class BackupSet implements AutoCloseable {
+
+  /** Receives the keys of a partition. */
+  @FunctionalInterface
+  public interface Visitor {
+
+    /**
+     * Receives the next key.
+     *
+     * @return whether to continue
+     */
+    boolean visit(Key key, Siblings siblings);
+  }
+
+  /** A cursor with its next item. */
+  private record Head(RecordCursor.Item item, RecordCursor cursor) {}
+
+  private final WorkFolder work;
+  private final List<UnpackedBackup> opened = new ArrayList<>();
+  private RingState state = RingState.BLANK;
+  private BucketCatalog catalog = BucketCatalog.EMPTY;
+
+  private BackupSet(WorkFolder work) {
+    this.work = work;
+  }
+
+  /**
+   * The manifests that an operator means.
+   *
+   * @param paths each a manifest, the folder of a node for its newest backup, or a folder of such
+   *     folders for the newest backup of each node
+   * @throws IllegalArgumentException if a path does not exist
+   * @throws DirectoryRefusedException if a folder has no backup
+   * @throws StorageFailedException if a folder cannot be read
+   */
+  public static List<Path> manifestsIn(List<Path> paths) {
+    return paths.stream().flatMap(path -> manifestsIn(path).stream()).distinct().toList();
+  }
+
+  private static List<Path> manifestsIn(Path path) {
+    if (Files.notExists(path)) throw new IllegalArgumentException("there is no " + path);
+    if (!Files.isDirectory(path)) return List.of(path);
+    List<Path> newest =
+        BackupRepository.allIn(path).stream()
+            .flatMap(repository -> repository.manifests().stream().limit(1))
+            .toList();
+    if (newest.isEmpty())
+      throw new DirectoryRefusedException("there is no backup in the folder " + path);
+    return newest;
+  }
+
+  /**
+   * Compares all files with their checksums, and opens the backups.
+   *
+   * @param work the parent of a temporary folder, which needs room for the logs of the backups
+   * @param listener receives the number of bytes of each read
+   * @throws DirectoryRefusedException if a backup is damaged, or belongs to another ring
+   * @throws StorageFailedException if a backup cannot be read, or the folder cannot be written
+   */
+  public static BackupSet open(List<Path> manifests, Path work, LongConsumer listener) {
+    return openIntact(
+        manifests,
+        work,
+        listener,
+        (manifest, reason) -> {
+          throw new DirectoryRefusedException(manifest + ": " + reason);
+        });
+  }
+
+  /**
+   * Like {@link #open}, but continues without the backups that are damaged.
+   *
+   * @param whenDamaged receives the manifest of each such backup, and the reason
+   */
+  public static BackupSet openIntact(
+      List<Path> manifests,
+      Path work,
+      LongConsumer listener,
+      BiConsumer<Path, String> whenDamaged) {
+    BackupSet set = new BackupSet(WorkFolder.in(work));
+    try {
+      for (int i = 0; i < manifests.size(); i++)
+        set.add(manifests.get(i), set.work.path().resolve("backup-" + i), listener, whenDamaged);
+      return set;
+    } catch (RuntimeException | Error e) {
+      set.close();
+      throw e;
+    }
+  }
+
+  private void add(
+      Path manifest, Path folder, LongConsumer listener, BiConsumer<Path, String> whenDamaged) {
+    UnpackedBackup backup;
+    try {
+      backup =
+          UnpackedBackup.open(
+              manifest, folder, listener, own -> catalog = catalog.with(own.entries()));
+    } catch (DirectoryRefusedException e) {
+      whenDamaged.accept(manifest, e.getMessage());
+      return;
+    } catch (IOException e) {
+      throw new StorageFailedException(
+          "unpacking %s in %s: %s. If that disk is full, name another: --work DIR"
+              .formatted(manifest, work.path().getParent(), e),
+          e);
+    }
+    opened.add(backup);
+    RingState own = backup.state();
+    if (!state.isBlank() && !own.isBlank() && !state.root().equals(own.root()))
+      throw new DirectoryRefusedException(
+          manifest
+              + " belongs to another ring than the backups before it. Name the backups of one"
+              + " ring at a time");
+    state = state.merge(own.everything());
+  }
+
+  /** The backups that are open, in the order of their manifests. */
+  public List<BackupManifest> backups() {
+    return opened.stream().map(UnpackedBackup::backup).toList();
+  }
+
+  /** The number of partitions; 0 if no node had a ring. */
+  public int partitions() {
+    int named = backups().stream().mapToInt(each -> each.ringInfo().partitions()).max().orElse(0);
+    return state.ring().map(Ring::partitions).orElse(named);
+  }
+
+  /** The bucket types and properties. Where the backups differ, the later change applies. */
+  public BucketCatalog catalog() {
+    return catalog;
+  }
+
+  /** What the backups cover of the newest ring in any of them. */
+  public Coverage coverage() {
+    List<Coverage.Source> sources = new ArrayList<>();
+    for (UnpackedBackup each : opened) {
+      BackupManifest.Origin origin = each.backup().origin();
+      each.state()
+          .ring()
+          .ifPresent(
+              ring -> sources.add(new Coverage.Source(origin.node(), ring, origin.needsRepair())));
+    }
+    return state.ring().map(ring -> Coverage.of(ring, catalog, sources)).orElse(Coverage.NO_RING);
+  }
+
+  /**
+   * Counts the records of one backup, with tombstones and without hints. Throws like {@link
+   * #forEach}.
+   *
+   * @param backup a position in {@link #backups}
+   */
+  public long records(int backup) {
+    long records = 0;
+    for (int partition = 0; partition < partitions(); partition++) {
+      RecordCursor cursor = RecordCursor.ofRecords(opened.get(backup).records(), partition);
+      while (cursor.next().isPresent()) records++;
+    }
+    return records;
+  }
+
+  /**
+   * Visits each key of a partition once, in the order of type, bucket and key. The records and the
+   * hints of all backups are merged as replicas merge them. Tombstones and expired values stay.
+   *
+   * @throws StoreDamagedException if a record or a hint is damaged
+   * @throws StorageFailedException if a backup cannot be read
+   */
+  public void forEach(int partition, Visitor visitor) {
+    Queue<Head> heads =
+        new PriorityQueue<>(Comparator.comparing(head -> head.item().key(), RecordCursor.ORDER));
+    for (UnpackedBackup each : opened)
+      for (RecordCursor cursor : each.cursors(partition)) advance(cursor, heads);
+    while (!heads.isEmpty()) {
+      Key key = heads.element().item().key();
+      if (!visitor.visit(key, takeMerged(key, heads))) return;
+    }
+  }
+
+  private static Siblings takeMerged(Key key, Queue<Head> heads) {
+    Siblings siblings = Siblings.NONE;
+    ReplicationPolicy policy = ReplicationPolicy.NONE;
+    while (!heads.isEmpty() && heads.element().item().key().equals(key)) {
+      Head head = heads.remove();
+      LocalRecord record = head.item().record();
+      siblings = siblings.merge(record.siblings());
+      policy = policy.merge(record.policy());
+      advance(head.cursor(), heads);
+    }
+    boolean keepsAll =
+        policy.reconciliation() == Reconciliation.KEEP_SIBLINGS || siblings.dataType().isPresent();
+    return keepsAll ? siblings : siblings.newest();
+  }
+
+  private static void advance(RecordCursor cursor, Queue<Head> heads) {
+    cursor.next().ifPresent(item -> heads.add(new Head(item, cursor)));
+  }
+
+  /** Closes the databases, and deletes the temporary folder. */
+  @Override
+  public void close() {
+    try {
+      opened.forEach(UnpackedBackup::close);
+    } finally {
+      work.close();
+    }
+  }
+}

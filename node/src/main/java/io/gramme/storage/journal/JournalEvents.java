@@ -1,0 +1,72 @@
+package io.gramme.storage.journal;
+
+import io.gramme.codec.ByteReader;
+import io.gramme.codec.MalformedBytesException;
+import io.gramme.model.Blob;
+import io.gramme.storage.engine.Engine;
+import io.gramme.storage.engine.LevelSalvage;
+import io.gramme.storage.engine.MemoryEngine;
+import io.gramme.storage.files.DurableFolder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the snapshots and events of a journal without an actor system. It writes no file, and needs
+ * no native library. It skips damaged entries, so check the files first.
+ *
+ * @param root a folder with the journal and its snapshots, which no node uses
+ */
+public record JournalEvents(Path root) {
+
+  /**
+   * A serialized event. A snapshot has the format of an event with the whole state.
+   *
+   * @param manifest the manifest that the serializer has given it
+   */
+  public record Event(String manifest, Blob bytes) {}
+
+  /**
+   * Applies the snapshots of a persistent actor to a state, and then its events. They can overlap.
+   *
+   * @throws MalformedBytesException if a snapshot or an event has another format
+   */
+  public <S> S fold(String actor, S empty, BiFunction<S, Event, S> handler) throws IOException {
+    S state = empty;
+    DurableFolder snapshots = new DurableFolder(root.resolve(JournalCopy.SNAPSHOTS));
+    if (snapshots.exists())
+      for (Path file : snapshots.files("snapshot-" + Pattern.quote(actor) + "-\\d+-\\d+"))
+        state = handler.apply(state, snapshot(ByteReader.of(Files.readAllBytes(file))));
+    Path journal = root.resolve(JournalCopy.JOURNAL);
+    if (!Files.isDirectory(journal)) return state;
+    try (Engine entries = new MemoryEngine()) {
+      LevelSalvage.copy(journal, entries);
+      for (EventFields each : JournalIndex.events(entries))
+        if (each.actor().filter(actor::equals).isPresent())
+          state = handler.apply(state, event(each));
+    }
+    return state;
+  }
+
+  private static Event event(EventFields fields) {
+    return new Event(
+        fields.manifest().orElse(""),
+        fields.payload().orElseThrow(() -> new MalformedBytesException("an empty event")));
+  }
+
+  /** The header has the id of the serializer, and the manifest (SnapshotSerializer.scala). */
+  private static Event snapshot(ByteReader in) {
+    int manifestBytes = Integer.reverseBytes(in.readInt()) - Integer.BYTES;
+    in.readInt();
+    Blob rest = in.readRest();
+    if (manifestBytes < 0 || manifestBytes > rest.size())
+      throw new MalformedBytesException("a snapshot with an invalid header");
+    return new Event(
+        new String(rest.bytes(), 0, manifestBytes, StandardCharsets.UTF_8),
+        Blob.wrap(Arrays.copyOfRange(rest.bytes(), manifestBytes, rest.size())));
+  }
+}
