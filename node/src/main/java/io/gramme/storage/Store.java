@@ -197,7 +197,7 @@ public final class Store {
    * like {@link #roots}.
    */
   public synchronized OptionalLong oldestTombstoneMillis() {
-    List<TimeIndexKey> oldest = earliest(EntryKind.TOMBSTONE, Long.MAX_VALUE, 1);
+    List<TimeIndexKey> oldest = earliest(EntryKind.TOMBSTONE, Blob.EMPTY, Long.MAX_VALUE, 1);
     return oldest.isEmpty() ? OptionalLong.empty() : OptionalLong.of(oldest.get(0).millis());
   }
 
@@ -210,8 +210,7 @@ public final class Store {
    * @param limit the maximum number of keys
    */
   public synchronized List<Deleted> tombstonesBefore(Blob after, long millis, int limit) {
-    ensureValid();
-    return reading(() -> times.earliest(EntryKind.TOMBSTONE, after, millis, limit)).stream()
+    return earliest(EntryKind.TOMBSTONE, after, millis, limit).stream()
         .map(entry -> new Deleted(entry.key(), Blob.wrap(entry.toBytes())))
         .toList();
   }
@@ -223,12 +222,14 @@ public final class Store {
    * @param limit the maximum number of keys
    */
   public synchronized List<Key> expiringBefore(long millis, int limit) {
-    return earliest(EntryKind.EXPIRY, millis, limit).stream().map(TimeIndexKey::key).toList();
+    return earliest(EntryKind.EXPIRY, Blob.EMPTY, millis, limit).stream()
+        .map(TimeIndexKey::key)
+        .toList();
   }
 
-  private List<TimeIndexKey> earliest(EntryKind kind, long millis, int limit) {
+  private List<TimeIndexKey> earliest(EntryKind kind, Blob after, long millis, int limit) {
     ensureValid();
-    return reading(() -> times.earliest(kind, Blob.EMPTY, millis, limit));
+    return reading(() -> times.earliest(kind, after, millis, limit));
   }
 
   /**

@@ -29,6 +29,11 @@ import org.rocksdb.WriteBatch;
  */
 public final class RocksEngine implements Engine {
 
+  @FunctionalInterface
+  private interface NativeCall<T> {
+    T run() throws RocksDBException;
+  }
+
   private final Path directory;
   private final RocksOptions options;
   private final RocksDB database;
@@ -173,74 +178,76 @@ public final class RocksEngine implements Engine {
 
   @Override
   public Headroom headroom() {
-    lock.readLock().lock();
-    try {
-      requireOpen();
-      return compaction.headroom();
-    } catch (RocksDBException e) {
-      throw failure("sizing " + directory, e);
-    } finally {
-      lock.readLock().unlock();
-    }
+    return whileOpen("sizing", compaction::headroom);
   }
 
   @Override
   public void limitCompactions(long roomBytes) {
-    files.lock();
-    lock.readLock().lock();
-    try {
-      requireOpen();
-      compaction.limit(roomBytes);
-    } catch (RocksDBException e) {
-      throw failure("limiting the compactions of " + directory, e);
-    } finally {
-      lock.readLock().unlock();
-      files.unlock();
-    }
+    withFiles(
+        "limiting the compactions of",
+        () -> {
+          compaction.limit(roomBytes);
+          return true;
+        });
   }
 
   @Override
   public boolean compact(byte[] from, byte[] to, BooleanSupplier hasRoom) {
-    files.lock();
-    lock.readLock().lock();
-    try {
-      requireOpen();
-      boolean isComplete =
-          compaction.compact(
-              from, to, () -> !closing && !files.hasQueuedThreads() && hasRoom.getAsBoolean());
-      if (!isComplete && closing) throw new StorageClosedException(directory.toString());
-      return isComplete;
-    } catch (RocksDBException e) {
-      throw failure("compacting " + directory, e);
-    } finally {
-      lock.readLock().unlock();
-      files.unlock();
-    }
+    BooleanSupplier mayContinue =
+        () -> !closing && !files.hasQueuedThreads() && hasRoom.getAsBoolean();
+    boolean isComplete = withFiles("compacting", () -> compaction.compact(from, to, mayContinue));
+    if (!isComplete && closing) throw new StorageClosedException(directory.toString());
+    return isComplete;
   }
 
   @Override
   public boolean withStableFiles(Runnable task) {
+    return withFiles(
+        "holding the files of",
+        () -> {
+          database.disableFileDeletions();
+          try {
+            runPaused(task);
+          } finally {
+            database.enableFileDeletions();
+          }
+          return true;
+        });
+  }
+
+  private void runPaused(Runnable task) throws RocksDBException {
+    database.pauseBackgroundWork();
+    try {
+      task.run();
+    } finally {
+      database.continueBackgroundWork();
+    }
+  }
+
+  /** Like {@link #whileOpen}, while no other call changes the tables or holds them. */
+  private <T> T withFiles(String doing, NativeCall<T> call) {
     files.lock();
+    try {
+      return whileOpen(doing, call);
+    } finally {
+      files.unlock();
+    }
+  }
+
+  /**
+   * Keeps the database open during a call.
+   *
+   * @param doing precedes the directory in the message of a failure
+   */
+  private <T> T whileOpen(String doing, NativeCall<T> call) {
     lock.readLock().lock();
     try {
       requireOpen();
-      database.disableFileDeletions();
-      try {
-        database.pauseBackgroundWork();
-        try {
-          task.run();
-        } finally {
-          database.continueBackgroundWork();
-        }
-      } finally {
-        database.enableFileDeletions();
-      }
-      return true;
+      return call.run();
     } catch (RocksDBException e) {
-      throw failure("holding the files of " + directory, e);
+      throw failure(doing + " " + directory, e);
     } finally {
       lock.readLock().unlock();
-      files.unlock();
     }
   }
 
