@@ -22,6 +22,12 @@ public record RecordBatch(List<Item> items) {
   /** Maximum number of records in a batch. */
   public static final int MAX_ITEMS = 64;
 
+  /**
+   * The size of a batch that a node accepts, however small its largest value is. With the default
+   * limits it holds any record: the merged siblings of two replicas, with their metadata.
+   */
+  public static final int ACCEPTED_BYTES = 9 << 20;
+
   private static final int FORMAT = 1;
   private static final int MIN_ITEM_BYTES = 5;
 

@@ -7,9 +7,13 @@ import io.gramme.buckets.BucketProperties;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.coordination.ReplicaSet;
+import io.gramme.hints.HintProtocol;
+import io.gramme.hints.HintProtocol.RequireRepair;
 import io.gramme.liveness.PeerMonitor;
+import io.gramme.model.Bucket;
 import io.gramme.model.DataType;
 import io.gramme.model.Durability;
+import io.gramme.model.Excerpt;
 import io.gramme.model.NodeId;
 import io.gramme.quorum.Quorum;
 import io.gramme.quorum.Requirement;
@@ -23,31 +27,44 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
 /**
  * Imports the records of a backup into the ring. All reachable replicas merge each record, and a
- * quorum must store it. Anti-entropy repairs the other replicas later. The import creates no new
- * versions.
+ * quorum must store it. A range repair is recorded for each other replica. The import creates no
+ * versions, and discards no siblings that it receives.
  *
  * @param view holds the ring, the buckets and the peers
  * @param vnodes ref of this node's vnodes
+ * @param hints ref of this node's hints, which record range repairs
  * @param admission grants slices for background work
  * @param system the actor system
  */
 public record RecordImport(
     NodeView view,
     ActorRef<VnodeProtocol.Command> vnodes,
+    ActorRef<HintProtocol.Command> hints,
     ActorRef<Admission.Command> admission,
     ActorSystem<?> system) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** An import that records no range repairs. */
+  public RecordImport(
+      NodeView view,
+      ActorRef<VnodeProtocol.Command> vnodes,
+      ActorRef<Admission.Command> admission,
+      ActorSystem<?> system) {
+    this(view, vnodes, system.ignoreRef(), admission, system);
+  }
 
   /** Implements {@link Backups#take}. */
   public CompletionStage<AdminResult> take(RecordBatch batch) {
@@ -96,24 +113,69 @@ public record RecordImport(
   }
 
   private CompletionStage<AdminResult> all(List<PendingRecord> records) {
-    AtomicInteger stored = new AtomicInteger();
-    List<CompletableFuture<?>> merges = new ArrayList<>();
-    for (PendingRecord each : records)
-      merges.add(
-          each.store()
-              .thenAccept(reached -> stored.addAndGet(reached ? 1 : 0))
-              .toCompletableFuture());
-    return CompletableFuture.allOf(merges.toArray(CompletableFuture[]::new))
-        .thenApply(
-            done -> {
-              if (stored.get() < records.size())
-                return new AdminResult.NoAnswer(
-                    "a quorum of the replicas of " + (records.size() - stored.get()) + " records");
-              TreeMap<String, Object> tree = new TreeMap<>();
-              tree.put("done", "Imported " + stored.get() + " records.");
-              tree.put("records", stored.get());
-              return new AdminResult.Done(tree);
-            });
+    List<CompletableFuture<Outcome>> outcomes = records.stream().map(PendingRecord::store).toList();
+    return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))
+        .thenApply(done -> result(outcomes.stream().map(CompletableFuture::join).toList()));
+  }
+
+  private AdminResult result(List<Outcome> outcomes) {
+    List<RequireRepair> repairs = outcomes.stream().flatMap(Outcome::repairs).distinct().toList();
+    repairs.forEach(hints::tell);
+    Optional<Outcome> failed = outcomes.stream().filter(each -> !each.hasQuorum()).findFirst();
+    if (failed.isPresent()) return failed.get().failure();
+    TreeMap<String, Object> tree = new TreeMap<>();
+    tree.put("done", "Imported " + outcomes.size() + " records.");
+    tree.put("records", outcomes.size());
+    tree.put(
+        "pending_repair",
+        repairs.stream().map(each -> each.target().value()).distinct().sorted().toList());
+    view.self().ifPresent(self -> tree.put("start", self.directoryId() + "." + self.startCount()));
+    return new AdminResult.Done(tree);
+  }
+
+  /** The response of a replica to a merge. */
+  private enum Merged {
+    STORED,
+    DISK_FULL,
+    FAILED;
+
+    static Merged of(VnodeProtocol.Reply reply) {
+      if (reply instanceof VnodeProtocol.Stored) return STORED;
+      return reply instanceof VnodeProtocol.Refused refused
+              && refused.why() == VnodeProtocol.Reason.DISK_FULL
+          ? DISK_FULL
+          : FAILED;
+    }
+  }
+
+  /**
+   * The result for one record.
+   *
+   * @param missed the primaries that have not stored it, with their responses
+   */
+  private record Outcome(
+      Bucket bucket, int partition, boolean hasQuorum, SortedMap<NodeId, Merged> missed) {
+
+    Stream<RequireRepair> repairs() {
+      return missed.keySet().stream().map(node -> new RequireRepair(node, partition));
+    }
+
+    /** A retry does not help while a disk is full. */
+    AdminResult failure() {
+      String quorum =
+          "a quorum for the bucket " + bucket.type() + "/" + new Excerpt(bucket.name().text());
+      String full = nodesWith(Merged.DISK_FULL);
+      return missed.containsValue(Merged.FAILED)
+          ? new AdminResult.NoAnswer(nodesWith(Merged.FAILED) + ", which " + quorum + " needs,")
+          : AdminResult.refused("the disk of " + full + " is full, and " + quorum + " needs it");
+    }
+
+    private String nodesWith(Merged response) {
+      return missed.keySet().stream()
+          .filter(node -> missed.get(node) == response)
+          .map(NodeId::value)
+          .collect(Collectors.joining(" or "));
+    }
   }
 
   /** The import of one record. */
@@ -129,49 +191,52 @@ public record RecordImport(
       this.item = item;
       this.partition = ring.partitionOf(item.key());
       this.replicas = ReplicaSet.of(ring, partition, bucket.replicas());
+      // A bucket can have siblings from a time when it kept them. Its next write resolves them.
       this.policy =
           new ReplicationPolicy(
               bucket.replicas(),
-              bucket.keepsSiblings()
+              bucket.keepsSiblings() || item.siblings().size() > 1
                   ? Reconciliation.KEEP_SIBLINGS
                   : Reconciliation.LAST_WRITE_WINS);
       this.durability =
           bucket.durability() == Durability.BUFFERED ? Durability.OS : bucket.durability();
     }
 
-    /**
-     * Stores the record and returns whether a quorum has it. During a transfer, both the old and
-     * the new replicas need a quorum.
-     */
-    CompletionStage<Boolean> store() {
+    /** Stores the record. During a transfer, both the old and the new replicas need a quorum. */
+    CompletableFuture<Outcome> store() {
       for (NodeId learner : replicas.learners()) sendMerge(learner);
-      List<CompletableFuture<Boolean>> answers = new ArrayList<>();
+      List<CompletableFuture<Merged>> responses = new ArrayList<>();
       for (NodeId primary : replicas.primaries())
-        answers.add(sendMerge(primary).toCompletableFuture());
-      return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-          .thenApply(done -> isReached(answers));
+        responses.add(sendMerge(primary).toCompletableFuture());
+      return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+          .thenApply(done -> outcome(responses.stream().map(CompletableFuture::join).toList()));
     }
 
-    private boolean isReached(List<CompletableFuture<Boolean>> answers) {
+    private Outcome outcome(List<Merged> responses) {
       int required = Quorum.QUORUM.among(replicas.replicas());
       Tally tally =
           Tally.of(
-              List.of(new Tally.Need(Requirement.W, required)), answers.size(), replicas.groups());
-      for (int slot = 0; slot < answers.size(); slot++)
-        if (answers.get(slot).join()) tally = tally.agree(slot, true);
-      return tally.status() == Tally.Status.REACHED;
+              List.of(new Tally.Need(Requirement.W, required)),
+              responses.size(),
+              replicas.groups());
+      SortedMap<NodeId, Merged> missed = new TreeMap<>();
+      for (int slot = 0; slot < responses.size(); slot++) {
+        if (responses.get(slot) == Merged.STORED) tally = tally.agree(slot, true);
+        else missed.put(replicas.primaries().get(slot), responses.get(slot));
+      }
+      boolean hasQuorum = tally.status() == Tally.Status.REACHED;
+      return new Outcome(item.key().bucket(), partition, hasQuorum, missed);
     }
 
-    private CompletionStage<Boolean> sendMerge(NodeId replica) {
+    private CompletionStage<Merged> sendMerge(NodeId replica) {
       return ref(replica)
           .map(
               ref ->
                   AskPattern.<VnodeProtocol.Command, VnodeProtocol.Reply>ask(
                           ref, this::merge, TIMEOUT, system.scheduler())
                       .handle(
-                          (reply, failure) ->
-                              failure == null && reply instanceof VnodeProtocol.Stored))
-          .orElse(CompletableFuture.completedStage(false));
+                          (reply, failure) -> failure == null ? Merged.of(reply) : Merged.FAILED))
+          .orElse(CompletableFuture.completedStage(Merged.FAILED));
     }
 
     private Merge merge(ActorRef<VnodeProtocol.Reply> replyTo) {

@@ -9,9 +9,11 @@ import io.gramme.admission.WorkKind;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
+import io.gramme.causality.Reconciliation;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
+import io.gramme.hints.HintProtocol;
 import io.gramme.liveness.ProbeAnswer;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
@@ -47,9 +49,10 @@ class RecordImportTest {
 
   private final NodeView view = new NodeView();
   private final TestProbe<VnodeProtocol.Command> vnodes = kit.createTestProbe();
+  private final TestProbe<HintProtocol.Command> hints = kit.createTestProbe();
   private final TestProbe<Admission.Command> admission = kit.createTestProbe();
   private final RecordImport recordImport =
-      new RecordImport(view, vnodes.ref(), admission.ref(), kit.system());
+      new RecordImport(view, vnodes.ref(), hints.ref(), admission.ref(), kit.system());
 
   @BeforeAll
   static void startKit() {
@@ -76,7 +79,48 @@ class RecordImportTest {
     grant();
     Merge merge = vnodes.expectMessageClass(Merge.class);
     merge.replyTo().tell(new VnodeProtocol.Stored(merge.request(), ANN));
-    assertThat(taken.join()).isInstanceOf(AdminResult.NoAnswer.class);
+    assertThat(taken.join())
+        .isInstanceOfSatisfying(
+            AdminResult.NoAnswer.class,
+            failure -> assertThat(failure.who()).contains("bob or cat", "default/shop"));
+  }
+
+  @Test
+  void recordsRangeRepairForEachReplicaThatMissesRecord() {
+    ringOf(ANN, new NodeId("bob"));
+    take(CART);
+    grant();
+    Merge merge = vnodes.expectMessageClass(Merge.class);
+    merge.replyTo().tell(new VnodeProtocol.Stored(merge.request(), ANN));
+    hints.expectMessage(new HintProtocol.RequireRepair(new NodeId("bob"), merge.partition()));
+  }
+
+  @Test
+  void namesMemberWhoseDiskIsFull() {
+    ringOf(ANN);
+    CompletableFuture<AdminResult> taken = take(CART);
+    grant();
+    Merge merge = vnodes.expectMessageClass(Merge.class);
+    merge
+        .replyTo()
+        .tell(new VnodeProtocol.Refused(merge.request(), ANN, VnodeProtocol.Reason.DISK_FULL));
+    assertThat(taken.join())
+        .isEqualTo(
+            AdminResult.refused(
+                "the disk of ann is full, and a quorum for the bucket default/shop needs it"));
+  }
+
+  @Test
+  void keepsSiblingsWhenBucketDoesNot() {
+    ringOf(ANN);
+    Version pears =
+        new Version(
+            new Dot(3, 1), HybridTime.ofMillis(7), VersionVector.EMPTY, Value.text("pears"));
+    recordImport.take(
+        new RecordBatch(List.of(new RecordBatch.Item(CART, APPLES.merge(Siblings.of(pears))))));
+    grant();
+    assertThat(vnodes.expectMessageClass(Merge.class).policy().reconciliation())
+        .isEqualTo(Reconciliation.KEEP_SIBLINGS);
   }
 
   @Test
