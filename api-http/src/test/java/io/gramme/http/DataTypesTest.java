@@ -105,6 +105,19 @@ class DataTypesTest {
   }
 
   @Test
+  void namesCauseAndPlaceOfInvalidJson() {
+    assertThat(update("sets", "refused", "{\r\n  \"add\": \"tea\",\r\n}").body())
+        .isEqualTo(
+            "invalid JSON at line 2, column 15: a trailing comma stands before }; remove it\n");
+    assertThat(update("sets", "refused", "{\"add\":\"Z\u00fcrich\"}").body())
+        .contains("column 10: the body is not UTF-8");
+    assertThat(
+            update("maps", "refused", "{\"update\":{\"" + "n".repeat(70_000) + "_counter\":1}}")
+                .body())
+        .contains("column 12: the name is too long");
+  }
+
+  @Test
   void removesOnlyWhatTheContextCovers() {
     update("sets", "cart", "{\"add\":\"bread\"}");
     String read = get("/types/sets/buckets/b/datatypes/cart").body();

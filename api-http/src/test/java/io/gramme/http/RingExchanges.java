@@ -94,7 +94,8 @@ final class RingExchanges {
     String create = "/admin/ring/create";
     String changes = "/admin/ring/changes";
     return Stream.of(
-        invalid(create, "not json", "must be a JSON object"),
+        invalid(create, "not json", "line 1, column 1: expected a value"),
+        invalid(create, "{\"members\":[\"h\u00f6:1\"]}", "column 15: the body is not UTF-8"),
         invalid(create, "[]", "must be a JSON object"),
         invalid(create, "null", "must be a JSON object"),
         invalid(create, "{}", "\"members\" is required"),
@@ -115,7 +116,8 @@ final class RingExchanges {
             changes,
             "{\"change\":\"leave\",\"node\":\"n\\n1\"}",
             "\"node\" has at most 300 characters"),
-        invalid(create, "{\"members\":[\"\\ud800\"]}", "\"members\" has at most"),
+        invalid(create, "{\"members\":[\"\\ud800\"]}", "column 14: an unpaired surrogate"),
+        invalid(create, "{\"members\":[\"\\u00e4\"]}", "\"members\" has at most"),
         invalid(create, "{\"members\":[],\"members\":[]}", "a name stands more than once"),
         invalid(changes, "{\"change\":\"leave\",\"node\":\"a b\"}", "'a b' is not a node id"),
         invalid(changes, "{\"change\":\"join\",\"by\":\"n4\"}", "'n4' is not host:port"),

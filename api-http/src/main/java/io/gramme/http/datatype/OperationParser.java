@@ -134,19 +134,9 @@ record OperationParser(int precision) {
     throw new IllegalArgumentException("an update of a flag is \"enable\" or \"disable\"");
   }
 
-  /** A text as UTF-8, in which an unpaired surrogate has no form. */
   private static Blob text(Object json) {
-    if (json instanceof String text && !hasUnpairedSurrogate(text)) return Blob.utf8(text);
+    if (json instanceof String text) return Blob.utf8(text);
     throw new IllegalArgumentException("elements, registers and names are Unicode texts");
-  }
-
-  private static boolean hasUnpairedSurrogate(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (!Character.isSurrogate(text.charAt(i))) continue;
-      if (!Character.isSupplementaryCodePoint(text.codePointAt(i))) return true;
-      i++;
-    }
-    return false;
   }
 
   private static Map<String, Object> object(DataType type, Object json, Set<String> permitted) {

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectWriter;
@@ -26,30 +24,26 @@ import java.util.Optional;
 public record Json(Object tree) {
 
   private static final int MAX_DEPTH = 32;
-  private static final int MAX_NUMBER_LENGTH = 40;
 
   /** Two levels for each nested map, and two for its content. */
   private static final int MAX_OPERATION_DEPTH = 40;
 
-  private static final JsonMapper MAPPER = mapper(false, MAX_DEPTH);
-  private static final JsonMapper STRICT = mapper(true, MAX_DEPTH);
-  private static final JsonMapper OPERATIONS = mapper(true, MAX_OPERATION_DEPTH);
+  private static final JsonMapper MAPPER = mapper(MAX_DEPTH);
+  private static final JsonMapper OPERATIONS = mapper(MAX_OPERATION_DEPTH);
   private static final ObjectWriter COMPACT = MAPPER.writer();
   private static final ObjectWriter PRETTY = MAPPER.writerWithDefaultPrettyPrinter();
   private static final TypeReference<Map<String, Object>> OBJECT = new TypeReference<>() {};
 
-  private static JsonMapper mapper(boolean rejectsDuplicates, int maxDepth) {
+  private static JsonMapper mapper(int maxDepth) {
     JsonMapper mapper =
-        JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .configure(StreamReadFeature.STRICT_DUPLICATE_DETECTION, rejectsDuplicates)
-            .build();
+        JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
     mapper
         .getFactory()
         .setStreamReadConstraints(
             StreamReadConstraints.builder()
                 .maxNestingDepth(maxDepth)
-                .maxNumberLength(MAX_NUMBER_LENGTH)
+                .maxNumberLength(JsonSyntax.MAX_DIGITS)
+                .maxNameLength(JsonSyntax.MAX_NAME_CHARACTERS)
                 .build());
     return mapper;
   }
@@ -119,40 +113,32 @@ public record Json(Object tree) {
    * Parses an operation from a client: any JSON value.
    *
    * @throws IllegalArgumentException if the bytes are not JSON, have duplicate names, or exceed a
-   *     limit; the message repeats no content
+   *     limit; the message names cause, line and column, and repeats no content
    */
   public static Object parseOperation(Blob bytes) {
-    try {
-      return OPERATIONS.readValue(bytes.bytes(), Object.class);
-    } catch (IOException e) {
-      throw new IllegalArgumentException(
-          "the body must be JSON without duplicate names, nested at most "
-              + MAX_OPERATION_DEPTH
-              + " deep",
-          e);
-    }
+    return parse(bytes, OPERATIONS);
   }
 
   /**
-   * Parses an object from a client. Empty if the bytes are not a JSON object.
+   * Parses an object from a client. Empty if the bytes are another JSON value.
    *
-   * @throws IllegalArgumentException if the object has duplicate names, or exceeds a limit; the
-   *     message repeats no content
+   * @throws IllegalArgumentException as {@link #parseOperation} does
    */
+  @SuppressWarnings("unchecked") // The names of a JSON object are texts.
   public static Optional<Map<String, Object>> parseStrictly(Blob bytes) {
+    return parse(bytes, MAPPER) instanceof Map<?, ?> object
+        ? Optional.of((Map<String, Object>) object)
+        : Optional.empty();
+  }
+
+  private static Object parse(Blob bytes, JsonMapper mapper) {
+    JsonText text = JsonText.decode(bytes.bytes());
+    JsonSyntax.check(text, mapper.getFactory().streamReadConstraints().getMaxNestingDepth());
     try {
-      return Optional.ofNullable(STRICT.readValue(bytes.bytes(), OBJECT));
-    } catch (StreamConstraintsException e) {
+      return mapper.readValue(text.characters(), Object.class);
+    } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
-          "JSON is nested at most "
-              + MAX_DEPTH
-              + " deep, with numbers of at most "
-              + MAX_NUMBER_LENGTH
-              + " characters",
-          e);
-    } catch (IOException e) {
-      if (object(bytes).isEmpty()) return Optional.empty();
-      throw new IllegalArgumentException("a name stands more than once in one JSON object", e);
+          "the JSON has a text that is too long, or too many names with one hash", e);
     }
   }
 }
