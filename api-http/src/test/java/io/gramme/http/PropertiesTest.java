@@ -2,12 +2,17 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.gramme.model.Bucket;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class PropertiesTest {
 
@@ -21,6 +26,8 @@ class PropertiesTest {
           + "\"pr\":0,\"precommit\":[],\"pw\":0,\"r\":\"quorum\",\"rw\":\"quorum\","
           + "\"small_vclock\":50,\"sync_on_write\":\"backend\",\"w\":\"quorum\","
           + "\"write_once\":false,\"young_vclock\":20}}";
+
+  private static final String WARNING = "X-Gramme-Warning";
 
   @AutoClose private static RunningServer server;
 
@@ -111,6 +118,58 @@ class PropertiesTest {
     String read = props("/buckets/whole/props");
     assertThat(change("/buckets/other/props", read).status()).isEqualTo(204);
     assertThat(props("/buckets/other/props")).isEqualTo(read.replace("whole", "other"));
+  }
+
+  @Test
+  void storesPropertiesWithoutEffectAndNamesThemInResponseAndLog() {
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    Logger logger = (Logger) LoggerFactory.getLogger("io.gramme.http.bucket");
+    logger.addAppender(log);
+    RawResponse response =
+        change(
+            "/buckets/typo/props", "{\"props\":{\"nval\":5,\"w\":1,\"write_once\":true},\"r\":1}");
+    logger.detachAppender(log);
+    String warnings =
+        "nval has no effect; the nearest property is n_val"
+            + " | write_once has no effect: clients can overwrite and delete the keys"
+            + " | r has no effect: it stands outside of props";
+    assertThat(response.status()).isEqualTo(204);
+    assertThat(response.header(WARNING)).isEqualTo(warnings);
+    assertThat(log.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .containsExactly("Properties of the bucket default/typo stored: " + warnings);
+    assertThat(props("/buckets/typo/props")).contains("\"n_val\":3", "\"nval\":5");
+  }
+
+  @Test
+  void warnsWhenATypeIsCreatedOrChanged() {
+    String create = "POST /types/typo HTTP/1.1\nContent-Type: application/json\n\n";
+    RawResponse created = server.send(create + "{\"props\":{\"data_type\":\"set\"}}");
+    assertThat(created.status()).isEqualTo(204);
+    assertThat(created.header(WARNING)).endsWith("the nearest property is datatype");
+    assertThat(change("/types/typo/props", "{\"props\":{\"consistent\":true}}").header(WARNING))
+        .startsWith("consistent has no effect");
+  }
+
+  @Test
+  void doesNotWarnWhenADocumentIsSentBackOrRejected() {
+    for (String path : List.of("/buckets/same/props", "/types/siblings/props"))
+      assertThat(change(path, props(path)).find(WARNING)).as(path).isEmpty();
+    assertThat(change("/buckets/same/props", "{\"props\":{\"nval\":1,\"r\":9}}").find(WARNING))
+        .isEmpty();
+  }
+
+  @Test
+  void limitsTheWarningAndWritesItInAscii() {
+    String many =
+        IntStream.range(0, 90)
+            .mapToObj(i -> "\"\\u00e4|\\r\\n" + i + "\":1")
+            .collect(Collectors.joining(",", "{\"props\":{", "}}"));
+    assertThat(change("/buckets/own/props", many).header(WARNING))
+        .startsWith("\\u00e4\\u007c\\r\\n0 has no effect")
+        .endsWith(" more have no effect")
+        .hasSizeLessThan(3_100);
   }
 
   @Test

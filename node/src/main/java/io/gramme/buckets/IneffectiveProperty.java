@@ -44,10 +44,7 @@ public record IneffectiveProperty(String name) {
           Map.entry("linkfun", "Gramme does not walk links"),
           Map.entry("repl", "Gramme does not replicate to other rings"),
           Map.entry("active", "a bucket type is always active"),
-          Map.entry(
-              "consistent",
-              "two simultaneous conditional writes can both succeed; the nearest property is "
-                  + BucketProperties.STRICT_QUORUM),
+          Map.entry("consistent", "two simultaneous conditional writes can both succeed"),
           Map.entry("rw", "deletes use the properties r and w, or the parameter rw"),
           Map.entry(ALLOW_MULT, "last_write_wins is true"),
           Map.entry(BucketProperties.PRECISION, "the datatype is not hll"),

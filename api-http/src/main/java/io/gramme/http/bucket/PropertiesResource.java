@@ -10,12 +10,14 @@ import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.DataType;
+import io.gramme.model.Excerpt;
 import io.gramme.service.Buckets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -48,7 +50,7 @@ public final class PropertiesResource {
       case "GET", "HEAD" -> DeferredResponse.now(shown(path, properties));
       case "PUT" -> change(request, path, properties);
       case "DELETE" ->
-          DeferredResponse.later(buckets.reset(path.toBucket()), PropertiesResource::changed);
+          DeferredResponse.later(buckets.reset(path.toBucket()), PropertiesResource::response);
       default -> DeferredResponse.now(Response.notAllowed(request, METHODS));
     };
   }
@@ -66,13 +68,18 @@ public final class PropertiesResource {
   }
 
   private DeferredResponse changeType(Request request, String type, BucketProperties properties) {
-    return change(request, properties, change -> buckets.changeType(type, change));
+    return change(
+        request,
+        subject(type),
+        any -> properties,
+        change -> changed(buckets.changeType(type, change)));
   }
 
   /** Creates a type. Only this request can give it a convergent data type. */
   DeferredResponse createType(Request request, String type) {
     return change(
         request,
+        subject(type),
         change ->
             BucketProperties.requestedDataType(change)
                 .map(BucketProperties::newType)
@@ -80,13 +87,12 @@ public final class PropertiesResource {
         change -> create(type, change));
   }
 
-  private DeferredResponse create(String type, Map<String, Object> change) {
+  private CompletionStage<Response> create(String type, Map<String, Object> change) {
     Optional<DataType> dataType = BucketProperties.requestedDataType(change);
-    if (dataType.isEmpty())
-      return DeferredResponse.later(buckets.createType(type, change), PropertiesResource::changed);
+    if (dataType.isEmpty()) return changed(buckets.createType(type, change));
     List<String> others = buckets.membersWithoutDataTypes();
     if (!others.isEmpty())
-      return DeferredResponse.now(
+      return CompletableFuture.completedStage(
           Response.text(
               409,
               "these members have a version without datatypes, or an unknown one; upgrade or start"
@@ -95,7 +101,11 @@ public final class PropertiesResource {
                   + "\n"));
     Map<String, Object> all = new HashMap<>(BucketProperties.ownOf(dataType.get()));
     all.putAll(change);
-    return DeferredResponse.later(buckets.createType(type, all), PropertiesResource::changed);
+    return changed(buckets.createType(type, all));
+  }
+
+  private static String subject(String type) {
+    return "the bucket type " + type;
   }
 
   /** The response with the properties of a bucket. Its name comes first. */
@@ -113,28 +123,24 @@ public final class PropertiesResource {
 
   /** Changes the properties that the request contains. */
   public DeferredResponse change(Request request, BucketPath path, BucketProperties properties) {
-    return change(request, properties, change -> buckets.change(path.toBucket(), change));
-  }
-
-  private DeferredResponse change(
-      Request request,
-      BucketProperties properties,
-      Function<Map<String, Object>, CompletionStage<Buckets.Changed>> store) {
     return change(
         request,
-        change -> properties,
-        change -> DeferredResponse.later(store.apply(change), PropertiesResource::changed));
+        "the bucket " + path.type() + "/" + new Excerpt(path.bucket().text()),
+        any -> properties,
+        change -> changed(buckets.change(path.toBucket(), change)));
   }
 
   /**
    * Checks a change, then stores it.
    *
+   * @param subject the bucket or type, for the log
    * @param current the properties before the change
    */
   private DeferredResponse change(
       Request request,
+      String subject,
       Function<Map<String, Object>, BucketProperties> current,
-      Function<Map<String, Object>, DeferredResponse> store) {
+      Function<Map<String, Object>, CompletionStage<Response>> store) {
     if (!request.isJson())
       return DeferredResponse.now(
           Response.text(415, "the Content-Type must be application/json\n"));
@@ -142,20 +148,29 @@ public final class PropertiesResource {
       return DeferredResponse.now(
           Response.text(
               413, "properties have at most " + limits.maxPropertiesBytes() + " bytes\n"));
-    Optional<Map<String, Object>> change;
+    Map<String, Object> document;
     try {
-      change = Json.parseStrictly(request.body()).flatMap(this::properties);
+      document = Json.parseStrictly(request.body()).orElse(Map.of());
     } catch (IllegalArgumentException invalid) {
-      return DeferredResponse.now(Response.text(400, invalid.getMessage() + "\n"));
+      return DeferredResponse.now(
+          Response.text(400, BAD_FORM + "\n" + invalid.getMessage() + "\n"));
     }
+    Optional<Map<String, Object>> change = properties(document);
     if (change.isEmpty()) return DeferredResponse.now(Response.text(400, BAD_FORM));
-    BucketProperties properties = current.apply(change.get());
-    List<Problem> problems = PropertyRules.problemsIn(change.get(), properties);
-    if (!problems.isEmpty())
-      return DeferredResponse.now(new RefusedProperties(problems).response());
-    return excess(properties, properties.with(change.get()))
-        .map(DeferredResponse::now)
-        .orElseGet(() -> store.apply(change.get()));
+    BucketProperties before = current.apply(change.get());
+    Optional<Response> refusal = refusal(change.get(), before);
+    if (refusal.isPresent()) return DeferredResponse.now(refusal.get());
+    PropertyWarnings warnings =
+        PropertyWarnings.of(document.keySet(), change.get(), before.with(change.get()));
+    return DeferredResponse.later(
+        store.apply(change.get()), response -> warnings.reportIn(response, subject));
+  }
+
+  private Optional<Response> refusal(Map<String, Object> change, BucketProperties before) {
+    List<Problem> problems = PropertyRules.problemsIn(change, before);
+    return problems.isEmpty()
+        ? excess(before, before.with(change))
+        : Optional.of(new RefusedProperties(problems).response());
   }
 
   /**
@@ -184,7 +199,11 @@ public final class PropertiesResource {
     return new Json(changed).bytes().size();
   }
 
-  private static Response changed(Buckets.Changed outcome) {
+  private static CompletionStage<Response> changed(CompletionStage<Buckets.Changed> outcome) {
+    return outcome.thenApply(PropertiesResource::response);
+  }
+
+  private static Response response(Buckets.Changed outcome) {
     return switch (outcome) {
       case DONE -> Response.noContent(Response.JSON);
       case EXISTS -> Response.text(409, "the bucket type exists; nothing was changed\n");
