@@ -97,6 +97,13 @@ class FramingTest {
   }
 
   @Test
+  void sendsNoContinueToHttp10() {
+    String request =
+        "PUT /buckets/f/keys/old HTTP/1.0\nExpect: 100-continue\nContent-Type: a/b\n\n";
+    assertThat(server.send(request + "x".repeat(LIMIT)).status()).isEqualTo(204);
+  }
+
+  @Test
   void storesChunkedBody() {
     try (RawConnection connection = server.connect()) {
       connection.write(put("chunked", "Transfer-Encoding: chunked\r\n"));

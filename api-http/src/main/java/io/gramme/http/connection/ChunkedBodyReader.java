@@ -1,8 +1,9 @@
 package io.gramme.http.connection;
 
 /**
- * Reads a chunked body (RFC 9112, section 7.1). It drops chunk extensions and trailers. Lines must
- * end with CR LF, because a proxy that accepts a single LF would find other chunks.
+ * Reads a chunked body (RFC 9112, section 7.1). It checks chunk extensions and trailers, and drops
+ * them. It accepts only the grammar of the RFC, and only CR LF as the end of a line, because a
+ * proxy could find other chunks in other bytes.
  */
 final class ChunkedBodyReader implements BodyReader {
 
@@ -14,13 +15,21 @@ final class ChunkedBodyReader implements BodyReader {
 
   private enum State {
     SIZE,
-    EXTENSION,
+    ITEM_END,
+    NAME_START,
+    NAME,
+    NAME_END,
+    VALUE_START,
+    VALUE,
+    QUOTED,
+    ESCAPED,
     SIZE_LF,
     DATA,
     DATA_CR,
     DATA_LF,
     TRAILER_START,
-    TRAILER,
+    TRAILER_NAME,
+    TRAILER_VALUE,
     TRAILER_LF,
     LAST_LF,
     COMPLETE
@@ -46,12 +55,20 @@ final class ChunkedBodyReader implements BodyReader {
     if (++lineBytes > LINE_BYTES) throw malformed();
     return switch (state) {
       case SIZE -> size(b);
-      case EXTENSION -> b == '\r' ? State.SIZE_LF : text(b, State.EXTENSION);
+      case ITEM_END -> itemEnd(b);
+      case NAME_START -> isBlank(b) ? state : token(b, State.NAME);
+      case NAME -> HeadParser.isTokenByte(b) ? state : nameEnd(b);
+      case NAME_END -> nameEnd(b);
+      case VALUE_START -> valueStart(b);
+      case VALUE -> HeadParser.isTokenByte(b) ? state : itemEnd(b);
+      case QUOTED -> b == '"' ? State.ITEM_END : text(b, b == '\\' ? State.ESCAPED : state);
+      case ESCAPED -> text(b, State.QUOTED);
       case SIZE_LF -> lineEnd(b, remaining > 0 ? State.DATA : State.TRAILER_START);
       case DATA_CR -> expected(b, '\r', State.DATA_LF);
       case DATA_LF -> lineEnd(b, State.SIZE);
-      case TRAILER_START -> b == '\r' ? State.LAST_LF : text(b, State.TRAILER);
-      case TRAILER -> b == '\r' ? State.TRAILER_LF : text(b, State.TRAILER);
+      case TRAILER_START -> b == '\r' ? State.LAST_LF : token(b, State.TRAILER_NAME);
+      case TRAILER_NAME -> b == ':' ? State.TRAILER_VALUE : token(b, state);
+      case TRAILER_VALUE -> b == '\r' ? State.TRAILER_LF : text(b, state);
       case TRAILER_LF -> expected(b, '\n', State.TRAILER_START);
       case LAST_LF -> expected(b, '\n', State.COMPLETE);
       case DATA, COMPLETE -> throw new IllegalStateException(state.name());
@@ -65,9 +82,23 @@ final class ChunkedBodyReader implements BodyReader {
       return State.SIZE;
     }
     if (lineBytes == 1) throw malformed();
-    if (b == '\r') return State.SIZE_LF;
-    if (b == ';' || b == ' ' || b == '\t') return State.EXTENSION;
-    throw malformed();
+    return itemEnd(b);
+  }
+
+  /** The state after the size or an extension: another extension follows, or the line ends. */
+  private static State itemEnd(byte b) throws RejectedException {
+    if (isBlank(b)) return State.ITEM_END;
+    return b == ';' ? State.NAME_START : expected(b, '\r', State.SIZE_LF);
+  }
+
+  private static State nameEnd(byte b) throws RejectedException {
+    if (isBlank(b)) return State.NAME_END;
+    return b == '=' ? State.VALUE_START : itemEnd(b);
+  }
+
+  private static State valueStart(byte b) throws RejectedException {
+    if (isBlank(b)) return State.VALUE_START;
+    return b == '"' ? State.QUOTED : token(b, State.VALUE);
   }
 
   private State lineEnd(byte b, State next) throws RejectedException {
@@ -75,8 +106,18 @@ final class ChunkedBodyReader implements BodyReader {
     return expected(b, '\n', next);
   }
 
+  private static boolean isBlank(byte b) {
+    return b == ' ' || b == '\t';
+  }
+
+  private static State token(byte b, State next) throws RejectedException {
+    if (!HeadParser.isTokenByte(b)) throw malformed();
+    return next;
+  }
+
+  /** Accepts all bytes but control characters. */
   private static State text(byte b, State next) throws RejectedException {
-    if (b == '\n') throw malformed();
+    if (b >= 0 && b != '\t' && Character.isISOControl(b)) throw malformed();
     return next;
   }
 

@@ -113,7 +113,9 @@ final class Framing {
   Head head(Request request, Protocol protocol) {
     boolean keepsAlive = !closes && (protocol == Protocol.HTTP_1_1 || staysOpen);
     long bodyBytes = bodyBytes();
-    return new Head(request, protocol, keepsAlive, bodyBytes, awaitsContinue && bodyBytes != 0);
+    // HTTP/1.0 has no interim responses (RFC 9110, section 10.1.1).
+    boolean isWaiting = awaitsContinue && bodyBytes != 0 && protocol == Protocol.HTTP_1_1;
+    return new Head(request, protocol, keepsAlive, bodyBytes, isWaiting);
   }
 
   private static boolean hasOnlyDigits(String text) {

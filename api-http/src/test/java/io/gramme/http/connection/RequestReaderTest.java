@@ -134,7 +134,13 @@ class RequestReaderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1\nx\n0\n\n", "1;a=b\nx\n0\n\n", "001 \nx\n0\nTrailer: a\n\n"})
+  @ValueSource(
+      strings = {
+        "1\nx\n0\n\n",
+        "1;a=b\nx\n0\n\n",
+        "001 \nx\n0\nTrailer: a\n\n",
+        "1 ; a ; b = \"c;\\\"\" ;d=e\nx\n0;f\nA:\nB:\t\u00e9\n\n"
+      })
   void readsChunkedBody(String chunks) {
     assertThat(read(CHUNKED + chunks + GET + "\n")).extracting(Read::body).containsExactly("x", "");
   }
@@ -144,6 +150,32 @@ class RequestReaderTest {
       strings = {"\n", "x\n", "-1\nx\n0\n\n", "1\nxy\n0\n\n", "ffffffffffffffffff\n", "1;\rx\n"})
   void rejectsMalformedChunks(String chunks) {
     assertThat(methods(CHUNKED + chunks + GET + "\n")).containsExactly("400");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "1 6",
+        "1\tx",
+        " 1",
+        "1;",
+        "1;=b",
+        "1;a=",
+        "1;a b",
+        "1;a=b c",
+        "1;a=\"b",
+        "1;a=\"b\"c",
+        "1;a=\"\0\""
+      })
+  void rejectsChunkSizeThatOtherTextFollows(String line) {
+    assertThat(methods(CHUNKED + line + "\nx\n0\n\n" + GET + "\n")).containsExactly("400");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"text", "GET / HTTP/1.1", ": a", "A : b", "A: b\n c", "A: \0", "\u00e9: a"})
+  void rejectsTrailerThatIsNoField(String line) {
+    assertThat(methods(CHUNKED + "0\n" + line + "\n\n" + GET + "\n")).containsExactly("400");
   }
 
   @Test
@@ -158,9 +190,9 @@ class RequestReaderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"00000000", "1;aaaaaaa", "0\nA: aaaa"})
-  void rejectsTooLongChunkLines(String line) {
-    assertThat(methods(CHUNKED + line.repeat(1_000))).containsExactly("400");
+  @ValueSource(strings = {"", "1;", "0\nA: "})
+  void rejectsTooLongChunkLines(String start) {
+    assertThat(methods(CHUNKED + start + "0".repeat(8_000))).containsExactly("400");
   }
 
   @Test
