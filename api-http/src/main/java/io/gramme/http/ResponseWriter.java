@@ -51,11 +51,18 @@ record ResponseWriter(
 
   private HttpResponse head(Response response) {
     // The library has no streamed entity of length 0.
-    if (response.body().size() == 0) return small(response);
+    if (response.body().size() == 0) return withZeroLength(small(response));
     return response(
         response,
         HttpEntities.create(
             ContentTypes.NO_CONTENT_TYPE, response.body().size(), Source.<ByteString>empty()));
+  }
+
+  /** In a response to HEAD, the library omits a length of 0. */
+  private static HttpResponse withZeroLength(HttpResponse empty) {
+    return empty.status().allowsEntity()
+        ? empty.addHeader(new HeaderLine(new Header("Content-Length", "0")))
+        : empty;
   }
 
   /** A response that needs no reservation. */

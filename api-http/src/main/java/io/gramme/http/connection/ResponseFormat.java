@@ -65,7 +65,7 @@ final class ResponseFormat {
 
   private void append(StringBuilder text, HttpHeader header) {
     if (header.is("date")) text.append(dateLine(header));
-    else if (!header.is(CONNECTION))
+    else if (!header.is(CONNECTION) && !header.is("content-length"))
       text.append(header.name()).append(": ").append(header.value()).append(LINE_END);
   }
 
