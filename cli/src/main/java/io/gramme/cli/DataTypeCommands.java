@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.Action.Argument;
 import io.gramme.cli.Action.ParsedArguments;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -25,14 +26,19 @@ final class DataTypeCommands {
             "Increments or decrements a counter. After an unknown outcome, read it with get before"
                 + " you repeat the command.",
             "counter increment pages/home 5 --type counters",
-            List.of(Argument.any("increment|decrement BUCKET/KEY AMOUNT", "A whole number.")),
+            List.of(
+                Argument.any(
+                    "increment|decrement BUCKET/KEY AMOUNT",
+                    "A whole number, also a negative one.")),
             (session, parsed) -> {
               String usage = "counter increment|decrement BUCKET/KEY AMOUNT";
               require(parsed, 3, usage, "increment", "decrement");
-              String amount = parsed.arguments().get(2);
-              if (!amount.matches("[0-9]+"))
+              String amount = lastArgument(parsed, usage);
+              if (!amount.matches("[-+]?[0-9]+"))
                 throw new IllegalArgumentException("the amount is a whole number, not " + amount);
-              return update(session, parsed, "{\"" + parsed.first() + "\":" + amount + "}");
+              ObjectNode operation = NodeSession.document();
+              operation.put(parsed.first(), new BigInteger(amount));
+              return update(session, parsed, operation.toString());
             },
             Action::confirmation)
         .with(KeyCommands.TYPE, KeyCommands.ENCODED);
@@ -63,8 +69,9 @@ final class DataTypeCommands {
             "map update users/ann '{\"update\":{\"visits_counter\":1}}' --type maps",
             List.of(Argument.any("update BUCKET/KEY JSON", "The operations; see docs/HTTP.md.")),
             (session, parsed) -> {
-              require(parsed, 3, "map update BUCKET/KEY JSON", "update");
-              return update(session, parsed, parsed.arguments().get(2));
+              String usage = "map update BUCKET/KEY JSON, with the JSON in single quotes";
+              require(parsed, 3, usage, "update");
+              return update(session, parsed, lastArgument(parsed, usage));
             },
             Action::confirmation)
         .with(KeyCommands.TYPE, KeyCommands.ENCODED);
@@ -74,6 +81,13 @@ final class DataTypeCommands {
     List<String> arguments = parsed.arguments();
     if (arguments.size() < count || !List.of(verbs).contains(arguments.get(0)))
       throw new IllegalArgumentException("the command is " + usage);
+  }
+
+  /** The argument after the key. Further ones would have no effect. */
+  private static String lastArgument(ParsedArguments parsed, String usage) {
+    if (parsed.arguments().size() > 3)
+      throw new IllegalArgumentException("the command is " + usage);
+    return parsed.arguments().get(2);
   }
 
   private static NodeResponse update(NodeSession session, ParsedArguments parsed, String operation)

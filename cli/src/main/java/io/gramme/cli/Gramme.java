@@ -263,7 +263,8 @@ public record Gramme(
     if (command.commandSpec().userObject() instanceof NodeCommand nodeCommand)
       return call(nodeCommand, parsed, console, options);
     List<String> arguments = new ArrayList<>();
-    command.matchedPositionals().forEach(each -> arguments.addAll(each.stringValues()));
+    // The list of matches repeats a parameter whose values stand on both sides of an option.
+    command.matchedPositionalsSet().forEach(each -> arguments.addAll(each.stringValues()));
     Action action = named(command.commandSpec().name());
     return perform(action, console, new Action.ParsedArguments(arguments, options));
   }

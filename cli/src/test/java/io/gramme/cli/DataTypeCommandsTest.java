@@ -20,13 +20,18 @@ class DataTypeCommandsTest {
       value = {
         "counter increment b/a/k 5 | {\"increment\":5}",
         "counter decrement b/a/k 2 | {\"decrement\":2}",
+        "counter increment b/a/k -5 | {\"increment\":-5}",
+        "counter increment b/a/k -- -5 | {\"increment\":-5}",
+        "counter decrement b/a/k +007 | {\"decrement\":7}",
         "set add b/a/k news sport  | {\"add_all\":[\"news\",\"sport\"]}",
+        "set add b/a/k news --node h1:8098 sport | {\"add_all\":[\"news\",\"sport\"]}",
+        "set add b/a/k -- -news | {\"add_all\":[\"-news\"]}",
         "set remove b/a/k sport    | {\"remove_all\":[\"sport\"]}",
         "map update b/a/k {\"remove\":\"x_set\"} | {\"remove\":\"x_set\"}"
       })
   void sendsOperation(String command, String operation) {
     runner.nodes.respond("POST " + KEY, CommandRunner.response(204, ""));
-    assertThat(runner.run((command + " --type t").split(" "))).isZero();
+    assertThat(runner.run(command.replaceFirst(" ", " --type t ").split(" "))).isZero();
     assertThat(runner.nodes.requests())
         .containsExactly("POST " + KEY + " Content-Type: application/json " + operation);
     assertThat(runner.out()).isEqualTo("Updated b/a%2Fk.\n");
@@ -38,6 +43,9 @@ class DataTypeCommandsTest {
         "counter increment b/k",
         "counter add b/k 1",
         "counter increment b/k x",
+        "counter increment b/k 1.5",
+        "counter increment b/k 1 000",
+        "map update b/k {\"remove\": \"x_set\"}",
         "set add"
       })
   void explainsUsage(String command) {
