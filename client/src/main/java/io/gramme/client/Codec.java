@@ -38,16 +38,18 @@ public interface Codec<T> {
     return new BytesCodec();
   }
 
-  /** JSON for a class or record, by Jackson's defaults. */
+  /**
+   * JSON for a class or record. Fields may have the types of {@code java.time}, which become ISO
+   * 8601 texts, and {@link java.util.Optional}. A read ignores fields that the class lacks, so a
+   * write of that value drops them.
+   */
   static <T> Codec<T> json(Class<T> type) {
-    ObjectMapper mapper = new ObjectMapper();
-    return new JsonCodec<>(mapper, mapper.constructType(type));
+    return JsonCodec.of(type);
   }
 
   /** JSON for a generic type: {@code Codec.json(new TypeReference<List<String>>() {})}. */
   static <T> Codec<T> json(TypeReference<T> type) {
-    ObjectMapper mapper = new ObjectMapper();
-    return new JsonCodec<>(mapper, mapper.constructType(type.getType()));
+    return JsonCodec.of(type.getType());
   }
 
   /** JSON with your own mapper and its settings. */

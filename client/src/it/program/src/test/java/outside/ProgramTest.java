@@ -48,7 +48,9 @@ class ProgramTest {
             "httpcore5",
             "jackson-annotations",
             "jackson-core",
-            "jackson-databind"),
+            "jackson-databind",
+            "jackson-datatype-jdk8",
+            "jackson-datatype-jsr310"),
         libraries);
   }
 
