@@ -22,17 +22,26 @@ record DataTypeOperations(
   /** A read of a data type. An absent key has no value. */
   record Read(Optional<JsonNode> value, Context context) {}
 
-  Read read() {
+  /**
+   * Reads the key.
+   *
+   * @param types the data types whose values the caller can convert
+   */
+  Read read(String... types) {
     Response response =
         runner.now(
             () ->
                 requests.send(
                     location,
                     PreparedRequest.get(location.dataTypePath(), List.of(), limits.answerBytes())));
-    if (response.status() == 404 && parsed(response).has("type"))
-      return new Read(Optional.empty(), Context.NONE);
-    if (response.status() != 200) throw response.problem();
     JsonNode document = parsed(response);
+    boolean isAbsent = response.status() == 404 && document.has("type");
+    if (response.status() != 200 && !isAbsent) throw response.problem();
+    String type = document.path("type").asText();
+    if (document.has("type") && !List.of(types).contains(type))
+      throw new UnreadableValueException(
+          "the bucket type has the datatype " + type + ", not " + String.join(" or ", types));
+    if (isAbsent) return new Read(Optional.empty(), Context.NONE);
     if (!document.has("value"))
       throw new MalformedAnswerException("the response has no value of a data type");
     return new Read(

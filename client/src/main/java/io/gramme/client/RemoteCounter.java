@@ -19,7 +19,7 @@ public final class RemoteCounter {
    */
   public long value() {
     return operations
-        .read()
+        .read("counter")
         .value()
         .map(value -> value.bigIntegerValue())
         .orElse(BigInteger.ZERO)

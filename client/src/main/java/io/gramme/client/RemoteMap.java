@@ -21,7 +21,7 @@ public final class RemoteMap {
 
   /** Reads the fields; none for a new map. */
   public MapFields read() {
-    DataTypeOperations.Read read = operations.read();
+    DataTypeOperations.Read read = operations.read("map");
     return new MapFields(read.value(), read.context());
   }
 

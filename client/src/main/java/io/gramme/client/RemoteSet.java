@@ -32,7 +32,7 @@ public final class RemoteSet {
 
   /** Reads the elements; none for a new set. */
   public Elements read() {
-    DataTypeOperations.Read read = operations.read();
+    DataTypeOperations.Read read = operations.read("set", "gset");
     Set<String> values = new LinkedHashSet<>();
     read.value().ifPresent(array -> array.forEach(element -> values.add(element.asText())));
     return new Elements(values, read.context());

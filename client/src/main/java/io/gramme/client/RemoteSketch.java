@@ -14,7 +14,7 @@ public final class RemoteSketch {
 
   /** The estimated number of distinct texts; the usual error is below one percent. */
   public long estimate() {
-    return operations.read().value().map(value -> value.asLong()).orElse(0L);
+    return operations.read("hll").value().map(value -> value.asLong()).orElse(0L);
   }
 
   /** Adds texts. */

@@ -17,6 +17,9 @@ import org.apache.hc.core5.http.MessageHeaders;
 record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated) {
 
   private static final String OVERLOADED = "overloaded: ";
+  private static final String DISK_ERROR = "disk error: ";
+  private static final String PERMISSION_DENIED = "Permission denied";
+  private static final String OTHER_DATA_TYPE = "the key contains another datatype";
   private static final String NOT_READY = "not ready: ";
 
   /** The only "not ready" response after which another node may have performed the request. */
@@ -56,17 +59,22 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
   boolean isRefusal() {
     if (status != 503) return false;
     String text = text();
-    return text.startsWith(OVERLOADED)
-        || text.startsWith(NOT_READY) && !text.startsWith(NOT_REACHED);
+    return isOverloaded() || text.startsWith(NOT_READY) && !text.startsWith(NOT_REACHED);
   }
 
+  /** Whether the node has no capacity for the request, also because of a full or failing disk. */
   boolean isOverloaded() {
-    return status == 503 && text().startsWith(OVERLOADED);
+    return status == 503 && (text().startsWith(OVERLOADED) || text().startsWith(DISK_ERROR));
   }
 
   /** Whether the node does not know the user, or the user has no permission. */
   boolean isDenied() {
-    return status == 401 || status == 403;
+    return status == 401 || lacksPermission();
+  }
+
+  /** As in Riak, 403 also means that a request does not fit the datatype of its bucket type. */
+  private boolean lacksPermission() {
+    return status == 403 && text().contains(PERMISSION_DENIED);
   }
 
   /** The pause that the node requests, up to one minute; zero if it requests none. */
@@ -88,14 +96,19 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
   GrammeException problem() {
     return switch (status) {
       case 401 -> new InvalidCredentialsException(text());
-      case 403 -> new MissingPermissionException(text());
-      case 409 -> new TooManySiblingsException(text());
+      case 403 -> lacksPermission() ? new MissingPermissionException(text()) : refused();
+      case 409 ->
+          text().contains(OTHER_DATA_TYPE) ? refused() : new TooManySiblingsException(text());
       case 413, 431 -> new TooLargeException(text());
       case 501 -> new UnsupportedRequestException(text());
       default ->
           status >= 300 && status < 500
-              ? new RefusedRequestException(status, text())
+              ? refused()
               : new MalformedAnswerException("unexpected status " + status);
     };
+  }
+
+  private RefusedRequestException refused() {
+    return new RefusedRequestException(status, text());
   }
 }

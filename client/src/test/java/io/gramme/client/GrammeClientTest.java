@@ -120,9 +120,10 @@ class GrammeClientTest {
     ann.answering(
         Answer.of(503, "overloaded: the replica's write queue is full; try again\n"),
         Answer.of(503, "not ready: this node is starting; try again\n"),
+        Answer.of(503, "disk error: the replica's disk rejects writes; try again\n"),
         FakeNode.DONE);
     notes(settings(ann)).put("monday", "milk");
-    assertThat(ann.asked).hasSize(3);
+    assertThat(ann.asked).hasSize(4);
   }
 
   @Test

@@ -45,6 +45,12 @@ class WriteIdentityTest {
   }
 
   @Test
+  void repeatsIdentityAfterDiskError() {
+    put(Answer.of(503, "disk error: the replica's disk rejects writes\n"), FakeNode.DONE);
+    assertThat(sent.get(1)).containsExactly(sent.get(0).get(0), sent.get(0).get(1), "repeat");
+  }
+
+  @Test
   void beginsAnewAfterNodeWasNotReady() {
     put(Answer.of(503, "not ready: starting\n"), FakeNode.DONE);
     assertThat(sent.get(1)).endsWith("first").doesNotContain(sent.get(0).get(1));
