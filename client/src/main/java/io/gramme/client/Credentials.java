@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * A user with a secret or password. The client sends them only over https, unless the program
@@ -17,6 +18,9 @@ public final class Credentials {
 
   /** No user. A client certificate can still identify the client. */
   public static final Credentials NONE = new Credentials("", () -> "", false);
+
+  /** A secret that a node or the command line has created. */
+  private static final Pattern SECRET = Pattern.compile("^\\s*([A-Za-z0-9_-]{43})\\s*$");
 
   private final String user;
   private final Supplier<String> secret;
@@ -51,8 +55,8 @@ public final class Credentials {
   }
 
   /**
-   * A user with the secret in a file: its only line that is not blank, without the spaces around
-   * it. The file can be in UTF-8 or UTF-16.
+   * A user with the secret or password in a file: its only line that is not blank. As in the command
+   * line, spaces around it belong to a password, but never to a secret.
    *
    * @param user a name without a colon
    * @throws IllegalArgumentException if the file is missing or invalid
@@ -60,7 +64,7 @@ public final class Credentials {
   public static Credentials read(String user, Path file) {
     try {
       List<String> lines = TextFile.lines(file);
-      if (lines.size() == 1) return of(user, lines.get(0).strip());
+      if (lines.size() == 1) return of(user, SECRET.matcher(lines.get(0)).replaceFirst("$1"));
       throw new IllegalArgumentException(
           file + " must have one line with the secret, and has " + lines.size());
     } catch (IOException e) {

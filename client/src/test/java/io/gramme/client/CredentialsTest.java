@@ -47,8 +47,11 @@ class CredentialsTest {
       Files.writeString(file, "\uFEFFsüß \r\n\r\n", encoding);
       assertThat(Credentials.read("shop", file).authorization(node))
           .isNotEmpty()
-          .isEqualTo(Credentials.of("shop", "süß").authorization(node));
+          .isEqualTo(Credentials.of("shop", "süß ").authorization(node));
     }
+    Files.writeString(file, "s".repeat(43) + " \n");
+    assertThat(Credentials.read("shop", file).authorization(node))
+        .isEqualTo(Credentials.of("shop", "s".repeat(43)).authorization(node));
     Files.writeString(file, "süß", StandardCharsets.ISO_8859_1);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Credentials.read("shop", file))
