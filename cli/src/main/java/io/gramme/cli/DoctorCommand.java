@@ -7,9 +7,9 @@ import com.typesafe.config.Config;
 import io.gramme.cli.Action.Formatter;
 import io.gramme.cli.NodeResponse.Exit;
 import io.gramme.config.ConfigReader;
+import io.gramme.config.Configuration;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.NodeSettings;
-import io.gramme.config.PathSettings;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.model.Endpoint;
 import io.gramme.model.Host;
@@ -59,8 +59,8 @@ final class DoctorCommand {
       settings = Optional.of(NodeSettings.from(config));
       ConfigReader reader = new ConfigReader(config, "gramme");
       all.add(settings(settings.get()));
-      for (String warning : PathSettings.of(config).warnings())
-        all.add(new Diagnosis(SETTINGS, warning, "Set the full path of the directory."));
+      for (String warning : Configuration.pathWarnings(config))
+        all.add(new Diagnosis(SETTINGS, warning, "Correct this path."));
       if (!reader.text("tls.dir").isEmpty()) all.add(certificate(reader.path("tls.dir")));
       if (pid.isPresent()) {
         all.add(Diagnosis.good(PORTS, "The node runs as process " + pid.get()));

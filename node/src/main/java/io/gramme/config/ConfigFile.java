@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -22,14 +23,15 @@ import java.util.function.Supplier;
  *
  * @param path an absolute path
  * @param depth the number of includes that lead to this file
+ * @param warnings receives a sentence for each include without a file
  */
-record ConfigFile(Path path, int depth) {
+record ConfigFile(Path path, int depth, Consumer<String> warnings) {
 
   private static final int MAX_DEPTH = 50;
   private static final List<String> ENDINGS = List.of(".conf", ".json", ".properties");
 
-  ConfigFile(Path path) {
-    this(path.toAbsolutePath(), 0);
+  ConfigFile(Path path, Consumer<String> warnings) {
+    this(path.toAbsolutePath(), 0, warnings);
   }
 
   /** The file of a value; empty if it has another origin. */
@@ -79,16 +81,23 @@ record ConfigFile(Path path, int depth) {
     }
 
     /** A name without an ending stands for the files with all endings. */
-    private ConfigObject read(Path name, Supplier<ConfigObject> missing) {
+    private ConfigObject read(Path name, Supplier<ConfigObject> elsewhere) {
       List<Path> candidates =
           ENDINGS.stream().anyMatch(name.toString()::endsWith)
               ? List.of(name)
               : ENDINGS.stream().map(ending -> Path.of(name + ending)).toList();
       return candidates.stream()
           .filter(Files::exists)
-          .map(each -> new ConfigFile(each, file.depth() + 1).parse().root())
+          .map(each -> new ConfigFile(each, file.depth() + 1, file.warnings()).parse().root())
           .reduce(ConfigObject::withFallback)
-          .orElseGet(missing);
+          .orElseGet(() -> warnIfEmpty(name, elsewhere.get()));
+    }
+
+    private ConfigObject warnIfEmpty(Path name, ConfigObject found) {
+      String advice = new TypedPath(name).mistake().map(it -> "; " + it).orElse("");
+      if (found.isEmpty())
+        file.warnings().accept(file.path() + " includes " + name + ", which does not exist" + advice);
+      return found;
     }
   }
 }

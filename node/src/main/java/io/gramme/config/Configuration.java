@@ -4,8 +4,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Reads the whole configuration of a node. */
 public final class Configuration {
@@ -34,7 +36,7 @@ public final class Configuration {
     try {
       Config config =
           ConfigFactory.defaultOverrides()
-              .withFallback(application())
+              .withFallback(application(warning -> {}))
               .withFallback(ConfigFactory.parseResources(NODE))
               .withFallback(ConfigFactory.defaultReference())
               .resolve();
@@ -47,9 +49,9 @@ public final class Configuration {
     }
   }
 
-  private static Config application() {
+  private static Config application(Consumer<String> warnings) {
     return Optional.ofNullable(System.getProperty("config.file"))
-        .map(file -> new ConfigFile(Path.of(file)).parse())
+        .map(file -> new ConfigFile(Path.of(file), warnings).parse())
         .orElseGet(ConfigFactory::defaultApplication);
   }
 
@@ -64,6 +66,14 @@ public final class Configuration {
     new PlatformConfig(config, DEFAULTS).check();
     PathSettings.of(config).check();
     return config;
+  }
+
+  /** A warning for each path of a valid configuration that is probably a mistake. */
+  public static List<String> pathWarnings(Config config) {
+    List<String> warnings = new ArrayList<>();
+    application(warnings::add);
+    warnings.addAll(PathSettings.of(config).warnings());
+    return warnings;
   }
 
   /** The settings of Pekko that the operator has set, with their values and origins. */

@@ -87,7 +87,7 @@ public record MemoryBudget(
    */
   public static MemoryBudget from(Config config) {
     ConfigReader reader = new ConfigReader(config, "gramme");
-    OptionalLong stated = size(reader, "memory", MAX_BYTES, "2 GiB");
+    OptionalLong stated = size(reader, "memory", MAX_BYTES, "a size such as 2 GiB");
     if (stated.orElse(MIN_BYTES) < MIN_BYTES)
       throw new SettingRefusedException(
           reader.stated("memory")
@@ -97,15 +97,14 @@ public record MemoryBudget(
     return new MemoryBudget(
         ProcessLimits.ofThisProcess(reader),
         stated,
-        size(reader, "storage.cache-bytes", MAX_BYTES, "512 MiB"),
-        size(reader, "storage.write-buffer-bytes", Integer.MAX_VALUE, "64 MiB"),
+        size(reader, "storage.cache-bytes", MAX_BYTES, "a size such as 512 MiB"),
+        size(reader, "storage.write-buffer-bytes", Integer.MAX_VALUE, "a size below 2 GiB, such as 64 MiB"),
         FrameSize.from(config).bytes());
   }
 
-  private static OptionalLong size(ConfigReader reader, String path, long max, String example) {
+  private static OptionalLong size(ConfigReader reader, String path, long max, String form) {
     if (reader.isAuto(path)) return OptionalLong.empty();
-    String form = "auto or a size of at most " + max + " bytes, for example " + example;
-    return OptionalLong.of(reader.bytes(path, 1, max, form));
+    return OptionalLong.of(reader.bytes(path, 1, max, "auto or " + form));
   }
 
   /** Whether {@code gramme.memory} applies. It does not if the machine has less. */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * installation. A node creates no such directory. If it exists, it can contain the data of earlier
  * starts, so the node uses it and warns.
  */
-public record PathSettings(ConfigReader reader) {
+record PathSettings(ConfigReader reader) {
 
   private static final String DATA = "data-dir";
   private static final String BACKUPS = "backup.dir";
@@ -20,7 +20,7 @@ public record PathSettings(ConfigReader reader) {
   private static final String IDENTITY = "identity";
   private static final Path DEFAULT_DATA = Path.of("data");
 
-  public static PathSettings of(Config config) {
+  static PathSettings of(Config config) {
     return new PathSettings(new ConfigReader(config, "gramme"));
   }
 
@@ -40,7 +40,7 @@ public record PathSettings(ConfigReader reader) {
   }
 
   /** A warning for each directory that is probably not where the operator expects it. */
-  public List<String> warnings() {
+  List<String> warnings() {
     Stream<Optional<String>> ofNames =
         NAMES.stream()
             .flatMap(name -> Stream.of(mistyped(name), newInInstallation(name), outsideOfBlock(name)));

@@ -72,7 +72,8 @@ class ConfigurationTest {
 
   @Test
   void skipsOnlyIncludesThatAreMissingAndNotRequired() throws IOException {
-    assertThat(loaded(TEXT + "include \"none.conf\"", UTF_8).hasPath("gramme.node.id")).isTrue();
+    assertThat(Configuration.pathWarnings(loaded(TEXT + "include \"none.conf\"", UTF_8)))
+        .containsExactly(file() + " includes " + folder + "/none.conf, which does not exist");
     for (String name : List.of("\"none.conf\"", "file(\"none.conf\")"))
       assertThatThrownBy(() -> loaded("include required(" + name + ")", UTF_8))
           .hasMessageContaining("none.conf");
@@ -104,7 +105,7 @@ class ConfigurationTest {
   @Test
   void showsValidExampleOfMemory() throws IOException {
     Config lots = loaded("gramme.memory = plenty", UTF_8);
-    String example = catchThrowable(() -> MemoryBudget.from(lots)).getMessage().split("example ", 2)[1];
+    String example = catchThrowable(() -> MemoryBudget.from(lots)).getMessage().split("such as ", 2)[1];
     assertThat(MemoryBudget.from(loaded("gramme.memory = " + example, UTF_8)).statedBytes())
         .isPresent();
   }

@@ -119,7 +119,7 @@ class PathSettingsTest {
   }
 
   private PathSettings inFile(String text) throws IOException {
-    return PathSettings.of(new ConfigFile(Files.writeString(outside.resolve("a.conf"), text)).parse());
+    return PathSettings.of(new ConfigFile(Files.writeString(outside.resolve("a.conf"), text), warning -> {}).parse());
   }
 
   @Test

@@ -11,7 +11,6 @@ import io.gramme.config.HeapFraction;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.MemoryPlan;
 import io.gramme.config.NodeSettings;
-import io.gramme.config.PathSettings;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpSettings;
@@ -162,7 +161,7 @@ public final class Main {
       Config config, NodeSettings settings, HttpSettings http, Optional<Certificates> certificates) {
     RunDirectory folder = RunDirectory.ofThisProcess();
     folder.writeFolders(settings.dataDirectory(), certificates.map(Certificates::folder));
-    List<String> warnings = new ArrayList<>(PathSettings.of(config).warnings());
+    List<String> warnings = new ArrayList<>(Configuration.pathWarnings(config));
     if (certificates.isEmpty()) Exposure.of(settings, http).warning().ifPresent(warnings::add);
     warnings.forEach(LOG::warn);
     // The certificates have logged it.
