@@ -36,7 +36,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.8.0</version>
         <configuration>
           <outputDirectory>${project.build.directory}</outputDirectory>
           <flattenMode>ossrh</flattenMode>
@@ -64,7 +64,7 @@
       <!-- Development environments show both. -->
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.4.0</version>
         <executions>
           <execution>
             <goals>
@@ -75,7 +75,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
-        <version>3.11.2</version>
+        <version>3.12.0</version>
         <configuration>
           <doclint>all</doclint>
           <quiet>true</quiet>
@@ -107,7 +107,7 @@
           <!-- Builds and runs an external program, src/it/program, from its own repository. Also compiles the example. -->
           <plugin>
             <artifactId>maven-invoker-plugin</artifactId>
-            <version>3.9.1</version>
+            <version>3.10.1</version>
             <configuration>
               <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
               <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
