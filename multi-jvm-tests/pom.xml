@@ -12,8 +12,15 @@
   <name>Gramme Multi-JVM tests</name>
 
   <properties>
-    <!-- Each test needs the whole machine for its nodes. -->
+    <!-- By default, a class has the whole machine for its nodes. -->
     <test.processes>1</test.processes>
+    <!-- These classes run two at a time, after the others, because their nodes often wait for timers. Such a class has its own
+         nodes and folders, and asserts no response time. -->
+    <test.paired>
+      BackupTest, ClosedRingTest, ContractTest, DistributionTest, ElasticityTest, ForegroundNodeTest, JoiningNodeTest,
+      LauncherTest, LongSimulationTest, LostMemberTest, MovedNodesTest, OutdatedDiskTest, RandomRequestsTest, ReadmeTest,
+      ReplacementTest, SecurityTest, SettingsTest, SoakTest, UnreachableReplicaTest, UpgradeTest
+    </test.paired>
     <!-- Tests without this tag run in the profile "cluster". -->
     <test.tags.first>quick</test.tags.first>
   </properties>
@@ -49,4 +56,64 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>cluster</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <excludes>
+                    <exclude>**/*$*</exclude>
+                    <exclude>${test.paired}</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>paired</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes combine.self="override">
+                    <include>${test.paired}</include>
+                  </includes>
+                  <forkCount>2</forkCount>
+                  <!-- The longest classes begin first, so that both processes end together. -->
+                  <runOrder>reversealphabetical</runOrder>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- "-Dtest" replaces the lists of both executions, so a class would run twice. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>paired</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -3,12 +3,15 @@ package io.gramme.multijvm;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
  * A block of free ports on the loopback interface, for six nodes: sixteen for the actors of each
- * node, because each start uses the next one, and one for HTTP.
+ * node, because each start uses the next one, and one for HTTP. A block belongs to its process
+ * until that ends, also while its nodes are stopped.
  *
  * @param first the first port of the block
  */
@@ -28,8 +31,11 @@ record Ports(int first) {
   private static final int HIGHEST = 32_000;
   private static final int TRIES = 200;
 
+  /** The last port of each block of this process. The collector would close an unused socket. */
+  private static final Queue<ServerSocket> RESERVATIONS = new ConcurrentLinkedQueue<>();
+
   /**
-   * Finds a block of free ports.
+   * Finds and reserves a block of free ports.
    *
    * @throws IllegalStateException if no free block was found
    */
@@ -37,7 +43,7 @@ record Ports(int first) {
     for (int i = 0; i < TRIES; i++) {
       int block = ThreadLocalRandom.current().nextInt((HIGHEST - LOWEST) / SIZE);
       Ports ports = new Ports(LOWEST + block * SIZE);
-      if (ports.areFree()) return ports;
+      if (ports.reserve() && ports.areFree()) return ports;
     }
     throw new IllegalStateException("no block of " + SIZE + " free ports was found");
   }
@@ -52,8 +58,21 @@ record Ports(int first) {
     return first + NODES * PER_NODE + node;
   }
 
+  /** Listens at the last port, which no node uses. Returns false if the block is reserved. */
+  private boolean reserve() {
+    try {
+      return RESERVATIONS.add(new ServerSocket(last(), 1, InetAddress.getLoopbackAddress()));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private int last() {
+    return first + SIZE - 1;
+  }
+
   private boolean areFree() {
-    return IntStream.range(first, first + SIZE).allMatch(Ports::isFree);
+    return IntStream.range(first, last()).allMatch(Ports::isFree);
   }
 
   private static boolean isFree(int port) {
