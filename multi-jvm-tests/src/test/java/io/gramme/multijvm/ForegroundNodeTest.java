@@ -101,11 +101,13 @@ final class ForegroundNodeTest {
     assertThat(body(client, "/stats")).contains("\"gramme_" + field.substring(1));
     assertThat(body(client, "/internal/self")).contains(field);
     assertThat(body(client, "/admin/members")).contains(field);
+    String commit = (String) client.object("/internal/self").get("commit");
+    assertThat(commit).matches("[0-9a-f]{7,}");
     assertThat(body(client, "/metrics"))
-        .contains("\ngramme_build_info{version=\"" + version + "\"} 1");
+        .contains("\ngramme_build_info{commit=\"%s\",version=\"%s\"} 1".formatted(commit, version));
     assertThat(body(client, "/openapi.json")).contains(field.replace(":", ": "));
     assertThat(installation.type("scripts/gramme --version", Map.of()).text())
-        .startsWith("Gramme " + version);
+        .startsWith("Gramme " + version + " (" + commit + ")");
     assertThat(installation.type("scripts/gramme members", Map.of()).text()).contains(version);
   }
 

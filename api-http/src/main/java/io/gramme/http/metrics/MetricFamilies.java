@@ -1,6 +1,7 @@
 package io.gramme.http.metrics;
 
 import io.gramme.metrics.MetricSample;
+import io.gramme.model.BuildVersion;
 import io.gramme.stats.DeprecatedMetrics;
 import io.gramme.stats.DeprecatedMetrics.Series;
 import io.gramme.stats.Metric;
@@ -100,6 +101,7 @@ final class MetricFamilies implements MultiCollector {
     Metric metric = sample.metric();
     if (!metric.label().isEmpty()) labels.put(metric.label(), sample.labelValue());
     DeprecatedMetrics.secondLabel(metric).ifPresent(old -> labels.put(old, sample.labelValue()));
+    if (metric == Metric.BUILD) labels.put("commit", BuildVersion.OURS.commit());
     return labels;
   }
 
