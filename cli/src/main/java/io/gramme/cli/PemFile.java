@@ -2,6 +2,7 @@ package io.gramme.cli;
 
 import io.gramme.config.TextFile;
 import io.gramme.storage.files.DurableFile;
+import io.gramme.storage.files.FileOwner;
 import io.gramme.tls.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,11 +11,12 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * A file with a private key or with certificates, in the text format PEM. Only the owner
- * can read new files. The methods that read it throw an {@link IllegalArgumentException} if it
- * cannot be read, or has another format.
+ * A file with a private key or with certificates, in the text format PEM. Only the owner can read
+ * new files. The methods that read it throw an {@link IllegalArgumentException} if it cannot be
+ * read, or has another format.
  *
  * @param path the path of the file
  */
@@ -34,11 +36,20 @@ record PemFile(Path path) {
   }
 
   void write(PrivateKey key) throws IOException {
-    new DurableFile(path).replace(Pem.textOf(key));
+    replace(Pem.textOf(key));
   }
 
   void write(List<X509Certificate> certificates) throws IOException, CertificateException {
-    new DurableFile(path).replace(Pem.textOf(certificates));
+    replace(Pem.textOf(certificates));
+  }
+
+  /** The node must still read a file that root has replaced. */
+  private void replace(String text) throws IOException {
+    Optional<FileOwner> before = exists() ? FileOwner.of(path) : Optional.empty();
+    new DurableFile(path).replace(text);
+    Optional<FileOwner> after = FileOwner.of(path);
+    if (before.isPresent() && !before.equals(after) && after.orElseThrow().isRoot())
+      before.get().receive(path);
   }
 
   boolean exists() {

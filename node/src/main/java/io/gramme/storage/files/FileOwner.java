@@ -30,13 +30,6 @@ public record FileOwner(int user, int group) {
             (Integer) Files.getAttribute(file, USER), (Integer) Files.getAttribute(file, GROUP)));
   }
 
-  /** If root has created a file in the folder of another user, gives it to that user. */
-  public static void inherit(Path file) throws IOException {
-    if (of(file).filter(FileOwner::isRoot).isEmpty()) return;
-    Optional<FileOwner> user = of(file.toAbsolutePath().getParent()).filter(own -> !own.isRoot());
-    if (user.isPresent()) user.get().receive(file);
-  }
-
   public boolean isRoot() {
     return user == 0;
   }
