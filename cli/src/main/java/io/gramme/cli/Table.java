@@ -1,8 +1,10 @@
 package io.gramme.cli;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A table of text. Columns are as wide as their longest cell, and numbers are aligned to the right.
@@ -33,20 +35,22 @@ record Table(List<String> headings, List<List<String>> rows) {
   /** Returns the lines of the table; none if it has no rows. */
   List<String> lines() {
     if (rows.isEmpty()) return List.of();
-    List<String> lines = new ArrayList<>();
-    lines.add(line(headings));
-    rows.forEach(row -> lines.add(line(row)));
-    return Collections.unmodifiableList(lines);
+    List<String> formats = IntStream.range(0, headings.size()).mapToObj(this::format).toList();
+    return Stream.concat(Stream.of(headings), rows.stream())
+        .map(cells -> line(cells, formats))
+        .toList();
   }
 
-  private String line(List<String> cells) {
-    StringBuilder line = new StringBuilder();
-    for (int i = 0; i < headings.size(); i++) {
-      String cell = cells.get(i);
-      String blanks = " ".repeat(width(i) - cell.length());
-      line.append(i == 0 ? "" : GAP).append(isNumeric(i) ? blanks + cell : cell + blanks);
-    }
-    return line.toString().stripTrailing();
+  private static String line(List<String> cells, List<String> formats) {
+    return IntStream.range(0, formats.size())
+        .mapToObj(column -> formats.get(column).formatted(cells.get(column)))
+        .collect(Collectors.joining(GAP))
+        .stripTrailing();
+  }
+
+  private String format(int column) {
+    int width = width(column);
+    return width == 0 ? "%s" : (isNumeric(column) ? "%" : "%-") + width + "s";
   }
 
   private int width(int column) {

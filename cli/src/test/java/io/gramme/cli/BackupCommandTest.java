@@ -9,8 +9,10 @@ import io.gramme.storage.backup.BackupRepository;
 import io.gramme.storage.backup.NodeBackup;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.journal.PartialMark;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -117,6 +119,32 @@ class BackupCommandTest {
     assertThat(run("restore", "--json", "--from", folder, "--data", data)).isZero();
     assertThat(out.toString()).contains("\"node\" : \"ann\"");
     assertThat(scratch.resolve("restored/identity")).exists();
+  }
+
+  @Test
+  void verifyFailsForBackupWithoutRing() {
+    String folder = backUp(Duration.ZERO, Duration.ZERO);
+    assertThat(run("backup", "verify", folder)).isEqualTo(1);
+    assertThat(out.toString()).contains("node ann", "match their checksums", "No backup contains");
+    assertThat(nodes.requests()).isEmpty();
+  }
+
+  @Test
+  void verifyNamesDamagedFile() throws IOException {
+    Path folder = Path.of(backUp(Duration.ZERO, Duration.ZERO));
+    BackupManifest.Entry file =
+        BackupManifest.read(new BackupRepository(folder).manifests().get(0)).files().get(0);
+    Files.delete(folder.resolve("files").resolve(file.sha256()));
+    assertThat(run("--json", "backup", "verify", folder.toString())).isEqualTo(1);
+    assertThat(out.toString()).contains("\"error\"", file.path() + " is missing");
+  }
+
+  @Test
+  void verifyRejectsWrongArguments() {
+    assertThat(run("backup", "verify")).isEqualTo(2);
+    assertThat(run("backup", "verify", scratch.resolve("none").toString())).isEqualTo(2);
+    assertThat(run("backup", "--all", "verify", scratch.toString())).isEqualTo(2);
+    assertThat(run("backup", "verify", scratch.toString())).isEqualTo(1);
   }
 
   private String backUp(Duration age, Duration grace) {

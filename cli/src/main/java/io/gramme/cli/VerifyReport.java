@@ -1,0 +1,136 @@
+package io.gramme.cli;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.model.Bucket;
+import io.gramme.model.PrintableText;
+import io.gramme.storage.backup.BackupManifest;
+import io.gramme.storage.backup.Coverage;
+import io.gramme.storage.backup.KeyCounts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+
+/**
+ * The result of {@code backup verify}. Coverage and counts are those of the undamaged backups.
+ *
+ * @param intact the undamaged backups, by their manifest files
+ * @param damaged the reason for each other backup
+ */
+record VerifyReport(
+    Map<Path, BackupManifest> intact,
+    Map<Path, String> damaged,
+    BucketCatalog catalog,
+    Coverage coverage,
+    KeyCounts counts) {
+
+  /** Backups that are further apart do not come from one run of {@code backup --all}. */
+  private static final Duration ONE_RUN = Duration.ofHours(12);
+
+  /** The reasons why the backups would not restore everything. */
+  List<String> problems() {
+    List<String> problems = new ArrayList<>();
+    damaged.forEach((manifest, reason) -> problems.add(manifest + ": " + reason));
+    if (!intact.isEmpty() && !coverage.isComplete())
+      problems.add("These backups cannot restore every bucket. Name the backups of all members.");
+    return problems;
+  }
+
+  List<String> lines() {
+    if (intact.isEmpty()) return List.of();
+    List<String> lines = new ArrayList<>();
+    intact.forEach(
+        (manifest, backup) ->
+            lines.add(
+                "%s: node %s, %s; all %d files match their checksums"
+                    .formatted(
+                        manifest,
+                        backup.origin().node(),
+                        new Quantity(backup.bytes()).bytes(),
+                        backup.files().size())));
+    lines.addAll(buckets().lines());
+    if (counts.inOtherBuckets() > 0)
+      lines.add("Keys in buckets that are not listed: " + counts.inOtherBuckets() + ".");
+    lines.add("Keys: %d. Deleted or expired: %d.".formatted(counts.keys(), counts.deleted()));
+    lines.addAll(coverage.sentences());
+    warnings().forEach(each -> lines.add("Warning: " + each + "."));
+    return lines;
+  }
+
+  private Table buckets() {
+    List<List<String>> rows = new ArrayList<>();
+    counts
+        .byBucket()
+        .forEach(
+            (bucket, keys) ->
+                rows.add(
+                    List.of(
+                        bucket.type(),
+                        PrintableText.of(bucket.name().text()),
+                        String.valueOf(catalog.replicasOf(bucket)),
+                        String.valueOf(keys),
+                        String.valueOf(missingPartitions(bucket)))));
+    return new Table(List.of("type", "bucket", "n_val", "keys", "missing partitions"), rows);
+  }
+
+  private int missingPartitions(Bucket bucket) {
+    return coverage.missingPartitions(catalog.replicasOf(bucket));
+  }
+
+  private List<String> warnings() {
+    LongSummaryStatistics times =
+        intact.values().stream().mapToLong(BackupManifest::takenMillis).summaryStatistics();
+    List<String> warnings = new ArrayList<>();
+    for (BackupManifest each : intact.values()) {
+      Duration older = Duration.ofMillis(times.getMax() - each.takenMillis());
+      if (older.compareTo(ONE_RUN) > 0)
+        warnings.add(
+            "the backup of %s is %d hours older than the newest, and lacks the writes since"
+                .formatted(each.origin().node(), older.toHours()));
+    }
+    return warnings;
+  }
+
+  ObjectNode tree() {
+    ObjectNode tree = NodeSession.document();
+    addBackups(tree.putArray("backups"));
+    ArrayNode buckets = tree.putArray("buckets");
+    counts
+        .byBucket()
+        .forEach(
+            (bucket, keys) ->
+                buckets
+                    .addObject()
+                    .put("type", bucket.type())
+                    .put("bucket", bucket.name().text())
+                    .put("n_val", catalog.replicasOf(bucket))
+                    .put("keys", keys)
+                    .put("missing_partitions", missingPartitions(bucket)));
+    tree.put("keys", counts.keys()).put("deleted", counts.deleted());
+    tree.put("keys_in_other_buckets", counts.inOtherBuckets());
+    tree.set("coverage", new ObjectMapper().valueToTree(coverage.tree()));
+    warnings().forEach(tree.putArray("warnings")::add);
+    if (!problems().isEmpty()) tree.put("error", String.join("; ", problems()));
+    return tree;
+  }
+
+  private void addBackups(ArrayNode backups) {
+    intact.forEach(
+        (manifest, backup) ->
+            backups
+                .addObject()
+                .put("backup", manifest.toString())
+                .put("node", backup.origin().node().value())
+                .put("begin_millis", backup.takenMillis())
+                .put("files", backup.files().size())
+                .put("bytes", backup.bytes()));
+    damaged.forEach(
+        (manifest, reason) ->
+            backups.addObject().put("backup", manifest.toString()).put("error", reason));
+  }
+}
