@@ -5,7 +5,7 @@
 #   pid       process id of the JVM
 #   address   host:port of the HTTP server; the node writes it after it has checked its settings
 #   tls-dir   folder with its certificate, if it has one;  data-dir  its data directory; the node writes them
-#   warning   a warning for the operator, in one line; the node writes it
+#   warning   warnings for the operator, one per line; the node writes it
 #   error     the reason why the node did not start, in one line; the node writes it
 #   options   options of scripts/gramme start, which the next start repeats
 #   out.log   output of the JVM;  gramme.log  log of the node
@@ -23,6 +23,8 @@ die() { complain "$1"; exit "${2:-1}"; }
 # Root of the distribution or source tree that contains this script.
 ROOT=$(CDPATH='' cd "${BASH_SOURCE[0]%/*}/../.." && pwd -P)
 
+# shellcheck source=scripts/lib/text.sh
+. "$ROOT/scripts/lib/text.sh"
 # shellcheck source=scripts/lib/memory.sh
 . "$ROOT/scripts/lib/memory.sh"
 
@@ -186,27 +188,6 @@ make_archives_in_background() {
   ) </dev/null >/dev/null 2>&1 &
 }
 
-# Adds the lines of a jvm.options file to JVM_FLAGS. Some editors write a byte order mark before the first line, and a
-# carriage return at the end of each line.
-add_options_file() {
-  [ -f "$1" ] || return 0
-  [ -r "$1" ] || die "$1 cannot be read. Check its permissions."
-  [ "$(tr -d '\0' <"$1" | wc -c)" -eq "$(wc -c <"$1")" ] || die "$1 is saved as UTF-16; save it as UTF-8."
-  local line
-  while IFS= read -r line || [ -n "$line" ]; do
-    line=${line#$'\xEF\xBB\xBF'}
-    line=${line%%[[:space:]]#*}
-    line=${line#"${line%%[![:space:]]*}"}
-    line=${line%"${line##*[![:space:]]}"}
-    case $line in '' | '#'*) ;; *) JVM_FLAGS+=("$line") ;; esac
-  done <"$1"
-}
-
-# Names, values and paths can contain any character.
-use_utf8() {
-  case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in *[Uu][Tt][Ff]*) ;; *) export LC_ALL=C.UTF-8 ;; esac
-}
-
 # The command line runs for less than a second, so a fast start matters more than fast code. -Xlog:disable hides the JVM's
 # warning about an outdated class archive, which it ignores.
 CLI_FLAGS=(-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xshare:auto -Xlog:disable)
@@ -254,7 +235,7 @@ ask_operator_at() {
     return
   fi
   # The certificate of every node is valid for localhost. Other users can read the arguments of curl, but not its input.
-  operator_login "$run" | curl -gsS --max-time 3 -K - --cacert "$folder/ca.pem" --connect-to "localhost:$port:$address" \
+  operator_login "$run" | curl -gsS --max-time 3 -K - --cacert <(text_of "$folder/ca.pem") --connect-to "localhost:$port:$address" \
     "$@" "https://localhost:$port$path" 2>/dev/null
 }
 
@@ -283,6 +264,23 @@ reasons() {
   if [[ $body =~ $list ]]; then body=${BASH_REMATCH[1]//\",\"/; }; else body=''; fi
   body=${body//\"/}
   say "${body:-$NO_REASON}"
+}
+
+# Prints why a node cannot serve all requests although it accepts them, one reason per line: limitations HOST:PORT
+limitations() {
+  local body list='"warnings":\["(.*)"\]'
+  body=$(ask_node "$1" /health/ready) || { say "The node does not respond."; return; }
+  [[ $body =~ $list ]] || return 0
+  body=${BASH_REMATCH[1]//\",\"/$'\n'}
+  say "$body" | sed 's/\\\(["\\]\)/\1/g'
+}
+
+# Prints the state of a running node: "ready", or "in part" or "not ready" with the reasons: readiness HOST:PORT
+readiness() {
+  local limits
+  if ! is_ready "$1"; then say "not ready: $(reasons "$1")"; return; fi
+  limits=$(limitations "$1")
+  if [ -z "$limits" ]; then say ready; else say "in part: ${limits//$'\n'/ }"; fi
 }
 
 # Prints the first value of a field in JSON, which must be a word or a number.
@@ -415,15 +413,21 @@ explain_end() {
 # Waits until a node responds, and creates a ring of the nodes at these addresses: create_ring RUN_DIR SECONDS ADDRESS...
 # Does nothing if the node already has a ring. Fails if the node ends, because the next one may have to join another ring.
 create_ring() {
-  local run=$1 until=$((SECONDS + $2)) pid address members status answer
+  local run=$1 until=$((SECONDS + $2)) pid address members status answer code
   await_address "$run" "$2" || return 1
   pid=$(cat "$run/pid" 2>/dev/null) || return 1
   shift 2
   address=$(node_address "$run")
   members=$(printf ',"%s"' "$@")
   while :; do
+    code=0
     answer=$(ask_operator "$run" /admin/ring/create --max-time 20 -w '\n%{http_code}' -H 'Content-Type: application/json' \
-      -d "{\"members\":[${members#,}]}") || answer=''
+      -d "{\"members\":[${members#,}]}") || { code=$?; answer=''; }
+    # curl rejects the certificate, and would reject it again.
+    if [ "$code" = 60 ]; then
+      complain "The node at $address runs, but its certificate is not valid: $(cat "$run/tls-dir")/node.pem. No ring was created."
+      return 1
+    fi
     status=${answer##*$'\n'}
     answer=${answer%$'\n'*}
     case $status in
@@ -477,6 +481,21 @@ await_ready() {
     fi
     if [ "$SECONDS" -ge "$until" ]; then
       complain "The node at $address is not ready after $2 s: $now. It continues to start; its log is $run/gramme.log"
+      return 1
+    fi
+    sleep 0.3
+  done
+}
+
+# Waits until a node that accepts requests can serve all of them: await_serving RUN_DIR SECONDS
+# Otherwise prints the reasons and fails.
+await_serving() {
+  local until=$((SECONDS + $2)) address limits
+  address=$(node_address "$1")
+  while limits=$(limitations "$address"); [ -n "$limits" ]; do
+    if [ "$SECONDS" -ge "$until" ]; then
+      complain "The node at $address runs, but it cannot serve all requests:"
+      say "$limits" | sed 's/^/  /' >&2
       return 1
     fi
     sleep 0.3

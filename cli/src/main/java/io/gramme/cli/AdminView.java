@@ -21,7 +21,8 @@ record AdminView(JsonNode tree) {
 
   List<String> ring() {
     if (tree.path("epoch").isMissingNode())
-      return List.of("This node has no ring yet: create one, or join one.");
+      return List.of(
+          "This node has no ring yet, or has not read it. The command status shows the next step.");
     List<String> lines = new ArrayList<>();
     lines.add("epoch       " + text(tree, "epoch"));
     lines.add("id          " + text(tree, "id"));
@@ -116,6 +117,7 @@ record AdminView(JsonNode tree) {
               bytes(each, "bytes_out"));
     section(lines, "", nodes.lines());
     section(lines, "Placement rules that it breaks:", indented(tree.path("violations")));
+    section(lines, "Warnings:", indented(tree.path("warnings")));
     section(lines, "It may not be committed:", indented(tree.path("refusals")));
     section(lines, "With --force:", indented(tree.path("risks")));
     if (tree.path("refusals").isEmpty())
@@ -163,13 +165,14 @@ record AdminView(JsonNode tree) {
   List<String> status() {
     JsonNode self = tree.path("self");
     JsonNode reasons = tree.path("health").path("reasons");
+    JsonNode warnings = tree.path("health").path("warnings");
     List<String> lines = new ArrayList<>();
     lines.add("id       " + text(self, "id"));
     lines.add("address  " + orDash(self, "http"));
     lines.add("epoch    " + orDash(self, "ring_epoch"));
-    lines.add("ready    " + (reasons.isEmpty() ? "yes" : "no"));
+    lines.add("ready    " + (!reasons.isEmpty() ? "no" : warnings.isEmpty() ? "yes" : "in part"));
     lines.addAll(indented(reasons));
-    lines.addAll(indented(tree.path("health").path("warnings")));
+    lines.addAll(indented(warnings));
     return lines;
   }
 

@@ -113,8 +113,8 @@ final class StatusCommands {
     result.set("self", self.tree());
     NodeResponse health = session.get("/health/ready");
     result.set("health", health.tree());
-    return health.isDone()
-        ? NodeResponse.of(result)
-        : new NodeResponse(NOT_READY, result, "The node at " + session.node() + " is not ready.");
+    if (health.isDone() && health.tree().path("warnings").isEmpty()) return NodeResponse.of(result);
+    String state = health.isDone() ? " cannot serve all requests." : " is not ready.";
+    return new NodeResponse(NOT_READY, result, "The node at " + session.node() + state);
   }
 }

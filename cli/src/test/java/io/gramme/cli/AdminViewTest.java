@@ -49,7 +49,8 @@ class AdminViewTest {
   @Test
   void showsWhatToDoWhenResultIsEmpty() throws JsonProcessingException {
     assertThat(of("{}").ring())
-        .containsExactly("This node has no ring yet: create one, or join one.");
+        .containsExactly(
+            "This node has no ring yet, or has not read it. The command status shows the next step.");
     assertThat(of("[]").members()).hasSize(1);
     assertThat(of("{'changes':[]}").changes()).containsExactly("Nothing is staged.");
     assertThat(of("{'nodes':[]}").transfers()).containsExactly("Nothing moves.");

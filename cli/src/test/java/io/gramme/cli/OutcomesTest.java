@@ -86,6 +86,14 @@ class OutcomesTest {
   }
 
   @Test
+  void returnsOneWhenNodeCannotServeAllRequests() throws IOException {
+    runner.nodes.respond("GET h1:8098/internal/self", 200, "{\"id\":\"n1\"}");
+    runner.nodes.respond("GET h1:8098/health/ready", 200, "{\"warnings\":[\"no quorum\"]}");
+    assertThat(runner.run("status")).isEqualTo(1);
+    assertThat(runner.out()).contains("ready    in part", "no quorum");
+  }
+
+  @Test
   void returnsTwoWhenBackupIsMissing() throws IOException {
     assertOutcome("restore --from /no/such.backup --data x", 2, "there is no /no/such.backup");
   }

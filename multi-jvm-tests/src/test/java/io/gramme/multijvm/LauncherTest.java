@@ -127,6 +127,17 @@ final class LauncherTest {
   }
 
   @Test
+  void doesNotSayReadyWhenNodeCannotWrite() throws Exception {
+    long wholeDisk = INSTALLED.toFile().getTotalSpace() - 1;
+    Outcome start = type(START + " -Dgramme.storage.min-free-bytes=" + wholeDisk);
+    assertThat(start.exitCode()).isEqualTo(1);
+    assertThat(start.text()).contains("The disk of this node is full").doesNotContain("Ready");
+    Outcome status = type("scripts/gramme status");
+    assertThat(status.exitCode()).isEqualTo(1);
+    assertThat(status.text()).contains("ready    in part: The disk of this node is full");
+  }
+
+  @Test
   void startsOneNodeWhenTwoOperatorsStartIt() throws Exception {
     assertThat(type(START + " & " + START + "; code=$?; wait $! && exit $code"))
         .matches(LauncherTest::isDone);
