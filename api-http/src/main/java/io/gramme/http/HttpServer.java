@@ -94,6 +94,7 @@ public record HttpServer(
     RequestHandler handler =
         new RequestHandler(forClients, access, audit, settings, memory, responses, system);
     services.metrics().add(handler::samples);
+    handler.reportTo(admin.failedRequests());
     services
         .metrics()
         .add(() -> List.of(MetricSample.of(Metric.READY, admin.readiness().isReady() ? 1 : 0)));

@@ -12,12 +12,15 @@ import io.gramme.http.route.PortRoutes;
 import io.gramme.http.route.Router;
 import io.gramme.metrics.MetricSample;
 import io.gramme.model.Blob;
+import io.gramme.stats.FailedRequests;
+import io.gramme.stats.FailedRequests.Cause;
 import io.gramme.stats.Metric;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -38,6 +41,7 @@ import org.slf4j.LoggerFactory;
 final class RequestHandler implements Responder {
 
   private static final int INTERNAL_ERROR = 500;
+  private static final int UNAVAILABLE = 503;
   private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
 
   private final PortRoutes routes;
@@ -48,6 +52,7 @@ final class RequestHandler implements Responder {
   private final ResponseWriter responses;
   private final Materializer materializer;
   private final RequestsInFlight inFlight;
+  private final LongAdder rejectedConnections;
 
   RequestHandler(
       PortRoutes routes,
@@ -65,6 +70,7 @@ final class RequestHandler implements Responder {
     this.responses = responses;
     this.materializer = SystemMaterializer.get(system).materializer();
     this.inFlight = new RequestsInFlight();
+    this.rejectedConnections = new LongAdder();
   }
 
   private RequestHandler(PortRoutes routes, RequestHandler other) {
@@ -76,6 +82,7 @@ final class RequestHandler implements Responder {
     this.responses = other.responses;
     this.materializer = other.materializer;
     this.inFlight = other.inFlight;
+    this.rejectedConnections = other.rejectedConnections;
   }
 
   /** This handler for another port. The ports share the limits and the count of requests. */
@@ -141,6 +148,7 @@ final class RequestHandler implements Responder {
 
   @Override
   public HttpResponse reject(Response response) {
+    if (response.status() == UNAVAILABLE) rejectedConnections.increment();
     return closing(responses.small(response));
   }
 
@@ -166,6 +174,12 @@ final class RequestHandler implements Responder {
   /** The count of requests without a response. */
   RequestsInFlight inFlight() {
     return inFlight;
+  }
+
+  /** Includes the requests that fail in the server among the failures of the node. */
+  void reportTo(FailedRequests failed) {
+    failed.include(Cause.OVERLOAD, () -> memory.rejected() + rejectedConnections.sum());
+    failed.include(Cause.INTERNAL, inFlight::internalErrors);
   }
 
   /** The metrics of the server as a whole. */

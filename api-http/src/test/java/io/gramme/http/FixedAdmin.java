@@ -3,6 +3,7 @@ package io.gramme.http;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.service.Admin;
+import io.gramme.stats.FailedRequests;
 import io.gramme.stats.SlowRequests;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class FixedAdmin implements Admin {
 
   private final SlowRequests slowRequests = new SlowRequests(Duration.ofMillis(30));
+  private final FailedRequests failedRequests = new FailedRequests();
 
   /** The id of an unreachable peer. */
   private static final NodeId CUT_OFF = new NodeId("eve");
@@ -58,6 +60,11 @@ final class FixedAdmin implements Admin {
   @Override
   public SlowRequests slowRequests() {
     return slowRequests;
+  }
+
+  @Override
+  public FailedRequests failedRequests() {
+    return failedRequests;
   }
 
   @Override

@@ -193,6 +193,8 @@ public final class CoordinationSerializer extends BinarySerializer<WireMessage> 
       out.writeByte(1);
     } else if (refusal instanceof Refusal.Overloaded it) {
       out.writeByte(2).writeText(it.what());
+    } else if (refusal instanceof Refusal.DiskError it) {
+      out.writeByte(2).writeText(it.kind().wireText());
     } else if (refusal instanceof Refusal.QuorumExceedsReplicas it) {
       out.writeByte(3).writeVarLong(it.replicas());
     } else if (refusal instanceof Refusal.TooManySiblings it) {
@@ -216,6 +218,12 @@ public final class CoordinationSerializer extends BinarySerializer<WireMessage> 
     }
   }
 
+  private static Refusal overloadOrDiskError(String text) {
+    for (Refusal.DiskError.Kind kind : Refusal.DiskError.Kind.values())
+      if (kind.wireText().equals(text)) return new Refusal.DiskError(kind);
+    return new Refusal.Overloaded(text);
+  }
+
   private static Refusal readRefusal(ByteReader in) {
     int kind = in.readByte();
     return switch (kind) {
@@ -226,7 +234,7 @@ public final class CoordinationSerializer extends BinarySerializer<WireMessage> 
               (int) in.readVarLong(),
               readNodes(in));
       case 1 -> new Refusal.TimedOut();
-      case 2 -> new Refusal.Overloaded(in.readText());
+      case 2 -> overloadOrDiskError(in.readText());
       case 3 -> new Refusal.QuorumExceedsReplicas((int) in.readVarLong());
       case 4 -> new Refusal.TooManySiblings((int) in.readVarLong());
       case 5 -> new Refusal.ObjectTooLarge(in.readVarLong());

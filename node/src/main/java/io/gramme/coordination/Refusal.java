@@ -4,6 +4,7 @@ import io.gramme.causality.HybridTime;
 import io.gramme.model.NodeId;
 import io.gramme.quorum.Requirement;
 import io.gramme.quorum.Tally;
+import io.gramme.stats.FailedRequests.Cause;
 import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.List;
@@ -60,9 +61,9 @@ public sealed interface Refusal {
       case REPEAT_TOO_LATE -> new OutcomeUnknown();
       case OVERLOADED -> new Overloaded("the replica's write queue is full");
       case HINTS_FULL -> new Overloaded("hint storage is full (gramme.hints.bytes-limit)");
-      case DISK_FULL -> new Overloaded("the replica's disk is full");
-      case STORE_FAILED -> new Overloaded("the replica's store failed");
-      case RECORD_DAMAGED -> new Overloaded("the replica's record of this key is damaged");
+      case DISK_FULL -> new DiskError(DiskError.Kind.FULL);
+      case STORE_FAILED -> new DiskError(DiskError.Kind.FAILING);
+      case RECORD_DAMAGED -> new DiskError(DiskError.Kind.DAMAGED);
       default -> new Overloaded("the replica rejected the request: " + why);
     };
   }
@@ -77,7 +78,21 @@ public sealed interface Refusal {
 
   /** Whether the reason concerns one node, and only for a moment. */
   default boolean isTransient() {
-    return this instanceof NotReady || this instanceof Overloaded;
+    return this instanceof NotReady || this instanceof Overloaded || this instanceof DiskError;
+  }
+
+  /** The cause for operators; empty if the client must change its request. */
+  default Optional<Cause> cause() {
+    if (this instanceof Unsatisfied || this instanceof RingChanged)
+      return Optional.of(Cause.QUORUM);
+    if (this instanceof TimedOut || this instanceof OutcomeUnknown)
+      return Optional.of(Cause.TIMEOUT);
+    if (this instanceof Overloaded) return Optional.of(Cause.OVERLOAD);
+    if (this instanceof DiskError) return Optional.of(Cause.DISK);
+    if (this instanceof NotReady it)
+      return Optional.of(
+          it.why().equals(WriteRound.NO_COORDINATOR) ? Cause.QUORUM : Cause.NOT_READY);
+    return Optional.empty();
   }
 
   /** The deadline passed. The write may appear later. */
@@ -85,6 +100,28 @@ public sealed interface Refusal {
 
   /** A limit was reached and nothing was written. The client may retry, also on another node. */
   record Overloaded(String what) implements Refusal {}
+
+  /** The disk of the last replica that could coordinate the write has rejected it. */
+  record DiskError(Kind kind) implements Refusal {
+
+    /** The faults of a disk. */
+    public enum Kind {
+      FULL("the replica's disk is full"),
+      FAILING("the replica's store failed"),
+      DAMAGED("the replica's record of this key is damaged");
+
+      private final String wireText;
+
+      Kind(String wireText) {
+        this.wireText = wireText;
+      }
+
+      /** Between nodes, the error is an overload with this text, which all versions can read. */
+      String wireText() {
+        return wireText;
+      }
+    }
+  }
 
   /**
    * The partition moved after the request was planned, and too many replicas know the later ring. A

@@ -229,6 +229,7 @@ public final class Node {
     actors.admission().tell(new Admission.ChangeBounds(ActorFactory.bounds(settings.admission())));
     actors.transfers().tell(new Transfers.ChangeLimit(settings.transfers().concurrentLimit()));
     services.changeBackupRate(backupBytesPerSecond);
+    services.changeLatencyTarget(settings.admission().latencyTarget());
   }
 
   /** Stops the actors. */

@@ -15,6 +15,7 @@ import io.gramme.service.Admin;
 import io.gramme.service.BackupService;
 import io.gramme.service.Backups;
 import io.gramme.service.Buckets;
+import io.gramme.service.ClientReport;
 import io.gramme.service.CoordinatedKeyValue;
 import io.gramme.service.CoveringListing;
 import io.gramme.service.GossipedBuckets;
@@ -66,6 +67,7 @@ public final class NodeServices {
   private final MetricSource metrics;
   private final PauseMonitor pauses;
   private final BackupService backups;
+  private final ClientReport clients;
   private final OverviewService overview;
   private final NodeLevels nodeLevels;
 
@@ -87,7 +89,9 @@ public final class NodeServices {
     keyValue =
         new CoordinatedKeyValue(
             view, actors.coordinators(), system, node.stats(), peerClients.clock());
-    listing = new CoveringListing(view, actors.vnodes(), actors.admission(), system);
+    listing =
+        new CoveringListing(
+            view, actors.vnodes(), actors.admission(), system, node.stats().failed());
     buckets = new GossipedBuckets(view, actors.buckets(), scheduler);
     access =
         new AccessService(
@@ -126,10 +130,18 @@ public final class NodeServices {
             new PeerRequests(system, replicas, settings.faults()),
             node.self());
     Installation installation = Launcher.installation();
+    clients = new ClientReport(node.stats(), settings.admission().latencyTarget());
     NodeReport report =
         new NodeReport(
             new NodeReport.Sources(
-                admin, view, node.stats(), directory, node.hints(), backups, installation));
+                admin,
+                view,
+                node.stats(),
+                clients,
+                directory,
+                node.hints(),
+                backups,
+                installation));
     overview =
         new OverviewService(
             directory.nodeId(),
@@ -152,6 +164,8 @@ public final class NodeServices {
         SAMPLES, SAMPLES, () -> node.stats().sample(System.nanoTime()), executor);
     scheduler.scheduleWithFixedDelay(SAMPLES, SAMPLES, overview::sample, executor);
     scheduler.scheduleWithFixedDelay(SAMPLES, DISK_SAMPLES, () -> readDisk(report), blocking);
+    for (DataDirectory each : List.of(directory, node.hints()))
+      scheduler.scheduleWithFixedDelay(Duration.ZERO, SAMPLES, each.writes()::check, blocking);
     File disk = settings.dataDirectory().toFile();
     scheduler.scheduleWithFixedDelay(
         Duration.ZERO, SAMPLES, () -> report.readFreeSpace(disk.getUsableSpace()), blocking);
@@ -228,6 +242,10 @@ public final class NodeServices {
 
   void changeBackupRate(long bytesPerSecond) {
     backups.changeRate(bytesPerSecond);
+  }
+
+  void changeLatencyTarget(Duration target) {
+    clients.changeTarget(target);
   }
 
   /** Stops the threads of the services. */

@@ -54,6 +54,13 @@ public record MemberState(
     };
   }
 
+  /** Whether its disk is full, fails or does not respond. It can still serve reads. */
+  public boolean rejectsWrites() {
+    Report disk = report.part("disk");
+    return !report.part("write_fault").isEmpty()
+        || disk.number("free_bytes") < disk.number("min_free_bytes");
+  }
+
   /** Whether it no longer owns partitions, in any condition. */
   boolean isLeaving() {
     return capacity == 0;

@@ -2,6 +2,7 @@ package io.gramme.service;
 
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
+import io.gramme.stats.FailedRequests;
 import io.gramme.stats.SlowRequests;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +67,9 @@ public interface Admin {
 
   /** The same requests. The front end adds those that waited for their socket. */
   SlowRequests slowRequests();
+
+  /** The failed requests of this node. The front end adds those that fail in its own code. */
+  FailedRequests failedRequests();
 
   /** How often reads miss the latest write, as a JSON tree. */
   SortedMap<String, Object> consistency();

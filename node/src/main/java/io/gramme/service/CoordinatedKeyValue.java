@@ -15,7 +15,9 @@ import io.gramme.coordination.WriteOutcome;
 import io.gramme.coordination.WritePlan;
 import io.gramme.datatypes.Operation;
 import io.gramme.datatypes.OperationFormat;
+import io.gramme.model.Bucket;
 import io.gramme.model.DataType;
+import io.gramme.model.Excerpt;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.model.Payload;
@@ -82,7 +84,7 @@ public final class CoordinatedKeyValue implements KeyValue {
   public CompletionStage<ReadOutcome> get(Key key, ReadOptions options) {
     long startNanos = System.nanoTime();
     Optional<RequestPlanner> planner = planner(key);
-    if (planner.isEmpty()) return readRefused(notReady());
+    if (planner.isEmpty()) return readRefused(failed(key, notReady()));
     RequestPlanner.Planned<ReadPlan> planned = planner.get().read(key, options);
     if (planned instanceof Impossible<ReadPlan> impossible) return readRefused(impossible.why());
     ReadPlan plan = ((Plan<ReadPlan>) planned).plan().waitingForAll(mayHaveNewReplicas(key));
@@ -99,7 +101,8 @@ public final class CoordinatedKeyValue implements KeyValue {
               ReadOutcome current = outcome.asOf(wallMillis.getAsLong());
               if (current instanceof ReadOutcome.Refused refused) {
                 stats.count(Metric.READS_REFUSED);
-                recordRefused(stats.reads(), tookNanos, refused.why(), options.timeout());
+                recordRefused(
+                    stats.reads(), tookNanos, failed(key, refused.why()), options.timeout());
               } else {
                 stats.reads().record(tookNanos);
               }
@@ -118,7 +121,7 @@ public final class CoordinatedKeyValue implements KeyValue {
       Key key, Context seen, Operation operation, WriteOptions options) {
     return dataType(key)
         .map(type -> write(key, seen, OperationFormat.encode(type, operation), options))
-        .orElseGet(() -> writeRefused(notReady()));
+        .orElseGet(() -> writeRefused(failed(key, notReady())));
   }
 
   @Override
@@ -170,7 +173,7 @@ public final class CoordinatedKeyValue implements KeyValue {
       Key key, Context seen, Payload payload, WriteOptions options) {
     long startNanos = System.nanoTime();
     Optional<RequestPlanner> planner = planner(key);
-    if (planner.isEmpty()) return writeRefused(notReady());
+    if (planner.isEmpty()) return writeRefused(failed(key, notReady()));
     RequestPlanner.Planned<WritePlan> planned = planner.get().write(key, seen, payload, options);
     if (planned instanceof Impossible<WritePlan> impossible) return writeRefused(impossible.why());
     WritePlan plan = ((Plan<WritePlan>) planned).plan();
@@ -195,7 +198,8 @@ public final class CoordinatedKeyValue implements KeyValue {
               WriteOutcome current = outcome.asOf(wallMillis.getAsLong());
               if (current instanceof WriteOutcome.Refused refused) {
                 stats.count(Metric.WRITES_REFUSED);
-                recordRefused(stats.writes(), tookNanos, refused.why(), options.timeout());
+                recordRefused(
+                    stats.writes(), tookNanos, failed(key, refused.why()), options.timeout());
               } else {
                 stats.writes().record(tookNanos);
                 view.publishAcknowledgedWrite();
@@ -204,13 +208,25 @@ public final class CoordinatedKeyValue implements KeyValue {
             });
   }
 
+  /** Counts a refusal as a failure, unless the client has caused it, and returns it. */
+  private Refusal failed(Key key, Refusal why) {
+    why.cause().ifPresent(cause -> stats.failed().add(cause, name(key.bucket())));
+    return why;
+  }
+
+  private static String name(Bucket bucket) {
+    String type = bucket.type().equals(Bucket.DEFAULT_TYPE) ? "" : bucket.type() + "/";
+    return type + new Excerpt(bucket.name().text());
+  }
+
   /**
    * A rejected request takes no time, and a short deadline ends a slow request early. Neither may
    * count as a fast request.
    */
   private static void recordRefused(
       Latency latency, long tookNanos, Refusal why, Duration timeout) {
-    if (why instanceof Refusal.Overloaded) latency.recordRejected();
+    if (why instanceof Refusal.Overloaded || why instanceof Refusal.DiskError)
+      latency.recordRejected();
     else if (Duration.ofNanos(tookNanos).compareTo(timeout) >= 0) latency.recordLate(tookNanos);
     else latency.record(tookNanos);
   }

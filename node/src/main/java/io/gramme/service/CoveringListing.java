@@ -8,6 +8,7 @@ import io.gramme.liveness.PeerMonitor;
 import io.gramme.model.Blob;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
+import io.gramme.stats.FailedRequests;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.ListNames;
 import io.gramme.vnode.VnodeProtocol.NamesListed;
@@ -37,6 +38,7 @@ public final class CoveringListing implements Listing {
   private final ActorRef<VnodeProtocol.Command> vnodes;
   private final ActorRef<Admission.Command> admission;
   private final ActorSystem<?> system;
+  private final FailedRequests failed;
   private final AtomicInteger inFlight = new AtomicInteger();
 
   /**
@@ -47,11 +49,13 @@ public final class CoveringListing implements Listing {
       NodeView view,
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<Admission.Command> admission,
-      ActorSystem<?> system) {
+      ActorSystem<?> system,
+      FailedRequests failed) {
     this.view = view;
     this.vnodes = vnodes;
     this.admission = admission;
     this.system = system;
+    this.failed = failed;
   }
 
   @Override
@@ -112,7 +116,9 @@ public final class CoveringListing implements Listing {
       if (step instanceof ListingRound.Done done)
         return CompletableFuture.completedStage(done.page());
       Duration left = Duration.ofNanos(deadlineNanos - System.nanoTime());
-      if (left.toMillis() < 1 || page.isDone()) return refused(new Refusal.TimedOut());
+      // A client that has left is no failure.
+      if (page.isDone()) return page;
+      if (left.toMillis() < 1) return refused(new Refusal.TimedOut());
       return admitted(left).thenCompose(answer -> onAdmitted(answer, (ListingRound.Ask) step));
     }
 
@@ -172,7 +178,8 @@ public final class CoveringListing implements Listing {
     return view.peers().peer(node).map(peer -> PeerMonitor.ref(peer, Vnodes.PATH, system));
   }
 
-  private static CompletionStage<Outcome> refused(Refusal why) {
+  private CompletionStage<Outcome> refused(Refusal why) {
+    why.cause().ifPresent(cause -> failed.add(cause, ""));
     return CompletableFuture.completedStage(new Refused(why));
   }
 }

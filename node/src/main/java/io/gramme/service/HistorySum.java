@@ -18,7 +18,7 @@ record HistorySum(List<Report> reports) {
   SortedMap<String, Object> tree() {
     SortedMap<String, Object> tree = new TreeMap<>();
     tree.put("step_seconds", History.STEP.toSeconds());
-    for (String rate : List.of("reads_per_second", "writes_per_second"))
+    for (String rate : List.of("reads_per_second", "writes_per_second", "errors_per_second"))
       tree.put(rate, joined(rate, Double::sum).stream().map(RingReport::rounded).toList());
     for (String latency : List.of("read_p99_micros", "write_p99_micros"))
       tree.put(latency, joined(latency, Math::max).stream().map(Math::round).toList());

@@ -11,16 +11,20 @@ import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.ringstate.MembershipStatus;
 import io.gramme.stats.DeprecatedMetrics;
+import io.gramme.stats.FailedRequests;
 import io.gramme.stats.Latency;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import io.gramme.stats.SlowRequests;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.WriteWatch;
 import io.gramme.storage.WriterStats;
+import io.gramme.tls.NodeTls;
 import io.gramme.tls.TlsReport;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -103,8 +107,22 @@ public final class NodeAdmin implements Admin {
     return view.membershipStatus().mayServe() && view.catalog().isPresent();
   }
 
+  /** The reasons why the node cannot serve all requests, although it accepts them. */
   private List<String> warnings() {
-    return reach().flatMap(reach -> reach.warning(descriptor.http())).stream().toList();
+    List<String> warnings = new ArrayList<>();
+    view.tls().flatMap(NodeTls::fault).ifPresent(warnings::add);
+    directory.writes().fault().map(NodeAdmin::warning).ifPresent(warnings::add);
+    reach().flatMap(reach -> reach.warning(descriptor.http())).ifPresent(warnings::add);
+    return warnings;
+  }
+
+  /** Health checks need no credentials, so the text omits the error of the engine. */
+  private static String warning(WriteWatch.Fault fault) {
+    return switch (fault.kind()) {
+      case FULL -> "The disk of this node is full, so it rejects writes. Free disk space.";
+      case FAILING -> "The disk of this node rejects writes. The log has the error.";
+      case STALLED -> "The disk of this node does not respond to writes. Check the disk.";
+    };
   }
 
   private Optional<QuorumReach> reach() {
@@ -270,6 +288,11 @@ public final class NodeAdmin implements Admin {
   }
 
   @Override
+  public FailedRequests failedRequests() {
+    return stats.failed();
+  }
+
+  @Override
   public SortedMap<String, Object> consistency() {
     return new ConsistencyReport(stats.replicas()).tree();
   }
@@ -280,6 +303,7 @@ public final class NodeAdmin implements Admin {
         new Introduction(descriptor, ringEpoch(), view.formats()).tree();
     tree.put("version", BuildVersion.OURS.number());
     tree.put("commit", BuildVersion.OURS.commit());
+    tree.put("membership", view.membershipStatus().kind().name().toLowerCase(Locale.ROOT));
     // Without this field, other nodes do not count this node as one without a ring.
     if (!view.isStateRead()) tree.remove("ring_epoch");
     if (!view.state().isBlank()) tree.put("ring_root", view.state().root().hex());

@@ -2,19 +2,20 @@ package io.gramme.service;
 
 import io.gramme.causality.SteadyClock;
 import io.gramme.hints.HintsView;
-import io.gramme.liveness.Peers;
+import io.gramme.model.BuildVersion;
 import io.gramme.model.NodeId;
 import io.gramme.overview.Installation;
 import io.gramme.overview.Report;
 import io.gramme.ring.Ring;
-import io.gramme.stats.History;
 import io.gramme.stats.Latency;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.backup.BackupManifest;
+import io.gramme.storage.WriteWatch;
 import io.gramme.storage.files.StorageFailedException;
+import io.gramme.tls.NodeTls;
 import io.gramme.transfer.TransfersView.Incoming;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +26,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /**
  * The report of this node about itself. {@link #sample} and {@link #readDisk} update the parts that
@@ -37,6 +37,8 @@ public final class NodeReport {
   private static final String NOT_READY = "not ready";
   private static final String DAMAGED_TABLE = "damaged_table";
   private static final String UNVERIFIED = "unverified";
+  private static final String WRITE_FAULT = "write_fault";
+  private static final String HINT_FAULT = "hint_write_fault";
   private static final String FAILING = "failing ";
   private static final String UNREACHABLE = "unreachable ";
 
@@ -49,6 +51,7 @@ public final class NodeReport {
   private final Sources sources;
   private final long startedNanos = System.nanoTime();
   private final long startedMillis;
+  private final ProcessUse process = new ProcessUse();
   private volatile ConditionTimes conditions = ConditionTimes.NONE;
   private volatile Disk disk = Disk.UNKNOWN;
   private volatile Optional<Space> space = Optional.empty();
@@ -66,6 +69,7 @@ public final class NodeReport {
       Admin admin,
       NodeView view,
       NodeStats stats,
+      ClientReport clients,
       DataDirectory directory,
       DataDirectory hints,
       Backups backups,
@@ -96,11 +100,13 @@ public final class NodeReport {
     if (!sources.view().antiEntropy().unverified().isEmpty()) current.add(UNVERIFIED);
     for (Incoming each : sources.view().transfers().incoming())
       if (!each.lastError().isEmpty()) current.add(FAILING + each.partition());
-    for (Peers.Peer peer : sources.view().peers().byId().values())
-      if (!peer.isReachable()) current.add(UNREACHABLE + peer.id());
+    for (String peer : unreachable()) current.add(UNREACHABLE + peer);
     if (sources.directory().tables().hasFoundDamage() || sources.hints().tables().hasFoundDamage())
       current.add(DAMAGED_TABLE);
+    if (sources.directory().writes().fault().isPresent()) current.add(WRITE_FAULT);
+    if (sources.hints().writes().fault().isPresent()) current.add(HINT_FAULT);
     conditions = conditions.next(current, now);
+    process.sample();
     long damage = DAMAGE.stream().mapToLong(sources.stats()::total).sum();
     damage += sources.directory().writer().stats().totals().lostBuffered();
     if (damage > damageCount) damageMillis = now;
@@ -142,7 +148,7 @@ public final class NodeReport {
       SortedMap<String, Object> tree = sources.backups().tree();
       boolean isConfigured = !"".equals(tree.get("folder"));
       return isConfigured
-          ? new TreeMap<>(Map.of("last_millis", lastBackupMillis(tree)))
+          ? new TreeMap<>(Map.of("last_millis", lastBackupMillis()))
           : new TreeMap<>();
     } catch (StorageFailedException unreadable) {
       return tree("state", "failed", "error", unreadable.getMessage());
@@ -150,10 +156,16 @@ public final class NodeReport {
   }
 
   /** The time of the newest backup. Without one, the age counts from the start of the node. */
-  private long lastBackupMillis(SortedMap<String, Object> state) {
-    return state.get("backups") instanceof List<?> names && !names.isEmpty()
-        ? BackupManifest.millisOf(String.valueOf(names.get(0)))
-        : startedMillis;
+  private long lastBackupMillis() {
+    return newestBackupMillis().orElse(startedMillis);
+  }
+
+  private Optional<Long> newestBackupMillis() {
+    return sources
+        .view()
+        .newestBackup()
+        .filter(it -> !it.equals(Instant.MIN))
+        .map(Instant::toEpochMilli);
   }
 
   /** The time since which this node does not reach a peer; 0 if it does. */
@@ -174,6 +186,8 @@ public final class NodeReport {
     SortedMap<String, Object> tree = new TreeMap<>();
     tree.put("ready", readiness.isReady());
     tree.put("waiting_for", sources.view().waitingFor());
+    tree.put("reading_ring", !sources.view().isStateRead());
+    tree.put("unreachable", unreachable());
     tree.put("not_ready_since_millis", conditions.since(NOT_READY));
     tree.put("figures", figures(now));
     space.ifPresent(
@@ -186,18 +200,39 @@ public final class NodeReport {
     tree.put("partition_bytes", now.partitionBytes());
     tree.put("backup", backup(now));
     tree.put("import", sources.backups().currentImport());
-    tree.put(
-        UNVERIFIED,
-        tree(
-            "partitions",
-            sources.view().antiEntropy().unverified().size(),
-            "since_millis",
-            conditions.since(UNVERIFIED)));
+    tree.put(UNVERIFIED, unverified());
     tree.put("damage_millis", damageMillis);
     tree.put("damaged_table_since_millis", conditions.since(DAMAGED_TABLE));
+    tree.put("certificate_fault", sources.view().tls().flatMap(NodeTls::fault).orElse(""));
     tree.put("installation", sources.installation().tree());
-    tree.put("history", history());
+    tree.putAll(sources.clients().tree(System.nanoTime()));
+    addWriteFault(tree, WRITE_FAULT, sources.directory());
+    addWriteFault(tree, HINT_FAULT, sources.hints());
     return Collections.unmodifiableSortedMap(tree);
+  }
+
+  private List<String> unreachable() {
+    return sources.view().peers().byId().values().stream()
+        .filter(peer -> !peer.isReachable())
+        .map(peer -> peer.id().value())
+        .sorted()
+        .toList();
+  }
+
+  private SortedMap<String, Object> unverified() {
+    List<Integer> numbers = List.copyOf(sources.view().antiEntropy().unverified());
+    SortedMap<String, Object> tree = tree("partitions", numbers.size(), "numbers", numbers);
+    tree.put("since_millis", conditions.since(UNVERIFIED));
+    return tree;
+  }
+
+  private void addWriteFault(SortedMap<String, Object> tree, String name, DataDirectory directory) {
+    Optional<WriteWatch.Fault> fault = directory.writes().fault();
+    if (fault.isEmpty()) return;
+    String kind = fault.get().kind().name().toLowerCase(Locale.ROOT);
+    SortedMap<String, Object> part = tree("kind", kind, "error", fault.get().error());
+    part.put("since_millis", conditions.since(name));
+    tree.put(name, part);
   }
 
   /** The numbers that the overview shows for each member. */
@@ -217,6 +252,10 @@ public final class NodeReport {
     tree.put("write_p99_micros", writes.p99());
     tree.put("clock_skew_millis", sources.view().time().map(SteadyClock::skewMillis).orElse(0L));
     tree.put("clock_jump_millis", sources.view().time().map(SteadyClock::jumpMillis).orElse(0L));
+    tree.putAll(process.tree());
+    tree.put("commit", BuildVersion.OURS.commit());
+    tree.put("has_backup_folder", sources.view().newestBackup().isPresent());
+    newestBackupMillis().ifPresent(millis -> tree.put("last_backup_millis", millis));
     return tree;
   }
 
@@ -266,23 +305,6 @@ public final class NodeReport {
     tree.put("last_error", each.lastError());
     tree.put("failing_since_millis", conditions.since(FAILING + each.partition()));
     return tree;
-  }
-
-  private SortedMap<String, Object> history() {
-    List<History.Point> points = sources.stats().history().points();
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put(
-        "reads_per_second", values(points, point -> RingReport.rounded(point.readsPerSecond())));
-    tree.put(
-        "writes_per_second", values(points, point -> RingReport.rounded(point.writesPerSecond())));
-    tree.put("read_p99_micros", values(points, History.Point::readP99Micros));
-    tree.put("write_p99_micros", values(points, History.Point::writeP99Micros));
-    return tree;
-  }
-
-  private static List<Number> values(
-      List<History.Point> points, Function<History.Point, Number> value) {
-    return points.stream().map(value).toList();
   }
 
   private static SortedMap<String, Object> tree(

@@ -20,17 +20,23 @@ public final class History {
   private long lastNanos;
   private long lastReads;
   private long lastWrites;
+  private long lastErrors;
 
   /**
    * One step.
    *
+   * @param errorsPerSecond see {@link FailedRequests}
    * @param readP99Micros 0 without reads
    * @param writeP99Micros 0 without writes
    */
   public record Point(
-      double readsPerSecond, double writesPerSecond, long readP99Micros, long writeP99Micros) {
+      double readsPerSecond,
+      double writesPerSecond,
+      double errorsPerSecond,
+      long readP99Micros,
+      long writeP99Micros) {
 
-    static final Point NONE = new Point(0, 0, 0, 0);
+    static final Point NONE = new Point(0, 0, 0, 0, 0);
   }
 
   History(long nowNanos) {
@@ -38,7 +44,7 @@ public final class History {
   }
 
   /** Adds a point if a step has passed. After a pause of the process, the missed steps are 0. */
-  synchronized void sample(Latency reads, Latency writes, long nowNanos) {
+  synchronized void sample(Latency reads, Latency writes, long errors, long nowNanos) {
     long passed = nowNanos - lastNanos;
     if (passed < STEP.toNanos()) return;
     for (long missed = Math.min(MAX_POINTS, passed / STEP.toNanos() - 1); missed > 0; missed--)
@@ -50,11 +56,13 @@ public final class History {
         new Point(
             (readTotal - lastReads) / seconds,
             (writeTotal - lastWrites) / seconds,
+            (errors - lastErrors) / seconds,
             reads.lastSeconds(nowNanos).p99(),
             writes.lastSeconds(nowNanos).p99()));
     lastNanos = nowNanos;
     lastReads = readTotal;
     lastWrites = writeTotal;
+    lastErrors = errors;
   }
 
   private void add(Point point) {

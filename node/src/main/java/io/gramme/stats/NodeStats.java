@@ -14,6 +14,7 @@ public final class NodeStats {
   private final MinuteCounts minute;
   private final SlowRequests slow;
   private final ReplicaSamples replicas = new ReplicaSamples();
+  private final FailedRequests failed = new FailedRequests();
   private final History history;
 
   /** Statistics with the default threshold for slow requests. */
@@ -61,15 +62,21 @@ public final class NodeStats {
     return minute.since(metric, total(metric), nowNanos);
   }
 
-  /** Samples all totals for {@link #lastMinute} and {@link #history}. */
+  /** Samples all totals for {@link #lastMinute}, {@link #failed} and {@link #history}. */
   public void sample(long nowNanos) {
     minute.add(totals(), nowNanos);
-    history.sample(reads, writes, nowNanos);
+    failed.sample(reads.total() + writes.total(), nowNanos);
+    history.sample(reads, writes, failed.total(), nowNanos);
   }
 
   /** The requests of the last ten minutes. */
   public History history() {
     return history;
+  }
+
+  /** The requests that failed. */
+  public FailedRequests failed() {
+    return failed;
   }
 
   /** The latest slow requests. */

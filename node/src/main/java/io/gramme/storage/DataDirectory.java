@@ -68,13 +68,14 @@ public final class DataDirectory implements AutoCloseable {
   private final DirectoryLock lock;
   private final DirectoryState state;
   private final EngineKind kind;
-  private final Engine engine;
+  private final FailureMarkingEngine engine;
   private final SpaceGuard space;
   private final GroupCommit writer;
   private final boolean damageSetAside;
   private final ConcurrentMap<Integer, Store> stores = new ConcurrentHashMap<>();
   private final HintStore hints;
   private final TableWatch tables;
+  private final WriteWatch writes;
   private final Compactions compactions;
   private final AtomicBoolean closing = new AtomicBoolean();
 
@@ -113,6 +114,9 @@ public final class DataDirectory implements AutoCloseable {
     this.writer = new GroupCommit(engine, settings, space, state::onWriteFailed);
     this.hints = new HintStore(writer, state);
     this.tables = new TableWatch(databaseFolder(), kind, state);
+    this.writes =
+        new WriteWatch(
+            writer, space, engine::lastFailure, () -> Files.isWritable(root), WriteWatch.MAX_WAIT);
     this.compactions = new Compactions(engine, writer, space, state, sweep);
   }
 
@@ -424,6 +428,10 @@ public final class DataDirectory implements AutoCloseable {
 
   public TableWatch tables() {
     return tables;
+  }
+
+  public WriteWatch writes() {
+    return writes;
   }
 
   /** The writer of all stores in this directory. */

@@ -5,6 +5,7 @@ import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.Headroom;
 import io.gramme.storage.files.StorageFailedException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -21,6 +22,7 @@ final class FailureMarkingEngine implements Engine {
   private final Engine engine;
   private final TreeValidity validity;
   private boolean failed;
+  private volatile Optional<String> lastFailure = Optional.empty();
 
   FailureMarkingEngine(Engine engine, TreeValidity validity) {
     this.engine = engine;
@@ -37,11 +39,18 @@ final class FailureMarkingEngine implements Engine {
     if (failed) validity.record();
     try {
       engine.write(changes, sync);
+      if (failed) lastFailure = Optional.empty();
     } catch (RuntimeException | Error e) {
       failed = true;
+      lastFailure = Optional.of(Objects.toString(e.getMessage(), e.toString()));
       recordNow();
       throw e;
     }
+  }
+
+  /** The error of the last write; empty if it succeeded. Any thread can call it. */
+  Optional<String> lastFailure() {
+    return lastFailure;
   }
 
   private void recordNow() {

@@ -124,6 +124,15 @@ class CoordinatorsTest {
   }
 
   @Test
+  void namesLimitOfLastReloadWhenOverloaded() {
+    coordinators.tell(new Coordinators.ChangeLimits(1, MAX_BYTES));
+    read(1, ANN);
+    coordinators.tell(new Coordinators.Read(readPlan(1, ANN), LONG, reader.getRef()::tell));
+    assertThat(reader.expectMessageClass(ReadOutcome.Refused.class).why().toString())
+        .contains("request limit reached: 1 in flight");
+  }
+
+  @Test
   void rejectsBytesBeyondLimitUntilOthersAreReleased() {
     Get first = read(1, ANN);
     write(1, ANN);
@@ -241,7 +250,8 @@ class CoordinatorsTest {
     create
         .replyTo()
         .tell(new VnodeProtocol.Refused(create.request(), ANN, VnodeProtocol.Reason.STORE_FAILED));
-    assertOverloaded(((WriteOutcome.Refused) forwarder.receiveMessage().outcome()).why());
+    assertThat(forwarder.receiveMessage().outcome())
+        .isEqualTo(new WriteOutcome.Refused(new Refusal.DiskError(Refusal.DiskError.Kind.FAILING)));
     assertThat(stats.total(Metric.WRITES_FORWARDED)).isZero();
   }
 

@@ -25,6 +25,7 @@ import io.gramme.quorum.Requirement;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import io.gramme.ringstate.MembershipStatus;
+import io.gramme.stats.FailedRequests;
 import io.gramme.stats.Latency;
 import io.gramme.stats.NodeStats;
 import java.time.Duration;
@@ -123,6 +124,24 @@ class CoordinatedKeyValueTest {
     refused.join();
     assertThat(tail(stats.writes())).isEqualTo(new Latency.Tail(2, Latency.LONGEST_MICROS));
     assertThat(stats.writes().inFlight()).isZero();
+  }
+
+  @Test
+  void countsFailureOnceAndNoMistakeOfClient() {
+    var delete = values.delete(CART, ReadOptions.defaults(LONG), WriteOptions.defaults(LONG));
+    answerRead(new Refusal.Unsatisfied(Requirement.R, 1, 2));
+    delete.toCompletableFuture().join();
+    for (Refusal mistake :
+        List.of(new Refusal.TooManySiblings(5), new Refusal.WrongTime(HybridTime.ofMillis(1)))) {
+      CompletableFuture<WriteOutcome> write = write(LONG);
+      answerWrite(mistake);
+      write.join();
+    }
+    stats.sample(System.nanoTime());
+    FailedRequests.Minute minute = stats.failed().lastMinute(System.nanoTime()).orElseThrow();
+    assertThat(minute.failed()).isEqualTo(1);
+    assertThat(minute.cause()).isEqualTo(FailedRequests.Cause.QUORUM);
+    assertThat(minute.bucket()).isEqualTo("carts");
   }
 
   @Test

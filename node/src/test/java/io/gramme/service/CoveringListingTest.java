@@ -20,6 +20,7 @@ import io.gramme.service.Listing.Keys;
 import io.gramme.service.Listing.Outcome;
 import io.gramme.service.Listing.Page;
 import io.gramme.service.Listing.Position;
+import io.gramme.stats.FailedRequests;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.ListNames;
 import io.gramme.vnode.VnodeProtocol.NamesListed;
@@ -48,8 +49,9 @@ class CoveringListingTest {
   private final NodeView view = new NodeView();
   private final TestProbe<VnodeProtocol.Command> vnodes = kit.createTestProbe();
   private final TestProbe<Admission.Command> admission = kit.createTestProbe();
+  private final FailedRequests failed = new FailedRequests();
   private final Listing listing =
-      new CoveringListing(view, vnodes.ref(), admission.ref(), kit.system());
+      new CoveringListing(view, vnodes.ref(), admission.ref(), kit.system(), failed);
 
   @BeforeEach
   void start() {
@@ -74,6 +76,7 @@ class CoveringListingTest {
     assertThat(page.join())
         .isEqualTo(
             new Listing.Refused(new Refusal.Overloaded("listings that wait for their turn")));
+    assertThat(failed.total()).isEqualTo(1);
     vnodes.expectNoMessage();
   }
 

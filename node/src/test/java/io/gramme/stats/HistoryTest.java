@@ -21,12 +21,14 @@ class HistoryTest {
   @Test
   void addsPointEveryFiveSeconds() {
     read(20);
+    stats.failed().add(FailedRequests.Cause.QUORUM, "");
     for (int second = 1; second <= 9; second++) stats.sample(second * SECOND);
     assertThat(stats.history().points()).hasSize(1);
     History.Point point = stats.history().points().get(0);
     assertThat(point.readsPerSecond()).isEqualTo(4);
     assertThat(point.readP99Micros()).isBetween(2_970L, 3_030L);
     assertThat(point.writesPerSecond()).isZero();
+    assertThat(point.errorsPerSecond()).isEqualTo(0.2);
   }
 
   @Test

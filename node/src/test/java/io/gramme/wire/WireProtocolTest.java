@@ -98,6 +98,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -346,6 +347,21 @@ class WireProtocolTest {
   }
 
   /** A released node sends these messages without their last field. */
+  @ParameterizedTest
+  @CsvSource({
+    "FULL, the replica's disk is full",
+    "FAILING, the replica's store failed",
+    "DAMAGED, the replica's record of this key is damaged"
+  })
+  void sendsDiskErrorAsOverloadOfReleasedNodes(Refusal.DiskError.Kind kind, String released) {
+    var error = new WriteAnswered(1, ANN, new WriteOutcome.Refused(new Refusal.DiskError(kind)));
+    var overload =
+        new WriteAnswered(1, ANN, new WriteOutcome.Refused(new Refusal.Overloaded(released)));
+    BinarySerializer<WireMessage> wire = serializerOf(error);
+    assertThat(wire.toBinary(error)).isEqualTo(wire.toBinary(overload));
+    assertThat(wire.fromBinary(wire.toBinary(overload), wire.manifest(error))).isEqualTo(error);
+  }
+
   @Test
   void readsMessagesWithoutFieldsUnknownToReleasedNodes() {
     for (WireMessage message :

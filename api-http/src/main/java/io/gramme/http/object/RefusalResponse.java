@@ -48,6 +48,7 @@ public record RefusalResponse(Refusal refusal) {
     if (refusal instanceof Refusal.Overloaded overloaded)
       return Response.text(503, "overloaded: " + overloaded.what() + "; try again\n")
           .with(RETRY_AFTER, "1");
+    if (refusal instanceof Refusal.DiskError error) return diskError(error.kind());
     if (refusal instanceof Refusal.NotReady notReady)
       return Response.text(503, "not ready: " + notReady.why() + "; try again\n")
           .with(RETRY_AFTER, "1");
@@ -97,6 +98,18 @@ public record RefusalResponse(Refusal refusal) {
                   + "\n")
           .with(WriteHeader.TIME, Long.toString(wrong.required().micros()));
     throw new IllegalStateException("no response exists for this refusal: " + refusal);
+  }
+
+  private static Response diskError(Refusal.DiskError.Kind kind) {
+    String cause =
+        switch (kind) {
+          case FULL -> "the replica's disk is full";
+          case FAILING -> "the replica's disk rejects writes";
+          case DAMAGED -> "the replica's record of this key is damaged";
+        };
+    return Response.text(
+            503, "disk error: " + cause + "; try again, or see gramme status --cluster\n")
+        .with(RETRY_AFTER, "1");
   }
 
   private static Response unsatisfied(Refusal.Unsatisfied unsatisfied) {
