@@ -32,7 +32,7 @@ interface RingShape {
   owners: string[];
 }
 
-/** A member. A member that did not respond in time has no figures. */
+/** A member. It has no figures if it did not respond in time, and fewer with an earlier version. */
 interface Member {
   id: string;
   http: string;
@@ -45,6 +45,14 @@ interface Member {
   partitions_ideal: number;
   hints_waiting: number;
   version?: string;
+  commit?: string;
+  /** One busy core is 100. */
+  cpu_percent?: number;
+  cores?: number;
+  heap_used_bytes?: number;
+  heap_max_bytes?: number;
+  has_backup_folder?: boolean;
+  last_backup_millis?: number;
   disk_used_bytes?: number;
   disk_free_bytes?: number;
   read_p99_micros?: number;
@@ -90,6 +98,8 @@ interface History {
   step_seconds: number;
   reads_per_second: number[];
   writes_per_second: number[];
+  /** Shorter than the other lists, or empty, while members of an earlier version have run longer. */
+  errors_per_second: number[];
   read_p99_micros: number[];
   write_p99_micros: number[];
 }

@@ -2,6 +2,7 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.model.BuildVersion;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
@@ -95,10 +96,44 @@ class OperatorsPageTest {
         });
     browser.savePictures("two-unreachable");
 
+    Waiting.that("the page shows the failed requests")
+        .untilAsserted(
+            () -> {
+              for (int i = 0; i < 3; i++)
+                JVMS.node(1).client().put(ObjectPath.plain("lost", "key"), "milk");
+              assertThat(browser.text())
+                  .contains("Requests fail at n1: too few replicas", "bucket lost");
+              assertThat(browser.element(".key:has(.errors) b").getText()).isNotEqualTo("0/s");
+            });
+    assertFitsOnPhone();
+    browser.savePictures("errors");
+
     JVMS.startAll();
     awaitText("All 3 members are up.");
     assertThat(browser.text()).doesNotContain(problem);
     assertIsSelfContained(JVMS.node(1));
+  }
+
+  @Test
+  void showsProcessBuildAndBackupOfEachMemberAndChartsWithAxes() {
+    browser.open(page(JVMS.node(1)));
+    Waiting.that("the page shows all figures")
+        .untilAsserted(
+            () -> {
+              assertThat(figureOfLastMember("CPU")).matches("\\d+% of \\d+00%");
+              assertThat(figureOfLastMember("Heap")).matches("\\d.* MB of \\d.* [MG]B");
+              assertThat(figureOfLastMember("Version")).isEqualTo(BuildVersion.OURS.toString());
+              assertThat(figureOfLastMember("Backup")).matches("never|\\d+ \\w+ ago");
+              assertThat(browser.count(".charts .axes")).isEqualTo(3);
+              assertThat(browser.element(".axes").getText()).contains("/s", " ago", "now");
+            });
+    assertThat(browser.excessWidth()).isZero();
+    assertIsSelfContained(JVMS.node(1));
+  }
+
+  private String figureOfLastMember(String label) {
+    String cell = ".members tbody tr:last-child [data-label=" + label + "]";
+    return browser.element(cell).getText().replace('\n', ' ');
   }
 
   @Test

@@ -1,6 +1,6 @@
 /** The table of members, with a search. The ring uses the same colors. */
 import { html } from './html.js';
-import { bytes, latency, short } from './words.js';
+import { bytes, duration, latency, short } from './words.js';
 
 const COLORS = 6; // further members share colors; a click on a name shows only its partitions
 const MAX_ROWS = 100;
@@ -26,10 +26,10 @@ export function pageOf({ http, operator_port: port }) {
 }
 
 /**
- * @param {{ members: Member[], chosen: string, search: string,
+ * @param {{ members: Member[], now: number, chosen: string, search: string,
  *           update: (change: { chosen?: string, search?: string }) => void }} props
  */
-export function Members({ members, chosen, search, update }) {
+export function Members({ members, now, chosen, search, update }) {
   const color = colorOf(members);
   const found = members.filter((member) => matches(member, search));
   return html`
@@ -45,16 +45,19 @@ export function Members({ members, chosen, search, update }) {
           <th scope="col">State</th>
           <th scope="col" class="number">Partitions</th>
           <th scope="col" class="number">Disk</th>
+          <th scope="col" class="number">CPU</th>
+          <th scope="col" class="number">Heap</th>
           <th scope="col" class="number">Read p99</th>
           <th scope="col" class="number">Write p99</th>
           <th scope="col" class="number">Hints waiting</th>
+          <th scope="col" class="number">Backup</th>
           <th scope="col" class="number">Version</th>
         </tr>
       </thead>
       <tbody>
         ${found.slice(0, MAX_ROWS).map(
           (member) => html`
-          <${Row} key=${member.id} member=${member} color=${color(member.id)} isChosen=${chosen === member.id}
+          <${Row} key=${member.id} member=${member} now=${now} color=${color(member.id)} isChosen=${chosen === member.id}
                   choose=${() => update({ chosen: chosen === member.id ? '' : member.id })} />`,
         )}
       </tbody>
@@ -72,8 +75,8 @@ function matches({ id, http, zone, state }, search) {
     .every((word) => text.includes(word));
 }
 
-/** @param {{ member: Member, color: string, isChosen: boolean, choose: () => void }} props */
-function Row({ member, color, isChosen, choose }) {
+/** @param {{ member: Member, now: number, color: string, isChosen: boolean, choose: () => void }} props */
+function Row({ member, now, color, isChosen, choose }) {
   /** @template T @param {T | undefined} value @param {(value: T) => string} show */
   const known = (value, show) => (value === undefined ? '–' : show(value));
   const isDown = member.state === 'unreachable';
@@ -96,9 +99,32 @@ function Row({ member, color, isChosen, choose }) {
         ${known(member.disk_used_bytes, bytes)}
         ${member.disk_free_bytes !== undefined && html`<small>${bytes(member.disk_free_bytes)} free</small>`}
       </td>
+      <td data-label="CPU" class="number">
+        ${known(member.cpu_percent, (percent) => `${Math.round(percent)}%`)}
+        ${member.cores !== undefined && html`<small>of ${100 * member.cores}%</small>`}
+      </td>
+      <td data-label="Heap" class="number">
+        ${known(member.heap_used_bytes, bytes)}
+        ${member.heap_max_bytes !== undefined && html`<small>of ${bytes(member.heap_max_bytes)}</small>`}
+      </td>
       <td data-label="Read p99" class="number">${known(member.read_p99_micros, latency)}</td>
       <td data-label="Write p99" class="number">${known(member.write_p99_micros, latency)}</td>
       <td data-label="Hints waiting" class="number">${member.hints_waiting.toLocaleString('en')}</td>
-      <td data-label="Version" class="number">${known(member.version, String)}</td>
+      <td data-label="Backup" class="number">${backupAge(member, now)}</td>
+      <td data-label="Version" class="number">
+        <span>${known(member.version, String)}${member.commit && html` <small class="commit">(${member.commit})</small>`}</span>
+      </td>
     </tr>`;
+}
+
+/**
+ * The age of the last complete backup of a member.
+ *
+ * @param {Member} member
+ * @param {number} now
+ */
+function backupAge({ has_backup_folder: hasFolder, last_backup_millis: last }, now) {
+  if (last !== undefined) return `${duration(Math.max(0, now - last) / 1000)} ago`;
+  if (hasFolder === undefined) return '–';
+  return hasFolder ? 'never' : 'not set up';
 }

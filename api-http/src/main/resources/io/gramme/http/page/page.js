@@ -81,7 +81,8 @@ function Page({ overview, loadedAt, failure, chosen, search, keys }) {
     return html`<main>${failure === null ? html`<h1>Loading…</h1>` : html`<${NoData} failure=${failure} />`}</main>`;
   const age = (Date.now() - loadedAt) / 1000;
   const isOld = failure !== null && age > TIMEOUT / 1000;
-  document.title = `${isOld ? 'No response' : (overview.problems[0]?.text ?? 'Healthy')} – Gramme`;
+  const worst = overview.problems.find((problem) => problem.severity !== 'info');
+  document.title = `${isOld ? 'No response' : (worst?.text ?? 'Healthy')} – Gramme`;
   return html`
     <header>
       <b><img src="ui/icon.svg" alt="" /> Gramme</b>
@@ -94,13 +95,13 @@ function Page({ overview, loadedAt, failure, chosen, search, keys }) {
       <section class="cluster" aria-label="Cluster">
         ${overview.ring && html`<${Ring} ring=${overview.ring} overview=${overview} chosen=${chosen} />`}
         <div>
-          <${Members} members=${overview.members} chosen=${chosen} search=${search} update=${update} />
+          <${Members} members=${overview.members} now=${overview.time_millis} chosen=${chosen} search=${search} update=${update} />
           <${Transfers} ...${overview.transfers} />
           <${Backups} backups=${overview.backups} />
           <${Imports} imports=${overview.imports} />
-          ${overview.history.reads_per_second.length > 1 && html`<${Charts} history=${overview.history} />`}
         </div>
       </section>
+      ${overview.history.reads_per_second.length > 1 && html`<${Charts} history=${overview.history} />`}
       <${Keys} ...${keys} commandLine=${overview.command_line} />
     </main>`;
 }
