@@ -246,7 +246,7 @@ class ReadmeTest {
   void backsUpRunningNodes() {
     List<Outcome> outcomes = run.typed(OPERATIONS.block("scripts/gramme backup"));
     assertThat(outcomes.get(0).text()).contains("/backups/n1/", "writes were held up");
-    assertThat(last(outcomes)).contains("/n1/", "/n2/", "/n3/", "/n4/");
+    assertThat(last(outcomes)).contains("/n1/", "/n2/", "/n3/", "/n4/", "The backups cover all");
   }
 
   @Test
