@@ -54,7 +54,12 @@ public final class PropertyRules {
     PropertyRules rules = new PropertyRules(current, change);
     List<Problem> problems = new ArrayList<>();
     new TreeMap<>(change)
-        .forEach((name, value) -> rules.problem(name, value).ifPresent(problems::add));
+        .forEach(
+            (name, value) ->
+                rules
+                    .problem(name, value)
+                    .map(each -> rules.withForm(each, value))
+                    .ifPresent(problems::add));
     if (problems.isEmpty()) rules.belowQuorum().ifPresent(problems::add);
     return problems;
   }
@@ -100,6 +105,19 @@ public final class PropertyRules {
               "unknown_property",
               "only " + String.join(", ", BucketProperties.OWN) + " of this prefix");
     };
+  }
+
+  /** Names the form of a value if that is its only fault, as in {@code "3"} and {@code 3.0}. */
+  private Problem withForm(Problem problem, Object value) {
+    if (!(value instanceof String || value instanceof Double)) return problem;
+    String text = value.toString();
+    Object plain;
+    if (text.matches("[0-9]{1,9}(\\.0)?")) plain = Integer.valueOf(text.replace(".0", ""));
+    else if (text.matches("true|false")) plain = Boolean.valueOf(text);
+    else return problem;
+    if (problem(problem.property(), plain).isPresent()) return problem;
+    String form = value instanceof String ? ", without quotes" : ", without a decimal point";
+    return new Problem(problem.property(), problem.code(), problem.permitted() + form);
   }
 
   private static Optional<Problem> unless(

@@ -20,7 +20,7 @@ final class JsonSyntax {
   private static final int UNIT_DIGITS = 4;
   private static final String ESCAPES = "\"\\/bfnrt";
   private static final String ESCAPED = "\"\\/\b\f\n\r\t";
-  private static final String OTHER_QUOTES = "'`\u2018\u2019\u201c\u201d\u201e";
+  private static final String OTHER_QUOTES = "'\u2018\u2019\u201c\u201d\u201e";
 
   private final JsonText source;
   private final String text;
