@@ -8,10 +8,12 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.MemoryBudget;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Segment;
 import io.gramme.http.route.PortRoutes;
 import io.gramme.http.route.Router;
 import io.gramme.metrics.MetricSample;
 import io.gramme.model.Blob;
+import io.gramme.service.RecordBatch;
 import io.gramme.stats.FailedRequests;
 import io.gramme.stats.FailedRequests.Cause;
 import io.gramme.stats.Metric;
@@ -192,7 +194,7 @@ final class RequestHandler implements Responder {
   }
 
   private CompletionStage<HttpResponse> respondToStream(Request head, RequestEntity entity) {
-    int maxBytes = settings.limits().maxValueBytes();
+    int maxBytes = maxBodyBytes(head);
     long expected = entity.getContentLengthOption().orElse(0);
     if (expected > maxBytes) return rejectAfterBody(head, entity, tooLarge());
     return memory
@@ -204,7 +206,7 @@ final class RequestHandler implements Responder {
 
   private CompletionStage<HttpResponse> readBody(
       Request head, RequestEntity entity, ByteBudget.Reservation reservation) {
-    int maxBytes = settings.limits().maxValueBytes();
+    int maxBytes = maxBodyBytes(head);
     return entity
         .withSizeLimit(settings.maxDrainedBytes())
         .getDataBytes()
@@ -234,6 +236,16 @@ final class RequestHandler implements Responder {
     CompletionStage<HttpResponse> response = respondTo(request);
     response.whenComplete((done, failure) -> reservation.release());
     return response;
+  }
+
+  /** A record of a backup has all siblings of its key, so it can be larger than a value. */
+  private int maxBodyBytes(Request head) {
+    List<Segment> path = head.target().segments();
+    boolean isImport =
+        path.size() == 2
+            && path.get(0).text().equals("internal")
+            && path.get(1).text().equals("records");
+    return Math.max(settings.limits().maxValueBytes(), isImport ? RecordBatch.ACCEPTED_BYTES : 0);
   }
 
   private Response tooLarge() {

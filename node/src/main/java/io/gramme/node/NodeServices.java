@@ -120,7 +120,8 @@ public final class NodeServices {
                 backup.bytesPerSecond(),
                 settings.repair().tombstones().grace()),
             view,
-            new RecordImport(view, actors.vnodes(), actors.admission(), system)::take);
+            new RecordImport(view, actors.vnodes(), actors.hints(), actors.admission(), system)
+                ::take);
     ReplicaView replicas = new ReplicaView(view, actors.vnodes(), scheduler);
     admin =
         new NodeAdmin(

@@ -57,15 +57,6 @@ public record RecordImport(
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** An import that records no range repairs. */
-  public RecordImport(
-      NodeView view,
-      ActorRef<VnodeProtocol.Command> vnodes,
-      ActorRef<Admission.Command> admission,
-      ActorSystem<?> system) {
-    this(view, vnodes, system.ignoreRef(), admission, system);
-  }
-
   /** Implements {@link Backups#take}. */
   public CompletionStage<AdminResult> take(RecordBatch batch) {
     Optional<Ring> ring = view.ring().filter(known -> view.membershipStatus().mayServe());
