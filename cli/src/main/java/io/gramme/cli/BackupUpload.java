@@ -1,134 +1,130 @@
 package io.gramme.cli;
 
-import io.gramme.model.Key;
+import io.gramme.model.Bucket;
 import io.gramme.service.RecordBatch;
-import io.gramme.storage.DataDirectory;
-import io.gramme.storage.Store;
-import io.gramme.storage.backup.BackupManifest;
-import io.gramme.storage.backup.BackupRestore;
-import io.gramme.storage.engine.DirectoryRefusedException;
-import io.gramme.storage.engine.StorageSettings;
-import io.gramme.storage.files.StorageFailedException;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
+import io.gramme.storage.backup.BackupSet;
+import io.gramme.storage.backup.KeyCounts;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
- * Sends the records of a backup into a running ring. The nodes merge all siblings with their dots
- * and version vectors, so that a record can be sent twice. After an interruption, the next run
- * continues after the last complete partition.
+ * Restores backups into a running ring. It reads all keys once to count them and to compare the
+ * properties of their buckets. Then it sets the properties and sends the keys.
  *
- * @param manifest the manifest of the backup, which stays unchanged
- * @param folder the folder in which the backup is unpacked, with links to its tables if possible
- * @param sender sends the records
+ * <p>It stores no progress, so each run sends everything. The nodes merge all siblings with their
+ * dots and version vectors, and a key that arrives twice changes nothing.
  */
-record BackupUpload(Path manifest, Path folder, RecordSender sender) {
-
-  /** The number of records in the ring. */
-  record Result(long records) {}
+final class BackupUpload {
 
   private static final long BATCH_BYTES = 256 * 1024;
+  private static final String PARTITIONS = "partitions";
 
-  /** Small caches, because each record is read once. */
-  private static final StorageSettings.Memory MEMORY = new StorageSettings.Memory(8 << 20, 4 << 20);
+  /** A scan keeps this many buckets in memory. It passes others on more than once. */
+  private static final int MAX_KNOWN_BUCKETS = 10_000;
 
-  Result run(LongSupplier randomness, CommandOutput output) throws NodeUnreachableException {
-    BackupManifest backup = BackupManifest.read(manifest);
-    String name = backup.name() + "." + sender.node().replaceAll("[^A-Za-z0-9.]", "_");
-    Path unpacked = folder.resolve(name + ".unpacked");
-    Path progressFile = folder.resolve(name + ".sent");
-    try {
-      remove(unpacked);
-      new BackupRestore(manifest, unpacked).restoreLinked(randomness, Instant.now(), bytes -> {});
-      long records = send(backup, unpacked, progressFile, randomness, output);
-      Files.deleteIfExists(progressFile);
-      return new Result(records);
-    } catch (IOException e) {
-      throw new StorageFailedException("unpacking " + manifest + ": " + e, e);
-    } finally {
-      removeQuietly(unpacked, output);
+  private final BackupSet backups;
+  private final PropertyRestore properties;
+  private final RecordSender sender;
+  private final CommandOutput output;
+  private final long nowMillis = System.currentTimeMillis();
+  private final KeyCounts sent = new KeyCounts(nowMillis);
+  private final SortedSet<Integer> unsent = new TreeSet<>();
+  private final List<String> tooLarge = new ArrayList<>();
+  private final List<RecordBatch.Item> batch = new ArrayList<>();
+  private long batchBytes;
+  private KeyCounts inBackups = new KeyCounts(nowMillis);
+
+  BackupUpload(
+      BackupSet backups, PropertyRestore properties, RecordSender sender, CommandOutput output) {
+    this.backups = backups;
+    this.properties = properties;
+    this.sender = sender;
+    this.output = output;
+  }
+
+  /**
+   * Runs the restore. The report names a failure that follows the properties.
+   *
+   * @throws RestoreStoppedException if the properties cannot be restored; no key was sent then
+   */
+  UploadReport run() {
+    PropertyRestore.Result changes = properties.run(this::scan);
+    Optional<RestoreStoppedException> stop = sendAll();
+    output.endProgress();
+    return new UploadReport(
+        backups.coverage(),
+        changes,
+        inBackups,
+        new UploadReport.Sent(sent, unsent, tooLarge, sender.pendingRepair(), stop));
+  }
+
+  private void scan(Consumer<Bucket> action) {
+    inBackups = new KeyCounts(nowMillis);
+    Set<Bucket> known = new HashSet<>();
+    for (int partition = 0; partition < backups.partitions(); partition++) {
+      backups.forEach(
+          partition,
+          (key, siblings) -> {
+            inBackups.add(key, siblings);
+            if (known.add(key.bucket())) action.accept(key.bucket());
+            if (known.size() == MAX_KNOWN_BUCKETS) known.clear();
+            return true;
+          });
+      output.progress("reading", partition + 1, backups.partitions(), PARTITIONS);
     }
   }
 
-  private long send(
-      BackupManifest backup,
-      Path unpacked,
-      Path progressFile,
-      LongSupplier randomness,
-      CommandOutput output)
-      throws IOException, NodeUnreachableException {
-    long records = 0;
-    int partitions = backup.ringInfo().partitions();
-    try (DataDirectory directory =
-        DataDirectory.open(
-            unpacked, backup.origin().node(), StorageSettings.DEFAULTS.with(MEMORY), randomness)) {
-      if (directory.damageSetAside())
-        throw new DirectoryRefusedException(manifest + " has a damaged database");
-      for (int partition = firstPartition(progressFile, partitions);
-          partition < partitions;
-          partition++) {
-        records += send(directory.store(partition), partition, partitions);
-        Files.writeString(progressFile, Integer.toString(partition + 1));
-        output.progress(sender.node(), partition + 1, partitions, "partitions");
+  private Optional<RestoreStoppedException> sendAll() {
+    for (int partition = 0; partition < backups.partitions(); partition++) {
+      try {
+        send(partition);
+      } catch (RestoreStoppedException stop) {
+        for (int rest = partition; rest < backups.partitions(); rest++) unsent.add(rest);
+        return Optional.of(stop);
       }
-      output.endProgress();
+      output.progress("sending", partition + 1, backups.partitions(), PARTITIONS);
     }
-    return records;
+    return Optional.empty();
   }
 
-  private static int firstPartition(Path progressFile, int partitions) throws IOException {
-    if (Files.notExists(progressFile)) return 0;
-    String text = Files.readString(progressFile).strip();
-    return text.matches("\\d{1,6}") ? Math.min(partitions, Integer.parseInt(text)) : 0;
+  private void send(int partition) {
+    backups.forEach(
+        partition,
+        (key, siblings) -> {
+          add(new RecordBatch.Item(key, siblings), partition);
+          return true;
+        });
+    flush(partition);
   }
 
-  private long send(Store store, int partition, int partitions) throws NodeUnreachableException {
-    long records = 0;
-    Optional<Key> after = Optional.empty();
-    while (true) {
-      List<RecordBatch.Item> items = nextBatch(store, after);
-      if (items.isEmpty()) return records;
-      sender.send(new RecordBatch(items), partition, partitions);
-      records += items.size();
-      after = Optional.of(items.get(items.size() - 1).key());
-    }
+  private void add(RecordBatch.Item item, int partition) {
+    long bytes = item.bytes();
+    if (batch.size() == RecordBatch.MAX_ITEMS || batchBytes + bytes > BATCH_BYTES) flush(partition);
+    batch.add(item);
+    batchBytes += bytes;
   }
 
-  private static List<RecordBatch.Item> nextBatch(Store store, Optional<Key> after) {
-    List<RecordBatch.Item> items = new ArrayList<>();
-    long[] bytes = {0};
-    Store.RecordVisitor visitor =
-        (key, record) -> {
-          RecordBatch.Item item = new RecordBatch.Item(key, record.siblings());
-          bytes[0] += item.bytes();
-          if (!items.isEmpty() && bytes[0] > BATCH_BYTES) return false;
-          items.add(item);
-          return items.size() < RecordBatch.MAX_ITEMS;
-        };
-    if (after.isPresent()) store.forEachAfter(after.get(), visitor);
-    else store.forEach(visitor);
-    return items;
+  private void flush(int partition) {
+    if (!batch.isEmpty()) send(List.copyOf(batch), partition);
+    batch.clear();
+    batchBytes = 0;
   }
 
-  private static void remove(Path folder) throws IOException {
-    if (Files.notExists(folder)) return;
-    try (Stream<Path> all = Files.walk(folder)) {
-      for (Path each : all.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
-    }
-  }
-
-  private static void removeQuietly(Path folder, CommandOutput output) {
-    try {
-      remove(folder);
-    } catch (IOException e) {
-      output.err().println("The unpacked backup in " + folder + " cannot be deleted: " + e);
+  /** A key that is too large for the node does not stop the others. */
+  private void send(List<RecordBatch.Item> items, int partition) {
+    if (sender.send(new RecordBatch(items), partition, backups.partitions())) {
+      items.forEach(item -> sent.add(item.key(), item.siblings()));
+    } else if (items.size() > 1) {
+      items.forEach(item -> send(List.of(item), partition));
+    } else {
+      unsent.add(partition);
+      if (tooLarge.size() < UploadReport.MAX_NAMED) tooLarge.add(items.get(0).key().path());
     }
   }
 }

@@ -1,54 +1,106 @@
 package io.gramme.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.service.RecordBatch;
-import io.gramme.storage.engine.DirectoryRefusedException;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends records of a backup to a node. It retries while the node cannot reach a quorum of replicas.
- *
- * @param node the address of the node, {@code host:port}
- * @param client the client for all nodes
+ * Sends records of backups to one start of one node. After another start, the address can belong to
+ * a ring that lacks the earlier records. Not thread-safe.
  */
-record RecordSender(String node, NodeClient client) {
+final class RecordSender {
 
   private static final int ATTEMPTS = 20;
-  private static final int OK = 200;
+  private static final long PAUSE_MILLIS = 100;
   private static final int TOO_LARGE = 413;
-  private static final int UNAVAILABLE = 503;
+
+  private final String node;
+  private final NodeClient client;
+  private final SortedSet<String> pendingRepair = new TreeSet<>();
+
+  /** Empty until the first response, and for nodes of earlier versions. */
+  private String start = "";
 
   /**
-   * Sends a batch. It returns when a write quorum has stored each record.
+   * @param node the address of the node, {@code host:port}
+   * @param client the client for all nodes
+   */
+  RecordSender(String node, NodeClient client) {
+    this.node = node;
+    this.client = client;
+  }
+
+  /**
+   * Sends an empty batch. It shows that the node accepts records of this user, and names its start.
+   *
+   * @throws RestoreStoppedException like {@link #send}
+   */
+  void begin() {
+    post(new RecordBatch(List.of()), "");
+  }
+
+  /**
+   * Sends a batch. It retries while the node cannot reach a quorum of replicas.
    *
    * @param done the number of complete partitions, for the overview of the ring
-   * @param total the number of partitions of the backup
-   * @throws DirectoryRefusedException if the node rejects the batch
-   * @throws NodeUnreachableException if the node does not answer, or has no quorum in all attempts
+   * @param total the number of partitions of the backups
+   * @return true if a quorum has stored each record; false if the batch is too large for the node
+   * @throws RestoreStoppedException if the node rejects the batch, has no quorum or does not answer
+   *     in all attempts, or has started again
    */
-  void send(RecordBatch batch, int done, int total) throws NodeUnreachableException {
-    String reason = "no answer";
-    for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
-      ObjectResponse response =
-          client.exchange(
-              node,
-              ObjectRequest.of("POST", "/internal/records?done=" + done + "&total=" + total)
-                  .with("Content-Type", "application/octet-stream")
-                  .with(batch.toBytes()));
-      if (response.status() == OK) return;
-      reason = String.join("; ", response.refusal().reasons());
-      if (response.status() == TOO_LARGE)
-        throw new DirectoryRefusedException(
-            "the siblings of "
-                + batch.items().get(0).key().path()
-                + " are too large for the node: raise its gramme.http.max-value-bytes during the"
-                + " restore");
-      if (response.status() != UNAVAILABLE)
-        throw new DirectoryRefusedException(
-            "the node at " + node + " rejects the records: " + reason);
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100L * attempt));
+  boolean send(RecordBatch batch, int done, int total) {
+    return post(batch, "?done=" + done + "&total=" + total);
+  }
+
+  private boolean post(RecordBatch batch, String query) {
+    ObjectRequest request =
+        ObjectRequest.of("POST", "/internal/records" + query)
+            .with("Content-Type", "application/octet-stream")
+            .with(batch.toBytes());
+    NodeResponse response = exchange(request);
+    for (int attempt = 1; attempt < ATTEMPTS && isTemporary(response); attempt++) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS * attempt));
+      response = exchange(request);
     }
-    throw new NodeUnreachableException(
-        "The node at " + node + " does not store the records: " + reason);
+    if (response.status() == TOO_LARGE) return false;
+    if (!response.isDone())
+      throw RestoreStoppedException.of(
+          "The node at " + node + " does not store the records", response);
+    onStored(response.tree());
+    return true;
+  }
+
+  /** Returns the members that lack replicas until a range repair. */
+  List<String> pendingRepair() {
+    return List.copyOf(pendingRepair);
+  }
+
+  private static boolean isTemporary(NodeResponse response) {
+    return response.exit() == NodeResponse.Exit.UNREACHABLE;
+  }
+
+  /** A lost connection is temporary only if the next response shows that the node is the same. */
+  private NodeResponse exchange(ObjectRequest request) {
+    try {
+      return NodeResponse.of(client.exchange(node, request));
+    } catch (NodeUnreachableException e) {
+      if (start.isEmpty())
+        throw new RestoreStoppedException(NodeResponse.Exit.UNREACHABLE, e.getMessage());
+      return NodeResponse.failed(e);
+    }
+  }
+
+  private void onStored(JsonNode response) {
+    String current = response.path("start").asText();
+    if (!start.isEmpty() && !start.equals(current))
+      throw new RestoreStoppedException(
+          NodeResponse.Exit.REFUSED,
+          "The node at " + node + " has started again, so its ring may lack what it received");
+    start = current;
+    response.path("pending_repair").forEach(member -> pendingRepair.add(member.asText()));
   }
 }

@@ -4,12 +4,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.storage.backup.BackupCheck;
 import io.gramme.storage.backup.BackupManifest;
-import io.gramme.storage.backup.BackupRepository;
 import io.gramme.storage.backup.BackupRestore;
+import io.gramme.storage.backup.BackupSet;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -38,7 +37,7 @@ import picocli.CommandLine.Spec;
       "Example: ${sys:gramme.launcher.program:-scripts/gramme} restore --from"
           + " /var/backups/gramme/n2 --data data",
       "Example: ${sys:gramme.launcher.program:-scripts/gramme} restore --from"
-          + " /var/backups/gramme/n2 --into h7:8098",
+          + " /var/backups/gramme --into h7:8098",
       "Example: ${sys:gramme.launcher.program:-scripts/gramme} restore --from"
           + " /var/backups/gramme/n2 --check"
     })
@@ -56,7 +55,7 @@ final class RestoreCommand implements NodeCommand {
       paramLabel = "BACKUP",
       required = true,
       arity = "1..*",
-      description = "A .backup file, or the backup folder of a node for its newest.")
+      description = "A .backup file, or the backup folder of a node or ring for the newest.")
   private List<Path> from = new ArrayList<>();
 
   @Option(
@@ -79,8 +78,13 @@ final class RestoreCommand implements NodeCommand {
   @Option(
       names = "--work",
       paramLabel = "DIR",
-      description = "With --into: folder for unpacked backups (default: beside them).")
+      description = "With --into: folder for temporary files (default: that of the system).")
   private Optional<Path> work = Optional.empty();
+
+  @Option(
+      names = PropertyRestore.KEEP_OPTION,
+      description = "With --into: keep bucket properties of the ring that differ from the backups.")
+  private boolean keepProperties;
 
   @Option(
       names = "--whole-cluster",
@@ -106,39 +110,35 @@ final class RestoreCommand implements NodeCommand {
   }
 
   @Override
-  public Integer call() throws NodeUnreachableException {
+  public Integer call() {
     CommandOutput output = new CommandOutput(spec);
     if (Stream.of(data.isPresent(), into.isPresent(), check).filter(each -> each).count() != 1)
       throw new IllegalArgumentException(
           "restore needs one of --data DIR, --into HOST:PORT and --check");
     try {
-      List<Path> manifests = from.stream().map(RestoreCommand::manifest).toList();
+      List<Path> manifests = BackupSet.manifestsIn(from);
       if (check) return check(manifests, output);
       return data.isPresent()
           ? restore(manifests, data.get(), output)
           : upload(manifests, NodeUrl.parse(INTO, into.get()).address(), output);
     } catch (DirectoryRefusedException | StorageFailedException | StoreDamagedException e) {
       return refused(e.getMessage(), output);
-    } catch (NodeUnreachableException e) {
-      throw new NodeUnreachableException(
-          e.getMessage() + ". Repeat the command: it continues after the last complete partition.");
+    } catch (RestoreStoppedException e) {
+      return failed(e.exit(), e.getMessage(), output);
     }
   }
 
-  private static Path manifest(Path path) {
-    if (Files.notExists(path)) throw new IllegalArgumentException("there is no " + path);
-    if (!Files.isDirectory(path)) return path;
-    List<Path> newestFirst = new BackupRepository(path).manifests();
-    if (newestFirst.isEmpty())
-      throw new DirectoryRefusedException("there is no backup in the folder " + path);
-    return newestFirst.get(0);
+  private int refused(String reason, CommandOutput output) {
+    return failed(NodeResponse.Exit.REFUSED, reason, output);
   }
 
-  private int refused(String reason, CommandOutput output) {
+  private int failed(NodeResponse.Exit exit, String reason, CommandOutput output) {
+    output.endProgress();
     output.err().println(reason);
-    if (output.isJson(json))
-      output.document(NodeSession.document("refused", reason, "error", reason));
-    return NodeResponse.Exit.REFUSED.code();
+    ObjectNode tree = NodeSession.document("error", reason);
+    if (exit == NodeResponse.Exit.REFUSED) tree.put("refused", reason);
+    if (output.isJson(json)) output.document(tree);
+    return exit.code();
   }
 
   private int restore(List<Path> manifests, Path directory, CommandOutput output) {
@@ -217,20 +217,35 @@ final class RestoreCommand implements NodeCommand {
           .printf("%s: all %d files are whole.%n", manifest, result.backup().files().size());
   }
 
-  private int upload(List<Path> manifests, String node, CommandOutput output)
-      throws NodeUnreachableException {
-    ObjectNode tree = NodeSession.document("into", node);
-    var all = tree.putArray("backups");
+  private int upload(List<Path> manifests, String node, CommandOutput output) {
+    RingProperties ring = new RingProperties(new NodeSession(client, node));
     RecordSender sender = new RecordSender(node, client);
-    for (Path each : manifests) {
-      Path folder = work.orElse(each.toAbsolutePath().getParent());
-      BackupUpload upload = new BackupUpload(each, folder, sender);
-      BackupUpload.Result result = upload.run(random::nextLong, output);
-      all.addObject().put("backup", each.toString()).put("records", result.records());
-      if (!output.isJson(json))
-        output.out().printf("%s: %d records are in the ring.%n", each, result.records());
+    sender.begin();
+    try (BackupSet backups = open(manifests, output)) {
+      PropertyRestore properties = new PropertyRestore(backups.catalog(), ring, keepProperties);
+      UploadReport report = new BackupUpload(backups, properties, sender, output).run();
+      if (output.isJson(json)) output.document(document(report, manifests, backups, node));
+      else report.lines().forEach(output.out()::println);
+      report.problems().forEach(output.err()::println);
+      return report.exit().code();
     }
-    if (output.isJson(json)) output.document(tree);
-    return NodeResponse.Exit.DONE.code();
+  }
+
+  private BackupSet open(List<Path> manifests, CommandOutput output) {
+    long bytes = manifests.stream().mapToLong(each -> BackupManifest.read(each).bytes()).sum();
+    AtomicLong done = new AtomicLong();
+    return BackupSet.open(
+        manifests,
+        work.orElse(Path.of(System.getProperty("java.io.tmpdir"))),
+        read -> output.progress("checksums", done.addAndGet(read), bytes, ProgressBar.BYTES));
+  }
+
+  private static ObjectNode document(
+      UploadReport report, List<Path> manifests, BackupSet backups, String node) {
+    ObjectNode tree = NodeSession.document("into", node);
+    ArrayNode all = tree.putArray("backups");
+    for (int i = 0; i < manifests.size(); i++)
+      all.addObject().put("backup", manifests.get(i).toString()).put("records", backups.records(i));
+    return tree.setAll(report.document());
   }
 }
