@@ -146,7 +146,8 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
   private final SeedTasks seedTasks;
   private RingState state = RingState.BLANK;
   private AddressBook hosts = AddressBook.EMPTY;
-  private String waiting = "there is no ring: create one with this node, or let it join one";
+  private boolean isStateRead;
+  private String waiting;
   private PeerEndpoints endpoints = PeerEndpoints.NONE;
   private MembershipStatus membershipStatus = MembershipStatus.UNKNOWN;
   private Peers peers = Peers.NONE;
@@ -162,6 +163,11 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
     super(context);
     context.setLoggerName(RingGossip.class);
     this.dependencies = dependencies;
+    // A member that has lost its disk must wait for its seeds, and must not create a second ring.
+    this.waiting =
+        dependencies.seeds().isEmpty()
+            ? "there is no ring: create one with this node, or let it join one"
+            : "there is no ring on this disk: this node asks its seeds for theirs";
     this.rules = new RingRules(dependencies.self());
     this.seedTasks = new SeedTasks(context, dependencies, rules);
     this.gossipSender = new GossipSender(this, dependencies.random(), PeerAcceptance.NONE);
@@ -232,6 +238,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
 
   private Behavior<Command> onRingStateChanged(RingStateChanged message) {
     state = message.state();
+    isStateRead = true;
     return update();
   }
 
@@ -317,7 +324,10 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
   }
 
   private void publish() {
-    MembershipStatus status = rules.membershipStatus(state, gossipSender.acceptance(), waiting);
+    MembershipStatus status =
+        isStateRead
+            ? rules.membershipStatus(state, gossipSender.acceptance(), waiting)
+            : MembershipStatus.UNKNOWN;
     if (!status.equals(membershipStatus)) {
       getContext().getLog().info("Membership status: {} {}", status.kind(), status.message());
       dependencies.membershipStatus().accept(status);

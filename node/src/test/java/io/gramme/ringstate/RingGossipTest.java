@@ -188,6 +188,14 @@ class RingGossipTest {
     assertThat(adopt.snapshot()).isEqualTo(ringSnapshot);
   }
 
+  @Test
+  void memberNeverReportsThatItHasNoRing() throws InterruptedException {
+    ActorRef<RingGossip.Command> gossip = start(List.of());
+    gossip.tell(new PeersChanged(Peers.NONE));
+    gossip.tell(new RingStateChanged(founded(ANN, BOB)));
+    assertThat(statuses.poll(1, TimeUnit.MINUTES).kind()).isEqualTo(MembershipStatus.Kind.MEMBER);
+  }
+
   private ActorRef<RingGossip.Command> inTheRingOf(NodeId... nodes) {
     ActorRef<RingGossip.Command> gossip = start(List.of());
     enter(gossip, nodes);
