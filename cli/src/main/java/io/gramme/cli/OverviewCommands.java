@@ -2,7 +2,6 @@ package io.gramme.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.Action.Formatter;
 import io.gramme.cli.Action.Option;
@@ -10,12 +9,18 @@ import io.gramme.cli.Action.ParsedArguments;
 import io.gramme.cli.NodeResponse.Exit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The commands that use the state of all members. */
 final class OverviewCommands {
 
   private static final Option CLUSTER =
       Option.flag("--cluster", "Show all members, the problems of the cluster, and their repair.");
+
+  private static final Option ACCEPT_FAILURES =
+      Option.flag(
+          "--accept-failures",
+          "Accept failed requests in buckets whose quorums always need this node.");
 
   private static final String OVERVIEW = "/admin/overview";
   private static final int NOT_FOUND = 404;
@@ -36,19 +41,36 @@ final class OverviewCommands {
             .with(CLUSTER)
             .withLoop(WatchLoop.endless()),
         Action.of(
-            "upgrade-check",
-            "Checks whether you can stop the node at --node now. Otherwise the exit code is 1.",
-            "--node h2:8098 upgrade-check",
-            List.of(),
-            (session, parsed) -> upgradeCheck(session),
-            new StopFormatter()));
+                "upgrade-check",
+                "Checks whether you can stop the node at --node now. Otherwise the exit code is 1.",
+                "--node h2:8098 upgrade-check",
+                List.of(),
+                (session, parsed) ->
+                    upgradeCheck(session.brief(), parsed.has(ACCEPT_FAILURES.name())),
+                new StopFormatter())
+            .with(ACCEPT_FAILURES));
   }
 
   private static NodeResponse status(NodeSession session, ParsedArguments parsed)
       throws NodeUnreachableException {
-    if (parsed.has(CLUSTER.name())) return overview(session);
+    if (parsed.has(CLUSTER.name())) return overview(session.brief());
     if (parsed.isWatching()) throw new IllegalArgumentException("--watch needs --cluster");
-    return StatusCommands.status(session);
+    NodeResponse response = StatusCommands.status(session.brief());
+    if (!response.isDone()) return response;
+    ObjectNode tree = response.tree().deepCopy();
+    summary(session.brief()).ifPresent(summary -> tree.set("cluster", summary));
+    return NodeResponse.of(tree);
+  }
+
+  /** The headline and the problems; empty if the node or the user has no overview. */
+  private static Optional<JsonNode> summary(NodeSession session) {
+    try {
+      NodeResponse response = session.get(OVERVIEW);
+      if (!response.isDone()) return Optional.empty();
+      return Optional.of(response.tree().<ObjectNode>deepCopy().retain("headline", "problems"));
+    } catch (NodeUnreachableException e) {
+      return Optional.empty();
+    }
   }
 
   private static NodeResponse overview(NodeSession session) throws NodeUnreachableException {
@@ -64,18 +86,21 @@ final class OverviewCommands {
   }
 
   /** Members of an earlier version send no report, so this command asks them for their hints. */
-  private static NodeResponse upgradeCheck(NodeSession session) throws NodeUnreachableException {
+  private static NodeResponse upgradeCheck(NodeSession session, boolean acceptsFailures)
+      throws NodeUnreachableException {
     NodeResponse response = overview(session);
     if (!response.isDone()) return response;
     ObjectNode check = response.tree().path("stop_check").deepCopy();
     check.set("node", response.tree().path("asked"));
+    if (acceptsFailures && check.path("can_stop_with_failures").asBoolean()) {
+      check.put("can_stop", true);
+      check.set("warnings", check.replace("reasons", check.arrayNode()));
+    }
     for (JsonNode member : response.tree().path("members")) {
       boolean isEarlier =
           member.path("state").asText().equals("up") && !member.path("answered").asBoolean();
       if (!isEarlier) continue;
-      NodeResponse hints =
-          session.client().send(member.path("http").asText(), "GET", "/admin/hints", none());
-      if (hints.isDone() && hints.tree().path("hints").asLong() == 0) continue;
+      if (hasNoHints(new NodeSession(session.client(), member.path("http").asText()))) continue;
       check.put("can_stop", false);
       ((ArrayNode) check.path("reasons"))
           .add(member.path("id").asText() + " stores hints, or does not show them.");
@@ -83,8 +108,13 @@ final class OverviewCommands {
     return NodeResponse.of(check);
   }
 
-  private static JsonNode none() {
-    return MissingNode.getInstance();
+  private static boolean hasNoHints(NodeSession member) {
+    try {
+      NodeResponse hints = member.get("/admin/hints");
+      return hints.isDone() && hints.tree().path("hints").asLong() == 0;
+    } catch (NodeUnreachableException e) {
+      return false;
+    }
   }
 
   /** Formats one node, or all members. */
@@ -92,7 +122,10 @@ final class OverviewCommands {
 
     @Override
     public List<String> lines(JsonNode tree) {
-      return tree.has("headline") ? new OverviewView(tree).lines() : new AdminView(tree).status();
+      if (tree.has("headline")) return new OverviewView(tree).lines();
+      List<String> lines = new ArrayList<>(new AdminView(tree).status());
+      if (tree.has("cluster")) lines.addAll(new OverviewView(tree.path("cluster")).summary());
+      return lines;
     }
 
     @Override

@@ -52,10 +52,18 @@ record OverviewView(JsonNode tree) {
               latency(member.path("read_p99_micros")),
               latency(member.path("write_p99_micros")),
               member.path("hints_waiting").asText(),
-              member.path("version").asText("-"),
+              version(member),
               member.path("http").asText());
     lines.addAll(table.lines());
     addTransfers(lines);
+    return lines;
+  }
+
+  /** Formats the headline and the problems, without their repair. */
+  List<String> summary() {
+    List<String> lines = new ArrayList<>(List.of("cluster  " + tree.path("headline").asText()));
+    for (JsonNode problem : tree.path("problems"))
+      lines.add("  " + problem.path("text").asText() + " " + problem.path("effect").asText());
     return lines;
   }
 
@@ -94,6 +102,11 @@ record OverviewView(JsonNode tree) {
                   each.path("partitions").asInt(),
                   each.path("partitions_total").asInt(),
                   timeLeft(each)));
+  }
+
+  private static String version(JsonNode member) {
+    String commit = member.path("commit").asText("");
+    return member.path("version").asText("-") + (commit.isEmpty() ? "" : " (" + commit + ")");
   }
 
   private static String progress(JsonNode work) {

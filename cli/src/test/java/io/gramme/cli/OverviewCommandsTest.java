@@ -123,6 +123,30 @@ class OverviewCommandsTest {
   }
 
   @Test
+  void upgradeCheckAcceptsUnavoidableFailuresOnRequest() {
+    String check =
+        ",'asked':'n1','stop_check':{'can_stop':false,'can_stop_with_failures':%s,'reasons':['Writes fail.'],'warnings':[]}";
+    respond("", check.formatted(true));
+    assertThat(runner.run("upgrade-check", "--accept-failures")).isZero();
+    assertThat(runner.out()).isEqualTo("You can stop n1 now.\nWarning: Writes fail.\n");
+    assertThat(runner.run("upgrade-check")).isEqualTo(1);
+    respond("", check.formatted(false));
+    assertThat(runner.run("upgrade-check", "--accept-failures")).isEqualTo(1);
+  }
+
+  @Test
+  void statusOfReadyNodeNamesProblemsOfItsCluster() {
+    runner.nodes.respond(
+        "GET h1:8098/internal/self", 200, "{\"id\":\"n1\",\"http\":\"h1:8098\",\"ring_epoch\":1}");
+    runner.nodes.respond("GET h1:8098/health/ready", 200, "{}");
+    assertThat(runner.run("status")).isZero();
+    respond("{'severity':'critical','text':'n2 is down.','effect':'Writes fail.'}", "");
+    assertThat(runner.run("status")).isZero();
+    assertThat(runner.out())
+        .endsWith("cluster  1 of 2 members is up.\n  n2 is down. Writes fail.\n");
+  }
+
+  @Test
   void upgradeCheckAsksEarlierMembersForTheirHints() {
     String tree =
         "{'asked':'n1','stop_check':{'can_stop':true,'reasons':[],'warnings':[]},"

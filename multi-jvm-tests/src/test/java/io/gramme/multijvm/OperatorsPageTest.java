@@ -91,7 +91,7 @@ class OperatorsPageTest {
     awaitSoon(
         () -> {
           assertThat(browser.element("h1").getText())
-              .isEqualTo("1 of 3 members is up. Requests for some keys fail.");
+              .startsWith("1 of 3 members is up. Requests for some keys fail.");
           assertThat(browser.count(".problems li.critical")).isEqualTo(2);
         });
     browser.savePictures("two-unreachable");

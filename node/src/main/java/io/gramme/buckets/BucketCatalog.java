@@ -140,17 +140,6 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     return max;
   }
 
-  /** The types and buckets that set a lower number of replicas than this one, with that number. */
-  public Map<Scope, Integer> withFewerReplicas(int replicas) {
-    Map<Scope, Integer> lower = new HashMap<>();
-    entries.forEach(
-        (scope, entry) -> {
-          if (entry.values().get(REPLICAS) instanceof Integer own && own < replicas)
-            lower.put(scope, own);
-        });
-    return lower;
-  }
-
   /** Whether any bucket has more replicas in this catalog than in an earlier one. */
   public boolean asksForMoreReplicasThan(BucketCatalog before) {
     return entries.entrySet().stream()

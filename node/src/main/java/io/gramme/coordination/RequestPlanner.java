@@ -36,7 +36,10 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
   public record Impossible<P>(Refusal why) implements Planned<P> {}
 
   public Planned<ReadPlan> read(Key key, ReadOptions options) {
-    int partition = ring.partitionOf(key);
+    return read(key, ring.partitionOf(key), options);
+  }
+
+  Planned<ReadPlan> read(Key key, int partition, ReadOptions options) {
     ReplicaSet replicas = ReplicaSet.of(ring, partition, bucket.replicas());
     Needs needs = new Needs(replicas.replicas());
     boolean fits =
@@ -57,7 +60,11 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
   }
 
   public Planned<WritePlan> write(Key key, Context seen, Payload payload, WriteOptions options) {
-    int partition = ring.partitionOf(key);
+    return write(key, ring.partitionOf(key), seen, payload, options);
+  }
+
+  Planned<WritePlan> write(
+      Key key, int partition, Context seen, Payload payload, WriteOptions options) {
     ReplicaSet replicas = ReplicaSet.of(ring, partition, bucket.replicas());
     Needs needs = new Needs(replicas.replicas());
     boolean fits =
@@ -91,9 +98,13 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** All other nodes. {@link FallbackSelection} selects the reachable ones later. */
+  /** {@link FallbackSelection} selects the reachable ones later. */
   private List<NodeId> fallbacks(int partition, ReplicaSet replicas) {
-    if (bucket.strictQuorum()) return List.of();
+    return bucket.strictQuorum() ? List.of() : otherNodes(ring, partition, replicas);
+  }
+
+  /** The nodes that are not primaries, in the order of the preference list. */
+  static List<NodeId> otherNodes(Ring ring, int partition, ReplicaSet replicas) {
     List<NodeId> preference = ring.preferenceList(partition);
     List<NodeId> primaries = replicas.primaries();
     if (ring.stage(partition) == Stage.SETTLED)

@@ -41,6 +41,23 @@ public record ClusterState(
     }
   }
 
+  /** Whether no member reports failed or slow requests, or a disk that causes them. */
+  boolean areClientsWell() {
+    return new ExperienceFindings(this).problems().isEmpty()
+        && members.stream().noneMatch(MemberState::rejectsWrites);
+  }
+
+  /** The ids of the serving members that a serving member does not reach. */
+  List<String> missedBy(MemberState member) {
+    List<String> unreachable = member.report().texts("unreachable");
+    if (unreachable.isEmpty() || !member.isServing()) return List.of();
+    return members.stream()
+        .filter(MemberState::isServing)
+        .map(MemberState::id)
+        .filter(unreachable::contains)
+        .toList();
+  }
+
   /** The number of members whose replicas are available. */
   int serving() {
     return (int) members.stream().filter(MemberState::isServing).count();

@@ -13,7 +13,9 @@ import java.util.stream.Collectors;
 public record Findings(ClusterState cluster) {
 
   private static final long MIN_FAILURE_MILLIS = TimeUnit.MINUTES.toMillis(1);
-  private static final String CLIENTS_ARE_NOT_AFFECTED = "Clients are not affected";
+
+  /** It states nothing about other problems. */
+  static final String NO_EFFECT = "This does not affect clients";
 
   /** The problems, most severe first. */
   public List<Problem> problems() {
@@ -25,6 +27,8 @@ public record Findings(ClusterState cluster) {
     RingHealth ring = cluster.ring().get();
     for (MemberState member : cluster.members())
       found.addAll(new MemberFindings(cluster, ring, member).problems());
+    found.addAll(new QuorumFindings(cluster, ring).problems());
+    found.addAll(new ExperienceFindings(cluster).problems());
     new BlockedTransfers(cluster, ring).problem().ifPresent(found::add);
     addFailingTransfers(found);
     addBackups(found);
@@ -35,7 +39,22 @@ public record Findings(ClusterState cluster) {
     return found;
   }
 
+  /** Whether it is still unknown if the node has a ring. */
+  static boolean isReadingRing(MemberState member) {
+    return member.report().has("reading_ring");
+  }
+
   private Problem withoutRing(MemberState member) {
+    if (isReadingRing(member))
+      return new Problem(
+          Severity.WARNING,
+          "member_not_ready",
+          List.of(member.id()),
+          member.sinceMillis(),
+          member.id() + " has not read its ring from disk yet.",
+          "It rejects all requests for data until then.",
+          "Wait for the end of the start. Show the state of this node:",
+          cluster.commandLine().commandAt(member, "status"));
     String event = member.report().text("waiting_for");
     if (!event.isEmpty())
       return new Problem(
@@ -77,7 +96,7 @@ public record Findings(ClusterState cluster) {
                   List.of(to),
                   moves.stream().mapToLong(Move::failingSinceMillis).min().orElse(0),
                   transfers + " to " + to + transfers.verb(" fails.", " fail."),
-                  CLIENTS_ARE_NOT_AFFECTED
+                  NO_EFFECT
                       + ": the previous replicas still serve these partitions. "
                       + to
                       + " retries automatically. Last error: "
@@ -105,7 +124,7 @@ public record Findings(ClusterState cluster) {
                 + " no backup of the last "
                 + MemberFindings.MAX_BACKUP_DAYS
                 + " days.",
-            CLIENTS_ARE_NOT_AFFECTED + ". A restore would lack all writes since the last backup.",
+            NO_EFFECT + ". A restore would lack all writes since the last backup.",
             ids.size() == 1 ? "Back up the member:" : "Back up all members:",
             ids.size() == 1
                 ? cluster.commandLine().commandAt(old.get(0), "backup")
@@ -126,7 +145,7 @@ public record Findings(ClusterState cluster) {
             paused,
             0,
             "Transfers are paused.",
-            CLIENTS_ARE_NOT_AFFECTED + ": the previous replicas still serve all partitions.",
+            NO_EFFECT + ": the previous replicas still serve all partitions.",
             "Resume the transfers:",
             cluster.commandLine().command("resume")));
   }
@@ -142,7 +161,7 @@ public record Findings(ClusterState cluster) {
             List.of(),
             cluster.staged().sinceMillis(),
             count + " of the ring" + count.verb(" is", " are") + " staged and not committed.",
-            CLIENTS_ARE_NOT_AFFECTED + ". After a commit: " + new Names(changes) + ".",
+            NO_EFFECT + ". After a commit: " + new Names(changes) + ".",
             "The command clear discards the changes. Show the plan, which contains the command for"
                 + " the commit:",
             cluster.commandLine().command("plan")));
@@ -164,7 +183,7 @@ public record Findings(ClusterState cluster) {
             List.of(),
             0,
             "The members run different versions: " + new Names(versions) + ".",
-            CLIENTS_ARE_NOT_AFFECTED + ". This is normal during an upgrade.",
+            NO_EFFECT + ". This is normal during an upgrade.",
             "Upgrade the remaining members. Show the version of each:",
             cluster.commandLine().command("members")));
   }

@@ -1,5 +1,6 @@
 package io.gramme.overview;
 
+import io.gramme.model.RequestFailure;
 import java.util.List;
 
 /** Describes a cluster in two or three sentences. */
@@ -9,8 +10,14 @@ public record Headline(ClusterState cluster) {
   public String toString() {
     return cluster
         .ring()
-        .map(ring -> members() + keys(ring) + moves())
-        .orElse("This node has no ring yet.");
+        .map(ring -> members() + keys(ring) + new ExperienceFindings(cluster).sentence() + moves())
+        .orElseGet(this::withoutRing);
+  }
+
+  private String withoutRing() {
+    return cluster.members().stream().anyMatch(Findings::isReadingRing)
+        ? "This node is starting."
+        : "This node has no ring yet.";
   }
 
   private String members() {
@@ -21,15 +28,20 @@ public record Headline(ClusterState cluster) {
     return all == 1 ? "The only member is up." : "All " + all + " members are up.";
   }
 
-  private static String keys(RingHealth ring) {
-    if (ring.availability().withoutQuorum() > 0) return " Requests for some keys fail.";
-    if (ring.isAffected())
-      return " Requests for some keys fail in " + ring.affectedExceptions() + ".";
-    if (ring.availability().incomplete() > 0) return " All keys can be read and written.";
-    String exceptions = ring.exceptionNames();
+  private String keys(RingHealth ring) {
+    FailingRequests failing = ring.failing();
+    if (!failing.isEmpty()) {
+      boolean isCertain = failing.has(RequestFailure.READS) || failing.has(RequestFailure.WRITES);
+      return " Requests for some keys "
+          + (isCertain ? "fail" : "can fail")
+          + (failing.hasDefaultBuckets() ? "." : " in " + failing.names() + ".");
+    }
+    if (ring.availability().incomplete() > 0 || cluster.serving() < cluster.members().size())
+      return cluster.areClientsWell() ? " All keys can be read and written." : "";
+    List<String> fewer = ring.buckets().fewerReplicas();
     return " Every key has "
         + new Count(ring.replicas(), "replica")
-        + (exceptions.isEmpty() ? "." : ", except in " + exceptions + ".");
+        + (fewer.isEmpty() ? "." : ", except in " + Names.first(fewer) + ".");
   }
 
   private String moves() {

@@ -1,5 +1,6 @@
 package io.gramme.overview;
 
+import io.gramme.model.RequestFailure;
 import io.gramme.overview.Problem.Severity;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,9 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
   private static final long MAX_UNVERIFIED_MILLIS = TimeUnit.HOURS.toMillis(1);
   private static final long DAMAGE_MILLIS = TimeUnit.DAYS.toMillis(1);
 
+  /** The time until the report of a member shows the repair that a damage has caused. */
+  private static final long MIN_REPAIR_MILLIS = TimeUnit.SECONDS.toMillis(5);
+
   List<Problem> problems() {
     List<Problem> found = new ArrayList<>();
     switch (member.condition()) {
@@ -33,7 +37,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
     addHints(found, report.part("hints"));
     addUnverified(found, report.part("unverified"));
     addDamagedTable(found, report.number("damaged_table_since_millis"));
-    addDamage(found, report.number("damage_millis"));
+    addDamage(found, report);
     addBackup(found, report.part("backup"));
     return found;
   }
@@ -60,7 +64,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
   }
 
   private String effectOfLoss() {
-    return new ClientEffect(ring, cluster.serving()).toString();
+    return new ClientEffect(cluster, ring).toString();
   }
 
   private Problem unreachable() {
@@ -79,7 +83,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
         "member_unreachable",
         member.sinceMillis(),
         member.id() + " is unreachable.",
-        effectOfLoss() + waiting,
+        effectOfLoss() + " If " + member.id() + " still runs, its own clients can fail." + waiting,
         "If it is lost for good, use the command "
             + (member.isLeaving() ? "" : "replace or ")
             + "force-remove. Otherwise start the node on "
@@ -129,7 +133,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
             (isFull
                     ? "It rejects writes."
                     : "Below " + min / MEBIBYTE + " MiB of free space it rejects writes.")
-                + others,
+                + (isFull && ring.isAffected() ? " " + effectOfLoss() : others),
             canTransfer
                 ? advice + ", or transfer partitions to other members:"
                 : advice + ", or add a member. Show its disks:",
@@ -175,11 +179,17 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
             cluster.commandLine().command("hints")));
   }
 
-  /** Members repair this automatically, which takes longer while others are unreachable. */
+  /**
+   * Members repair this automatically, which takes longer while others are unreachable. It is a
+   * problem if it lasts, or if reads fail.
+   */
   private void addUnverified(List<Problem> found, Report unverified) {
+    if (unverified.number("partitions") == 0) return;
     long since = unverified.number("since_millis");
-    if (unverified.number("partitions") == 0 || since == 0) return;
-    if (cluster.nowMillis() - since < MAX_UNVERIFIED_MILLIS) return;
+    boolean failsReads =
+        ring.failing().has(RequestFailure.READS_OF_LOST_KEYS)
+            || ring.failing().has(RequestFailure.READS_OF_MISSING_KEYS);
+    if (!failsReads && (since == 0 || cluster.nowMillis() - since < MAX_UNVERIFIED_MILLIS)) return;
     Count partitions = new Count(unverified.number("partitions"), "partition");
     found.add(
         problem(
@@ -187,7 +197,8 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
             "partitions_unverified",
             since,
             partitions + " of " + member.id() + partitions.verb(" is", " are") + " unverified.",
-            "After a loss of data, not all replicas were compared. Reads of missing keys can fail.",
+            "Data may be missing, and not all replicas were compared. "
+                + (failsReads ? effectOfLoss() : "Its \"not found\" does not count until then."),
             "The members compare them when all are up. Find unreachable members, and start them:",
             cluster.commandLine().command("members")));
   }
@@ -208,15 +219,33 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
             cluster.commandLine().command("members")));
   }
 
-  private void addDamage(List<Problem> found, long atMillis) {
+  /** A repaired damage stays as information, because the disk may be faulty. */
+  private void addDamage(List<Problem> found, Report report) {
+    long atMillis = report.number("damage_millis");
     if (atMillis == 0 || cluster.nowMillis() - atMillis > DAMAGE_MILLIS) return;
+    boolean isCompared =
+        cluster.nowMillis() - atMillis >= MIN_REPAIR_MILLIS
+            && report.part("unverified").number("partitions") == 0
+            && report.part("hints").number("pending_ranges") == 0;
+    List<String> single = ring.buckets().singleReplica();
+    boolean isRepaired = isCompared && single.isEmpty();
+    String repair =
+        isCompared
+            ? "The data was compared with the other replicas, and restored from them."
+            : "The other replicas restore the data automatically.";
     found.add(
         problem(
-            Severity.WARNING,
+            isRepaired ? Severity.INFO : Severity.WARNING,
             "data_damaged",
             atMillis,
-            member.id() + " found damaged data on its disk.",
-            "The other replicas restore the data automatically. Keys with one replica may be lost.",
+            member.id()
+                + " found damaged data on its disk"
+                + (isRepaired ? ", and repaired it." : "."),
+            single.isEmpty()
+                ? repair
+                : "Keys with one replica may be lost, in "
+                    + Names.first(single)
+                    + ". Other keys are restored from their replicas.",
             "Check the disk on "
                 + member.host()
                 + ". If it is faulty, replace the node. Show the repair:",
@@ -230,7 +259,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
             Severity.WARNING,
             "backup_failed",
             "The last backup of " + member.id() + " failed.",
-            "Clients are not affected. Reason: " + backup.text("error"),
+            Findings.NO_EFFECT + ". Reason: " + backup.text("error"),
             "Correct the cause, and back up the member again:",
             cluster.commandLine().commandAt(member, "backup")));
   }

@@ -2,30 +2,43 @@ package io.gramme.overview;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Decides whether an operator can stop one member now, for example for an upgrade. Every key must
- * keep a quorum, and neither transfers nor hints may be in progress.
+ * Decides whether an operator can stop one member now, for example for an upgrade. Every bucket
+ * must keep its quorums, and neither transfers nor hints may be in progress.
  *
  * @param node the id of the member
  * @param isSettled whether no partition moves
- * @param without the availability of the replicas without this member; empty without a ring
+ * @param without the requests that fail without this member
+ * @param unavoidable those that also fail if all other members are healthy
  */
 public record StopCheck(
-    ClusterState cluster, String node, boolean isSettled, Optional<RingHealth> without) {
+    ClusterState cluster,
+    String node,
+    boolean isSettled,
+    FailingRequests without,
+    FailingRequests unavoidable) {
 
   /** The reasons against a stop; empty if there are none. */
   List<String> reasons() {
     List<String> reasons = new ArrayList<>();
-    int lost = without.map(ring -> ring.availability().withoutQuorum()).orElse(0);
-    if (lost > 0)
-      reasons.add(
-          "Without " + node + ", " + new Count(lost, "partition") + " would have no quorum.");
+    for (String clause : without.clauses()) reasons.add("Without " + node + ", " + clause + ".");
+    reasons.addAll(passingReasons());
+    return reasons;
+  }
+
+  /** The reasons that end by themselves, or with a repair. */
+  private List<String> passingReasons() {
+    List<String> reasons = new ArrayList<>();
+    if (cluster.members().stream().anyMatch(Findings::isReadingRing))
+      reasons.add(node + " is starting. Repeat this check.");
     if (!isSettled) reasons.add("Transfers are in progress.");
     for (MemberState member : cluster.members()) addReasons(reasons, member);
+    // A restart can be the repair of a problem that only this member has.
+    for (Problem problem : new ExperienceFindings(cluster).problems())
+      if (!problem.members().equals(List.of(node))) reasons.add(problem.text());
     return reasons;
   }
 
@@ -45,19 +58,21 @@ public record StopCheck(
       reasons.add(member.id() + " has " + unverified + ".");
   }
 
-  /** Buckets with one or two replicas cannot keep a quorum, so they only cause a warning. */
   List<String> warnings() {
-    return without.stream()
-        .map(RingHealth::affectedExceptions)
-        .filter(names -> !names.isEmpty())
-        .map(names -> "Requests for some keys fail during the stop in " + names + ".")
-        .toList();
+    if (unavoidable.isEmpty()) return List.of();
+    return List.of(
+        "Requests for some keys fail during every stop of "
+            + node
+            + " in "
+            + unavoidable.names()
+            + ". Change their properties, or accept it with upgrade-check --accept-failures.");
   }
 
   /** The JSON tree of the result. */
   public SortedMap<String, Object> tree() {
     SortedMap<String, Object> tree = new TreeMap<>();
     tree.put("can_stop", reasons().isEmpty());
+    tree.put("can_stop_with_failures", without.equals(unavoidable) && passingReasons().isEmpty());
     tree.put("reasons", reasons());
     tree.put("warnings", warnings());
     return tree;

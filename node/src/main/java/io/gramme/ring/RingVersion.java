@@ -155,6 +155,11 @@ public record RingVersion(
         allRemoved);
   }
 
+  /** The members and owners of this version, as if no partition had to move. */
+  public RingVersion withoutMoves() {
+    return new RingVersion(epoch, parent, author, time, replicas, members, owners);
+  }
+
   /** The members and owners, which determine the preference lists after all partitions settled. */
   public Layout layout() {
     return new Layout(members, owners);

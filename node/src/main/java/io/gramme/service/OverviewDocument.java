@@ -4,23 +4,21 @@ import io.gramme.model.NodeId;
 import io.gramme.overview.ClusterState;
 import io.gramme.overview.ClusterState.Staged;
 import io.gramme.overview.CommandLine;
+import io.gramme.overview.FailingRequests;
 import io.gramme.overview.Findings;
 import io.gramme.overview.Headline;
 import io.gramme.overview.MemberState;
 import io.gramme.overview.Move;
 import io.gramme.overview.Problem;
 import io.gramme.overview.Report;
-import io.gramme.overview.RingHealth;
 import io.gramme.overview.StopCheck;
 import io.gramme.ring.Ring;
 import io.gramme.ringstate.StagedChanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The JSON document about a cluster, from the reports of its members.
@@ -48,7 +46,7 @@ record OverviewDocument(
         new ClusterState(
             nowMillis,
             states,
-            summary.map(known -> known.health(serving(states))),
+            summary.map(known -> known.health(views(known, states))),
             moves,
             stagedChanges(),
             commandLine);
@@ -58,14 +56,7 @@ record OverviewDocument(
     tree.put("command_line", commandLine.program() + commandLine.node());
     tree.put("headline", new Headline(cluster).toString());
     tree.put("problems", new Findings(cluster).problems().stream().map(Problem::tree).toList());
-    tree.put(
-        "stop_check",
-        new StopCheck(
-                cluster,
-                asked.value(),
-                ring().map(Ring::isSettled).orElse(true),
-                withoutThisNode(states))
-            .tree());
+    tree.put("stop_check", stopCheck(cluster).tree());
     tree.put("ring", summary.map(it -> it.tree(cluster.ring().orElseThrow())).orElse(null));
     List<SortedMap<String, Object>> described = new ArrayList<>();
     for (int i = 0; i < states.size(); i++) described.add(member(members.get(i), states.get(i)));
@@ -130,17 +121,20 @@ record OverviewDocument(
         staged.changes().values().stream().mapToLong(each -> each.time().time()).min().orElse(0));
   }
 
-  private static Set<String> serving(List<MemberState> states) {
-    return states.stream()
-        .filter(MemberState::isServing)
-        .map(MemberState::id)
-        .collect(Collectors.toSet());
+  private static MemberViews views(RingSummary known, List<MemberState> states) {
+    return MemberViews.of(states, known.ring().partitions());
   }
 
-  private Optional<RingHealth> withoutThisNode(List<MemberState> states) {
-    Set<String> others = serving(states);
-    others.remove(asked.value());
-    return summary.map(known -> known.health(others));
+  private StopCheck stopCheck(ClusterState cluster) {
+    return new StopCheck(
+        cluster,
+        asked.value(),
+        ring().map(Ring::isSettled).orElse(true),
+        summary
+            .map(
+                known -> known.failing(views(known, cluster.members()).without(asked).conditions()))
+            .orElse(FailingRequests.NONE),
+        summary.map(known -> known.failingWithout(asked)).orElse(FailingRequests.NONE));
   }
 
   private SortedMap<String, Object> member(MemberReply member, MemberState state) {

@@ -1,11 +1,15 @@
 package io.gramme.service;
 
+import io.gramme.buckets.BucketCatalog;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.model.Endpoint;
 import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
+import io.gramme.ring.Ring;
 import io.gramme.ring.RingId;
 import io.gramme.ring.plan.Change;
+import io.gramme.ring.plan.MembershipPlan;
+import io.gramme.ring.plan.PlanProblem;
 import io.gramme.ringstate.RingProtocol;
 import io.gramme.ringstate.SeedClient;
 import io.gramme.tls.NodeTls;
@@ -231,15 +235,42 @@ public final class RingAdminService implements RingAdmin {
   public CompletionStage<AdminResult> plan() {
     return keeper
         .ask(RingProtocol.GetPlan::new)
-        .thenApply(
-            reply ->
-                reply.result(
-                    outcome -> new PlanReport(((RingProtocol.Planned) outcome).plan()).tree()));
+        .thenApplyAsync(reply -> reply.result(outcome -> new PlanReport(checked(outcome)).tree()));
+  }
+
+  /** The ring keeper has no bucket properties, so this service adds their problems. */
+  private MembershipPlan checked(RingProtocol.Outcome planned) {
+    MembershipPlan plan = ((RingProtocol.Planned) planned).plan();
+    Ring now = dependencies.view().ring().orElseGet(() -> Ring.of(plan.current()));
+    BucketCatalog catalog = dependencies.view().catalog().orElse(BucketCatalog.EMPTY);
+    return plan.with(new BucketRisks(now, plan.target(), BucketQuorums.in(catalog)).problems());
   }
 
   @Override
   public CompletionStage<AdminResult> commit(String plan, boolean force) {
     RingId id = new RingId(plan);
+    if (force) return commit(id, true);
+    return keeper
+        .ask(RingProtocol.GetPlan::new)
+        .thenComposeAsync(
+            reply -> {
+              List<String> reasons =
+                  reply.outcome().map(outcome -> refusals(outcome, id)).orElseGet(List::of);
+              return reasons.isEmpty() ? commit(id, false) : done(new AdminResult.Refused(reasons));
+            });
+  }
+
+  /** Empty unless buckets have a problem with this plan. The keeper states all other reasons. */
+  private List<String> refusals(RingProtocol.Outcome outcome, RingId id) {
+    if (!(outcome instanceof RingProtocol.Planned planned) || !planned.plan().id().equals(id))
+      return List.of();
+    MembershipPlan plan = checked(planned);
+    return plan.problems().equals(planned.plan().problems())
+        ? List.of()
+        : plan.problems().stream().map(PlanProblem::message).toList();
+  }
+
+  private CompletionStage<AdminResult> commit(RingId id, boolean force) {
     return keeper
         .order((deadline, replyTo) -> new RingProtocol.Commit(id, force, deadline, replyTo))
         .thenApply(

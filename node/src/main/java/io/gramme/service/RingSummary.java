@@ -1,17 +1,21 @@
 package io.gramme.service;
 
 import io.gramme.buckets.BucketCatalog;
-import io.gramme.model.Bucket;
-import io.gramme.model.Excerpt;
+import io.gramme.buckets.BucketProperties;
+import io.gramme.buckets.IneffectiveProperty;
+import io.gramme.coordination.NodeConditions;
 import io.gramme.model.NodeId;
+import io.gramme.overview.BucketFacts;
+import io.gramme.overview.BucketFacts.WithoutEffect;
+import io.gramme.overview.FailingRequests;
+import io.gramme.overview.Names;
 import io.gramme.overview.RingHealth;
-import io.gramme.overview.RingHealth.FewerReplicas;
 import io.gramme.ring.ReplicaAvailability;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,8 +30,8 @@ import java.util.stream.Collectors;
  */
 final class RingSummary {
 
-  /** The serving members now, before the last change, and each of both without this node. */
-  private static final int MAX_HEALTHS = 4;
+  /** Those of now, without this node, and of healthy others; and the same before a change. */
+  private static final int MAX_FORECASTS = 6;
 
   private final Ring ring;
   private final BucketCatalog catalog;
@@ -35,7 +39,11 @@ final class RingSummary {
   private final List<String> owners;
   private final List<String> violations;
   private final Set<String> awaited;
-  private final Map<Set<String>, RingHealth> healths = new HashMap<>();
+  private final BucketQuorums quorums;
+  private final int defaultReplicas;
+  private final BucketFacts buckets;
+  private final Map<Set<NodeConditions>, FailingRequests> forecasts = new HashMap<>();
+  private final Map<Set<NodeId>, ReplicaAvailability> availabilities = new HashMap<>();
 
   RingSummary(Ring ring, BucketCatalog catalog) {
     this.ring = ring;
@@ -48,6 +56,27 @@ final class RingSummary {
         ring.awaited(Math.max(version.replicas(), catalog.maxReplicas())).stream()
             .map(NodeId::value)
             .collect(Collectors.toSet());
+    quorums = BucketQuorums.in(catalog);
+    int members = version.members().size();
+    defaultReplicas = Math.min(BucketProperties.DEFAULT_TYPE.replicas(), members);
+    buckets =
+        new BucketFacts(
+            quorums.withReplicas(own -> own < defaultReplicas),
+            quorums.withReplicas(own -> Math.min(own, members) == 1),
+            quorums.failing(ring, Set.of(NodeConditions.healthy(ring.participants()))),
+            withoutEffect(catalog));
+  }
+
+  private static WithoutEffect withoutEffect(BucketCatalog catalog) {
+    int count = 0;
+    List<String> first = new ArrayList<>();
+    for (var each : IneffectiveProperty.in(catalog).entrySet()) {
+      for (IneffectiveProperty property : each.getValue()) {
+        if (count++ < Names.MAX_NAMES)
+          first.add("In " + BucketQuorums.name(each.getKey()) + ", " + property.sentence() + ".");
+      }
+    }
+    return new WithoutEffect(count, first);
   }
 
   /** Whether this is the summary of the same objects. */
@@ -64,44 +93,33 @@ final class RingSummary {
     return RingReport.rounded(ideal.getOrDefault(new NodeId(member), 0.0));
   }
 
-  /**
-   * The availability of the replicas.
-   *
-   * @param serving the members whose replicas are available
-   */
-  synchronized RingHealth health(Set<String> serving) {
-    if (healths.size() >= MAX_HEALTHS && !healths.containsKey(serving)) healths.clear();
-    return healths.computeIfAbsent(Set.copyOf(serving), this::computeHealth);
-  }
-
-  private RingHealth computeHealth(Set<String> serving) {
-    Map<Integer, ReplicaAvailability> byReplicas = new HashMap<>();
-    int replicas = Math.min(ring.version().replicas(), ring.version().members().size());
-    List<FewerReplicas> exceptions = new ArrayList<>();
-    catalog
-        .withFewerReplicas(replicas)
-        .forEach(
-            (scope, own) ->
-                exceptions.add(
-                    new FewerReplicas(
-                        name(scope),
-                        own,
-                        byReplicas
-                            .computeIfAbsent(own, n -> availability(n, serving))
-                            .withoutQuorum())));
-    exceptions.sort(Comparator.comparing(FewerReplicas::name));
+  /** The availability of the replicas, and its effect on requests. */
+  synchronized RingHealth health(MemberViews views) {
+    Set<NodeId> serving = views.ids();
+    if (!availabilities.containsKey(serving)) {
+      availabilities.clear();
+      int replicas = Math.min(ring.version().replicas(), ring.version().members().size());
+      availabilities.put(serving, ReplicaAvailability.of(ring, replicas, serving::contains));
+    }
     return new RingHealth(
-        ring.partitions(), replicas, availability(replicas, serving), exceptions, awaited);
+        defaultReplicas,
+        availabilities.get(serving),
+        failing(views.conditions()),
+        buckets,
+        awaited);
   }
 
-  private ReplicaAvailability availability(int replicas, Set<String> serving) {
-    return ReplicaAvailability.of(ring, replicas, node -> serving.contains(node.value()));
+  /** The requests that fail in any of these views. */
+  synchronized FailingRequests failing(Set<NodeConditions> views) {
+    if (forecasts.size() >= MAX_FORECASTS && !forecasts.containsKey(views)) forecasts.clear();
+    return forecasts.computeIfAbsent(views, each -> quorums.failing(ring, each));
   }
 
-  private static String name(BucketCatalog.Scope scope) {
-    if (scope.isType()) return "bucket type " + scope.type();
-    String name = new Excerpt(scope.bucket().text()).toString();
-    return "bucket " + (scope.type().equals(Bucket.DEFAULT_TYPE) ? "" : scope.type() + "/") + name;
+  /** The requests that fail without one node, if all others are healthy. */
+  FailingRequests failingWithout(NodeId node) {
+    Set<NodeId> others = new HashSet<>(ring.participants());
+    others.remove(node);
+    return failing(Set.of(NodeConditions.healthy(others)));
   }
 
   /** The JSON tree of the ring. */

@@ -1,8 +1,10 @@
 package io.gramme.overview;
 
+import io.gramme.model.RequestFailure;
+import io.gramme.overview.BucketFacts.WithoutEffect;
 import io.gramme.overview.ClusterState.Staged;
+import io.gramme.overview.FailingRequests.Affected;
 import io.gramme.overview.MemberState.Condition;
-import io.gramme.overview.RingHealth.FewerReplicas;
 import io.gramme.ring.ReplicaAvailability;
 import java.util.List;
 import java.util.Map;
@@ -19,19 +21,23 @@ final class Clusters {
 
   private Clusters() {}
 
-  static RingHealth ring(
-      int lowest, int incomplete, int withoutQuorum, FewerReplicas... exceptions) {
+  /** Partitions without a quorum fail the reads and writes of the default buckets. */
+  static RingHealth ring(int lowest, int incomplete, int withoutQuorum) {
+    Map<RequestFailure, Integer> failures =
+        Map.of(RequestFailure.READS, withoutQuorum, RequestFailure.WRITES, withoutQuorum);
+    Affected all = new Affected(FailingRequests.DEFAULT_BUCKETS, failures);
     return new RingHealth(
-        64,
         3,
         new ReplicaAvailability(lowest, incomplete, withoutQuorum),
-        List.of(exceptions),
+        withoutQuorum == 0 ? FailingRequests.NONE : new FailingRequests(64, List.of(all), true),
+        new BucketFacts(
+            List.of(), List.of(), FailingRequests.NONE, new WithoutEffect(0, List.of())),
         Set.of());
   }
 
   /** A ring whose transfers need these members. */
   static RingHealth awaiting(RingHealth ring, String... members) {
-    return new RingHealth(64, 3, ring.availability(), ring.exceptions(), Set.of(members));
+    return new RingHealth(3, ring.availability(), ring.failing(), ring.buckets(), Set.of(members));
   }
 
   /** A member whose leave is committed. */

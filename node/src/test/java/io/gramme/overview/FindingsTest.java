@@ -7,13 +7,11 @@ import static io.gramme.overview.Clusters.WHOLE;
 import static io.gramme.overview.Clusters.cluster;
 import static io.gramme.overview.Clusters.member;
 import static io.gramme.overview.Clusters.move;
-import static io.gramme.overview.Clusters.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.overview.ClusterState.Staged;
 import io.gramme.overview.MemberState.Condition;
 import io.gramme.overview.Problem.Severity;
-import io.gramme.overview.RingHealth.FewerReplicas;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +68,7 @@ class FindingsTest {
         "member_unreachable",
         "cat is unreachable.",
         "Clients are not affected: the other replicas have a quorum for every key."
+            + " If cat still runs, its own clients can fail."
             + " 1,579 hints are waiting: cat receives these writes when it is back.",
         "If it is lost for good, use the command replace or force-remove. Otherwise start the node"
             + " on cat.example:",
@@ -85,26 +84,8 @@ class FindingsTest {
             .problems();
     assertThat(problems).extracting(Problem::severity).containsOnly(Severity.CRITICAL);
     assertThat(problems.get(0).effect())
-        .isEqualTo("All 64 partitions have no quorum. Reads and writes of their keys fail.");
-  }
-
-  @Test
-  void fallbacksAcceptWritesWithoutQuorum() {
-    assertThat(only(cluster(ring(1, 30, 12), ANN, BOB, CAT_DOWN)).effect())
-        .isEqualTo(
-            "12 of 64 partitions have no quorum. Reads of their keys can fail. Other members accept"
-                + " the writes.");
-  }
-
-  @Test
-  void unreachableMemberIsCriticalForBucketsWithOneReplica() {
-    FewerReplicas lost = new FewerReplicas("bucket cache", 1, 21);
-    Problem problem = only(cluster(ring(2, 64, 0, lost), ANN, BOB, CAT_DOWN));
-    assertThat(problem.severity()).isEqualTo(Severity.CRITICAL);
-    assertThat(problem.effect())
-        .isEqualTo(
-            "Requests for some keys fail in bucket cache (n_val 1). The other replicas have a"
-                + " quorum for all other keys.");
+        .startsWith(
+            "Reads fail for all keys in all buckets. Writes fail for all keys in all buckets.");
   }
 
   @Test
@@ -202,7 +183,7 @@ class FindingsTest {
         Severity.WARNING,
         "partitions_unverified",
         "2 partitions of cat are unverified.",
-        "After a loss of data, not all replicas were compared. Reads of missing keys can fail.",
+        "Data may be missing, and not all replicas were compared. Its \"not found\" does not count until then.",
         "The members compare them when all are up. Find unreachable members, and start them:",
         "scripts/gramme members");
   }
@@ -217,13 +198,38 @@ class FindingsTest {
   @Test
   void describesDamagedData() {
     expect(
-        reported("damage_millis", NOW - 60_000),
+        only(
+            cluster(
+                WHOLE,
+                ANN,
+                BOB,
+                member(
+                    "cat",
+                    Map.of("damage_millis", NOW - 60_000, "unverified", Map.of("partitions", 1))))),
         Severity.WARNING,
         "data_damaged",
         "cat found damaged data on its disk.",
-        "The other replicas restore the data automatically. Keys with one replica may be lost.",
+        "The other replicas restore the data automatically.",
         "Check the disk on cat.example. If it is faulty, replace the node. Show the repair:",
         "scripts/gramme anti-entropy");
+  }
+
+  @Test
+  void repairedDamageIsOnlyInformation() {
+    Problem problem = reported("damage_millis", NOW - 60_000);
+    assertThat(problem.severity()).isEqualTo(Severity.INFO);
+    assertThat(problem.text()).isEqualTo("cat found damaged data on its disk, and repaired it.");
+    assertThat(reported("damage_millis", NOW - 1_000).severity()).isEqualTo(Severity.WARNING);
+  }
+
+  @Test
+  void doesNotAdviseNewRingWhileNodeReadsItsOwn() {
+    MemberState starting = member("ann", Condition.NOT_READY, 0, Map.of("reading_ring", true));
+    ClusterState alone =
+        new ClusterState(
+            NOW, List.of(starting), Optional.empty(), List.of(), Staged.NONE, CommandLine.DEFAULT);
+    assertThat(only(alone).command()).endsWith(" status");
+    assertThat(new Headline(alone)).hasToString("This node is starting.");
   }
 
   @Test
@@ -246,7 +252,7 @@ class FindingsTest {
         Severity.WARNING,
         "backup_failed",
         "The last backup of cat failed.",
-        "Clients are not affected. Reason: No space left on device",
+        "This does not affect clients. Reason: No space left on device",
         "Correct the cause, and back up the member again:",
         "scripts/gramme --node cat.example:8098 backup");
   }
@@ -258,7 +264,7 @@ class FindingsTest {
         Severity.WARNING,
         "backup_old",
         "cat has no backup of the last 7 days.",
-        "Clients are not affected. A restore would lack all writes since the last backup.",
+        "This does not affect clients. A restore would lack all writes since the last backup.",
         "Back up the member:",
         "scripts/gramme --node cat.example:8098 backup");
   }
@@ -284,7 +290,7 @@ class FindingsTest {
         Severity.WARNING,
         "transfers_failing",
         "2 transfers to bob fail.",
-        "Clients are not affected: the previous replicas still serve these partitions. bob retries"
+        "This does not affect clients: the previous replicas still serve these partitions. bob retries"
             + " automatically. Last error: no answer from ann",
         "If the source is unreachable, start it. Show all members:",
         "scripts/gramme members");
@@ -297,7 +303,7 @@ class FindingsTest {
         Severity.INFO,
         "transfers_paused",
         "Transfers are paused.",
-        "Clients are not affected: the previous replicas still serve all partitions.",
+        "This does not affect clients: the previous replicas still serve all partitions.",
         "Resume the transfers:",
         "scripts/gramme resume");
   }
@@ -309,7 +315,7 @@ class FindingsTest {
         Severity.INFO,
         "changes_staged",
         "1 change of the ring is staged and not committed.",
-        "Clients are not affected. After a commit: dan joins.",
+        "This does not affect clients. After a commit: dan joins.",
         "The command clear discards the changes. Show the plan, which contains the command for the"
             + " commit:",
         "scripts/gramme plan");
@@ -322,7 +328,7 @@ class FindingsTest {
         Severity.INFO,
         "versions_differ",
         "The members run different versions: 0.1.0 and 0.2.0.",
-        "Clients are not affected. This is normal during an upgrade.",
+        "This does not affect clients. This is normal during an upgrade.",
         "Upgrade the remaining members. Show the version of each:",
         "scripts/gramme members");
   }

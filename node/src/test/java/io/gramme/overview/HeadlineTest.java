@@ -6,12 +6,10 @@ import static io.gramme.overview.Clusters.WHOLE;
 import static io.gramme.overview.Clusters.cluster;
 import static io.gramme.overview.Clusters.member;
 import static io.gramme.overview.Clusters.move;
-import static io.gramme.overview.Clusters.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.overview.ClusterState.Staged;
 import io.gramme.overview.MemberState.Condition;
-import io.gramme.overview.RingHealth.FewerReplicas;
 import io.gramme.ring.ReplicaAvailability;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +22,6 @@ class HeadlineTest {
   private static final MemberState BOB = member("bob", Condition.UP);
   private static final MemberState CAT = member("cat", Condition.UP);
   private static final MemberState CAT_DOWN = member("cat", Condition.UNREACHABLE);
-  private static final FewerReplicas CACHE = new FewerReplicas("bucket cache", 1, 0);
-  private static final FewerReplicas LOST = new FewerReplicas("bucket cache", 1, 21);
 
   private static void expect(String headline, ClusterState cluster) {
     assertThat(new Headline(cluster)).hasToString(headline);
@@ -38,7 +34,9 @@ class HeadlineTest {
 
   @Test
   void namesTheReplicasOfOnlyMember() {
-    RingHealth alone = new RingHealth(64, 1, new ReplicaAvailability(1, 0, 0), List.of(), Set.of());
+    RingHealth alone =
+        new RingHealth(
+            1, new ReplicaAvailability(1, 0, 0), FailingRequests.NONE, WHOLE.buckets(), Set.of());
     expect("The only member is up. Every key has 1 replica.", cluster(alone, ANN));
   }
 
@@ -54,27 +52,6 @@ class HeadlineTest {
     expect(
         "1 of 3 members is up. Requests for some keys fail.",
         cluster(TWO_DOWN, ANN, member("bob", Condition.NOT_READY), CAT_DOWN));
-  }
-
-  @Test
-  void excludesBucketsWithFewerReplicas() {
-    expect(
-        "All 3 members are up. Every key has 3 replicas, except in bucket cache (n_val 1).",
-        cluster(ring(3, 0, 0, CACHE), ANN, BOB, CAT));
-  }
-
-  @Test
-  void namesBucketsWhoseOnlyReplicaIsUnreachable() {
-    expect(
-        "2 of 3 members are up. Requests for some keys fail in bucket cache (n_val 1).",
-        cluster(ring(2, 64, 0, LOST), ANN, BOB, CAT_DOWN));
-  }
-
-  @Test
-  void namesAtMostThreeBuckets() {
-    FewerReplicas[] many = {CACHE, CACHE, CACHE, CACHE, CACHE};
-    assertThat(new Headline(cluster(ring(3, 0, 0, many), ANN, BOB, CAT)).toString())
-        .endsWith("bucket cache (n_val 1) and 2 others.");
   }
 
   @Test

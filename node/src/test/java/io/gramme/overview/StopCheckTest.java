@@ -5,13 +5,10 @@ import static io.gramme.overview.Clusters.TWO_DOWN;
 import static io.gramme.overview.Clusters.WHOLE;
 import static io.gramme.overview.Clusters.cluster;
 import static io.gramme.overview.Clusters.member;
-import static io.gramme.overview.Clusters.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.overview.MemberState.Condition;
-import io.gramme.overview.RingHealth.FewerReplicas;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class StopCheckTest {
@@ -20,7 +17,7 @@ class StopCheckTest {
   private static final MemberState BOB = member("bob", Condition.UP);
 
   private static StopCheck check(ClusterState cluster, RingHealth without) {
-    return new StopCheck(cluster, "ann", true, Optional.of(without));
+    return new StopCheck(cluster, "ann", true, without.failing(), FailingRequests.NONE);
   }
 
   @Test
@@ -33,12 +30,16 @@ class StopCheckTest {
   @Test
   void memberMustRunForQuorum() {
     assertThat(check(cluster(ONE_DOWN, ANN, BOB), TWO_DOWN).reasons())
-        .containsExactly("Without ann, 64 partitions would have no quorum.");
+        .containsExactly(
+            "Without ann, reads fail for all keys in all buckets.",
+            "Without ann, writes fail for all keys in all buckets.");
   }
 
   @Test
   void waitsForTransfers() {
-    StopCheck moving = new StopCheck(cluster(WHOLE, ANN, BOB), "ann", false, Optional.of(ONE_DOWN));
+    StopCheck moving =
+        new StopCheck(
+            cluster(WHOLE, ANN, BOB), "ann", false, FailingRequests.NONE, FailingRequests.NONE);
     assertThat(moving.reasons()).containsExactly("Transfers are in progress.");
   }
 
@@ -66,14 +67,5 @@ class StopCheckTest {
             "bob", "bob:1", 100, Condition.UP, 0, "0.1.0", 0, Report.NONE, Installation.DEFAULT);
     assertThat(check(cluster(WHOLE, ANN, late), ONE_DOWN).reasons())
         .containsExactly("bob has not reported its state in time. Repeat this check.");
-  }
-
-  @Test
-  void bucketsWithOneReplicaCauseOnlyWarning() {
-    FewerReplicas cache = new FewerReplicas("bucket cache", 1, 21);
-    StopCheck check = check(cluster(WHOLE, ANN, BOB), ring(2, 64, 0, cache));
-    assertThat(check.reasons()).isEmpty();
-    assertThat(check.warnings())
-        .containsExactly("Requests for some keys fail during the stop in bucket cache (n_val 1).");
   }
 }

@@ -3,9 +3,6 @@ package io.gramme.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.buckets.BucketCatalog;
-import io.gramme.buckets.BucketCatalog.Scope;
-import io.gramme.causality.HybridTime;
-import io.gramme.model.Bucket;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.overview.CommandLine;
@@ -34,8 +31,6 @@ class OverviewDocumentTest {
               3));
   private static final Report READY = new Report(Map.of("ready", true));
 
-  private BucketCatalog catalog = BucketCatalog.EMPTY;
-
   private static MemberReply reply(String id, boolean isReachable, Optional<Report> report) {
     Map<String, Object> known =
         Map.of("id", id, "http", id + ":8098", "capacity", 100, "reachable", isReachable);
@@ -54,7 +49,7 @@ class OverviewDocumentTest {
         new OverviewDocument(
                 ANN,
                 60_000,
-                Optional.of(new RingSummary(RING, catalog)),
+                Optional.of(new RingSummary(RING, BucketCatalog.EMPTY)),
                 List.of(members),
                 StagedChanges.none(RingId.NONE),
                 CommandLine.DEFAULT)
@@ -149,19 +144,6 @@ class OverviewDocumentTest {
 
   private static Map<String, Object> history(List<Double> reads, List<Integer> latencies) {
     return Map.of("history", Map.of("reads_per_second", reads, "read_p99_micros", latencies));
-  }
-
-  @Test
-  void namesBucketsWithOneReplica() {
-    Scope cache = Scope.of(Bucket.of("cache"));
-    catalog =
-        catalog.with(
-            cache, catalog.changed(cache, Map.of("n_val", 1), HybridTime.ofMillis(1), "ann"));
-    Report document =
-        document(up("ann", Map.of()), up("bob", Map.of()), reply("cat", false, Optional.empty()));
-    assertThat(document.text("headline"))
-        .isEqualTo("2 of 3 members are up. Requests for some keys fail in bucket cache (n_val 1).");
-    assertThat(document.parts("problems").get(0).text("severity")).isEqualTo("critical");
   }
 
   @Test

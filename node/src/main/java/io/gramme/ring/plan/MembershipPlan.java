@@ -80,7 +80,7 @@ public record MembershipPlan(
             : version;
     Set<NodeId> lost = new TreeSet<>(target.removed());
     lost.addAll(builder.newMembership().removed());
-    DataMovement movement = DataMovement.of(hasTarget ? target : withoutMoves(version), inputs);
+    DataMovement movement = DataMovement.of(hasTarget ? target : version.withoutMoves(), inputs);
     if (hasTarget) problems.addAll(new PlanChecks(now, target, lost, movement, inputs).all());
     return new MembershipPlan(
         id(version, target),
@@ -141,17 +141,6 @@ public record MembershipPlan(
     return inUse.size();
   }
 
-  private static RingVersion withoutMoves(RingVersion version) {
-    return new RingVersion(
-        version.epoch(),
-        version.parent(),
-        version.author(),
-        version.time(),
-        version.replicas(),
-        version.members(),
-        version.owners());
-  }
-
   private static RingId id(RingVersion current, RingVersion target) {
     ByteWriter out = ByteWriter.growing(1024);
     out.writeRaw(current.id().bytes());
@@ -179,6 +168,14 @@ public record MembershipPlan(
                     movement.in(node),
                     movement.out(node)))
         .toList();
+  }
+
+  /** This plan with further problems. */
+  public MembershipPlan with(List<PlanProblem> more) {
+    List<PlanProblem> all = new ArrayList<>(problems);
+    all.addAll(more);
+    return new MembershipPlan(
+        id, current, target, staged, moves, balances, etaSeconds, violations, all, warnings);
   }
 
   /** The risks of a forced commit, and the reasons why some problems cannot be forced. */

@@ -35,6 +35,8 @@ public record PlanProblem(Kind kind, String message, String risk) {
     LAST_COPIES(true),
     /** The target breaks a placement rule that another assignment could keep. */
     PLACEMENT(true),
+    /** The remaining members would be too few for the quorums of a bucket. */
+    QUORUM(true),
     /** A node would receive more data than its disk can store. */
     DISK(true);
 

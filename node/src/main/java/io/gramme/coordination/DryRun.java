@@ -1,0 +1,97 @@
+package io.gramme.coordination;
+
+import io.gramme.causality.Dot;
+import io.gramme.causality.HybridTime;
+import io.gramme.causality.Siblings;
+import io.gramme.causality.Version;
+import io.gramme.causality.VersionVector;
+import io.gramme.machine.Step;
+import io.gramme.model.NodeId;
+import io.gramme.model.Tombstone;
+import io.gramme.vnode.RecordRules;
+import io.gramme.vnode.VnodeProtocol.Reason;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Runs the round of a request without messages. Each node responds at once, as its condition
+ * demands, and no fallback has a hint.
+ */
+record DryRun(NodeConditions conditions) {
+
+  private static final Siblings VERSION =
+      Siblings.of(
+          new Version(new Dot(1, 1), HybridTime.ZERO, VersionVector.EMPTY, new Tombstone()));
+
+  /** Rounds need the limits only for the text of a refusal. */
+  private static final RecordRules LIMITS = new RecordRules(1, 1, 1);
+
+  /**
+   * Whether a read returns a value or "not found".
+   *
+   * @param storesKey whether a primary stores the key
+   */
+  boolean succeeds(ReadPlan plan, Predicate<NodeId> storesKey) {
+    Step<ReadRound, ReadEffect> step =
+        ReadRound.begin(plan.within(conditions.reachable()), conditions.reachable());
+    Deque<ReadEffect> effects = new ArrayDeque<>(step.effects());
+    while (!effects.isEmpty()) {
+      ReadEffect effect = effects.remove();
+      if (effect instanceof ReadEffect.Reply reply)
+        return !(reply.outcome() instanceof ReadOutcome.Refused);
+      if (effect instanceof ReadEffect.Ask ask) {
+        NodeId node = ask.primary();
+        Siblings found = storesKey.test(node) ? VERSION : Siblings.NONE;
+        step = step.next().onAnswer(node, found, conditions.isVerified(node, plan.partition()));
+      } else if (effect instanceof ReadEffect.AskFallback ask) {
+        step = step.next().onAnswer(ask.fallback(), Siblings.NONE, false);
+      } else {
+        continue;
+      }
+      effects.addAll(step.effects());
+    }
+    return false;
+  }
+
+  /** Whether a write is acknowledged. */
+  boolean succeeds(WritePlan all) {
+    WritePlan plan = all.within(conditions.reachable());
+    return coordinator(plan).filter(node -> succeeds(plan, node)).isPresent();
+  }
+
+  /** A candidate that rejects the write passes it to the next one. */
+  private Optional<NodeId> coordinator(WritePlan plan) {
+    return CoordinatorChoice.candidates(plan, plan.primaries().get(0), "", conditions.reachable())
+        .stream()
+        .filter(conditions::acceptsWrites)
+        .findFirst();
+  }
+
+  private boolean succeeds(WritePlan plan, NodeId coordinator) {
+    Step<WriteRound, WriteEffect> step =
+        WriteRound.begin(plan, coordinator, LIMITS, List.of(coordinator))
+            .next()
+            .onVersionCreated(VERSION, Reach.of(conditions.reachable()));
+    Deque<WriteEffect> effects = new ArrayDeque<>(step.effects());
+    while (!effects.isEmpty()) {
+      WriteEffect effect = effects.remove();
+      if (effect instanceof WriteEffect.Reply reply)
+        return reply.outcome() instanceof WriteOutcome.Written;
+      if (effect instanceof WriteEffect.Replicate sent) step = respond(step.next(), sent.to());
+      else if (effect instanceof WriteEffect.SendHint sent)
+        step = respond(step.next(), sent.fallback());
+      else continue;
+      effects.addAll(step.effects());
+    }
+    return false;
+  }
+
+  private Step<WriteRound, WriteEffect> respond(WriteRound round, NodeId node) {
+    return conditions.acceptsWrites(node)
+        ? round.onStored(node)
+        : round.onRefused(node, Reason.DISK_FULL);
+  }
+}

@@ -1,0 +1,35 @@
+package io.gramme.coordination;
+
+import io.gramme.model.NodeId;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The conditions of the nodes that decide whether a request succeeds.
+ *
+ * @param reachable the nodes that respond
+ * @param rejectingWrites the nodes that respond, but store neither writes nor hints
+ * @param unverified for some nodes, the partitions whose "not found" does not count
+ */
+public record NodeConditions(
+    Set<NodeId> reachable, Set<NodeId> rejectingWrites, Map<NodeId, Set<Integer>> unverified) {
+
+  public NodeConditions {
+    reachable = Set.copyOf(reachable);
+    rejectingWrites = Set.copyOf(rejectingWrites);
+    unverified = Map.copyOf(unverified);
+  }
+
+  /** These nodes have no fault, and all others are down. */
+  public static NodeConditions healthy(Set<NodeId> reachable) {
+    return new NodeConditions(reachable, Set.of(), Map.of());
+  }
+
+  boolean acceptsWrites(NodeId node) {
+    return reachable.contains(node) && !rejectingWrites.contains(node);
+  }
+
+  boolean isVerified(NodeId node, int partition) {
+    return !unverified.getOrDefault(node, Set.of()).contains(partition);
+  }
+}

@@ -1,0 +1,20 @@
+package io.gramme.model;
+
+/** The kinds of requests that fail without enough replicas. Of the reads, the worst come first. */
+public enum RequestFailure {
+  /** Reads fail, although every available replica stores the key. */
+  READS,
+  /** Reads fail if the unverified replicas lack the key. */
+  READS_OF_LOST_KEYS,
+  /** Reads of keys that do not exist fail, instead of returning "not found". */
+  READS_OF_MISSING_KEYS,
+  /** Writes fail. */
+  WRITES,
+  /** Listings lack keys, and state it. */
+  LISTINGS;
+
+  /** Whether the requests are reads. */
+  public boolean isOfReads() {
+    return this != WRITES && this != LISTINGS;
+  }
+}
