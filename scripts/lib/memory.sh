@@ -56,7 +56,7 @@ lower_memory() {
 # memory_settings CONFIG_FILE OPTION...
 memory_settings() {
   local names='memory|cache-bytes|write-buffer-bytes' option
-  LC_ALL=C grep -asE "^[[:space:]]*([^#[:space:]].*)?($names|include)" "$1" || true
+  text_of "$1" 2>/dev/null | LC_ALL=C grep -aE "^([^#].*)?($names|include)" || true
   shift
   # Without quotes, because the variables can contain several options.
   # shellcheck disable=SC2086

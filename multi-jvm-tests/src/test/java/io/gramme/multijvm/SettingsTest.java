@@ -101,6 +101,7 @@ final class SettingsTest {
         "-Dgramme.storage.engine=foo | gramme.storage.engine = foo (option -D) is not one of auto,",
         "-Dgramme.artery.host=1::2::3 | gramme.artery.host: '1::2::3' is not a host name",
         "-Dgramme.log.level=LOUD | gramme.log.level = LOUD (option -D) is not one of all, trace,",
+        "-Dgramme.backup.dir=~/backups | only a shell replaces ~",
         "-Dgramme.log.to=nowhere | gramme.log.to = nowhere is not an appender of",
         "-Dpekko.remote.artery.advanced.maximum-frame-size=2MiB | gramme.limits.object-bytes",
         "-Dpekko.cluster.gossip-interval=soon | pekko.cluster.gossip-interval = soon (option -D)",
@@ -137,7 +138,7 @@ final class SettingsTest {
     write(0, "127.0.0.1", "", "\n", UTF_16);
     isRefused(start(0, ""), "jvm.options is saved as UTF-16; save it as UTF-8");
     Files.delete(folder(0).resolve("jvm.options"));
-    isRefused(start(0, ""), "application.conf is saved as UTF-16; save it as UTF-8");
+    isRefused(start(0, ""), "logback.xml is saved as UTF-16; save it as UTF-8");
   }
 
   @Test
@@ -158,7 +159,11 @@ final class SettingsTest {
   @Test
   void startsWithFilesOfWindowsEditor() throws Exception {
     write(0, "127.0.0.1", "", "\r\n", UTF_8);
-    assertThat(start(0, "--alone")).matches(it -> it.exitCode() == 0);
+    Path settings = folder(0).resolve("application.conf");
+    Files.writeString(settings, Files.readString(settings).substring(1), UTF_16);
+    assertThat(start(0, "--alone -Dgramme.memory=900MiB")).matches(it -> it.exitCode() == 0);
+    assertThat(type("scripts/gramme doctor --run " + folder(0)).text())
+        .containsPattern("memory: .*900 MiB \\(gramme.memory\\)");
     assertThat(type("scripts/gramme status --run " + folder(0)))
         .matches(it -> it.exitCode() == 0)
         .extracting(Outcome::text)
