@@ -17,9 +17,25 @@
       <directory>${project.basedir}/../scripts</directory>
       <outputDirectory>scripts</outputDirectory>
       <excludes>
-        <!-- These two build from sources. -->
-        <exclude>dev-cluster</exclude>
+        <!-- These need the source tree, or its development cluster. -->
+        <exclude>bench</exclude>
+        <exclude>compare</exclude>
         <exclude>demo</exclude>
+        <exclude>dev-cluster</exclude>
+        <exclude>measure-listing</exclude>
+        <exclude>measure-transfer</exclude>
+        <exclude>simulate</exclude>
+        <exclude>soak</exclude>
+        <exclude>ycsb</exclude>
+        <exclude>lib/build-released</exclude>
+        <exclude>lib/cassandra.sh</exclude>
+        <exclude>lib/couchdb.sh</exclude>
+        <exclude>lib/engines.sh</exclude>
+        <exclude>lib/goals.sh</exclude>
+        <exclude>lib/load.sh</exclude>
+        <exclude>lib/secure.sh</exclude>
+        <exclude>lib/tests.sh</exclude>
+        <exclude>lib/ycsb.sh</exclude>
       </excludes>
       <fileMode>0755</fileMode>
     </fileSet>
@@ -39,8 +55,15 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>LICENSE</include>
-        <include>README.md</include>
+        <include>SECURITY.md</include>
+        <!-- Pages in docs/ link to these two. -->
+        <include>CONTRIBUTING.md</include>
+        <include>bench/scenarios.conf</include>
       </includes>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../packaging/distribution</directory>
+      <outputDirectory>.</outputDirectory>
     </fileSet>
   </fileSets>
 </component>
