@@ -11,7 +11,7 @@ x-node: &node
   stop_grace_period: 90s
   # Some tools ignore the check of the image.
   healthcheck:
-    test: [CMD, curl, -fs, -o, /dev/null, "http://127.0.0.1:8098/health/live"]
+    test: [CMD, gramme-health]
     interval: 5s
     start_period: 60s
 
