@@ -99,7 +99,10 @@ public final class NodeAdmin implements Admin {
         reasons.add("no other member has confirmed the users and bucket properties of this node");
       if (!view.isSettled()) reasons.add("the node is looking for the other members of the ring");
     }
-    return new Readiness(reasons, warnings());
+    List<String> warnings = warnings();
+    // A certificate that the peers reject can be the cause of the other reasons.
+    view.tls().flatMap(NodeTls::fault).ifPresent(reasons.isEmpty() ? warnings::add : reasons::add);
+    return new Readiness(reasons, warnings);
   }
 
   @Override
@@ -110,7 +113,6 @@ public final class NodeAdmin implements Admin {
   /** The reasons why the node cannot serve all requests, although it accepts them. */
   private List<String> warnings() {
     List<String> warnings = new ArrayList<>();
-    view.tls().flatMap(NodeTls::fault).ifPresent(warnings::add);
     directory.writes().fault().map(NodeAdmin::warning).ifPresent(warnings::add);
     reach().flatMap(reach -> reach.warning(descriptor.http())).ifPresent(warnings::add);
     return warnings;
