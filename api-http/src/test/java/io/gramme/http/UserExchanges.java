@@ -40,6 +40,12 @@ final class UserExchanges {
             "/admin/users",
             "{\"name\":\"shop\",\"from\":[\"10.1.2.3/16\"],\"password\":\"a b\"}",
             "add, shop, [10.1.0.0/16], false, true"),
+        with(
+            "POST /admin/users HTTP/1.1\n" + JSON + "\n\n{\"name\":\"shop\",\"form\":[\"::1\"]}",
+            200,
+            PART + "add, shop, []",
+            "X-Gramme-Warning: form has no effect; this request has the fields change_id, from,"
+                + " name, password, secret"),
         echo("/admin/users/remove", "{\"name\":\"shop\"}", "remove, shop"),
         echo(
             "/admin/users",

@@ -5,6 +5,7 @@ import io.gramme.access.GrantScope;
 import io.gramme.access.Level;
 import io.gramme.access.Permission;
 import io.gramme.access.Secret;
+import io.gramme.http.exchange.Warnings;
 import io.gramme.model.Endpoint;
 import io.gramme.model.Excerpt;
 import io.gramme.model.Network;
@@ -19,15 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
  * The JSON object of an operator's request. Each method throws {@link IllegalArgumentException} for
- * an invalid field, with an error text for the operator.
- *
- * @param fields the fields by name; unknown ones have no effect
+ * an invalid field, with an error text for the operator. It remembers which fields were asked for,
+ * because the others have no effect.
  */
-record Document(Map<String, Object> fields) {
+final class Document {
 
   private static final int MAX_MEMBERS = 1_000;
   private static final int MAX_CHARACTERS = 300;
@@ -36,10 +37,42 @@ record Document(Map<String, Object> fields) {
       Arrays.stream(Permission.values()).map(Permission::text).collect(Collectors.joining(", "));
   private static final String KINDS = "join, leave, replace, force-remove, capacity or zone";
 
+  private final Map<String, Object> fields;
+  private final Set<String> asked = new TreeSet<>();
+
+  Document(Map<String, Object> fields) {
+    this.fields = fields;
+  }
+
+  /** All fields, for a caller that reads them itself. */
+  Map<String, Object> fields() {
+    asked.addAll(fields.keySet());
+    return fields;
+  }
+
+  boolean has(String name) {
+    asked.add(name);
+    return fields.containsKey(name);
+  }
+
+  private Object value(String name) {
+    asked.add(name);
+    return fields.get(name);
+  }
+
+  /** A warning for each field that nothing has asked for so far. */
+  Warnings unusedFields() {
+    String known = asked.isEmpty() ? "no fields" : "the fields " + String.join(", ", asked);
+    return new Warnings(
+        fields.keySet().stream()
+            .filter(name -> !asked.contains(name))
+            .map(name -> new Excerpt(name) + " has no effect; this request has " + known)
+            .toList());
+  }
+
   /** A text that is not empty. It is short and printable, because logs and errors contain it. */
   String text(String name) {
-    if (fields.get(name) instanceof String text && !text.isBlank())
-      return printable(name, text.strip());
+    if (value(name) instanceof String text && !text.isBlank()) return printable(name, text.strip());
     throw new IllegalArgumentException("\"" + name + "\" is required, and must be a text");
   }
 
@@ -52,7 +85,7 @@ record Document(Map<String, Object> fields) {
 
   /** A truth value; false by default. */
   boolean flag(String name) {
-    Object value = fields.getOrDefault(name, false);
+    Object value = has(name) ? value(name) : false;
     if (value instanceof Boolean flag) return flag;
     throw new IllegalArgumentException("\"" + name + "\" must be true or false");
   }
@@ -69,7 +102,7 @@ record Document(Map<String, Object> fields) {
 
   /** One or more addresses of nodes, without duplicates. */
   List<Endpoint> endpoints(String name) {
-    if (!(fields.get(name) instanceof List<?> list) || list.isEmpty())
+    if (!(value(name) instanceof List<?> list) || list.isEmpty())
       throw new IllegalArgumentException(
           "\"" + name + "\" is required, and must be a list of host:port");
     if (list.size() > MAX_MEMBERS)
@@ -123,16 +156,15 @@ record Document(Map<String, Object> fields) {
 
   /** A secret that the client has created; empty if the field is missing. */
   Optional<String> secret() {
-    if (!fields.containsKey("secret")) return Optional.empty();
-    if (fields.get("secret") instanceof String text && Secret.isValid(text))
-      return Optional.of(text);
+    if (!has("secret")) return Optional.empty();
+    if (value("secret") instanceof String text && Secret.isValid(text)) return Optional.of(text);
     throw new IllegalArgumentException(
         "\"secret\" must be 32 random bytes in the URL form of Base64, without padding");
   }
 
   /** The id that all copies of a change have; {@link ChangeId#NONE} if the field is missing. */
   ChangeId changeId() {
-    if (!fields.containsKey(ChangeId.FIELD)) return ChangeId.NONE;
+    if (!has(ChangeId.FIELD)) return ChangeId.NONE;
     return ChangeId.parse(text(ChangeId.FIELD))
         .orElseThrow(
             () ->
@@ -142,8 +174,8 @@ record Document(Map<String, Object> fields) {
 
   /** A new password; empty if the field is missing. */
   private Optional<String> password(String name) {
-    if (!fields.containsKey(name)) return Optional.empty();
-    if (fields.get(name) instanceof String text
+    if (!has(name)) return Optional.empty();
+    if (value(name) instanceof String text
         && !text.isEmpty()
         && text.length() <= MAX_CHARACTERS
         && PrintableText.of(text).equals(text)) return Optional.of(text);
@@ -166,7 +198,7 @@ record Document(Map<String, Object> fields) {
 
   /** The scope of a grant. */
   GrantScope scope(String name) {
-    if (fields.get(name) instanceof String text) {
+    if (value(name) instanceof String text) {
       Optional<GrantScope> scope = GrantScope.parse(text);
       if (scope.isPresent()) return scope.get();
     }
@@ -178,7 +210,7 @@ record Document(Map<String, Object> fields) {
   }
 
   private List<String> texts(String name, boolean isRequired) {
-    Object value = fields.getOrDefault(name, List.of());
+    Object value = has(name) ? value(name) : List.of();
     if (!(value instanceof List<?> list) || isRequired && list.isEmpty())
       throw new IllegalArgumentException("\"" + name + "\" must be a list of texts");
     if (list.size() > MAX_MEMBERS)
@@ -203,7 +235,7 @@ record Document(Map<String, Object> fields) {
   }
 
   private int capacity() {
-    if (fields.get("capacity") instanceof Integer percent
+    if (value("capacity") instanceof Integer percent
         && percent >= 1
         && percent <= MembershipRequest.MAX_CAPACITY) return percent;
     throw new IllegalArgumentException(
@@ -213,7 +245,7 @@ record Document(Map<String, Object> fields) {
   }
 
   private String zone() {
-    if (fields.get("zone") instanceof String zone && MembershipRequest.isZone(zone)) return zone;
+    if (value("zone") instanceof String zone && MembershipRequest.isZone(zone)) return zone;
     throw new IllegalArgumentException(
         "\"zone\" is required, and has up to 64 letters, digits, '-', '_' and '.'");
   }

@@ -5,6 +5,7 @@ import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Warnings;
 import io.gramme.model.JournalError;
 import io.gramme.service.AdminResult;
 import java.util.Map;
@@ -26,7 +27,11 @@ record OperatorRequests(Limits limits) {
   private static final String POST = "POST";
   private static final String NOT_AN_OBJECT = "the body must be a JSON object\n";
 
-  /** Requires JSON, which HTML forms of other sites cannot send. */
+  /**
+   * Requires JSON, which HTML forms of other sites cannot send.
+   *
+   * @param action reads its fields before it returns; the response warns of all others
+   */
   DeferredResponse posted(
       Request request, Function<Document, CompletionStage<AdminResult>> action) {
     if (!request.method().equals(POST))
@@ -40,7 +45,10 @@ record OperatorRequests(Limits limits) {
     try {
       Optional<Map<String, Object>> fields = Json.parseStrictly(request.body());
       if (fields.isEmpty()) return DeferredResponse.now(Response.text(400, NOT_AN_OBJECT));
-      return answered(action.apply(new Document(fields.get())));
+      Document document = new Document(fields.get());
+      CompletionStage<AdminResult> stage = action.apply(document);
+      Warnings warnings = document.unusedFields();
+      return DeferredResponse.later(stage, result -> warnings.addedTo(shown(result)));
     } catch (IllegalArgumentException invalid) {
       return DeferredResponse.now(Response.text(400, invalid.getMessage() + "\n"));
     }

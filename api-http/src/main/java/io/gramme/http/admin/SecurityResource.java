@@ -56,7 +56,7 @@ public final class SecurityResource {
   }
 
   private CompletionStage<AdminResult> change(Document document) {
-    List<String> kinds = KINDS.stream().filter(document.fields()::containsKey).toList();
+    List<String> kinds = KINDS.stream().filter(document::has).toList();
     if (kinds.size() != 1)
       throw new IllegalArgumentException(
           "one of \"nodes\", \"clients\" and \"access\" is required");

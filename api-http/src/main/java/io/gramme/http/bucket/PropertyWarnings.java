@@ -3,11 +3,11 @@ package io.gramme.http.bucket;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.buckets.IneffectiveProperty;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Warnings;
 import io.gramme.model.Excerpt;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,12 +21,6 @@ import org.slf4j.LoggerFactory;
 record PropertyWarnings(List<String> sentences) {
 
   private static final Logger LOG = LoggerFactory.getLogger(PropertyWarnings.class);
-  private static final String HEADER = "X-Gramme-Warning";
-  private static final String SEPARATOR = " | ";
-
-  /** By default, nginx accepts 4 KiB for all headers of a response. */
-  private static final int MAX_HEADER_BYTES = 3_000;
-
   private static final int MAX_LOG_CHARACTERS = 20_000;
 
   /** The fields of a document that a client has read. */
@@ -57,29 +51,8 @@ record PropertyWarnings(List<String> sentences) {
    */
   Response reportIn(Response response, String subject) {
     if (sentences.isEmpty() || response.isProblem()) return response;
-    LOG.warn("Properties of {} stored: {}", subject, joined(sentences, MAX_LOG_CHARACTERS));
-    List<String> ascii = sentences.stream().map(PropertyWarnings::ascii).toList();
-    return response.with(HEADER, joined(ascii, MAX_HEADER_BYTES));
-  }
-
-  /** As many sentences as fit, then the number of the others. */
-  private static String joined(List<String> all, int maxCharacters) {
-    StringJoiner text = new StringJoiner(SEPARATOR);
-    for (int i = 0; i < all.size(); i++) {
-      if (text.length() + all.get(i).length() > maxCharacters)
-        return text.add(all.size() - i + " more have no effect").toString();
-      text.add(all.get(i));
-    }
-    return text.toString();
-  }
-
-  /** Clients decode headers in different ways. A name must also not contain the separator. */
-  private static String ascii(String sentence) {
-    StringBuilder text = new StringBuilder();
-    for (char c : sentence.toCharArray()) {
-      if (c <= '~' && c != '|') text.append(c);
-      else text.append("\\u%04x".formatted((int) c));
-    }
-    return text.toString();
+    Warnings warnings = new Warnings(sentences);
+    LOG.warn("Properties of {} stored: {}", subject, warnings.text(MAX_LOG_CHARACTERS));
+    return warnings.addedTo(response);
   }
 }
