@@ -10,6 +10,7 @@ import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFolder;
+import io.gramme.storage.files.FileOwner;
 import io.gramme.storage.files.OwnerOnly;
 import io.gramme.storage.files.StorageFailedException;
 import java.io.File;
@@ -213,14 +214,30 @@ public final class DataDirectory implements AutoCloseable {
       DirectoryLock lock = DirectoryLock.take(root);
       try {
         OwnerOnly.restrict(root);
+        warnOfRoot(root);
         return new DataDirectory(root, lock, naming, firstStart, settings, dependencies);
       } catch (IOException | RuntimeException | Error e) {
         lock.close();
         throw e;
       }
     } catch (IOException e) {
-      throw new StorageFailedException("opening " + root + ": " + e, e);
+      throw new StorageFailedException("opening " + root + ": " + FileOwner.explain(e, root), e);
     }
+  }
+
+  /** Each start replaces the identity, so the earlier user cannot start the node afterwards. */
+  private static void warnOfRoot(Path root) throws IOException {
+    Path identity = root.resolve("identity");
+    if (!System.getProperty("user.name").equals("root") || Files.notExists(identity)) return;
+    if (FileOwner.of(identity).filter(owner -> !owner.isRoot()).isEmpty()) return;
+    String user = Files.getOwner(identity).getName();
+    LOG.warn(
+        "The node runs as root, but {} belongs to {}. Before that user starts it again, run: chown"
+            + " -R {}: {}",
+        root,
+        user,
+        user,
+        root);
   }
 
   private static void create(Path root) throws IOException {

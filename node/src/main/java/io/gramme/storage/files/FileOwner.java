@@ -58,7 +58,7 @@ public record FileOwner(int user, int group) {
   public static String explain(IOException failure, Path directory) {
     if (!(failure instanceof AccessDeniedException denied)) return failure.toString();
     String user = System.getProperty("user.name");
-    return "the user %s has no permission for %s%s. Run this as the user of the node, or as root: %s"
+    return "the user %1$s has no permission for %2$s%3$s. If the node runs as %1$s, run as root: %4$s"
         .formatted(
             user,
             denied.getFile(),
