@@ -40,7 +40,7 @@ class BackupExchangesTest {
   void returnsCoverageOnlyForNamedMembers() {
     assertThat(server.send("GET /admin/backups HTTP/1.1\n\n").body()).doesNotContain("coverage");
     assertThat(server.send("GET /admin/backups?of=n2,,n1&unrepaired=n2 HTTP/1.1\n\n").body())
-        .contains("[\"n1\",\"n2\"]", "\"partitions\":1");
+        .contains("coverage", "[n1, n2] [n2]");
   }
 
   @Test

@@ -4,13 +4,12 @@ import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
 import io.gramme.service.Backups;
 import io.gramme.service.RecordBatch;
-import io.gramme.storage.backup.Coverage;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,9 +34,8 @@ final class FixedBackups implements Backups {
   }
 
   @Override
-  public Optional<Coverage> coverage(Set<NodeId> members, Set<NodeId> unrepaired) {
-    List<NodeId> sorted = members.stream().sorted().toList();
-    return Optional.of(new Coverage(unrepaired.size(), sorted, List.of(), List.of(), List.of()));
+  public Optional<SortedMap<String, Object>> coverage(Set<NodeId> members, Set<NodeId> unrepaired) {
+    return Optional.of(new TreeMap<>(Map.of("request", new TreeSet<>(members) + " " + unrepaired)));
   }
 
   @Override

@@ -140,7 +140,7 @@ public final class BackupService implements Backups {
   }
 
   @Override
-  public Optional<Coverage> coverage(Set<NodeId> members, Set<NodeId> unrepaired) {
+  public Optional<SortedMap<String, Object>> coverage(Set<NodeId> members, Set<NodeId> unrepaired) {
     Optional<Ring> ring = view.ring();
     Optional<BucketCatalog> catalog = view.catalog();
     if (ring.isEmpty() || catalog.isEmpty()) return Optional.empty();
@@ -148,7 +148,7 @@ public final class BackupService implements Backups {
         members.stream()
             .map(member -> new Coverage.Source(member, ring.get(), unrepaired.contains(member)))
             .toList();
-    return Optional.of(Coverage.of(ring.get(), catalog.get(), sources));
+    return Optional.of(Coverage.of(ring.get(), catalog.get(), sources).tree());
   }
 
   @Override
@@ -199,7 +199,7 @@ public final class BackupService implements Backups {
     try {
       NodeBackup.Result result =
           backup.run(
-              new NodeBackup.Options(ringInfo(), keep, () -> bytesPerSecond),
+              new NodeBackup.Options(ringInfo(), keep, () -> bytesPerSecond, view.isNewRing()),
               beginMillis,
               progress -> last = inFlight(progress, beginMillis),
               () -> stopped);

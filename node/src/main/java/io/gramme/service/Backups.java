@@ -1,7 +1,6 @@
 package io.gramme.service;
 
 import io.gramme.model.NodeId;
-import io.gramme.storage.backup.Coverage;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -26,12 +25,12 @@ public interface Backups {
   SortedMap<String, Object> tree();
 
   /**
-   * What backups of these members cover, if they were made in the current ring; empty while this
-   * node lacks the ring or the bucket properties.
+   * What backups of these members cover, if they were made in the current ring, as a JSON tree;
+   * empty while this node lacks the ring or the bucket properties.
    *
    * @param unrepaired those of the members whose backups have {@code repair_pending}
    */
-  Optional<Coverage> coverage(Set<NodeId> members, Set<NodeId> unrepaired);
+  Optional<SortedMap<String, Object>> coverage(Set<NodeId> members, Set<NodeId> unrepaired);
 
   /**
    * Starts a backup and returns immediately. Rejected while another backup runs, and if no backup

@@ -68,6 +68,19 @@ class BackupServiceTest {
   }
 
   @Test
+  void reportsNoLostRecordsInNewRing() {
+    try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
+        DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
+      view.publishNewRing();
+      BackupService service = service(what(directory, hints), Long.MAX_VALUE);
+      service.begin(1);
+      await().until(() -> service.tree().get("state").equals("done"));
+      assertThat(directory.pendingRepairs()).isNotEmpty();
+      assertThat(service.tree()).containsEntry("repair_pending", false);
+    }
+  }
+
+  @Test
   void publishesNewestCompleteBackupAtStartAndAfterDeletes() throws IOException {
     try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
         DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {

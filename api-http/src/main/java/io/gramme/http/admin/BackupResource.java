@@ -51,7 +51,7 @@ public final class BackupResource {
     if (request.query().first("of").isPresent())
       backups
           .coverage(nodes(request, "of"), nodes(request, "unrepaired"))
-          .ifPresent(coverage -> tree.put("coverage", coverage.tree()));
+          .ifPresent(coverage -> tree.put("coverage", coverage));
     return DeferredResponse.now(Response.json(200, DeprecatedFields.added(tree)));
   }
 

@@ -116,16 +116,6 @@ public record BackupManifest(
     return NAMES.format(Instant.ofEpochMilli(takenMillis));
   }
 
-  /**
-   * The time of a backup, in milliseconds since 1970.
-   *
-   * @param file the name of its manifest file
-   */
-  public static long millisOf(String file) {
-    String name = file.substring(0, file.length() - SUFFIX.length());
-    return Instant.from(NAMES.parse(name)).toEpochMilli();
-  }
-
   /** The size of all files. */
   public long bytes() {
     return files.stream().mapToLong(Entry::bytes).sum();

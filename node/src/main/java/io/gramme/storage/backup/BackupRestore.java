@@ -1,7 +1,6 @@
 package io.gramme.storage.backup;
 
 import io.gramme.storage.BootId;
-import io.gramme.storage.DatabaseSnapshot;
 import io.gramme.storage.FirstStart;
 import io.gramme.storage.Identity;
 import io.gramme.storage.PendingRepairs;
@@ -47,16 +46,6 @@ import java.util.stream.Stream;
  */
 public record BackupRestore(Path manifest, Path root) {
 
-  /** How the files get into the data directory. */
-  private enum FileMode {
-    COPY,
-    /**
-     * Tables are links to the files of the backup. The engine deletes tables, but does not change
-     * them.
-     */
-    LINK
-  }
-
   /**
    * Restores the directory, and verifies every file.
    *
@@ -69,7 +58,33 @@ public record BackupRestore(Path manifest, Path root) {
    * @throws StorageFailedException if a disk fails or is full; the restored files are deleted then
    */
   public BackupManifest restore(LongSupplier randomness, Instant now, LongConsumer listener) {
-    return restoreFiles(FileMode.COPY, randomness, now, listener);
+    BackupManifest backup = BackupManifest.read(manifest);
+    BackupRepository repository = BackupRepository.of(manifest);
+    try {
+      BackupCheck.requireComplete(backup, repository);
+      RestoreTarget target = RestoreTarget.prepare(root);
+      requireRoom(backup);
+      try {
+        new DurableFile(target.marker()).replace(backup.name() + "\n");
+        for (Entry file : backup.files()) restoreFile(backup, repository, file, listener);
+        requireUsable(backup);
+        requireRepair(backup, startCount(backup, now));
+        ReapMarkFile.create(root);
+        new PartialMark(root).setRestored();
+        writeIdentity(root.resolve("hints"), backup, startCount(backup, now), randomness);
+        for (Path each : target.entries()) syncFolders(each);
+        writeIdentity(root, backup, startCount(backup, now), randomness);
+        target.handOver();
+        Files.delete(target.marker());
+        new DurableFolder(root).sync();
+      } catch (IOException | RuntimeException | Error e) {
+        target.clear();
+        throw e;
+      }
+      return backup;
+    } catch (IOException e) {
+      throw new StorageFailedException("restoring " + root + ": " + FileOwner.explain(e, root), e);
+    }
   }
 
   /**
@@ -83,45 +98,6 @@ public record BackupRestore(Path manifest, Path root) {
       new PartialMark(root).clear();
     } catch (IOException e) {
       throw new StorageFailedException("restoring " + root + ": " + e, e);
-    }
-  }
-
-  /**
-   * Like {@link #restore}, but links the tables if possible, which needs no disk space. Only for
-   * reading the records.
-   */
-  public BackupManifest restoreLinked(LongSupplier randomness, Instant now, LongConsumer listener) {
-    return restoreFiles(FileMode.LINK, randomness, now, listener);
-  }
-
-  private BackupManifest restoreFiles(
-      FileMode mode, LongSupplier randomness, Instant now, LongConsumer listener) {
-    BackupManifest backup = BackupManifest.read(manifest);
-    BackupRepository repository = BackupRepository.of(manifest);
-    try {
-      BackupCheck.requireComplete(backup, repository);
-      RestoreTarget target = RestoreTarget.prepare(root);
-      if (mode == FileMode.COPY) requireRoom(backup);
-      try {
-        new DurableFile(target.marker()).replace(backup.name() + "\n");
-        for (Entry file : backup.files()) restoreFile(mode, backup, repository, file, listener);
-        requireUsable(backup);
-        requireRepair(backup, startCount(backup, now));
-        ReapMarkFile.create(root);
-        new PartialMark(root).setRestored();
-        writeIdentity(root.resolve("hints"), backup, startCount(backup, now), randomness);
-        for (Path each : target.entries()) syncFolders(each);
-        writeIdentity(root, backup, startCount(backup, now), randomness);
-        if (mode == FileMode.COPY) target.handOver();
-        Files.delete(target.marker());
-        new DurableFolder(root).sync();
-      } catch (IOException | RuntimeException | Error e) {
-        target.clear();
-        throw e;
-      }
-      return backup;
-    } catch (IOException e) {
-      throw new StorageFailedException("restoring " + root + ": " + FileOwner.explain(e, root), e);
     }
   }
 
@@ -141,25 +117,15 @@ public record BackupRestore(Path manifest, Path root) {
   }
 
   private void restoreFile(
-      FileMode mode,
-      BackupManifest backup,
-      BackupRepository repository,
-      Entry file,
-      LongConsumer listener)
+      BackupManifest backup, BackupRepository repository, Entry file, LongConsumer listener)
       throws IOException {
     Path source = repository.fileOf(file.sha256());
     Path target = root.resolve(file.path());
     Files.createDirectories(target.getParent());
     FileThrottle throttle = new FileThrottle(() -> Long.MAX_VALUE, listener, () -> false);
-    boolean isLinked =
-        mode == FileMode.LINK && file.path().matches(".*/" + FolderInspection.TABLES);
-    FileBytes.Sum sum =
-        isLinked
-            ? new FileBytes(source).sum(throttle)
-            : new FileBytes(source).copyTo(target, throttle);
+    FileBytes.Sum sum = new FileBytes(source).copyTo(target, throttle);
     if (!sum.sha256().equals(file.sha256()))
       throw BackupCheck.refusal(backup, List.of(BackupRepository.changed(file, source)));
-    if (isLinked) DatabaseSnapshot.link(source, target);
   }
 
   /** Checks that each database contains all files that its manifest names. */

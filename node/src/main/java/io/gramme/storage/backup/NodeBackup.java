@@ -46,12 +46,20 @@ public record NodeBackup(
    * @param ringInfo the current ring
    * @param backups the number of backups that stay, with this one, at least 1
    * @param bytesPerSecond the current maximum speed of reading files, at least 1
+   * @param isNewRing whether the ring was created while the node ran. Then its empty start has lost
+   *     no records, although its first full repair may be pending
    */
-  public record Options(RingInfo ringInfo, int backups, LongSupplier bytesPerSecond) {
+  public record Options(
+      RingInfo ringInfo, int backups, LongSupplier bytesPerSecond, boolean isNewRing) {
 
     public Options {
       if (backups < 1)
         throw new IllegalArgumentException("backups is " + backups + ", must be at least 1");
+    }
+
+    /** The options in a ring that existed before the node started. */
+    public Options(RingInfo ringInfo, int backups, LongSupplier bytesPerSecond) {
+      this(ringInfo, backups, bytesPerSecond, false);
     }
   }
 
@@ -137,13 +145,14 @@ public record NodeBackup(
       Consumer<Progress> listener,
       BooleanSupplier stopped)
       throws IOException {
+    boolean isFounder = options.isNewRing() && directory.isEmptied();
     Origin origin =
         new Origin(
             directory.nodeId(),
             directory.directoryId(),
             directory.incarnation(),
             directory.startCount(),
-            !directory.pendingRepairs().isEmpty());
+            !isFounder && !directory.pendingRepairs().isEmpty());
     OwnerOnly.createDirectory(staging);
     new JournalCopy(root).copyTo(staging);
     DatabaseSnapshot.PauseTimes ofHints =

@@ -381,21 +381,6 @@ class NodeBackupTest {
   }
 
   @Test
-  void keepsBackupWhenRestoredDirectoryChanges() throws IOException {
-    Running node = running("node", EngineChoice.AUTO);
-    for (int i = 0; i < 2_000; i++) node.put(i, Durability.OS);
-    BackupManifest backup = node.backup(ALL);
-    Path root = scratch.at("borrowed");
-    new BackupRestore(repository.manifestOf(backup.name()), root)
-        .restoreLinked(random::nextLong, Instant.ofEpochMilli(nowMillis), bytes -> {});
-    DataDirectory linked = open(root, EngineChoice.AUTO);
-    for (int i = 0; i < 4_000; i++) put(linked, i, Durability.OS);
-    linked.close();
-    assertThat(countedFromZero(restoredFrom(backup, "restored", EngineChoice.AUTO)))
-        .isEqualTo(2_000);
-  }
-
-  @Test
   @Timeout(60)
   void repeatsCopyWhenWriterNeedsNewTable() throws IOException {
     Path folder = scratch.at("db");
