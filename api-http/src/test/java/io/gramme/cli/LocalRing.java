@@ -1,0 +1,155 @@
+package io.gramme.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.http.app.WholeNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A ring of whole nodes in this process. Requests go to its first member, which never stops. */
+final class LocalRing {
+
+  private static final List<String> IDS = List.of("ann", "bob", "cat", "dan");
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  static final NodeClient CLIENT = HttpNodeClient.withTimeout(TIMEOUT);
+
+  private final Path folder;
+  private final int partitions;
+  private final List<Integer> ports;
+  private final SortedMap<Integer, WholeNode> running = new TreeMap<>();
+
+  private LocalRing(Path folder, int partitions, List<Integer> ports) throws Exception {
+    this.folder = folder;
+    this.partitions = partitions;
+    this.ports = ports;
+    for (int member = 0; member < ports.size(); member++) start(member);
+    String members =
+        running.values().stream()
+            .map(node -> '"' + node.address() + '"')
+            .collect(Collectors.joining(",", "{\"members\":[", "]}"));
+    ObjectRequest create = json("POST", "/admin/ring/create", members);
+    until(() -> send(create).isDone() || read(0, "/admin/ring").has("epoch"));
+    awaitSettled();
+  }
+
+  static LocalRing create(Path folder, int members, int partitions) throws Exception {
+    List<Integer> ports = IntStream.range(0, members).mapToObj(i -> WholeNode.freePort()).toList();
+    return new LocalRing(folder, partitions, ports);
+  }
+
+  /** Stops this ring, and returns an empty one at the same addresses. */
+  LocalRing createAgain() throws Exception {
+    stop();
+    return new LocalRing(folder.resolve("again"), partitions, ports);
+  }
+
+  void start(int member) throws Exception {
+    String settings =
+        "gramme { node.id = %s, http.port = %d, ring.partitions = %d, backup.dir = \"%s\" }"
+            .formatted(IDS.get(member), ports.get(member), partitions, backups());
+    running.put(member, WholeNode.withoutRing(folder.resolve(IDS.get(member)), settings));
+  }
+
+  /** Stops a member, and waits until the first one has noticed. */
+  void stop(int member) throws Exception {
+    running.remove(member).stop();
+    until(() -> read(0, "/stats").path("connected_nodes").size() < running.size());
+  }
+
+  void stop() throws Exception {
+    while (!running.isEmpty()) running.remove(running.lastKey()).stop();
+  }
+
+  /** Waits until all members serve, reach each other, and have no hints or repairs. */
+  void awaitSettled() {
+    for (int member : running.keySet())
+      until(
+          () -> {
+            JsonNode hints = read(member, "/admin/hints");
+            return running.get(member).get("/health/ready").statusCode() == 200
+                && read(member, "/stats").path("connected_nodes").size() == running.size() - 1
+                && hints.path("hints").asLong() == 0
+                && hints.path("partitions_pending_repair").isEmpty();
+          });
+  }
+
+  String address() {
+    return "127.0.0.1:" + ports.get(0);
+  }
+
+  /** The folder with the backups of all members. */
+  Path backups() {
+    return folder.resolve("backups");
+  }
+
+  /** Backs up the members that run. */
+  void backUp() throws Exception {
+    for (int member : running.keySet()) {
+      ObjectRequest begin = json("POST", "/admin/backups", "{}");
+      assertThat(CLIENT.exchange(running.get(member).address(), begin).isDone()).isTrue();
+      until(() -> !read(member, "/admin/backups").path("state").asText().equals("running"));
+      assertThat(read(member, "/admin/backups").path("state").asText()).isEqualTo("done");
+    }
+  }
+
+  JsonNode read(String path) throws NodeUnreachableException {
+    return read(0, path);
+  }
+
+  private JsonNode read(int member, String path) throws NodeUnreachableException {
+    return new NodeSession(CLIENT, running.get(member).address()).get(path).tree();
+  }
+
+  ObjectResponse get(String path) throws NodeUnreachableException {
+    return send(ObjectRequest.of("GET", path));
+  }
+
+  ObjectResponse send(ObjectRequest request) throws NodeUnreachableException {
+    return CLIENT.exchange(address(), request);
+  }
+
+  /** Sends a request that must succeed. */
+  void change(ObjectRequest request) throws NodeUnreachableException {
+    ObjectResponse response = send(request);
+    assertThat(response.isDone()).as("%s: %s", request.path(), response.text()).isTrue();
+  }
+
+  /** Creates a type. The properties are the fields of a JSON object, with single quotes. */
+  void createType(String type, String properties) throws NodeUnreachableException {
+    change(json("POST", "/types/" + type, "{'props':{" + properties + "}}"));
+  }
+
+  /** Changes the properties of a type or bucket, like {@link #createType}. */
+  void configure(String path, String properties) throws NodeUnreachableException {
+    change(json("PUT", path + "/props", "{'props':{" + properties + "}}"));
+  }
+
+  static ObjectRequest json(String method, String path, String document) {
+    return ObjectRequest.of(method, path)
+        .with("Content-Type", "application/json")
+        .with(document.replace('\'', '"').getBytes(UTF_8));
+  }
+
+  static ObjectRequest put(String path, String text) {
+    return ObjectRequest.of("PUT", path)
+        .with("Content-Type", "text/plain")
+        .with(text.getBytes(UTF_8));
+  }
+
+  static void until(Callable<Boolean> condition) {
+    await()
+        .atMost(TIMEOUT)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(20))
+        .until(condition);
+  }
+}

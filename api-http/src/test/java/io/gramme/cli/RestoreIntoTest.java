@@ -1,0 +1,197 @@
+package io.gramme.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gramme.http.app.WholeNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Restores the backups of a ring of two into other rings. The backup of bob is older: ann stores
+ * hints for it, which are the only replicas of some keys.
+ */
+class RestoreIntoTest {
+
+  private static final int ORDERS = 24;
+  private static final String CART = "/buckets/carts/keys/ann";
+  private static final String PHOTO = "/buckets/photos/keys/largest";
+  private static final String TAGS = "/types/tags/buckets/posts/datatypes/first";
+  private static final int LARGEST_VALUE_BYTES = 1 << 20;
+
+  @TempDir static Path source;
+  @TempDir Path target;
+
+  private static Path backups;
+  private LocalRing ring;
+
+  @BeforeAll
+  static void backUpRing() throws Exception {
+    LocalRing old = LocalRing.create(source, 2, 8);
+    try {
+      old.createType("tags", "'datatype':'set'");
+      old.configure("/buckets/carts", "'allow_mult':true");
+      old.configure("/buckets/orders", "'n_val':1");
+      old.change(LocalRing.json("POST", TAGS, "{'add':'news'}"));
+      for (String article : List.of("bread", "milk", "tea"))
+        old.change(LocalRing.put(CART, article));
+      old.change(LocalRing.put(PHOTO, "x".repeat(LARGEST_VALUE_BYTES)));
+      old.backUp();
+      old.stop(1);
+      for (int i = 0; i < ORDERS; i++) old.change(LocalRing.put(order(i), "paid"));
+      LocalRing.until(() -> old.read("/admin/hints").path("hints").asInt() > 0);
+      old.backUp();
+      backups = old.backups();
+    } finally {
+      old.stop();
+    }
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    if (ring != null) ring.stop();
+  }
+
+  @Test
+  void restoresEverythingWithoutWritingToBackups() throws Exception {
+    ring = LocalRing.create(target, 1, 16);
+    List<String> before = filesAndTimes();
+    RestoreRun run = restore();
+    assertThat(run.exit()).as("%s", run).isZero();
+    assertThat(run.out())
+        .contains("Keys in the backups: 27", "Keys sent: 27", "Missing partitions: 0 of 8");
+    assertEverythingIsRestored();
+    assertThat(filesAndTimes()).isEqualTo(before);
+
+    JsonNode again = new ObjectMapper().readTree(restore("--json").out());
+    assertThat(again.path("complete").asBoolean()).isTrue();
+    assertThat(again.path("changed_properties").asInt(-1)).isZero();
+    assertThat(again.at("/backups/1/records").asInt()).isEqualTo(3);
+  }
+
+  @Test
+  void sendsAllKeysAndNamesBucketWhenMemberHasNoBackup() throws Exception {
+    ring = LocalRing.create(target, 1, 8);
+    RestoreRun run = RestoreRun.of(backups.resolve("ann"), ring.address());
+    assertThat(run.exit()).as("%s", run).isEqualTo(1);
+    assertThat(run.out()).contains("Missing partitions: 4 of 8");
+    assertThat(run.err()).contains("orders").doesNotContain("carts");
+    assertEverythingIsRestored();
+  }
+
+  @Test
+  void changesNothingWhenPropertiesConflict() throws Exception {
+    ring = LocalRing.create(target, 1, 8);
+    ring.configure("/buckets/photos", "'n_val':2");
+    ring.change(LocalRing.put("/buckets/carts/keys/bob", "salt"));
+    RestoreRun run = restore();
+    assertThat(run.exit()).isEqualTo(1);
+    assertThat(run.err())
+        .contains("bucket default/photos: n_val is 3 in the backup, but 2 in the ring")
+        .contains("bucket default/carts: allow_mult is true in the backup, but false in the ring");
+    assertThat(restore("--keep-properties").err()).contains("carts").doesNotContain("photos");
+    assertThat(ring.get("/types/tags").status()).isEqualTo(404);
+    assertThat(ring.get(PHOTO).status()).isEqualTo(404);
+    assertThat(replicas("orders")).isEqualTo(3);
+
+    ring.configure("/buckets/carts", "'allow_mult':true");
+    assertThat(restore("--keep-properties").out()).contains("Unchanged: bucket default/photos");
+    assertEverythingIsRestored();
+    assertThat(replicas("photos")).isEqualTo(2);
+  }
+
+  @Test
+  void restoresAllPartitionsWhenRingIsCreatedAgain() throws Exception {
+    ring = LocalRing.create(target, 1, 8);
+    RestoreRun run =
+        RestoreRun.with(
+            (moment, path) -> path.contains("done=7"),
+            () -> {
+              ring = ring.createAgain();
+              ring.createType("tags", "'datatype':'set'");
+              ring.configure("/buckets/carts", "'allow_mult':true");
+              ring.configure("/buckets/orders", "'n_val':1");
+            },
+            backups,
+            ring.address());
+    assertThat(run.exit()).as("%s", run).isEqualTo(1);
+    assertThat(run.err()).contains("has started again", "Repeat the command");
+    assertThat(restore().exit()).isZero();
+    assertEverythingIsRestored();
+  }
+
+  @Test
+  void rejectsOtherDataTypeAlsoWhenPropertiesAreKept() throws Exception {
+    ring = LocalRing.create(target, 1, 8);
+    ring.createType("tags", "'datatype':'gset'");
+    RestoreRun run = restore("--keep-properties");
+    assertThat(run.exit()).isEqualTo(1);
+    assertThat(run.err()).contains("bucket type tags: datatype is set in the backup, but gset");
+    assertThat(ring.get(CART).status()).isEqualTo(404);
+  }
+
+  @Test
+  void printsRefusalOfNodeAsSentence() throws Exception {
+    WholeNode node = WholeNode.withoutRing(target, "");
+    try {
+      RestoreRun run = RestoreRun.of(backups, node.address());
+      assertThat(run.exit()).isEqualTo(1);
+      assertThat(run.err()).contains("this node cannot import records").doesNotContain("{");
+    } finally {
+      node.stop();
+    }
+    assertThat(RestoreRun.of(backups, node.address()).exit()).isEqualTo(3);
+  }
+
+  @Test
+  @Tag("long")
+  void namesMemberAndBucketWhenOnlyReplicaIsDown() throws Exception {
+    ring = LocalRing.create(target, 3, 8);
+    ring.stop(2);
+    RestoreRun run = restore();
+    assertThat(run.exit()).as("%s", run).isEqualTo(3);
+    assertThat(run.err()).contains("cat", "default/orders", "are not sent");
+    assertThat(run.out()).doesNotContain("Missing partitions: 0");
+
+    ring.start(2);
+    ring.awaitSettled();
+    assertThat(restore().exit()).isZero();
+    assertEverythingIsRestored();
+  }
+
+  private RestoreRun restore(String... options) {
+    return RestoreRun.of(backups, ring.address(), options);
+  }
+
+  private void assertEverythingIsRestored() throws NodeUnreachableException {
+    for (int i = 0; i < ORDERS; i++) assertThat(ring.get(order(i)).text()).isEqualTo("paid");
+    assertThat(ring.send(ObjectRequest.of("GET", CART).with("Accept", "multipart/mixed")).text())
+        .contains("bread", "milk", "tea");
+    assertThat(ring.get(PHOTO).body().length).isEqualTo(LARGEST_VALUE_BYTES);
+    assertThat(ring.read(TAGS).path("value").toString()).isEqualTo("[\"news\"]");
+    assertThat(replicas("orders")).isEqualTo(1);
+  }
+
+  private int replicas(String bucket) throws NodeUnreachableException {
+    return ring.read("/buckets/" + bucket + "/props").at("/props/n_val").asInt();
+  }
+
+  private static String order(int number) {
+    return "/buckets/orders/keys/" + number;
+  }
+
+  private static List<String> filesAndTimes() throws IOException {
+    try (Stream<Path> all = Files.walk(backups)) {
+      return all.map(each -> each + " " + each.toFile().lastModified()).sorted().toList();
+    }
+  }
+}
