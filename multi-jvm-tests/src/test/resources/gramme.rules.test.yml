@@ -101,7 +101,7 @@ tests:
   - name: a node without any backup, and one with a backup of yesterday
     interval: 1m
     input_series:
-      - {series: 'gramme_backup_age_seconds{job="gramme",instance="n1"}', values: 'Infx70'}
+      - {series: 'gramme_backup_age_seconds{job="gramme",instance="n1"}', values: '1e300x70'}
       - {series: 'gramme_backup_age_seconds{job="gramme",instance="n2"}', values: '86400+60x70'}
     alert_rule_test:
       - eval_time: 65m
