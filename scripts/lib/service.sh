@@ -4,6 +4,9 @@
 # A node with an empty disk has no ring until its seeds have responded.
 SEEDS_SECONDS=5
 
+# The time that a node without a quorum waits for the other members.
+PEERS_SECONDS=30
+
 # The time that remains for the start after the last sign that the node still opens its data.
 START_MICROS=300000000
 
@@ -15,24 +18,38 @@ notify_systemd() {
   (report_start "$@" &)
 }
 
-# Ends the start when the node is ready. A node without a ring cannot become ready before an operator acts, so its start
-# ends when it accepts "create" and "join". If the process ends first, systemd reports a failed start.
+# Ends the start when the node serves, and reports its state until it serves all requests. If the process ends first, systemd
+# reports a failed start: report_start RUN_DIR PID
 report_start() {
-  local run=$1 pid=$2 address
+  local run=$1 pid=$2 address begun state
   # The check of a large database can take longer than any timeout.
   until address=$(node_address "$run"); [ -n "$address" ] && ask_node "$address" /health/live >/dev/null; do
     kill -0 "$pid" 2>/dev/null || return 0
-    notify 'Opening the data' "EXTEND_TIMEOUT_USEC=$START_MICROS"
+    notify 'opening the data' "EXTEND_TIMEOUT_USEC=$START_MICROS"
     sleep 0.5
   done
-  local until=$((SECONDS + SEEDS_SECONDS)) started=()
-  until is_ready "$address"; do
+  begun=$SECONDS
+  until state=$(readiness "$address"); has_started "$run" "$state" $((SECONDS - begun)); do
     kill -0 "$pid" 2>/dev/null || return 0
-    if [ "${#started[@]}" -eq 0 ] && [ "$SECONDS" -ge "$until" ] && waits_for_ring "$run"; then started=(READY=1); fi
-    notify "Not ready: $(reasons "$address")" ${started[@]+"${started[@]}"}
-    if [ "${#started[@]}" -eq 0 ]; then sleep 0.5; else sleep 3; fi
+    notify "$state"
+    sleep 0.5
   done
-  notify "Started at $(node_url "$run")" READY=1
+  while [ "$state" != ready ] && kill -0 "$pid" 2>/dev/null; do
+    notify "$state" READY=1
+    sleep 3
+    state=$(readiness "$address")
+  done
+  notify "started at $(node_url "$run")" READY=1
+}
+
+# Whether the start is complete: has_started RUN_DIR STATE SECONDS. After a failed start, systemd stops the node. It must not
+# stop one that serves some requests, or one that only waits for the operator's "create" or "join".
+has_started() {
+  case $2 in
+    ready) return 0 ;;
+    'in part'*) [ "$3" -ge "$PEERS_SECONDS" ] ;;
+    *) [ "$3" -ge "$SEEDS_SECONDS" ] && waits_for_ring "$1" ;;
+  esac
 }
 
 # Whether a node has read its disk and found no ring, and no other node rejects it: waits_for_ring RUN_DIR
