@@ -37,6 +37,13 @@ record UnpackedBackup(BackupManifest backup, RingState state, Engine records, En
       StorageSettings.DEFAULTS.with(new StorageSettings.Memory(1 << 20, 2 << 20, 64, 1));
 
   /**
+   * LevelDB cannot open without compactions. With a large buffer, its log becomes one table, so
+   * that only those run that were due on the node. The buffer is empty after the opening.
+   */
+  private static final StorageSettings LEVEL_SETTINGS =
+      StorageSettings.DEFAULTS.with(new StorageSettings.Memory(1 << 20, 64 << 20, 64, 1));
+
+  /**
    * Compares all files with their checksums, and opens the backup.
    *
    * @param root a new folder for the copies and links
@@ -100,7 +107,7 @@ record UnpackedBackup(BackupManifest backup, RingState state, Engine records, En
     if (damage.isPresent()) throw new StoreDamagedException(name + ": " + damage.get().what());
     return kind == EngineKind.ROCKSDB
         ? RocksEngine.openToRead(folder, SETTINGS)
-        : kind.open(folder, SETTINGS);
+        : kind.open(folder, LEVEL_SETTINGS);
   }
 
   /** The cursors over the records and the hints of a partition. */

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 final class WorkFolder implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkFolder.class);
+  private static final int ATTEMPTS = 5;
 
   private final Path path;
   private final Thread atExit = new Thread(this::delete, "work-folder");
@@ -55,11 +56,16 @@ final class WorkFolder implements AutoCloseable {
     delete();
   }
 
+  /** After a signal, an engine can still create and delete files. */
   private void delete() {
-    try {
-      new DurableFolder(path).delete();
-    } catch (IOException e) {
-      LOG.warn("The unpacked backups in {} cannot be deleted: {}", path, e.toString());
+    for (int left = ATTEMPTS; left > 0; left--) {
+      try {
+        new DurableFolder(path).delete();
+        return;
+      } catch (IOException e) {
+        if (left == 1)
+          LOG.warn("The unpacked backups in {} cannot be deleted: {}", path, e.toString());
+      }
     }
   }
 }
