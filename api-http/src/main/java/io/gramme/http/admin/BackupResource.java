@@ -64,10 +64,7 @@ public final class BackupResource {
   }
 
   private static int kept(Document document) {
-    if (!document.fields().containsKey("keep")) return Backups.KEEP_ALL;
-    if (document.fields().get("keep") instanceof Integer keep && keep >= 1 && keep <= MAX_KEPT)
-      return keep;
-    throw new IllegalArgumentException("\"keep\" must be a number from 1 to " + MAX_KEPT);
+    return document.has("keep") ? document.count("keep", MAX_KEPT) : Backups.KEEP_ALL;
   }
 
   /**

@@ -90,6 +90,12 @@ final class Document {
     throw new IllegalArgumentException("\"" + name + "\" must be true or false");
   }
 
+  /** A whole number from 1 to a maximum. */
+  int count(String name, int max) {
+    if (value(name) instanceof Integer count && count >= 1 && count <= max) return count;
+    throw new IllegalArgumentException("\"" + name + "\" must be a number from 1 to " + max);
+  }
+
   /** A node. */
   NodeId node(String name) {
     return new NodeId(text(name));
