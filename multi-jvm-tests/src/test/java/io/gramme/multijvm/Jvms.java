@@ -87,9 +87,7 @@ final class Jvms
    * @param zones the zone of each node
    */
   static Jvms zoned(String name, String... zones) {
-    Jvms jvms = new Jvms(name, zones.length, zones.length, List.of(), false);
-    jvms.zones = List.of(zones);
-    return jvms;
+    return new Jvms(name, zones.length, zones.length, List.of(), false).inZones(zones);
   }
 
   /**
@@ -102,6 +100,12 @@ final class Jvms
     Jvms jvms = three(name, settings);
     jvms.options = List.of("-Xmx" + heapMebibytes + "m", "-XX:+ExitOnOutOfMemoryError");
     return jvms;
+  }
+
+  /** This cluster with a zone for each node. */
+  Jvms inZones(String... all) {
+    zones = List.of(all);
+    return this;
   }
 
   /** This cluster with another version on all nodes. */

@@ -1,0 +1,146 @@
+package io.gramme.multijvm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.model.Key;
+import io.gramme.model.Member;
+import io.gramme.model.NodeId;
+import io.gramme.ring.Ring;
+import io.gramme.ring.RingVersion;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Compares the sentences of the overview with the responses that clients receive, in buckets with
+ * several quorums. Each bucket has keys in every partition.
+ */
+final class Sentences {
+
+  private static final String PLAIN = "plain";
+
+  /** No sentence names more than five of them. */
+  private static final Map<String, String> BUCKETS =
+      Map.of(
+          "single", "{\"n_val\":1}",
+          "all-writes", "{\"n_val\":4,\"w\":4,\"r\":1}",
+          "all-reads", "{\"r\":3,\"pw\":2}",
+          "strict", "{\"n_val\":2,\"r\":1,\"gramme_strict_quorum\":true}",
+          "careful", "{\"notfound_ok\":false,\"r\":1,\"w\":1,\"n_val\":2}");
+
+  private static final Pattern SENTENCE =
+      Pattern.compile("((?:Reads|Writes|Listings)[a-z ]*?) in ([^.]*)\\.");
+  private static final int UNAVAILABLE = 503;
+
+  /** One key of each partition. */
+  private record Keys(
+      List<ObjectPath> stored, List<ObjectPath> missing, List<ObjectPath> written) {}
+
+  private final Map<String, Keys> keys = new TreeMap<>();
+
+  /** Creates the buckets and their keys. */
+  Sentences(Jvms jvms, int partitions) {
+    StoreClient client = jvms.node(1).client();
+    BUCKETS.forEach(client::putProperties);
+    for (NodeProcess node : jvms.all())
+      for (String bucket : BUCKETS.keySet())
+        Waiting.that(node + " has the properties of " + bucket)
+            .until(() -> node.client().properties(bucket).equals(client.properties(bucket)));
+    List<String> buckets = new ArrayList<>(BUCKETS.keySet());
+    buckets.add(PLAIN);
+    for (String bucket : buckets) {
+      Keys some =
+          new Keys(
+              paths(bucket, "stored", partitions),
+              paths(bucket, "missing", partitions),
+              paths(bucket, "written", partitions));
+      for (ObjectPath path : some.stored())
+        assertThat(client.put(path.with("pw", "all"), "milk").isAcknowledged()).isTrue();
+      keys.put(bucket, some);
+    }
+  }
+
+  private static List<ObjectPath> paths(String bucket, String prefix, int partitions) {
+    Ring ring = Ring.of(RingVersion.first(List.of(Member.of(new NodeId("any"))), partitions, 1));
+    Map<Integer, ObjectPath> paths = new TreeMap<>();
+    for (int i = 0; paths.size() < partitions; i++)
+      paths.put(ring.partitionOf(Key.of(bucket, prefix + i)), ObjectPath.plain(bucket, prefix + i));
+    return List.copyOf(paths.values());
+  }
+
+  /**
+   * Waits until the overview of a node states exactly the failures that its clients have.
+   *
+   * @param problem the kind of a problem that the fault causes; empty without a fault
+   * @return the failures, each with its bucket
+   */
+  Set<String> awaitTrue(NodeProcess node, String problem) {
+    Set<String> observed = new TreeSet<>();
+    Waiting.that(node + " states what its clients receive")
+        .untilAsserted(
+            () -> {
+              Map<String, Object> overview = node.client().object("/admin/overview");
+              if (!problem.isEmpty()) assertThat(overview.toString()).contains("kind=" + problem);
+              Set<String> stated = stated(overview);
+              observed.clear();
+              keys.forEach(
+                  (bucket, some) -> observe(node.client(), bucket, some, stated, observed));
+              assertThat(stated).as("%s", overview.get("problems")).isEqualTo(observed);
+              assertThat(overview.get("headline").toString().contains("Requests for some keys"))
+                  .isEqualTo(!observed.isEmpty());
+              if (!observed.isEmpty())
+                assertThat(overview.toString()).doesNotContain("not affected");
+            });
+    return observed;
+  }
+
+  private Set<String> stated(Map<String, Object> overview) {
+    Set<String> stated = new TreeSet<>();
+    for (Object problem : (List<?>) overview.get("problems")) {
+      Matcher sentence = SENTENCE.matcher(((Map<?, ?>) problem).get("effect").toString());
+      while (sentence.find())
+        for (String bucket : keys.keySet()) {
+          String name = bucket.equals(PLAIN) ? "default quorums" : "bucket " + bucket + " (";
+          if (sentence.group(2).contains(name) || sentence.group(2).equals("all buckets"))
+            stated.add(bucket + ": " + sentence.group(1));
+        }
+    }
+    return stated;
+  }
+
+  /** Whether a read fails for a new disk depends on what the repair has copied so far. */
+  private static void observe(
+      StoreClient client, String bucket, Keys some, Set<String> stated, Set<String> observed) {
+    Predicate<ObjectPath> readFails = path -> client.get(path).status() == UNAVAILABLE;
+    List<String> failures = new ArrayList<>();
+    if (stated.stream().anyMatch(each -> each.startsWith(bucket + ": Reads can fail")))
+      add(failures, "Reads can fail", some.missing(), readFails);
+    else if (!add(failures, "Reads fail", some.stored(), readFails))
+      add(failures, "Reads of missing keys fail", some.missing(), readFails);
+    add(
+        failures,
+        "Writes fail",
+        some.written(),
+        path -> !client.put(path, "eggs").isAcknowledged());
+    if (client.send(client.request("/buckets/" + bucket + "/keys?keys=true")).status() != 200)
+      failures.add("Listings are incomplete");
+    failures.forEach(failure -> observed.add(bucket + ": " + failure));
+  }
+
+  private static boolean add(
+      List<String> failures,
+      String words,
+      Collection<ObjectPath> paths,
+      Predicate<ObjectPath> fails) {
+    long count = paths.stream().filter(fails).count();
+    return count > 0
+        && failures.add(words + (count == paths.size() ? " for all keys" : " for some keys"));
+  }
+}
