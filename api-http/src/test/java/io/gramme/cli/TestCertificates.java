@@ -59,7 +59,8 @@ public final class TestCertificates {
   public SSLContext client(Path user) {
     X509Certificate[] chain =
         new PemFile(user.resolve("user.pem")).certificates().toArray(X509Certificate[]::new);
-    PrivateKey key = new PemFile(user.resolve("user.key")).privateKeyOf(new PemFile(user.resolve("user.pem")));
+    PrivateKey key =
+        new PemFile(user.resolve("user.key")).privateKeyOf(new PemFile(user.resolve("user.pem")));
     return checked(() -> context(new FixedKey(chain, key)));
   }
 

@@ -50,7 +50,8 @@ record ArgumentText(String encoding, Path commandLine) {
   private boolean isTyped(String argument) {
     try {
       String bytes = Files.readString(commandLine, StandardCharsets.ISO_8859_1);
-      String wanted = new String(argument.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+      String wanted =
+          new String(argument.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
       return bytes.contains('\0' + wanted + '\0');
     } catch (IOException e) {
       return false;

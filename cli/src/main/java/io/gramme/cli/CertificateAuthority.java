@@ -78,8 +78,7 @@ record CertificateAuthority(Path folder) {
   Issued issue(CertificateSubject subject, int days) throws IOException, GeneralSecurityException {
     List<X509Certificate> trusted = trusted().certificates();
     X509Certificate own = trusted.get(0);
-    Keytool.KeyPair authority =
-        new Keytool.KeyPair(key().privateKeyOf(trusted()), own);
+    Keytool.KeyPair authority = new Keytool.KeyPair(key().privateKeyOf(trusted()), own);
     int daysLeft = (int) Duration.between(Instant.now(), expiry(own)).toDays();
     if (daysLeft < 1)
       throw new IllegalArgumentException(

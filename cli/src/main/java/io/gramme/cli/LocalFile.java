@@ -78,7 +78,8 @@ record LocalFile(Path path) {
     try {
       Files.write(path, bytes);
     } catch (IOException e) {
-      throw new IllegalArgumentException(path + " cannot be written: " + TextFile.cause(path, e), e);
+      throw new IllegalArgumentException(
+          path + " cannot be written: " + TextFile.cause(path, e), e);
     }
   }
 

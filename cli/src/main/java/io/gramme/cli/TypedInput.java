@@ -48,8 +48,8 @@ record TypedInput(ParseResult parsed, Map<String, String> defaults) {
         .flatMap(
             value ->
                 new TypedPath(Path.of(value))
-                    .objection()
-                    .map(reason -> option.longestName() + " " + value + " " + reason)
-                    .stream());
+                        .objection()
+                        .map(reason -> option.longestName() + " " + value + " " + reason)
+                        .stream());
   }
 }

@@ -91,7 +91,10 @@ class ConnectionsTest {
     PemFile file = new PemFile(folderOf(node).resolve("node.pem"));
     Certificate[] chain = {file.certificates().get(0)};
     store.setKeyEntry(
-        "node", new PemFile(folderOf(node).resolve("node.key")).privateKeyOf(file), PASSWORD, chain);
+        "node",
+        new PemFile(folderOf(node).resolve("node.key")).privateKeyOf(file),
+        PASSWORD,
+        chain);
     KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
     keys.init(store, PASSWORD);
     SSLContext context = SSLContext.getInstance("TLS");

@@ -55,8 +55,8 @@ public final class Credentials {
   }
 
   /**
-   * A user with the secret or password in a file: its only line that is not blank. As in the command
-   * line, spaces around it belong to a password, but never to a secret.
+   * A user with the secret or password in a file: its only line that is not blank. As in the
+   * command line, spaces around it belong to a password, but never to a secret.
    *
    * @param user a name without a colon
    * @throws IllegalArgumentException if the file is missing or invalid

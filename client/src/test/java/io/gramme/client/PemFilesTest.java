@@ -59,7 +59,8 @@ class PemFilesTest {
     rejects(() -> trusting.withCertificate(shop.chain(), old), "old.key is cut");
     Path locked = file("l.key", Files.readString(shop.key()).replace("PRIV", "ENCRYPTED PRIV"));
     rejects(() -> trusting.withCertificate(shop.chain(), locked), "is encrypted", "openssl pkey");
-    Path reversed = file("r.pem", Files.readString(authority.file()) + Files.readString(shop.chain()));
+    Path reversed =
+        file("r.pem", Files.readString(authority.file()) + Files.readString(shop.chain()));
     rejects(() -> trusting.withCertificate(reversed, shop.key()), "wrong order");
     Path invalid = file("x.key", "-----BEGIN PRIVATE KEY-----\nMHc=\n-----END PRIVATE KEY-----");
     rejects(() -> trusting.withCertificate(shop.chain(), invalid), "x.key");

@@ -96,7 +96,8 @@ record ConfigFile(Path path, int depth, Consumer<String> warnings) {
     private ConfigObject warnIfEmpty(Path name, ConfigObject found) {
       String advice = new TypedPath(name).mistake().map(it -> "; " + it).orElse("");
       if (found.isEmpty())
-        file.warnings().accept(file.path() + " includes " + name + ", which does not exist" + advice);
+        file.warnings()
+            .accept(file.path() + " includes " + name + ", which does not exist" + advice);
       return found;
     }
   }

@@ -98,7 +98,11 @@ public record MemoryBudget(
         ProcessLimits.ofThisProcess(reader),
         stated,
         size(reader, "storage.cache-bytes", MAX_BYTES, "a size such as 512 MiB"),
-        size(reader, "storage.write-buffer-bytes", Integer.MAX_VALUE, "a size below 2 GiB, such as 64 MiB"),
+        size(
+            reader,
+            "storage.write-buffer-bytes",
+            Integer.MAX_VALUE,
+            "a size below 2 GiB, such as 64 MiB"),
         FrameSize.from(config).bytes());
   }
 

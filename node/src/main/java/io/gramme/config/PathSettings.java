@@ -43,8 +43,11 @@ record PathSettings(ConfigReader reader) {
   List<String> warnings() {
     Stream<Optional<String>> ofNames =
         NAMES.stream()
-            .flatMap(name -> Stream.of(mistyped(name), newInInstallation(name), outsideOfBlock(name)));
-    return Stream.concat(ofNames, Stream.of(leftBehind(DEFAULT_DATA))).flatMap(Optional::stream).toList();
+            .flatMap(
+                name -> Stream.of(mistyped(name), newInInstallation(name), outsideOfBlock(name)));
+    return Stream.concat(ofNames, Stream.of(leftBehind(DEFAULT_DATA)))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /**
@@ -52,10 +55,11 @@ record PathSettings(ConfigReader reader) {
    * directory.
    */
   Optional<String> leftBehind(Path standard) {
-    if (!Files.exists(standard.resolve(IDENTITY)) || Files.exists(reader.path(DATA).resolve(IDENTITY)))
-      return Optional.empty();
+    if (!Files.exists(standard.resolve(IDENTITY))
+        || Files.exists(reader.path(DATA).resolve(IDENTITY))) return Optional.empty();
     return ConfigFile.nameIn(reader.config().getValue(reader.full(DATA)).origin())
-        .filter(file -> TextFile.read(Path.of(file)).content().text().matches("(?s)[^\\n]*\\r[^\\n].*"))
+        .filter(
+            file -> TextFile.read(Path.of(file)).content().text().matches("(?s)[^\\n]*\\r[^\\n].*"))
         .map(
             file ->
                 "%s is a new directory, and %s has the data of a node. Earlier versions ignore a file with CR as line end"

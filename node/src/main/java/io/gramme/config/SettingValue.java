@@ -78,7 +78,10 @@ record SettingValue(String name, Optional<ConfigValue> value) {
   private static String origin(ConfigOrigin origin) {
     Optional<String> file = ConfigFile.nameIn(origin);
     if (file.isPresent())
-      return " (" + file.get() + (origin.lineNumber() > 0 ? ", line " + origin.lineNumber() : "") + ")";
+      return " ("
+          + file.get()
+          + (origin.lineNumber() > 0 ? ", line " + origin.lineNumber() : "")
+          + ")";
     if (origin.description().startsWith("system properties")) return " (option -D)";
     if (origin.description().startsWith("env var")) return " (environment)";
     return "";

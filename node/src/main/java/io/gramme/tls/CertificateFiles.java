@@ -75,7 +75,8 @@ record CertificateFiles(Path folder, Map<String, Blob> contents) {
   Set<String> revoked() {
     Set<String> all = new HashSet<>();
     TextFile file =
-        new TextFile(folder.resolve(REVOKED).toString(), contents.getOrDefault(REVOKED, Blob.EMPTY));
+        new TextFile(
+            folder.resolve(REVOKED).toString(), contents.getOrDefault(REVOKED, Blob.EMPTY));
     for (String line : checked(file::textWithReplacements).lines().map(String::strip).toList()) {
       if (line.isEmpty() || line.startsWith("#")) continue;
       // openssl prints "sha256 Fingerprint=AB:CD…".

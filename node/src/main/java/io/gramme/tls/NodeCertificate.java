@@ -37,7 +37,12 @@ import javax.security.auth.x500.X500Principal;
  * @param context for connections in both directions
  */
 record NodeCertificate(
-    String name, X509Certificate leaf, Instant expiry, PeerTrust peers, ForeignPeers foreign, SSLContext context) {
+    String name,
+    X509Certificate leaf,
+    Instant expiry,
+    PeerTrust peers,
+    ForeignPeers foreign,
+    SSLContext context) {
 
   /** Of the key store in memory, which requires one. */
   private static final char[] PASSWORD = "memory".toCharArray();

@@ -29,7 +29,8 @@ public record Pem(Path file, String text) {
   private static final int LINE_LENGTH = 64;
   private static final String CERTIFICATE = "CERTIFICATE";
   private static final String KEY = "PRIVATE KEY";
-  private static final List<String> CERTIFICATES = List.of(CERTIFICATE, "X509 CERTIFICATE", "PKCS7");
+  private static final List<String> CERTIFICATES =
+      List.of(CERTIFICATE, "X509 CERTIFICATE", "PKCS7");
   private static final byte[] SAMPLE = {1, 2, 3};
 
   /** The label, the body, and the end if there is one. A block in a comment does not count. */

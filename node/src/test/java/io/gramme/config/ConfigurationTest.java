@@ -105,7 +105,8 @@ class ConfigurationTest {
   @Test
   void showsValidExampleOfMemory() throws IOException {
     Config lots = loaded("gramme.memory = plenty", UTF_8);
-    String example = catchThrowable(() -> MemoryBudget.from(lots)).getMessage().split("such as ", 2)[1];
+    String example =
+        catchThrowable(() -> MemoryBudget.from(lots)).getMessage().split("such as ", 2)[1];
     assertThat(MemoryBudget.from(loaded("gramme.memory = " + example, UTF_8)).statedBytes())
         .isPresent();
   }

@@ -119,7 +119,8 @@ class PathSettingsTest {
   }
 
   private PathSettings inFile(String text) throws IOException {
-    return PathSettings.of(new ConfigFile(Files.writeString(outside.resolve("a.conf"), text), warning -> {}).parse());
+    return PathSettings.of(
+        new ConfigFile(Files.writeString(outside.resolve("a.conf"), text), warning -> {}).parse());
   }
 
   @Test

@@ -103,8 +103,7 @@ class CertificatesTest {
   void decryptsKeyOnlyOnce() throws GeneralSecurityException {
     CertificateFiles files = CertificateFiles.read(folder);
     X509KeyManager keys =
-        NodeCertificate.keyManager(
-            files.key(), files.certificates(CertificateFiles.CERTIFICATE));
+        NodeCertificate.keyManager(files.key(), files.certificates(CertificateFiles.CERTIFICATE));
     assertThat(keys.getPrivateKey(keys.chooseServerAlias("EC", null, null)))
         .isNotNull()
         .isSameAs(keys.getPrivateKey(keys.chooseServerAlias("EC", null, null)));

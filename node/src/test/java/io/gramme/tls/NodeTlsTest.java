@@ -110,8 +110,7 @@ class NodeTlsTest {
     SSLContext user = SSLContext.getInstance("TLS");
     user.init(
         new KeyManager[] {
-          NodeCertificate.keyManager(
-              files.key(), files.certificates(CertificateFiles.CERTIFICATE))
+          NodeCertificate.keyManager(files.key(), files.certificates(CertificateFiles.CERTIFICATE))
         },
         new TrustManager[] {new PeerTrust(files, untrusted -> {})},
         null);
@@ -135,7 +134,8 @@ class NodeTlsTest {
     TestAuthority other = TestAuthority.create(Files.createDirectory(issued.resolve("other")));
     Path files = other.issue(issued.resolve("foreign"), "gramme:node:ann");
     try (Certificates foreign = new Certificates(files);
-        Certificates friend = new Certificates(other.issue(issued.resolve("b"), "gramme:node:bob"));
+        Certificates friend =
+            new Certificates(other.issue(issued.resolve("b"), "gramme:node:bob"));
         NodeTls own = new NodeTls(foreign, data)) {
       own.begin(ANN, RING);
       assertThatThrownBy(() -> Handshake.between(foreign.context(), cat.context()));

@@ -69,7 +69,8 @@ class PemTest {
 
   @Test
   void readsFilesThatWereJoinedOrLostTheirLineEnds() {
-    assertThat(pem("\uFEFF" + certificate.strip() + "\uFEFF" + authority).certificates()).hasSize(2);
+    assertThat(pem("\uFEFF" + certificate.strip() + "\uFEFF" + authority).certificates())
+        .hasSize(2);
     assertThat(pem((certificate + authority).replaceAll("\\R", " ")).certificates()).hasSize(2);
   }
 

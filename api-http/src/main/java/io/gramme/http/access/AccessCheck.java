@@ -205,9 +205,11 @@ public final class AccessCheck {
   }
 
   /** The response to a caller that may not send the request. */
-  private Optional<Response> refusal(AccessCatalog catalog, Caller caller, Request head, Requirement needs) {
+  private Optional<Response> refusal(
+      AccessCatalog catalog, Caller caller, Request head, Requirement needs) {
     if (caller instanceof Caller.Unchecked) return Optional.of(BUSY);
-    if (caller instanceof Caller.Unknown) return Optional.of(Credentials.isNotUtf8(head) ? NOT_UTF8 : UNKNOWN);
+    if (caller instanceof Caller.Unknown)
+      return Optional.of(Credentials.isNotUtf8(head) ? NOT_UTF8 : UNKNOWN);
     if (caller instanceof Caller.OfNode node)
       return needs.sender() == Sender.NODE || isMember.test(node.id())
           ? Optional.empty()

@@ -158,7 +158,10 @@ public final class Main {
 
   /** Describes the node for the scripts, with the warnings that they show after the start. */
   private static void describe(
-      Config config, NodeSettings settings, HttpSettings http, Optional<Certificates> certificates) {
+      Config config,
+      NodeSettings settings,
+      HttpSettings http,
+      Optional<Certificates> certificates) {
     RunDirectory folder = RunDirectory.ofThisProcess();
     folder.writeFolders(settings.dataDirectory(), certificates.map(Certificates::folder));
     List<String> warnings = new ArrayList<>(Configuration.pathWarnings(config));
