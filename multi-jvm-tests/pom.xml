@@ -19,7 +19,7 @@
     <test.paired>
       BackupTest, ClosedRingTest, ContractTest, DistributionTest, ElasticityTest, ForegroundNodeTest, JoiningNodeTest,
       LauncherTest, LongSimulationTest, LostMemberTest, MovedNodesTest, OutdatedDiskTest, RandomRequestsTest, ReadmeTest,
-      ReplacementTest, SecurityTest, SettingsTest, SoakTest, UnreachableReplicaTest, UpgradeTest
+      ReplacementTest, SecurityTest, SettingsTest, SoakTest, StatusUnderFaultsTest, UnreachableReplicaTest, UpgradeTest
     </test.paired>
     <!-- Tests without this tag run in the profile "cluster". -->
     <test.tags.first>quick</test.tags.first>

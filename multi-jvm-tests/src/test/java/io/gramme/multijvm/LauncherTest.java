@@ -62,6 +62,9 @@ final class LauncherTest {
     assertThat(type("../current/scripts/gramme status").text()).contains("id       ann");
     assertThat(type("CDPATH=/:/tmp; export CDPATH; scripts/gramme status"))
         .matches(LauncherTest::isDone);
+    type("scripts/gramme props carts nval=2");
+    Waiting.that("status names the property")
+        .until(() -> type("scripts/gramme status").text().contains("nval has no effect"));
     assertThat(type("../current/scripts/gramme stop").text()).contains("Stopped.");
   }
 
