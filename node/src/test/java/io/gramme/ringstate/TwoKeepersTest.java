@@ -112,7 +112,7 @@ class TwoKeepersTest {
                           + " persistence.snapshot-store.plugin ="
                           + " pekko.persistence.no-snapshot-store,"
                           + " persistence.snapshot-store.auto-start-snapshot-stores = [] }")
-                  .withFallback(ConfigFactory.parseResources("gramme-node.conf")));
+                  .withFallback(ConfigFactory.parseResources("gramme-node.conf").resolve()));
       client = kit.createTestProbe();
       keeper =
           kit.spawn(
