@@ -3,6 +3,7 @@ package io.gramme.http.app;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import io.gramme.model.PrintableText;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -29,8 +30,9 @@ public final class JsonLog extends JsonEncoder {
 
   /** Escapes the characters that JSON allows in a text but that could change a terminal. */
   @Override
-  protected void appenderMember(StringBuilder line, String name, String escaped) {
-    super.appenderMember(line, name, PrintableText.of(escaped));
+  public byte[] encode(ILoggingEvent event) {
+    String line = new String(super.encode(event), StandardCharsets.UTF_8).stripTrailing();
+    return (PrintableText.of(line) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   @Override
