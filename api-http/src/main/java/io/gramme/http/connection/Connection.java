@@ -42,6 +42,9 @@ final class Connection implements Client {
   /** The time in which the socket accepts no more of a response. */
   final SocketWait forRoom = new SocketWait("send");
 
+  /** Completes when the selector of the actor system no longer has the socket. */
+  final CompletableFuture<Void> released = new CompletableFuture<>();
+
   private final Connections all;
   private final SlowRequests slow;
   private final InetAddress address;
@@ -79,6 +82,7 @@ final class Connection implements Client {
 
   /** Marks an idle connection whose socket outlasts its stream. */
   void leave() {
+    if (!isLeaving) all.awaitRelease(released);
     isLeaving = true;
   }
 

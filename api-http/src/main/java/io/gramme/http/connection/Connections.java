@@ -56,6 +56,9 @@ final class Connections {
   /** The number of connections whose stream has not begun to run. */
   private final AtomicInteger expected = new AtomicInteger();
 
+  /** The number of leaving connections whose socket the selector of the actor system still has. */
+  private final AtomicInteger leaving = new AtomicInteger();
+
   /** Receives the sockets of idle connections; empty until they leave. */
   private volatile Optional<Consumer<ClientSocket>> successor = Optional.empty();
 
@@ -121,7 +124,9 @@ final class Connections {
 
   private void checkEnded() {
     boolean isAwaited = isEnding || successor.isPresent();
-    if (isAwaited && expected.get() == 0 && open.isEmpty()) ended.complete(null);
+    // A connection enters each of these before it leaves the previous one.
+    if (isAwaited && expected.get() == 0 && open.isEmpty() && leaving.get() == 0)
+      ended.complete(null);
   }
 
   /** Counts a request. Returns false, and counts nothing, at the limit. */
@@ -205,6 +210,16 @@ final class Connections {
     orderAll(Order.LEAVE);
     checkEnded();
     return ended;
+  }
+
+  /** Delays the end until a socket is released: the actor system would close it when it ends. */
+  void awaitRelease(CompletionStage<Void> released) {
+    leaving.incrementAndGet();
+    released.thenRun(
+        () -> {
+          leaving.decrementAndGet();
+          checkEnded();
+        });
   }
 
   void handOver(ClientSocket socket) {

@@ -8,12 +8,16 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A channel that can leave its selector and stay open. Pekko does not return the selection key, and
  * closes all channels of its selector when the actor system ends. Thread-safe.
  */
 final class ReleasableChannel extends SelectableChannel {
+  private static final long CHECK_EVERY_MILLIS = 5;
+
   private final SocketChannel channel;
   private Optional<SelectionKey> key = Optional.empty();
   private boolean isReleased;
@@ -22,15 +26,26 @@ final class ReleasableChannel extends SelectableChannel {
     this.channel = channel;
   }
 
-  /** Takes the channel from its selector, for good. */
-  synchronized void release() {
+  /**
+   * Takes the channel from its selector, for good.
+   *
+   * @param released completes when the selector no longer has the channel
+   */
+  synchronized void release(CompletableFuture<Void> released) {
     isReleased = true;
-    key.ifPresent(
-        registered -> {
-          registered.cancel();
-          // The selector holds the channel until its next selection.
-          registered.selector().wakeup();
-        });
+    key.ifPresent(SelectionKey::cancel);
+    key.ifPresentOrElse(it -> awaitRemoval(it.selector(), released), () -> released.complete(null));
+  }
+
+  /** A selector holds a cancelled key until its next selection, or until it closes. */
+  private void awaitRemoval(Selector selector, CompletableFuture<Void> released) {
+    if (channel.keyFor(selector) == null) {
+      released.complete(null);
+    } else {
+      selector.wakeup();
+      CompletableFuture.delayedExecutor(CHECK_EVERY_MILLIS, TimeUnit.MILLISECONDS)
+          .execute(() -> awaitRemoval(selector, released));
+    }
   }
 
   @Override

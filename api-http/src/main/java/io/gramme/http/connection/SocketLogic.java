@@ -175,10 +175,11 @@ final class SocketLogic extends GraphStageLogic {
   @Override
   public void postStop() {
     if (connection.isLeaving() && isAllTaken && unsent.isEmpty()) {
-      selectable.release();
+      selectable.release(connection.released);
       connection.handOver(socket);
     } else {
       close();
+      connection.released.complete(null);
     }
   }
 
