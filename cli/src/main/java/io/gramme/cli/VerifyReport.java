@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.buckets.BucketCatalog;
-import io.gramme.model.Bucket;
 import io.gramme.model.PrintableText;
 import io.gramme.storage.backup.BackupManifest;
 import io.gramme.storage.backup.Coverage;
@@ -74,12 +73,8 @@ record VerifyReport(
                         PrintableText.of(bucket.name().text()),
                         String.valueOf(catalog.replicasOf(bucket)),
                         String.valueOf(keys),
-                        String.valueOf(missingPartitions(bucket)))));
+                        String.valueOf(coverage.missingPartitions(bucket)))));
     return new Table(List.of("type", "bucket", "n_val", "keys", "missing partitions"), rows);
-  }
-
-  private int missingPartitions(Bucket bucket) {
-    return coverage.missingPartitions(catalog.replicasOf(bucket));
   }
 
   private List<String> warnings() {
@@ -110,7 +105,7 @@ record VerifyReport(
                     .put("bucket", bucket.name().text())
                     .put("n_val", catalog.replicasOf(bucket))
                     .put("keys", keys)
-                    .put("missing_partitions", missingPartitions(bucket)));
+                    .put("missing_partitions", coverage.missingPartitions(bucket)));
     tree.put("keys", counts.keys()).put("deleted", counts.deleted());
     tree.put("keys_in_other_buckets", counts.inOtherBuckets());
     tree.set("coverage", new ObjectMapper().valueToTree(coverage.tree()));

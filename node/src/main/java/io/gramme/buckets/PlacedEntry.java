@@ -10,7 +10,7 @@ import java.util.Map;
 public record PlacedEntry(
     String type, byte[] bucket, long time, String author, Map<String, Object> values) {
 
-  static PlacedEntry of(Scope scope, Entry entry) {
+  public static PlacedEntry of(Scope scope, Entry entry) {
     return new PlacedEntry(
         scope.type(),
         scope.bucket().bytes(),
@@ -19,11 +19,11 @@ public record PlacedEntry(
         entry.values());
   }
 
-  Scope scope() {
+  public Scope scope() {
     return new Scope(type, Blob.wrap(bucket));
   }
 
-  Entry entry() {
+  public Entry entry() {
     return new Entry(new HybridTime(time), author, values);
   }
 }

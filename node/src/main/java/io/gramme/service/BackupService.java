@@ -148,7 +148,7 @@ public final class BackupService implements Backups {
         members.stream()
             .map(member -> new Coverage.Source(member, ring.get(), unrepaired.contains(member)))
             .toList();
-    return Optional.of(Coverage.of(ring.get(), catalog.get(), sources).tree());
+    return Optional.of(Coverage.ofUnread(ring.get(), catalog.get(), sources).tree());
   }
 
   @Override

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
-import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketKeeper;
+import io.gramme.buckets.PlacedEntry;
 import io.gramme.codec.MalformedBytesException;
 import io.gramme.ringstate.AdoptedMigration;
 import io.gramme.ringstate.EncodedRingDelta;
@@ -15,9 +15,11 @@ import io.gramme.ringstate.RingState;
 import io.gramme.storage.journal.JournalEvents;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
-/** The ring and the bucket properties in the journal of a backup. */
-record BackupJournal(RingState state, BucketCatalog catalog) {
+/** The ring and the changes of bucket properties in the journal of a backup. */
+record BackupJournal(RingState state, List<PlacedEntry> changes) {
 
   private static final String FIRST_RING_EVENT = "io.gramme.membership.RingKeeper$Adopted";
 
@@ -47,9 +49,11 @@ record BackupJournal(RingState state, BucketCatalog catalog) {
             (state, event) -> state.merge(ringDelta(event).decoded())),
         journal.fold(
             BucketKeeper.PATH,
-            BucketCatalog.EMPTY,
-            (catalog, event) ->
-                catalog.with(decoded(event, BucketKeeper.Adopted.class).entries())));
+            new ArrayList<>(),
+            (changes, event) -> {
+              changes.addAll(decoded(event, BucketKeeper.Adopted.class).entries());
+              return changes;
+            }));
   }
 
   private static EncodedRingDelta ringDelta(JournalEvents.Event event) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.BiConsumer;
@@ -47,8 +48,8 @@ public final class BackupSet implements AutoCloseable {
 
   private final WorkFolder work;
   private final List<UnpackedBackup> opened = new ArrayList<>();
+  private final BucketHistory history = new BucketHistory();
   private RingState state = RingState.BLANK;
-  private BucketCatalog catalog = BucketCatalog.EMPTY;
 
   private BackupSet(WorkFolder work) {
     this.work = work;
@@ -122,9 +123,7 @@ public final class BackupSet implements AutoCloseable {
       Path manifest, Path folder, LongConsumer listener, BiConsumer<Path, String> whenDamaged) {
     UnpackedBackup backup;
     try {
-      backup =
-          UnpackedBackup.open(
-              manifest, folder, listener, own -> catalog = catalog.with(own.entries()));
+      backup = UnpackedBackup.open(manifest, folder, listener, history::add);
     } catch (DirectoryRefusedException e) {
       whenDamaged.accept(manifest, e.getMessage());
       return;
@@ -157,10 +156,13 @@ public final class BackupSet implements AutoCloseable {
 
   /** The bucket types and properties. Where the backups differ, the later change applies. */
   public BucketCatalog catalog() {
-    return catalog;
+    return history.catalog();
   }
 
-  /** What the backups cover of the newest ring in any of them. */
+  /**
+   * What the backups cover of the newest ring in any of them. If a member has no usable backup, it
+   * reads all records, and throws like {@link #forEach}.
+   */
   public Coverage coverage() {
     List<Coverage.Source> sources = new ArrayList<>();
     for (UnpackedBackup each : opened) {
@@ -170,7 +172,21 @@ public final class BackupSet implements AutoCloseable {
           .ifPresent(
               ring -> sources.add(new Coverage.Source(origin.node(), ring, origin.needsRepair())));
     }
-    return state.ring().map(ring -> Coverage.of(ring, catalog, sources)).orElse(Coverage.NO_RING);
+    if (state.ring().isEmpty()) return Coverage.NO_RING;
+    Ring ring = state.ring().get();
+    if (!Coverage.of(ring, catalog(), sources, scope -> BucketPast.UNKNOWN).isComplete())
+      opened.forEach(this::addRecordsToHistory);
+    return Coverage.of(ring, catalog(), sources, history::of);
+  }
+
+  private void addRecordsToHistory(UnpackedBackup backup) {
+    for (int partition = 0; partition < partitions(); partition++) {
+      BucketPast.Replica replica =
+          new BucketPast.Replica(backup.backup().origin().node(), partition);
+      RecordCursor cursor = RecordCursor.ofRecords(backup.records(), partition);
+      for (Optional<RecordCursor.Item> item = cursor.next(); item.isPresent(); item = cursor.next())
+        history.add(replica, item.get().key().bucket(), item.get().record());
+    }
   }
 
   /**

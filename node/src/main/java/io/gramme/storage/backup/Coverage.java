@@ -1,20 +1,21 @@
 package io.gramme.storage.backup;
 
 import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.model.Bucket;
 import io.gramme.model.NodeId;
-import io.gramme.model.PrintableText;
 import io.gramme.ring.Ring;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -22,23 +23,27 @@ import java.util.stream.Stream;
  *
  * <p>A backup contains the replicas that its node had in its own ring, without those that it was
  * still receiving. A node with a pending full repair may lack records. Its backup counts only
- * together with those of all other replicas, because then the ring had no more.
+ * together with those of all other replicas, because then the ring had no more. A replica that a
+ * higher {@code n_val} has added counts only if it is known to be filled.
  *
  * @param partitions the number of partitions; 0 if there is no ring
  * @param membersWithoutBackup the members and leaving nodes that have no backup
  * @param formerMembers the nodes that have a backup, but are no longer in the ring
  * @param unrepaired the members whose backups may lack records
- * @param gaps one for each number of replicas that is not covered
+ * @param gaps the partitions that are not covered
+ * @param missingByScope their number for each type, and for each bucket with properties
  */
 public record Coverage(
     int partitions,
     List<NodeId> membersWithoutBackup,
     List<NodeId> formerMembers,
     List<NodeId> unrepaired,
-    List<Gap> gaps) {
+    List<Gap> gaps,
+    Map<Scope, Integer> missingByScope) {
 
   /** The coverage of backups whose nodes had no ring. */
-  static final Coverage NO_RING = new Coverage(0, List.of(), List.of(), List.of(), List.of());
+  static final Coverage NO_RING =
+      new Coverage(0, List.of(), List.of(), List.of(), List.of(), Map.of());
 
   /** The maximum number of buckets that a sentence names. It counts the others. */
   private static final int MAX_NAMED = 20;
@@ -49,20 +54,35 @@ public record Coverage(
    * @param ring the ring that the node had at that time
    * @param needsRepair whether a full repair of the node was pending
    */
-  public record Source(NodeId node, Ring ring, boolean needsRepair) {
+  public record Source(NodeId node, Ring ring, boolean needsRepair) {}
 
-    private boolean stores(int partition, int replicas) {
-      return completeReplicas(ring, partition, replicas).anyMatch(node::equals);
+  /** The reason why partitions are not covered. */
+  public enum Cause {
+    /** No backup contains a replica. */
+    NO_REPLICA("The backups do not cover %s."),
+    /** The backups contain only replicas that a higher {@code n_val} has added. */
+    UNFILLED(
+        "The backups do not cover %s: n_val was raised, and nothing shows that the added replicas"
+            + " are filled."),
+    /** Like {@link #UNFILLED} if {@code n_val} was raised, which only the backups show. */
+    UNCHECKED(
+        "The backups contain only later replicas of %s. If n_val was raised, these can be empty:"
+            + " check with gramme backup verify.");
+
+    private final String sentence;
+
+    Cause(String sentence) {
+      this.sentence = sentence;
     }
   }
 
   /**
-   * Partitions without a replica in any backup.
+   * Partitions that the backups do not cover.
    *
    * @param replicas the {@code n_val} for which they are missing
    * @param buckets the buckets and bucket types with this {@code n_val}, as text for operators
    */
-  public record Gap(int replicas, List<String> buckets, List<Integer> partitions) {
+  public record Gap(Cause cause, int replicas, List<String> buckets, List<Integer> partitions) {
 
     public Gap {
       buckets = List.copyOf(buckets);
@@ -75,6 +95,28 @@ public record Coverage(
     formerMembers = List.copyOf(formerMembers);
     unrepaired = List.copyOf(unrepaired);
     gaps = List.copyOf(gaps);
+    missingByScope = Map.copyOf(missingByScope);
+  }
+
+  /**
+   * Computes the coverage without reading the backups. Each {@code n_val} that a client has set may
+   * be a raised one.
+   */
+  public static Coverage ofUnread(Ring ring, BucketCatalog catalog, List<Source> sources) {
+    return of(
+        ring,
+        catalog,
+        sources,
+        scope ->
+            maySetReplicas(catalog, scope) || maySetReplicas(catalog, Scope.ofType(scope.type()))
+                ? BucketPast.UNKNOWN
+                : BucketPast.UNCHANGED);
+  }
+
+  /** An entry without values can be a reset. */
+  private static boolean maySetReplicas(BucketCatalog catalog, Scope scope) {
+    BucketCatalog.Entry entry = catalog.entries().get(scope);
+    return entry != null && (entry.values().isEmpty() || entry.values().containsKey("n_val"));
   }
 
   /**
@@ -82,22 +124,13 @@ public record Coverage(
    *
    * @param ring the newest ring
    */
-  public static Coverage of(Ring ring, BucketCatalog catalog, List<Source> sources) {
+  static Coverage of(
+      Ring ring, BucketCatalog catalog, List<Source> sources, Function<Scope, BucketPast> pasts) {
     Map<Boolean, List<Source>> isInRing =
         sources.stream()
             .collect(Collectors.partitioningBy(each -> ring.participants().contains(each.node())));
     List<Source> counted = isInRing.get(true);
-    List<Gap> gaps = new ArrayList<>();
-    byReplicas(catalog)
-        .forEach(
-            (replicas, buckets) -> {
-              List<Integer> missing =
-                  IntStream.range(0, ring.partitions())
-                      .filter(partition -> !isCovered(ring, counted, partition, replicas))
-                      .boxed()
-                      .toList();
-              if (!missing.isEmpty()) gaps.add(new Gap(replicas, List.copyOf(buckets), missing));
-            });
+    GapSearch search = new GapSearch(ring, catalog, counted, pasts);
     SortedSet<NodeId> without = new TreeSet<>(ring.participants());
     counted.forEach(each -> without.remove(each.node()));
     return new Coverage(
@@ -105,47 +138,12 @@ public record Coverage(
         List.copyOf(without),
         nodes(isInRing.get(false).stream()),
         nodes(counted.stream().filter(Source::needsRepair)),
-        gaps);
+        search.gaps(),
+        search.missingByScope());
   }
 
   private static List<NodeId> nodes(Stream<Source> sources) {
     return sources.map(Source::node).distinct().sorted().toList();
-  }
-
-  private static boolean isCovered(Ring ring, List<Source> sources, int partition, int replicas) {
-    List<Source> storing =
-        sources.stream().filter(each -> each.stores(partition, replicas)).toList();
-    if (storing.stream().anyMatch(each -> !each.needsRepair())) return true;
-    List<NodeId> all =
-        completeReplicas(ring, partition, replicas).filter(ring.participants()::contains).toList();
-    return !all.isEmpty() && nodes(storing.stream()).containsAll(all);
-  }
-
-  /** During a transfer, these are the old replicas. */
-  private static Stream<NodeId> completeReplicas(Ring ring, int partition, int replicas) {
-    return ring.originList(partition).stream().limit(replicas);
-  }
-
-  /** All types, and the buckets that differ from their type. */
-  private static SortedMap<Integer, SortedSet<String>> byReplicas(BucketCatalog catalog) {
-    SortedMap<Integer, SortedSet<String>> names = new TreeMap<>();
-    for (String type : catalog.types())
-      names
-          .computeIfAbsent(catalog.ofType(type).orElseThrow().replicas(), any -> new TreeSet<>())
-          .add("type " + type);
-    for (BucketCatalog.Scope scope : catalog.entries().keySet()) {
-      if (scope.isType()) continue;
-      Bucket bucket = new Bucket(scope.type(), scope.bucket());
-      int replicas = catalog.replicasOf(bucket);
-      if (catalog.ofType(scope.type()).filter(type -> type.replicas() == replicas).isEmpty())
-        names.computeIfAbsent(replicas, any -> new TreeSet<>()).add(nameOf(bucket));
-    }
-    return names;
-  }
-
-  private static String nameOf(Bucket bucket) {
-    String name = "bucket " + PrintableText.of(bucket.name().text());
-    return bucket.type().equals(Bucket.DEFAULT_TYPE) ? name : name + " of type " + bucket.type();
   }
 
   /** Whether the backups contain a replica of every partition of every bucket. */
@@ -160,12 +158,10 @@ public record Coverage(
     return missing;
   }
 
-  /** The number of partitions that are missing for the buckets with this {@code n_val}. */
-  public int missingPartitions(int replicas) {
-    return gaps.stream()
-        .filter(gap -> gap.replicas() == replicas)
-        .mapToInt(gap -> gap.partitions().size())
-        .sum();
+  /** The number of partitions that are missing for a bucket. */
+  public int missingPartitions(Bucket bucket) {
+    int ofType = missingByScope.getOrDefault(Scope.ofType(bucket.type()), 0);
+    return missingByScope.getOrDefault(Scope.of(bucket), ofType);
   }
 
   /** The coverage in sentences for operators. */
@@ -182,16 +178,19 @@ public record Coverage(
               + " replicas: "
               + listed(unrepaired)
               + ".");
-    for (Gap gap : gaps)
-      sentences.add(
-          "The backups do not cover %d of %d partitions of %s (n_val %d)."
-              .formatted(
-                  gap.partitions().size(), partitions, listed(gap.buckets()), gap.replicas()));
+    for (Gap gap : gaps) sentences.add(sentence(gap));
     if (gaps.isEmpty())
       sentences.add("The backups cover all " + partitions + " partitions of every bucket.");
     if (gaps.isEmpty() && !membersWithoutBackup.isEmpty())
       sentences.add("They lack any write that only members without a backup store.");
     return sentences;
+  }
+
+  private String sentence(Gap gap) {
+    String subject =
+        "%d of %d partitions of %s (n_val %d)"
+            .formatted(gap.partitions().size(), partitions, listed(gap.buckets()), gap.replicas());
+    return gap.cause().sentence.formatted(subject);
   }
 
   private static String listed(Collection<?> names) {
@@ -214,6 +213,14 @@ public record Coverage(
 
   private static SortedMap<String, Object> tree(Gap gap) {
     return new TreeMap<>(
-        Map.of("n_val", gap.replicas(), "buckets", gap.buckets(), "partitions", gap.partitions()));
+        Map.of(
+            "cause",
+            gap.cause().name().toLowerCase(Locale.ROOT),
+            "n_val",
+            gap.replicas(),
+            "buckets",
+            gap.buckets(),
+            "partitions",
+            gap.partitions()));
   }
 }

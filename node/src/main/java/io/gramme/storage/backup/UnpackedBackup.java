@@ -1,6 +1,6 @@
 package io.gramme.storage.backup;
 
-import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.PlacedEntry;
 import io.gramme.codec.MalformedBytesException;
 import io.gramme.ringstate.RingState;
 import io.gramme.storage.RecordCursor;
@@ -48,11 +48,12 @@ record UnpackedBackup(BackupManifest backup, RingState state, Engine records, En
    *
    * @param root a new folder for the copies and links
    * @param listener receives the number of bytes of each read
-   * @param properties receives the bucket properties, which are too large to keep for each backup
+   * @param properties receives the changes of bucket properties, which are too large to keep for
+   *     each backup
    * @throws DirectoryRefusedException if the backup is damaged
    */
   static UnpackedBackup open(
-      Path manifest, Path root, LongConsumer listener, Consumer<BucketCatalog> properties)
+      Path manifest, Path root, LongConsumer listener, Consumer<List<PlacedEntry>> properties)
       throws IOException {
     BackupManifest backup = BackupManifest.read(manifest);
     BackupRepository repository = BackupRepository.of(manifest);
@@ -64,7 +65,7 @@ record UnpackedBackup(BackupManifest backup, RingState state, Engine records, En
       Engine records = openDatabase(root, "db");
       try {
         Engine hints = openDatabase(root, "hints/db");
-        properties.accept(journal.catalog());
+        properties.accept(journal.changes());
         return new UnpackedBackup(backup, journal.state(), records, hints);
       } catch (IOException | RuntimeException e) {
         records.close();

@@ -4,14 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.buckets.PlacedEntry;
+import io.gramme.causality.Dot;
+import io.gramme.causality.DotSequence;
 import io.gramme.causality.HybridTime;
+import io.gramme.causality.LocalRecord;
+import io.gramme.causality.Reconciliation;
+import io.gramme.causality.ReplicationPolicy;
+import io.gramme.causality.Siblings;
+import io.gramme.causality.Version;
+import io.gramme.causality.VersionVector;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import io.gramme.model.NodeId;
+import io.gramme.model.Value;
 import io.gramme.ring.Memberships;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import io.gramme.ring.TransferMark;
+import io.gramme.storage.backup.Coverage.Cause;
 import io.gramme.storage.backup.Coverage.Gap;
 import io.gramme.storage.backup.Coverage.Source;
 import java.util.List;
@@ -31,7 +42,7 @@ class CoverageTest {
 
   @Test
   void coversEveryBucketWithOneReplicaOfEachPartition() {
-    Coverage coverage = Coverage.of(THREE, BucketCatalog.EMPTY, backups(THREE, ANN));
+    Coverage coverage = coverage(THREE, BucketCatalog.EMPTY, backups(THREE, ANN));
     assertThat(coverage.isComplete()).isTrue();
     assertThat(coverage.sentences())
         .containsExactly(
@@ -45,10 +56,11 @@ class CoverageTest {
     BucketCatalog catalog = with(CACHE, Scope.ofType("logs"), 1);
     catalog = with(catalog, new Scope("logs", Blob.utf8("audit")), 3);
     catalog = with(catalog, new Scope("siblings", Blob.utf8("carts")), 1);
-    Coverage coverage = Coverage.of(THREE, catalog, backups(THREE, ANN, BOB));
+    Coverage coverage = coverage(THREE, catalog, backups(THREE, ANN, BOB));
     List<String> names = List.of("bucket cache", "bucket carts of type siblings", "type logs");
     assertThat(coverage.isComplete()).isFalse();
-    assertThat(coverage.gaps()).containsExactly(new Gap(1, names, THREE.partitionsOf(CAT)));
+    assertThat(coverage.gaps())
+        .containsExactly(new Gap(Cause.NO_REPLICA, 1, names, THREE.partitionsOf(CAT)));
     assertThat(coverage.sentences().get(1))
         .startsWith("The backups do not cover " + THREE.partitionsOf(CAT).size() + " of 16")
         .contains(names);
@@ -59,13 +71,14 @@ class CoverageTest {
     Ring ring = ring("ann", "bob", "cat", "dan", "eve");
     List<NodeId> all = List.copyOf(ring.participants()).stream().sorted().toList();
     BucketCatalog catalog = with(with(CACHE, scope("two"), 2), scope("seven"), 7);
+    Map<Integer, String> buckets = Map.of(1, "cache", 2, "two", 3, "plain", 7, "seven");
     for (int subset = 0; subset < 1 << all.size(); subset++) {
       int bits = subset;
       NodeId[] nodes =
           all.stream().filter(each -> (bits >> all.indexOf(each) & 1) == 1).toArray(NodeId[]::new);
-      Coverage coverage = Coverage.of(ring, catalog, backups(ring, nodes));
+      Coverage coverage = coverage(ring, catalog, backups(ring, nodes));
       for (int n : List.of(1, 2, 3, 7))
-        assertThat(coverage.missingPartitions(n))
+        assertThat(coverage.missingPartitions(Bucket.of(buckets.get(n))))
             .as("n_val %d with %s", n, List.of(nodes))
             .isEqualTo(
                 IntStream.range(0, 16)
@@ -77,10 +90,10 @@ class CoverageTest {
   @Test
   void countsUnrepairedBackupOnlyWithAllOtherReplicas() {
     List<Source> all = Stream.of(ANN, BOB, CAT).map(each -> new Source(each, THREE, true)).toList();
-    Coverage ofTwo = Coverage.of(THREE, BucketCatalog.EMPTY, all.subList(0, 2));
+    Coverage ofTwo = coverage(THREE, BucketCatalog.EMPTY, all.subList(0, 2));
     assertThat(ofTwo.missingPartitions()).hasSize(16);
     assertThat(ofTwo.sentences()).anyMatch(each -> each.contains("not repaired yet"));
-    assertThat(Coverage.of(THREE, CACHE, all).isComplete()).isTrue();
+    assertThat(coverage(THREE, CACHE, all).isComplete()).isTrue();
   }
 
   @Test
@@ -90,18 +103,88 @@ class CoverageTest {
     List<Source> sources =
         Stream.concat(backups(moving, DAN).stream(), backups(settled, ANN, BOB, CAT).stream())
             .toList();
-    assertThat(Coverage.of(settled, CACHE, sources).missingPartitions())
+    assertThat(coverage(settled, CACHE, sources).missingPartitions())
         .isNotEmpty()
         .containsExactlyElementsOf(settled.partitionsOf(DAN));
-    assertThat(Coverage.of(moving, CACHE, backups(moving, ANN, BOB, CAT)).isComplete()).isTrue();
+    assertThat(coverage(moving, CACHE, backups(moving, ANN, BOB, CAT)).isComplete()).isTrue();
   }
 
   @Test
   void ignoresBackupOfFormerMember() {
     Ring two = settled(next(THREE, "ann", "bob"));
-    Coverage coverage = Coverage.of(two, BucketCatalog.EMPTY, backups(THREE, CAT));
+    Coverage coverage = coverage(two, BucketCatalog.EMPTY, backups(THREE, CAT));
     assertThat(coverage.formerMembers()).containsExactly(CAT);
     assertThat(coverage.missingPartitions()).hasSize(16);
+  }
+
+  @Test
+  void countsAddedReplicaOnlyWhenItHasKeysOfLowerReplicaCount() {
+    BucketHistory history = history(change(scope("cache"), 20, 3), change(scope("cache"), 10, 1));
+    List<Integer> ofCat = THREE.partitionsOf(CAT);
+    history.add(new BucketPast.Replica(ANN, ofCat.get(0)), Bucket.of("cache"), record(15, 3));
+    history.add(new BucketPast.Replica(ANN, ofCat.get(1)), Bucket.of("cache"), record(25, 3));
+    history.add(new BucketPast.Replica(ANN, ofCat.get(2)), Bucket.of("cache"), record(5, 3));
+    assertThat(coverage(history, backups(THREE, ANN, BOB)).gaps())
+        .containsExactly(
+            new Gap(Cause.UNFILLED, 3, List.of("bucket cache"), ofCat.subList(1, ofCat.size())));
+    assertThat(coverage(history, backups(THREE, ANN, BOB, CAT)).isComplete()).isTrue();
+  }
+
+  @Test
+  void findsRaiseOfTypeAndRaiseThatOnlyRecordsShow() {
+    Scope logs = Scope.ofType("logs");
+    BucketHistory history =
+        history(
+            change(logs, 10, 1),
+            change(logs, 20, 2),
+            change(scope("old"), 10, 3),
+            change(scope("lowered"), 10, 2));
+    history.add(new BucketPast.Replica(ANN, 0), Bucket.of("old"), record(5, 1));
+    assertThat(coverage(history, backups(THREE, ANN, BOB)).gaps())
+        .flatMap(Gap::buckets)
+        .containsExactly("type logs", "bucket old");
+  }
+
+  @Test
+  void claimsNothingAboutAddedReplicasWithoutReadingBackups() {
+    BucketCatalog catalog = with(CACHE, scope("cache"), 3);
+    Coverage coverage = Coverage.ofUnread(THREE, catalog, backups(THREE, ANN, BOB));
+    assertThat(coverage.gaps())
+        .containsExactly(
+            new Gap(Cause.UNCHECKED, 3, List.of("bucket cache"), THREE.partitionsOf(CAT)));
+    assertThat(coverage.sentences()).noneMatch(each -> each.contains("cover all"));
+    assertThat(Coverage.ofUnread(THREE, catalog, backups(THREE, ANN, BOB, CAT)).isComplete())
+        .isTrue();
+  }
+
+  private static Coverage coverage(Ring ring, BucketCatalog catalog, List<Source> sources) {
+    return Coverage.of(ring, catalog, sources, scope -> BucketPast.UNCHANGED);
+  }
+
+  private static Coverage coverage(BucketHistory history, List<Source> sources) {
+    return Coverage.of(THREE, history.catalog(), sources, history::of);
+  }
+
+  private static BucketHistory history(PlacedEntry... changes) {
+    BucketHistory history = new BucketHistory();
+    history.add(List.of(changes));
+    return history;
+  }
+
+  private static PlacedEntry change(Scope scope, long millis, int replicas) {
+    return PlacedEntry.of(
+        scope,
+        new BucketCatalog.Entry(HybridTime.ofMillis(millis), "ann", Map.of("n_val", replicas)));
+  }
+
+  private static LocalRecord record(long millis, int replicas) {
+    Version version =
+        new Version(
+            new Dot(1, 1), HybridTime.ofMillis(millis), VersionVector.EMPTY, Value.text("x"));
+    return new LocalRecord(
+        Siblings.of(version),
+        DotSequence.NONE,
+        new ReplicationPolicy(replicas, Reconciliation.KEEP_SIBLINGS));
   }
 
   private static Ring ring(String... members) {
