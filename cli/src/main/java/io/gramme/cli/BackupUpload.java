@@ -59,6 +59,7 @@ final class BackupUpload {
     output.endProgress();
     return new UploadReport(
         backups.coverage(),
+        backups.leftOutSentences(),
         changes,
         inBackups,
         new UploadReport.Sent(sent, unsent, tooLarge, sender.pendingRepair(), stop));

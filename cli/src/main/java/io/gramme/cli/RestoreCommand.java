@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.storage.backup.BackupCheck;
 import io.gramme.storage.backup.BackupManifest;
 import io.gramme.storage.backup.BackupRestore;
+import io.gramme.storage.backup.BackupSelection;
 import io.gramme.storage.backup.BackupSet;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;
@@ -116,11 +117,11 @@ final class RestoreCommand implements NodeCommand {
       throw new IllegalArgumentException(
           "restore needs one of --data DIR, --into HOST:PORT and --check");
     try {
-      List<Path> manifests = BackupSet.manifestsIn(from);
-      if (check) return check(manifests, output);
+      BackupSelection selection = BackupSelection.of(from);
+      if (check) return check(selection.manifests(), output);
       return data.isPresent()
-          ? restore(manifests, data.get(), output)
-          : upload(manifests, NodeUrl.parse(INTO, into.get()).address(), output);
+          ? restore(selection.manifests(), data.get(), output)
+          : upload(selection, NodeUrl.parse(INTO, into.get()).address(), output);
     } catch (DirectoryRefusedException | StorageFailedException | StoreDamagedException e) {
       return refused(e.getMessage(), output);
     } catch (RestoreStoppedException e) {
@@ -217,35 +218,35 @@ final class RestoreCommand implements NodeCommand {
           .printf("%s: all %d files are whole.%n", manifest, result.backup().files().size());
   }
 
-  private int upload(List<Path> manifests, String node, CommandOutput output) {
+  private int upload(BackupSelection selection, String node, CommandOutput output) {
     RingProperties ring = new RingProperties(new NodeSession(client, node));
     RecordSender sender = new RecordSender(node, client);
     sender.begin();
-    try (BackupSet backups = open(manifests, output)) {
+    try (BackupSet backups = open(selection, output)) {
       PropertyRestore properties = new PropertyRestore(backups.catalog(), ring, keepProperties);
       UploadReport report = new BackupUpload(backups, properties, sender, output).run();
-      if (output.isJson(json)) output.document(document(report, manifests, backups, node));
+      if (output.isJson(json)) output.document(document(report, backups, node));
       else report.lines().forEach(output.out()::println);
       report.problems().forEach(output.err()::println);
       return report.exit().code();
     }
   }
 
-  private BackupSet open(List<Path> manifests, CommandOutput output) {
-    long bytes = manifests.stream().mapToLong(each -> BackupManifest.read(each).bytes()).sum();
+  private BackupSet open(BackupSelection selection, CommandOutput output) {
+    long bytes =
+        selection.manifests().stream().mapToLong(each -> BackupManifest.read(each).bytes()).sum();
     AtomicLong done = new AtomicLong();
     return BackupSet.open(
-        manifests,
+        selection,
         work.orElse(Path.of(System.getProperty("java.io.tmpdir"))),
         read -> output.progress("checksums", done.addAndGet(read), bytes, ProgressBar.BYTES));
   }
 
-  private static ObjectNode document(
-      UploadReport report, List<Path> manifests, BackupSet backups, String node) {
+  private static ObjectNode document(UploadReport report, BackupSet backups, String node) {
     ObjectNode tree = NodeSession.document("into", node);
     ArrayNode all = tree.putArray("backups");
-    for (int i = 0; i < manifests.size(); i++)
-      all.addObject().put("backup", manifests.get(i).toString()).put("records", backups.records(i));
+    for (Path each : backups.backups().keySet())
+      all.addObject().put("backup", each.toString()).put("records", backups.records(each));
     return tree.setAll(report.document());
   }
 }

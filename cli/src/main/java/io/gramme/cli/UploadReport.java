@@ -15,11 +15,16 @@ import java.util.TreeSet;
  * The result of a restore into a ring. It is a success only if nothing is missing.
  *
  * @param coverage the partitions that the backups contain
+ * @param leftOut a sentence for each backup of a former member that is not sent
  * @param properties the changes of types and buckets
  * @param inBackups the distinct keys of all backups
  */
 record UploadReport(
-    Coverage coverage, PropertyRestore.Result properties, KeyCounts inBackups, Sent sent) {
+    Coverage coverage,
+    List<String> leftOut,
+    PropertyRestore.Result properties,
+    KeyCounts inBackups,
+    Sent sent) {
 
   /** The maximum number of keys that a report names. */
   static final int MAX_NAMED = 20;
@@ -58,6 +63,7 @@ record UploadReport(
       lines.add(
           "Members that receive their replicas later, by a repair: "
               + String.join(", ", sent.pendingRepair()));
+    lines.addAll(leftOut);
     if (coverage.isComplete()) lines.addAll(coverage.sentences());
     lines.add("Keys in the backups: " + counted(inBackups));
     lines.add("Keys sent: " + counted(sent.keys()));
@@ -100,6 +106,8 @@ record UploadReport(
     coverage.membersWithoutBackup().stream()
         .map(NodeId::value)
         .forEach(tree.putArray("members_without_backup")::add);
+    leftOut.forEach(tree.putArray("left_out")::add);
+    coverage.sentences().forEach(tree.putArray("coverage_sentences")::add);
     missingPartitions().forEach(tree.putArray("missing_partitions")::add);
     properties.createdTypes().forEach(tree.putArray("created_types")::add);
     tree.put("changed_properties", properties.changed());

@@ -2,6 +2,7 @@ package io.gramme.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.storage.backup.BackupManifest;
+import io.gramme.storage.backup.BackupSelection;
 import io.gramme.storage.backup.BackupSet;
 import io.gramme.storage.backup.KeyCounts;
 import io.gramme.storage.engine.DirectoryRefusedException;
@@ -61,7 +62,7 @@ final class VerifyCommand implements Callable<Integer> {
     try {
       if (backup.hasMatchedOption("--all") || backup.hasMatchedOption("--keep"))
         throw new IllegalArgumentException("backup verify has neither --all nor --keep");
-      VerifyReport report = verify(BackupSet.manifestsIn(paths), output);
+      VerifyReport report = verify(BackupSelection.of(paths), output);
       if (isJson) output.document(report.tree());
       else report.lines().forEach(output.out()::println);
       report.problems().forEach(output.err()::println);
@@ -83,13 +84,13 @@ final class VerifyCommand implements Callable<Integer> {
     return exit.code();
   }
 
-  private VerifyReport verify(List<Path> manifests, CommandOutput output) {
+  private VerifyReport verify(BackupSelection selection, CommandOutput output) {
     Map<Path, String> damaged = new LinkedHashMap<>();
-    long total = manifests.stream().mapToLong(VerifyCommand::bytesOf).sum();
+    long total = selection.manifests().stream().mapToLong(VerifyCommand::bytesOf).sum();
     AtomicLong read = new AtomicLong();
     try (BackupSet backups =
         BackupSet.openIntact(
-            manifests,
+            selection,
             work,
             bytes -> output.progress("checksums", read.addAndGet(bytes), total, ProgressBar.BYTES),
             damaged::put)) {
@@ -101,11 +102,13 @@ final class VerifyCommand implements Callable<Integer> {
               System.currentTimeMillis(),
               done -> output.progress("keys", done, partitions, "partitions"));
       output.endProgress();
-      Map<Path, BackupManifest> intact = new LinkedHashMap<>();
-      List<BackupManifest> opened = backups.backups();
-      for (Path each : manifests)
-        if (!damaged.containsKey(each)) intact.put(each, opened.get(intact.size()));
-      return new VerifyReport(intact, damaged, backups.catalog(), backups.coverage(), counts);
+      return new VerifyReport(
+          backups.backups(),
+          damaged,
+          backups.leftOutSentences(),
+          backups.catalog(),
+          backups.coverage(),
+          counts);
     }
   }
 

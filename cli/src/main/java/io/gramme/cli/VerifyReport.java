@@ -19,11 +19,13 @@ import java.util.Map;
  * The result of {@code backup verify}. Coverage and counts are those of the undamaged backups.
  *
  * @param intact the undamaged backups, by their manifest files
- * @param damaged the reason for each other backup
+ * @param damaged the reason for each damaged backup
+ * @param leftOut a sentence for each backup of a former member that is not read
  */
 record VerifyReport(
     Map<Path, BackupManifest> intact,
     Map<Path, String> damaged,
+    List<String> leftOut,
     BucketCatalog catalog,
     Coverage coverage,
     KeyCounts counts) {
@@ -56,6 +58,7 @@ record VerifyReport(
     if (counts.inOtherBuckets() > 0)
       lines.add("Keys in buckets that are not listed: " + counts.inOtherBuckets() + ".");
     lines.add("Keys: %d. Deleted or expired: %d.".formatted(counts.keys(), counts.deleted()));
+    lines.addAll(leftOut);
     lines.addAll(coverage.sentences());
     warnings().forEach(each -> lines.add("Warning: " + each + "."));
     return lines;
@@ -109,6 +112,7 @@ record VerifyReport(
     tree.put("keys", counts.keys()).put("deleted", counts.deleted());
     tree.put("keys_in_other_buckets", counts.inOtherBuckets());
     tree.set("coverage", new ObjectMapper().valueToTree(coverage.tree()));
+    leftOut.forEach(tree.putArray("left_out")::add);
     warnings().forEach(tree.putArray("warnings")::add);
     if (!problems().isEmpty()) tree.put("error", String.join("; ", problems()));
     return tree;

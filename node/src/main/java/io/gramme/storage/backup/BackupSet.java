@@ -6,6 +6,7 @@ import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.model.Key;
+import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.ringstate.RingState;
 import io.gramme.storage.RecordCursor;
@@ -13,14 +14,17 @@ import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
@@ -28,6 +32,9 @@ import java.util.function.LongConsumer;
  * Backups of one ring, read together without a node: their bucket properties, their coverage, and
  * each key once. It never writes into the backups. Its memory grows with the number of backups, and
  * not with their size. Not thread-safe.
+ *
+ * <p>It leaves out the backup of a former member, unless the operator has named it. That backup
+ * stays in a shared folder, and has keys that the ring has deleted and reaped since.
  */
 public final class BackupSet implements AutoCloseable {
 
@@ -47,37 +54,13 @@ public final class BackupSet implements AutoCloseable {
   private record Head(RecordCursor.Item item, RecordCursor cursor) {}
 
   private final WorkFolder work;
-  private final List<UnpackedBackup> opened = new ArrayList<>();
+  private final Map<Path, UnpackedBackup> opened = new LinkedHashMap<>();
+  private final SortedMap<NodeId, Path> leftOut = new TreeMap<>();
   private final BucketHistory history = new BucketHistory();
   private RingState state = RingState.BLANK;
 
   private BackupSet(WorkFolder work) {
     this.work = work;
-  }
-
-  /**
-   * The manifests that an operator means.
-   *
-   * @param paths each a manifest, the folder of a node for its newest backup, or a folder of such
-   *     folders for the newest backup of each node
-   * @throws IllegalArgumentException if a path does not exist
-   * @throws DirectoryRefusedException if a folder has no backup
-   * @throws StorageFailedException if a folder cannot be read
-   */
-  public static List<Path> manifestsIn(List<Path> paths) {
-    return paths.stream().flatMap(path -> manifestsIn(path).stream()).distinct().toList();
-  }
-
-  private static List<Path> manifestsIn(Path path) {
-    if (Files.notExists(path)) throw new IllegalArgumentException("there is no " + path);
-    if (!Files.isDirectory(path)) return List.of(path);
-    List<Path> newest =
-        BackupRepository.allIn(path).stream()
-            .flatMap(repository -> repository.manifests().stream().limit(1))
-            .toList();
-    if (newest.isEmpty())
-      throw new DirectoryRefusedException("there is no backup in the folder " + path);
-    return newest;
   }
 
   /**
@@ -88,9 +71,9 @@ public final class BackupSet implements AutoCloseable {
    * @throws DirectoryRefusedException if a backup is damaged, or belongs to another ring
    * @throws StorageFailedException if a backup cannot be read, or the folder cannot be written
    */
-  public static BackupSet open(List<Path> manifests, Path work, LongConsumer listener) {
+  public static BackupSet open(BackupSelection selection, Path work, LongConsumer listener) {
     return openIntact(
-        manifests,
+        selection,
         work,
         listener,
         (manifest, reason) -> {
@@ -104,14 +87,16 @@ public final class BackupSet implements AutoCloseable {
    * @param whenDamaged receives the manifest of each such backup, and the reason
    */
   public static BackupSet openIntact(
-      List<Path> manifests,
+      BackupSelection selection,
       Path work,
       LongConsumer listener,
       BiConsumer<Path, String> whenDamaged) {
     BackupSet set = new BackupSet(WorkFolder.in(work));
     try {
+      List<Path> manifests = selection.manifests();
       for (int i = 0; i < manifests.size(); i++)
         set.add(manifests.get(i), set.work.path().resolve("backup-" + i), listener, whenDamaged);
+      set.leaveOutFormerMembers(selection);
       return set;
     } catch (RuntimeException | Error e) {
       set.close();
@@ -133,7 +118,7 @@ public final class BackupSet implements AutoCloseable {
               .formatted(manifest, work.path().getParent(), e),
           e);
     }
-    opened.add(backup);
+    opened.put(manifest, backup);
     RingState own = backup.state();
     if (!state.isBlank() && !own.isBlank() && !state.root().equals(own.root()))
       throw new DirectoryRefusedException(
@@ -143,14 +128,45 @@ public final class BackupSet implements AutoCloseable {
     state = state.merge(own.everything());
   }
 
-  /** The backups that are open, in the order of their manifests. */
-  public List<BackupManifest> backups() {
-    return opened.stream().map(UnpackedBackup::backup).toList();
+  private void leaveOutFormerMembers(BackupSelection selection) {
+    for (Path manifest : List.copyOf(opened.keySet())) {
+      UnpackedBackup backup = opened.get(manifest);
+      if (selection.named().contains(manifest) || !isOfFormerMember(backup)) continue;
+      leftOut.put(backup.node(), manifest);
+      opened.remove(manifest).close();
+    }
+    opened.values().forEach(each -> leftOut.remove(each.node()));
+  }
+
+  private boolean isOfFormerMember(UnpackedBackup backup) {
+    return backup.state().ring().isPresent()
+        && state.ring().filter(ring -> !ring.participants().contains(backup.node())).isPresent();
+  }
+
+  /** The backups that are open, by their manifest files and in the order of these. */
+  public Map<Path, BackupManifest> backups() {
+    Map<Path, BackupManifest> backups = new LinkedHashMap<>();
+    opened.forEach((manifest, each) -> backups.put(manifest, each.backup()));
+    return backups;
+  }
+
+  /** Sentences for operators that name each backup that is left out, and how to include it. */
+  public List<String> leftOutSentences() {
+    List<String> sentences = new ArrayList<>();
+    leftOut.forEach(
+        (node, manifest) ->
+            sentences.add(
+                ("The backup of the former member %s is left out. If it has the only copy of keys"
+                        + " (n_val 1 after force-remove), also name %s; deleted keys can then"
+                        + " return.")
+                    .formatted(node, manifest.getParent())));
+    return sentences;
   }
 
   /** The number of partitions; 0 if no node had a ring. */
   public int partitions() {
-    int named = backups().stream().mapToInt(each -> each.ringInfo().partitions()).max().orElse(0);
+    int named =
+        backups().values().stream().mapToInt(each -> each.ringInfo().partitions()).max().orElse(0);
     return state.ring().map(Ring::partitions).orElse(named);
   }
 
@@ -165,7 +181,7 @@ public final class BackupSet implements AutoCloseable {
    */
   public Coverage coverage() {
     List<Coverage.Source> sources = new ArrayList<>();
-    for (UnpackedBackup each : opened) {
+    for (UnpackedBackup each : opened.values()) {
       BackupManifest.Origin origin = each.backup().origin();
       each.state()
           .ring()
@@ -175,14 +191,13 @@ public final class BackupSet implements AutoCloseable {
     if (state.ring().isEmpty()) return Coverage.NO_RING;
     Ring ring = state.ring().get();
     if (!Coverage.of(ring, catalog(), sources, scope -> BucketPast.UNKNOWN).isComplete())
-      opened.forEach(this::addRecordsToHistory);
+      opened.values().forEach(this::addRecordsToHistory);
     return Coverage.of(ring, catalog(), sources, history::of);
   }
 
   private void addRecordsToHistory(UnpackedBackup backup) {
     for (int partition = 0; partition < partitions(); partition++) {
-      BucketPast.Replica replica =
-          new BucketPast.Replica(backup.backup().origin().node(), partition);
+      BucketPast.Replica replica = new BucketPast.Replica(backup.node(), partition);
       RecordCursor cursor = RecordCursor.ofRecords(backup.records(), partition);
       for (Optional<RecordCursor.Item> item = cursor.next(); item.isPresent(); item = cursor.next())
         history.add(replica, item.get().key().bucket(), item.get().record());
@@ -193,12 +208,12 @@ public final class BackupSet implements AutoCloseable {
    * Counts the records of one backup, with tombstones and without hints. Throws like {@link
    * #forEach}.
    *
-   * @param backup a position in {@link #backups}
+   * @param manifest a key of {@link #backups}
    */
-  public long records(int backup) {
+  public long records(Path manifest) {
     long records = 0;
     for (int partition = 0; partition < partitions(); partition++) {
-      RecordCursor cursor = RecordCursor.ofRecords(opened.get(backup).records(), partition);
+      RecordCursor cursor = RecordCursor.ofRecords(opened.get(manifest).records(), partition);
       while (cursor.next().isPresent()) records++;
     }
     return records;
@@ -214,7 +229,7 @@ public final class BackupSet implements AutoCloseable {
   public void forEach(int partition, Visitor visitor) {
     Queue<Head> heads =
         new PriorityQueue<>(Comparator.comparing(head -> head.item().key(), RecordCursor.ORDER));
-    for (UnpackedBackup each : opened)
+    for (UnpackedBackup each : opened.values())
       for (RecordCursor cursor : each.cursors(partition)) advance(cursor, heads);
     while (!heads.isEmpty()) {
       Key key = heads.element().item().key();
@@ -245,7 +260,7 @@ public final class BackupSet implements AutoCloseable {
   @Override
   public void close() {
     try {
-      opened.forEach(UnpackedBackup::close);
+      opened.values().forEach(UnpackedBackup::close);
     } finally {
       work.close();
     }

@@ -171,7 +171,10 @@ public record Coverage(
     if (!membersWithoutBackup.isEmpty())
       sentences.add("Members without a backup: " + listed(membersWithoutBackup) + ".");
     if (!formerMembers.isEmpty())
-      sentences.add("Former members, whose backups do not count: " + listed(formerMembers) + ".");
+      sentences.add(
+          "Former members, whose keys are included but cover no partition: "
+              + listed(formerMembers)
+              + ". Keys that were deleted since their backups can return.");
     if (!unrepaired.isEmpty() && !gaps.isEmpty())
       sentences.add(
           "Members that were not repaired yet, whose backups count only with those of all other"

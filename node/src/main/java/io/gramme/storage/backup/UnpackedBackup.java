@@ -2,6 +2,7 @@ package io.gramme.storage.backup;
 
 import io.gramme.buckets.PlacedEntry;
 import io.gramme.codec.MalformedBytesException;
+import io.gramme.model.NodeId;
 import io.gramme.ringstate.RingState;
 import io.gramme.storage.RecordCursor;
 import io.gramme.storage.backup.BackupManifest.Entry;
@@ -109,6 +110,10 @@ record UnpackedBackup(BackupManifest backup, RingState state, Engine records, En
     return kind == EngineKind.ROCKSDB
         ? RocksEngine.openToRead(folder, SETTINGS)
         : kind.open(folder, LEVEL_SETTINGS);
+  }
+
+  NodeId node() {
+    return backup.origin().node();
   }
 
   /** The cursors over the records and the hints of a partition. */

@@ -94,14 +94,14 @@ class BackupSetTest {
   void visitsEachKeyOnceAndChangesNoFile(EngineChoice engine) throws IOException {
     Value value = Value.text("x".repeat(2_000));
     Path ann = backUp("ann", engine, node -> node.putRange(0, 200, value));
-    backUp("bob", engine, node -> node.putRange(150, 250, value));
+    Path bob = backUp("bob", engine, node -> node.putRange(150, 250, value));
     assertThat(BackupManifest.read(ann).files())
         .anyMatch(file -> file.path().matches("db/" + FolderInspection.TABLES));
     Map<Path, String> before = files(scratch.resolve("backups"));
     try (BackupSet set = open()) {
       assertThat(contents(set).keySet())
           .containsExactlyElementsOf(IntStream.range(0, 250).mapToObj(Cart::key).toList());
-      assertThat(List.of(set.records(0), set.records(1))).containsExactly(200L, 100L);
+      assertThat(List.of(set.records(ann), set.records(bob))).containsExactly(200L, 100L);
     }
     assertThat(files(scratch.resolve("backups"))).isEqualTo(before);
     assertThat(scratch.resolve("work")).isEmptyDirectory();
@@ -171,10 +171,29 @@ class BackupSetTest {
     List<Path> damaged = new ArrayList<>();
     try (BackupSet set =
         BackupSet.openIntact(
-            manifests(), scratch.resolve("work"), bytes -> {}, (file, why) -> damaged.add(file))) {
+            selection(), scratch.resolve("work"), bytes -> {}, (file, why) -> damaged.add(file))) {
       assertThat(damaged).containsExactly(bob);
       assertThat(set.coverage().membersWithoutBackup()).contains(new NodeId("bob"));
     }
+  }
+
+  @Test
+  void leavesOutFormerMemberUnlessItIsNamed() throws IOException {
+    backUp("ann", EngineChoice.AUTO, node -> node.putRange(0, 1, Value.text("kept")));
+    Path eve = backUp("eve", EngineChoice.AUTO, node -> node.putRange(0, 2, Value.text("old")));
+    try (BackupSet set = open()) {
+      assertThat(contents(set).keySet()).containsExactly(Cart.key(0));
+      assertThat(set.leftOutSentences())
+          .singleElement()
+          .asString()
+          .contains("name " + eve.getParent());
+    }
+    for (Path named : List.of(eve, eve.getParent(), eve.getParent().resolve(".")))
+      try (BackupSet set = open(named)) {
+        assertThat(contents(set)).hasSize(2);
+        assertThat(set.leftOutSentences()).isEmpty();
+        assertThat(set.coverage().sentences()).anyMatch(each -> each.matches(".*eve.*can return."));
+      }
   }
 
   @Test
@@ -242,12 +261,13 @@ class BackupSetTest {
         root, new NodeId(node), EngineContract.SMALL.withEngine(engine), random::nextLong);
   }
 
-  private List<Path> manifests() {
-    return BackupSet.manifestsIn(List.of(scratch.resolve("backups")));
+  private BackupSelection selection(Path... more) {
+    return BackupSelection.of(
+        Stream.concat(Stream.of(scratch.resolve("backups")), Stream.of(more)).toList());
   }
 
-  private BackupSet open() {
-    return BackupSet.open(manifests(), scratch.resolve("work"), bytes -> {});
+  private BackupSet open(Path... more) {
+    return BackupSet.open(selection(more), scratch.resolve("work"), bytes -> {});
   }
 
   private static Map<Key, Siblings> contents(BackupSet set) {
