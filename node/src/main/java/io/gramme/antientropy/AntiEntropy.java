@@ -3,6 +3,7 @@ package io.gramme.antientropy;
 import io.gramme.admission.Admission;
 import io.gramme.antientropy.SessionOutcome.Ending;
 import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.RaisedReplicas;
 import io.gramme.config.NodeSettings;
 import io.gramme.hints.HintProtocol;
 import io.gramme.liveness.PeerMonitor;
@@ -114,6 +115,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
       ActorRef<Admission.Command> admission,
       VerifiedReplicas verified,
       RepairLog repairLog,
+      RaisedReplicasFile raisedFile,
       NodeSettings.Repair settings,
       LongSupplier wallMillis,
       BooleanSupplier isClockUncertain,
@@ -168,6 +170,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
                 dependencies.wallMillis(),
                 dependencies.random()),
             this);
+    sessions.onRaised(dependencies.raisedFile().read());
     ActorRef<Command> self = context.getSelf();
     this.reaper =
         context.spawn(
@@ -287,9 +290,15 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
     BucketCatalog now = message.catalog();
     boolean isFirst = catalog.isEmpty();
     boolean isRaised = catalog.filter(now::asksForMoreReplicasThan).isPresent();
+    // A node outside the ring receives the catalog, but sees no change of it.
+    if (isRaised && isInRing()) sessions.onRaised(RaisedReplicas.between(catalog.get(), now));
     catalog = Optional.of(now);
     if (isFirst || isRaised) sessions.onReplicas(now.maxReplicas(), isRaised);
     return this;
+  }
+
+  private boolean isInRing() {
+    return ring.filter(known -> known.participants().contains(dependencies.self())).isPresent();
   }
 
   private Behavior<Command> onTombstonesCounted(TombstonesCounted message) {
@@ -308,6 +317,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
     changed |= sessions.onTick();
     if (changed) dependencies.view().accept(sessions.view(totals, tombstones, scrub));
     changed = false;
+    dependencies.raisedFile().store(sessions.raised());
     return this;
   }
 

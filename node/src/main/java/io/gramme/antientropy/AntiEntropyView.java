@@ -1,5 +1,6 @@
 package io.gramme.antientropy;
 
+import io.gramme.buckets.RaisedReplicas;
 import io.gramme.model.NodeId;
 import java.util.List;
 import java.util.SortedSet;
@@ -13,6 +14,7 @@ import java.util.TreeSet;
  * @param pendingRepairs the starts of this node after which data may be missing and a full repair
  *     has not ended
  * @param unverified partitions of this node whose "not found" does not count toward a quorum
+ * @param raised the buckets whose new replicas may lack keys
  * @param totals of all sessions since the node started
  * @param tombstones of this node
  * @param scrub of this node
@@ -22,6 +24,7 @@ public record AntiEntropyView(
     int running,
     List<Integer> pendingRepairs,
     SortedSet<Integer> unverified,
+    RaisedReplicas raised,
     Totals totals,
     Tombstones tombstones,
     Scrub scrub) {
@@ -29,7 +32,14 @@ public record AntiEntropyView(
   /** The view before the first comparison. */
   public static final AntiEntropyView NONE =
       new AntiEntropyView(
-          List.of(), 0, List.of(), new TreeSet<>(), Totals.NONE, Tombstones.NONE, Scrub.NONE);
+          List.of(),
+          0,
+          List.of(),
+          new TreeSet<>(),
+          RaisedReplicas.NONE,
+          Totals.NONE,
+          Tombstones.NONE,
+          Scrub.NONE);
 
   public AntiEntropyView {
     pairs = List.copyOf(pairs);

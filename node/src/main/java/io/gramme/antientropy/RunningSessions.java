@@ -1,6 +1,7 @@
 package io.gramme.antientropy;
 
 import io.gramme.antientropy.AntiEntropyView.PairView;
+import io.gramme.buckets.RaisedReplicas;
 import io.gramme.config.NodeSettings.AntiEntropySettings;
 import io.gramme.model.Bucket;
 import io.gramme.model.NodeId;
@@ -65,6 +66,7 @@ public final class RunningSessions<S> {
   private final RequestedComparisons comparisons;
   private final ReplicaVerification verification;
   private final Map<Long, Running<S>> sessions = new LinkedHashMap<>();
+  private RaisedReplicas raised = RaisedReplicas.NONE;
   private long lastSession;
   private boolean hasChanged = true;
 
@@ -110,6 +112,17 @@ public final class RunningSessions<S> {
     beginDue();
   }
 
+  /** These buckets stay in {@link #raised} until their new replicas have the keys. */
+  void onRaised(RaisedReplicas more) {
+    raised = raised.with(more);
+    hasChanged = true;
+  }
+
+  /** The buckets whose new replicas may lack keys. */
+  RaisedReplicas raised() {
+    return raised;
+  }
+
   /** Compares a partition with all its other replicas. Each call begins anew. */
   public void repair(int partition, Object requester, Runnable reply) {
     comparisons.add(partition, requester, 0, reply);
@@ -137,6 +150,10 @@ public final class RunningSessions<S> {
   /** Returns whether the {@link #view} has changed since the last tick. */
   public boolean onTick() {
     hasChanged |= verification.checkAll();
+    if (!raised.isEmpty() && scheduler.onUnfilled()) {
+      raised = RaisedReplicas.NONE;
+      hasChanged = true;
+    }
     beginDue();
     boolean wasChanged = hasChanged;
     hasChanged = false;
@@ -168,6 +185,7 @@ public final class RunningSessions<S> {
         scheduler.running(),
         verification.pendingRepairs(),
         verification.unverified(),
+        raised,
         totals,
         tombstones,
         scrub);

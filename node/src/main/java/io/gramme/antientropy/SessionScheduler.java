@@ -196,6 +196,29 @@ public final class SessionScheduler {
     return isComparedSince(partition, loss.sequence());
   }
 
+  /**
+   * Schedules the comparisons that have not ended since a bucket raised its replica count, also
+   * those that a peer starts: this node does not learn their outcome.
+   *
+   * @return whether all have ended. False while any member is unreachable, because it may be the
+   *     only one with the keys of its partitions
+   */
+  public boolean onUnfilled() {
+    if (ring.isEmpty() || replicasRaisedAt == Long.MIN_VALUE) return false;
+    boolean isCompared = true;
+    for (PairState state : states.values()) {
+      if (state.isComparedSince(replicasRaisedAt)) continue;
+      isCompared = false;
+      if (state.isRunning() || state.isUrgent() || incoming.contains(state.pair().partition()))
+        continue;
+      state.request(++sequence);
+      schedule(state);
+    }
+    return isCompared
+        && ring.get().participants().stream()
+            .allMatch(node -> node.equals(self) || reachable.contains(node));
+  }
+
   /** The sessions to start now, urgent ones first. They count as running until {@link #onEnded}. */
   public List<Begin> begin(long nowMillis) {
     List<Begin> started = new ArrayList<>();

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * The properties that clients have set for buckets and bucket types. Nodes exchange entries, and
@@ -142,9 +143,15 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
 
   /** Whether any bucket has more replicas in this catalog than in an earlier one. */
   public boolean asksForMoreReplicasThan(BucketCatalog before) {
+    return raisedSince(before).findAny().isPresent();
+  }
+
+  /** The scopes whose changed entry has more replicas than they had in an earlier catalog. */
+  Stream<Scope> raisedSince(BucketCatalog before) {
     return entries.entrySet().stream()
         .filter(each -> !each.getValue().equals(before.entries.get(each.getKey())))
-        .anyMatch(each -> replicas(each.getKey()) > before.replicas(each.getKey()));
+        .map(Map.Entry::getKey)
+        .filter(scope -> replicas(scope) > before.replicas(scope));
   }
 
   /**
@@ -162,7 +169,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     return (isReset || values.containsKey(REPLICAS)) && timeAt(scope).millis() >= sinceMillis;
   }
 
-  private int replicas(Scope scope) {
+  int replicas(Scope scope) {
     if (valuesAt(scope).get(REPLICAS) instanceof Integer own) return own;
     if (valuesAt(Scope.ofType(scope.type())).get(REPLICAS) instanceof Integer ofType) return ofType;
     return base(scope.type()).map(BucketProperties::replicas).orElse(1);

@@ -6,6 +6,7 @@ import io.gramme.admission.Admission;
 import io.gramme.admission.SlicePlan;
 import io.gramme.antientropy.AntiEntropy;
 import io.gramme.antientropy.Compactor;
+import io.gramme.antientropy.RaisedReplicasFile;
 import io.gramme.antientropy.ReapMarks;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
@@ -319,6 +320,7 @@ final class ActorFactory {
             admission,
             verified,
             new AntiEntropy.RepairLog(directory::pendingRepairs, directory::completeRepair),
+            new RaisedReplicasFile(dependencies.settings().dataDirectory()),
             dependencies.settings().repair(),
             dependencies.peerClients().clock(),
             dependencies.peerClients().clock()::isUncertain,

@@ -7,18 +7,21 @@ import java.util.List;
  *
  * @param fewerReplicas the buckets and types whose keys have fewer replicas than others
  * @param singleReplica the buckets and types whose keys have one replica
+ * @param raised the buckets and types whose new replicas may lack keys
  * @param alwaysFailing the requests that fail although all members are healthy
  * @param withoutEffect the properties that have no effect
  */
 public record BucketFacts(
     List<String> fewerReplicas,
     List<String> singleReplica,
+    List<String> raised,
     FailingRequests alwaysFailing,
     WithoutEffect withoutEffect) {
 
   public BucketFacts {
     fewerReplicas = List.copyOf(fewerReplicas);
     singleReplica = List.copyOf(singleReplica);
+    raised = List.copyOf(raised);
   }
 
   /**

@@ -94,6 +94,7 @@ public record FailingRequests(int partitions, List<Affected> affected, boolean i
       case READS -> "reads fail";
       case READS_OF_LOST_KEYS -> "reads can fail";
       case READS_OF_MISSING_KEYS -> "reads of missing keys fail";
+      case READS_OF_UNCOPIED_KEYS -> "reads can return \"not found\"";
       case WRITES -> "writes fail";
       case LISTINGS -> "listings are incomplete";
     };

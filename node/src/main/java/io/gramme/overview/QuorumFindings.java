@@ -1,5 +1,6 @@
 package io.gramme.overview;
 
+import io.gramme.model.RequestFailure;
 import io.gramme.overview.BucketFacts.WithoutEffect;
 import io.gramme.overview.Problem.Severity;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ record QuorumFindings(ClusterState cluster, RingHealth ring) {
     List<Problem> found = new ArrayList<>();
     addHighQuorums(found, ring.buckets().alwaysFailing());
     addDisconnected(found);
+    addRaised(found, ring.buckets().raised());
     addWithoutEffect(found, ring.buckets().withoutEffect());
     return found;
   }
@@ -53,6 +55,24 @@ record QuorumFindings(ClusterState cluster, RingHealth ring) {
                 + new ClientEffect(cluster, ring),
             "If this lasts, check the network and the firewall. Run this on " + ids.get(0) + ":",
             cluster.commandLine().program() + " doctor"));
+  }
+
+  private void addRaised(List<Problem> found, List<String> raised) {
+    if (raised.isEmpty()) return;
+    boolean isMissing = ring.failing().has(RequestFailure.READS_OF_UNCOPIED_KEYS);
+    found.add(
+        new Problem(
+            isMissing ? Severity.CRITICAL : Severity.INFO,
+            "replicas_unfilled",
+            List.of(),
+            0,
+            "The new replicas of " + Names.first(raised) + " may still lack keys.",
+            isMissing
+                ? "No available replica has some of these keys. A higher n_val cannot copy them"
+                    + " from a member that is down."
+                : "Until anti-entropy has copied them, only the former replicas count.",
+            "This ends when all members run and have compared their partitions. Show the members:",
+            cluster.commandLine().command("members")));
   }
 
   /** Clients may store properties of their own on purpose. */

@@ -21,13 +21,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The quorums of all buckets. A type stands for its buckets without quorums of their own.
  *
  * @param entries the default buckets, if there can be any; then the others by name
+ * @param raised the buckets and types in which only the former replicas count for existing keys
  */
-record BucketQuorums(List<Entry> entries) {
+record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
 
   /** The properties that decide whether a request has enough replicas. */
   private static final List<String> DECISIVE =
@@ -71,7 +73,13 @@ record BucketQuorums(List<Entry> entries) {
     }
     Comparator<Entry> defaultFirst = Comparator.comparing(each -> !each.differences().isEmpty());
     return new BucketQuorums(
-        all.stream().distinct().sorted(defaultFirst.thenComparing(Entry::name)).toList());
+        all.stream().distinct().sorted(defaultFirst.thenComparing(Entry::name)).toList(),
+        List.of());
+  }
+
+  /** The same quorums, while the new replicas of these buckets may lack keys. */
+  BucketQuorums whileFilling(List<RaisedBucket> buckets) {
+    return new BucketQuorums(entries, buckets);
   }
 
   private static Entry entry(Scope scope, BucketProperties properties) {
@@ -96,11 +104,11 @@ record BucketQuorums(List<Entry> entries) {
     return "bucket " + (scope.type().equals(Bucket.DEFAULT_TYPE) ? "" : scope.type() + "/") + name;
   }
 
-  /** The names of the entries with a certain {@code n_val}. */
+  /** The names of the buckets and types whose keys have a certain number of replicas. */
   List<String> withReplicas(IntPredicate replicas) {
-    return entries.stream()
-        .filter(each -> replicas.test(each.replicas()))
-        .map(Entry::name)
+    return Stream.concat(
+            entries.stream().filter(each -> replicas.test(each.replicas())).map(Entry::name),
+            raised.stream().filter(each -> replicas.test(each.replicas())).map(String::valueOf))
         .toList();
   }
 
@@ -118,8 +126,27 @@ record BucketQuorums(List<Entry> entries) {
           known.computeIfAbsent(entry.differences(), own -> worst(forecasts, own));
       if (!failures.isEmpty()) affected.add(new Affected(entry.name(), failures));
     }
+    boolean isEveryBucket = affected.size() == entries.size();
+    for (RaisedBucket bucket : raised) {
+      // A listing fails where no verified replica is available.
+      int uncovered =
+          known
+              .computeIfAbsent(Map.of("n_val", bucket.replicas()), own -> worst(forecasts, own))
+              .getOrDefault(RequestFailure.LISTINGS, 0);
+      if (uncovered > 0) affected.add(withUncopiedKeys(bucket, uncovered));
+    }
     if (affected.isEmpty()) return FailingRequests.NONE;
-    return new FailingRequests(ring.partitions(), affected, affected.size() == entries.size());
+    return new FailingRequests(ring.partitions(), affected, isEveryBucket);
+  }
+
+  private static Affected withUncopiedKeys(RaisedBucket bucket, int partitions) {
+    return new Affected(
+        bucket.toString(),
+        Map.of(
+            RequestFailure.READS_OF_UNCOPIED_KEYS,
+            partitions,
+            RequestFailure.LISTINGS,
+            partitions));
   }
 
   private static Map<RequestFailure, Integer> worst(

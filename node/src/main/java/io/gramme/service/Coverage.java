@@ -1,12 +1,15 @@
 package io.gramme.service;
 
 import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.buckets.RaisedReplicas;
 import io.gramme.coordination.ReplicaSet;
 import io.gramme.model.Bucket;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -72,6 +75,22 @@ record Coverage(
 
   private static IllegalArgumentException noType(String type) {
     return new IllegalArgumentException("bucket type " + type + " does not exist");
+  }
+
+  /** The same, but a replica from a higher {@code n_val} is complete only once it is filled. */
+  Coverage whileFilling(RaisedReplicas raised, Listing.Subject subject) {
+    int filled =
+        raised.former().entrySet().stream()
+            .filter(each -> isListed(each.getKey(), subject))
+            .mapToInt(Map.Entry::getValue)
+            .reduce(minReplicas, Math::min);
+    return new Coverage(ring, filled, maxReplicas, isReachable, isSuspected);
+  }
+
+  private static boolean isListed(Scope scope, Listing.Subject subject) {
+    if (subject instanceof Listing.Keys keys && !scope.isType())
+      return scope.equals(Scope.of(keys.bucket()));
+    return scope.type().equals(subject.type());
   }
 
   /** The replicas of a partition that may respond, the best first. */

@@ -70,11 +70,12 @@ public final class CoveringListing implements Listing {
           new Refusal.NotReady("this node is starting: its buckets are not read from disk yet"));
     Coverage coverage =
         Coverage.of(
-            ring.get(),
-            catalog.get(),
-            subject,
-            node -> isSelf(node) || view.peers().isReachable(node),
-            node -> view.peers().isSuspected(node));
+                ring.get(),
+                catalog.get(),
+                subject,
+                node -> isSelf(node) || view.peers().isReachable(node),
+                node -> view.peers().isSuspected(node))
+            .whileFilling(view.antiEntropy().raised(), subject);
     ListingRound round =
         new ListingRound(subject, from, max, ring.get().partitions(), coverage::sources);
     if (inFlight.incrementAndGet() > MAX_IN_FLIGHT) {

@@ -201,6 +201,8 @@ public final class NodeReport {
     tree.put("backup", backup(now));
     tree.put("import", sources.backups().currentImport());
     tree.put(UNVERIFIED, unverified());
+    List<RaisedBucket> raised = RaisedBucket.of(sources.view().antiEntropy().raised());
+    tree.put(RaisedBucket.FIELD, raised.stream().map(RaisedBucket::tree).toList());
     tree.put("damage_millis", damageMillis);
     tree.put("damaged_table_since_millis", conditions.since(DAMAGED_TABLE));
     tree.put("certificate_fault", sources.view().tls().flatMap(NodeTls::fault).orElse(""));

@@ -130,17 +130,17 @@ public final class OverviewService implements Overview {
     long now = view.nowMillis();
     List<MemberReply> replies = new ArrayList<>();
     for (int i = 0; i < members.size(); i++) replies.add(reply(members.get(i), received.get(i)));
-    return new OverviewDocument(
-            self, now, ring.map(this::summary), replies, view.state().staged(), commandLine)
+    Optional<RingSummary> summary = ring.map(known -> summary(known, RaisedBucket.in(replies)));
+    return new OverviewDocument(self, now, summary, replies, view.state().staged(), commandLine)
         .tree();
   }
 
-  private RingSummary summary(Ring ring) {
+  private RingSummary summary(Ring ring, List<RaisedBucket> raised) {
     BucketCatalog catalog = view.catalog().orElse(BucketCatalog.EMPTY);
     RingSummary summary =
         lastSummary
-            .filter(known -> known.isOf(ring, catalog))
-            .orElseGet(() -> new RingSummary(ring, catalog));
+            .filter(known -> known.isOf(ring, catalog, raised))
+            .orElseGet(() -> new RingSummary(ring, catalog, raised));
     lastSummary = Optional.of(summary);
     return summary;
   }

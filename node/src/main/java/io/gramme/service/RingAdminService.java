@@ -243,7 +243,9 @@ public final class RingAdminService implements RingAdmin {
     MembershipPlan plan = ((RingProtocol.Planned) planned).plan();
     Ring now = dependencies.view().ring().orElseGet(() -> Ring.of(plan.current()));
     BucketCatalog catalog = dependencies.view().catalog().orElse(BucketCatalog.EMPTY);
-    return plan.with(new BucketRisks(now, plan.target(), BucketQuorums.in(catalog)).problems());
+    List<RaisedBucket> raised = RaisedBucket.of(dependencies.view().antiEntropy().raised());
+    BucketQuorums quorums = BucketQuorums.in(catalog).whileFilling(raised);
+    return plan.with(new BucketRisks(now, plan.target(), quorums).problems());
   }
 
   @Override

@@ -30,8 +30,8 @@ import java.util.stream.Collectors;
  */
 final class RingSummary {
 
-  /** Those of now, without this node, and of healthy others; and the same before a change. */
-  private static final int MAX_FORECASTS = 6;
+  /** Those of now and without this node; and the same before a change. */
+  private static final int MAX_FORECASTS = 4;
 
   private final Ring ring;
   private final BucketCatalog catalog;
@@ -43,9 +43,10 @@ final class RingSummary {
   private final int defaultReplicas;
   private final BucketFacts buckets;
   private final Map<Set<NodeConditions>, FailingRequests> forecasts = new HashMap<>();
+  private final Map<NodeId, FailingRequests> unavoidable = new HashMap<>();
   private final Map<Set<NodeId>, ReplicaAvailability> availabilities = new HashMap<>();
 
-  RingSummary(Ring ring, BucketCatalog catalog) {
+  RingSummary(Ring ring, BucketCatalog catalog, List<RaisedBucket> raised) {
     this.ring = ring;
     this.catalog = catalog;
     RingVersion version = ring.version();
@@ -56,13 +57,14 @@ final class RingSummary {
         ring.awaited(Math.max(version.replicas(), catalog.maxReplicas())).stream()
             .map(NodeId::value)
             .collect(Collectors.toSet());
-    quorums = BucketQuorums.in(catalog);
+    quorums = BucketQuorums.in(catalog).whileFilling(raised);
     int members = version.members().size();
     defaultReplicas = Math.min(BucketProperties.DEFAULT_TYPE.replicas(), members);
     buckets =
         new BucketFacts(
             quorums.withReplicas(own -> own < defaultReplicas),
             quorums.withReplicas(own -> Math.min(own, members) == 1),
+            raised.stream().map(String::valueOf).toList(),
             quorums.failing(ring, Set.of(NodeConditions.healthy(ring.participants()))),
             withoutEffect(catalog));
   }
@@ -80,8 +82,8 @@ final class RingSummary {
   }
 
   /** Whether this is the summary of the same objects. */
-  boolean isOf(Ring otherRing, BucketCatalog otherCatalog) {
-    return ring == otherRing && catalog == otherCatalog;
+  boolean isOf(Ring otherRing, BucketCatalog otherCatalog, List<RaisedBucket> raised) {
+    return ring == otherRing && catalog == otherCatalog && quorums.raised().equals(raised);
   }
 
   Ring ring() {
@@ -115,11 +117,15 @@ final class RingSummary {
     return forecasts.computeIfAbsent(views, each -> quorums.failing(ring, each));
   }
 
-  /** The requests that fail without one node, if all others are healthy. */
-  FailingRequests failingWithout(NodeId node) {
+  /** The requests that fail without one node, if all others are healthy and all replicas filled. */
+  synchronized FailingRequests failingWithout(NodeId node) {
+    return unavoidable.computeIfAbsent(node, this::forecastWithout);
+  }
+
+  private FailingRequests forecastWithout(NodeId node) {
     Set<NodeId> others = new HashSet<>(ring.participants());
     others.remove(node);
-    return failing(Set.of(NodeConditions.healthy(others)));
+    return quorums.whileFilling(List.of()).failing(ring, Set.of(NodeConditions.healthy(others)));
   }
 
   /** The JSON tree of the ring. */

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.FastTicks;
 import io.gramme.admission.FreeAdmission;
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.buckets.RaisedReplicas;
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.Identities;
@@ -64,6 +67,9 @@ class AntiEntropyTest {
   /** A partition that ann owns. */
   private static final int OWNED = 1;
 
+  /** A partition that bob owns. */
+  private static final int BOBS = 0;
+
   private static final long LATER = Long.MAX_VALUE / 2;
 
   private final ActorTestKit kit =
@@ -121,6 +127,42 @@ class AntiEntropyTest {
     assertThat(view.get().totals().keysSent()).isEqualTo(1);
     assertThat(view.get().totals().keysReceived()).isEqualTo(100);
     assertThat(view.get().totals().bytesReceived()).isPositive();
+  }
+
+  /** Only bob has the key, and he is down when its bucket gets more replicas. */
+  @Test
+  void knowsFormerReplicasUntilKeysAreCopiedAlsoAfterRestart() {
+    Scope carts = Scope.of(CART.bucket());
+    BucketCatalog one = withReplicas(BucketCatalog.EMPTY, carts, 1);
+    BucketCatalog two = withReplicas(one, carts, 2);
+    RaisedReplicas raised = new RaisedReplicas(Map.of(carts, 1));
+    ReplicationPolicy single = new ReplicationPolicy(1, Reconciliation.KEEP_SIBLINGS);
+    create(ann, 3, CART, "milk");
+    merge(bob, BOBS, find(ann, 3).siblings(), single);
+    for (int partition = 0; partition < ring().partitions(); partition++)
+      verified.markVerified(partition, verified.lossCount(partition));
+    start(Duration.ofHours(1), 0);
+    antiEntropy.tell(new AntiEntropy.BucketsChanged(one));
+    antiEntropy.tell(new AntiEntropy.BucketsChanged(two));
+    Awaitility.await().until(() -> new RaisedReplicasFile(root).read().equals(raised));
+
+    kit.stop(antiEntropy);
+    view.set(AntiEntropyView.NONE);
+    startAntiEntropy(Duration.ofHours(1), kit.system().ignoreRef());
+    antiEntropy.tell(new AntiEntropy.BucketsChanged(two));
+    Awaitility.await().until(() -> view.get().raised().equals(raised));
+    assertThat(find(ann, BOBS).siblings().isEmpty()).isTrue();
+
+    setPeers(true);
+    Awaitility.await().until(() -> view.get().raised().isEmpty());
+    assertThat(find(ann, BOBS).siblings()).isEqualTo(find(bob, BOBS).siblings());
+    assertThat(find(bob, BOBS).policy().replicas()).isEqualTo(2);
+    Awaitility.await().until(() -> new RaisedReplicasFile(root).read().isEmpty());
+  }
+
+  private static BucketCatalog withReplicas(BucketCatalog catalog, Scope scope, int replicas) {
+    return catalog.with(
+        scope, catalog.changed(scope, Map.of("n_val", replicas), HybridTime.ZERO, "ann"));
   }
 
   @Test
@@ -208,13 +250,21 @@ class AntiEntropyTest {
   }
 
   private void merge(ActorRef<VnodeProtocol.Command> vnodes, Siblings siblings) {
+    merge(vnodes, OWNED, siblings, new ReplicationPolicy(2, Reconciliation.KEEP_SIBLINGS));
+  }
+
+  private void merge(
+      ActorRef<VnodeProtocol.Command> vnodes,
+      int partition,
+      Siblings siblings,
+      ReplicationPolicy policy) {
     vnodes.tell(
         new VnodeProtocol.Merge(
             1,
-            OWNED,
+            partition,
             CART,
             siblings,
-            new ReplicationPolicy(2, Reconciliation.KEEP_SIBLINGS),
+            policy,
             VnodeProtocol.MergeCause.WRITE,
             Durability.OS,
             LATER,
@@ -236,6 +286,10 @@ class AntiEntropyTest {
   private void start(Duration grace, long hintsOfBob) {
     ActorRef<HintProtocol.Command> hints = kit.spawn(hints(ANN, 0), "hints-of-ann");
     kit.spawn(hints(BOB, hintsOfBob), "hints");
+    startAntiEntropy(grace, hints);
+  }
+
+  private void startAntiEntropy(Duration grace, ActorRef<HintProtocol.Command> hints) {
     var settings =
         new NodeSettings.Repair(
             new NodeSettings.AntiEntropySettings(
@@ -256,6 +310,7 @@ class AntiEntropyTest {
                     kit.spawn(FreeAdmission.create()),
                     verified,
                     new AntiEntropy.RepairLog(annsDisk::pendingRepairs, annsDisk::completeRepair),
+                    new RaisedReplicasFile(root),
                     settings,
                     System::currentTimeMillis,
                     () -> false,
@@ -269,6 +324,7 @@ class AntiEntropyTest {
   private static Ring ring() {
     Ring ring = SessionSchedulerTest.ring(3, "ann", "bob");
     assertThat(ring.owner(OWNED)).isEqualTo(ANN);
+    assertThat(ring.owner(BOBS)).isEqualTo(BOB);
     return ring;
   }
 

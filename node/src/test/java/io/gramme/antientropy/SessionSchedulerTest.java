@@ -74,6 +74,22 @@ class SessionSchedulerTest {
   }
 
   @Test
+  void replicasAreFilledOnlyAfterComparisonsWithAllMembersReachable() {
+    scheduler.onRing(ring(3, "ann", "bob", "cat"), 0, random);
+    scheduler.onPeers(Set.of(BOB));
+    scheduler.onReplicas(3, true, 0, random);
+    assertThat(scheduler.onUnfilled()).isFalse();
+    finishAll(0);
+    scheduler.onPeers(Set.of(BOB, CAT));
+    assertThat(scheduler.onUnfilled()).isFalse();
+    finishAll(0);
+    scheduler.onPeers(Set.of(BOB));
+    assertThat(scheduler.onUnfilled()).isFalse();
+    scheduler.onPeers(Set.of(BOB, CAT));
+    assertThat(scheduler.onUnfilled()).isTrue();
+  }
+
+  @Test
   void startsThoroughSessionsAfterBucketRaisedReplicas() {
     scheduler.onRing(ring(2, "ann", "bob", "cat"), 0, random);
     scheduler.onPeers(Set.of(BOB, CAT));

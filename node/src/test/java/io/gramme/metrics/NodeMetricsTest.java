@@ -148,6 +148,7 @@ class NodeMetricsTest {
             1,
             List.of(4),
             new TreeSet<>(Set.of(1, 2, 3)),
+            AntiEntropyView.NONE.raised(),
             AntiEntropyView.NONE.totals(),
             new AntiEntropyView.Tombstones(7, now - 20_000, 2, ""),
             AntiEntropyView.NONE.scrub()));

@@ -31,7 +31,7 @@ final class Clusters {
         new ReplicaAvailability(lowest, incomplete, withoutQuorum),
         withoutQuorum == 0 ? FailingRequests.NONE : new FailingRequests(64, List.of(all), true),
         new BucketFacts(
-            List.of(), List.of(), FailingRequests.NONE, new WithoutEffect(0, List.of())),
+            List.of(), List.of(), List.of(), FailingRequests.NONE, new WithoutEffect(0, List.of())),
         Set.of());
   }
 

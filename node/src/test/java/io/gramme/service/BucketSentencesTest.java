@@ -58,6 +58,37 @@ class BucketSentencesTest {
   }
 
   @Test
+  void namesBucketsWhoseReplicasRoseWhileTheirKeysAreUnavailable() {
+    Overviews five = Overviews.of("ann", "bob", "cat", "dan", "eve").down("dan").down("eve");
+    five.with(bucket("cache"), Map.of("n_val", 1)).raising(bucket("cache"), 3, "bob");
+    five.with(bucket("pairs"), Map.of("n_val", 2, "r", 1)).raising(bucket("pairs"), 3, "cat");
+    String names = " in bucket cache (n_val was 1) and bucket pairs (n_val was 2).";
+    assertThat(five.document().parts("problems").get(0).text("effect"))
+        .contains("Reads can return \"not found\" for some keys" + names)
+        .contains("Listings are incomplete" + names);
+    assertThat(five.problem("replicas_unfilled").text("severity")).isEqualTo("critical");
+  }
+
+  @Test
+  void formerReplicaMustNotStopBeforeNewOnesAreFilled() {
+    three.with(bucket("cache"), Map.of("n_val", 1)).raising(bucket("cache"), 3, "bob");
+    assertThat(three.headline()).endsWith("3 replicas, except in bucket cache (n_val was 1).");
+    assertThat(three.problem("replicas_unfilled").text("severity")).isEqualTo("info");
+    Report check = three.document().part("stop_check");
+    assertThat(check.texts("reasons")).isNotEmpty().allMatch(it -> it.contains("bucket cache"));
+    assertThat(check.has("can_stop_with_failures")).isFalse();
+    three.reporting("bob", RaisedBucket.FIELD, List.of());
+    assertThat(three.document().part("stop_check").has("can_stop")).isTrue();
+  }
+
+  @Test
+  void riseAboveThreeReplicasAllowsStop() {
+    three.raising(bucket("carts"), 4, "bob").with(bucket("carts"), Map.of("r", 2, "w", 2, "dw", 2));
+    assertThat(three.headline()).isEqualTo("All 3 members are up. Every key has 3 replicas.");
+    assertThat(three.document().part("stop_check").has("can_stop")).isTrue();
+  }
+
+  @Test
   void namesTypeForBucketsThatInheritItsQuorums() {
     three.with(Scope.ofType("safe"), Map.of("pr", "all"));
     three.with(Scope.of(new Bucket("safe", Bucket.of("a").name())), Map.of("allow_mult", false));
@@ -149,12 +180,21 @@ class BucketSentencesTest {
             "all replicas of some keys would be lost in bucket cache (n_val 1): bring back the node or its disk");
   }
 
-  private List<String> risksWithoutCat(Set<NodeId> removed) {
+  @Test
+  void planNamesBucketWhoseNewReplicasLackKeysOfRemovedMember() {
+    assertThat(risksWithoutCat(Set.of(CAT), new RaisedBucket("bucket cache", 1)))
+        .singleElement()
+        .asString()
+        .contains("would be lost in bucket cache (n_val was 1)");
+  }
+
+  private List<String> risksWithoutCat(Set<NodeId> removed, RaisedBucket... raised) {
     RingVersion now = three.ring.version();
     List<Member> others = now.members().stream().filter(each -> !each.id().equals(CAT)).toList();
     RingVersion target =
         now.next(CAT, 1, new NewMembership(others, removed, Map.of()), three.ring.marks());
-    return new BucketRisks(three.ring, target, BucketQuorums.in(three.catalog))
+    return new BucketRisks(
+            three.ring, target, BucketQuorums.in(three.catalog).whileFilling(List.of(raised)))
         .problems().stream().map(PlanProblem::message).toList();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketCatalog.Entry;
 import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.buckets.RaisedReplicas;
 import io.gramme.causality.HybridTime;
 import io.gramme.model.Bucket;
 import io.gramme.model.Member;
@@ -35,6 +36,8 @@ class CoverageTest {
   private static final BucketCatalog CATALOG =
       BucketCatalog.EMPTY.with(
           Scope.of(SINGLE), new Entry(new HybridTime(1), "ann", Map.of("n_val", 1)));
+  private static final BucketCatalog THREE_REPLICAS =
+      CATALOG.with(Scope.of(SINGLE), new Entry(new HybridTime(2), "ann", Map.of("n_val", 3)));
 
   @Test
   void listsKeysFromTheFirstPrimaryOfEachPartition() {
@@ -56,6 +59,21 @@ class CoverageTest {
             new Source(primaries.get(1), false),
             new Source(primaries.get(2), false));
     assertThat(sources(new BucketNames("siblings"), 5)).allMatch(Source::isComplete);
+  }
+
+  @Test
+  void newReplicasAreIncompleteUntilTheyAreFilled() {
+    RaisedReplicas raised = RaisedReplicas.between(CATALOG, THREE_REPLICAS);
+    assertThat(completeSources(raised, new Keys(SINGLE))).isEqualTo(1);
+    assertThat(completeSources(raised, new BucketNames("default"))).isEqualTo(1);
+    assertThat(completeSources(raised, new Keys(Bucket.of("carts")))).isEqualTo(3);
+    assertThat(completeSources(raised, new BucketNames("siblings"))).isEqualTo(3);
+    assertThat(completeSources(RaisedReplicas.NONE, new Keys(SINGLE))).isEqualTo(3);
+  }
+
+  private static long completeSources(RaisedReplicas raised, Subject subject) {
+    Coverage all = Coverage.of(RING, THREE_REPLICAS, subject, node -> true, node -> false);
+    return all.whileFilling(raised, subject).sources(5).stream().filter(Source::isComplete).count();
   }
 
   @Test

@@ -49,7 +49,7 @@ class OverviewDocumentTest {
         new OverviewDocument(
                 ANN,
                 60_000,
-                Optional.of(new RingSummary(RING, BucketCatalog.EMPTY)),
+                Optional.of(new RingSummary(RING, BucketCatalog.EMPTY, List.of())),
                 List.of(members),
                 StagedChanges.none(RingId.NONE),
                 CommandLine.DEFAULT)

@@ -2,6 +2,7 @@ package io.gramme.service;
 
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.buckets.RaisedReplicas;
 import io.gramme.causality.HybridTime;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
@@ -46,6 +47,15 @@ final class Overviews {
     return this;
   }
 
+  /** Changes the replicas of a bucket. One member reports that the new ones may lack keys. */
+  Overviews raising(Scope scope, int replicas, String reporter) {
+    BucketCatalog before = catalog;
+    with(scope, Map.of("n_val", replicas));
+    List<RaisedBucket> raised = RaisedBucket.of(RaisedReplicas.between(before, catalog));
+    return reporting(
+        reporter, RaisedBucket.FIELD, raised.stream().map(RaisedBucket::tree).toList());
+  }
+
   Overviews down(String node) {
     reports.remove(new NodeId(node));
     return this;
@@ -86,7 +96,7 @@ final class Overviews {
         new OverviewDocument(
                 new TreeSet<>(reports.keySet()).first(),
                 NOW,
-                Optional.of(new RingSummary(ring, catalog)),
+                Optional.of(new RingSummary(ring, catalog, RaisedBucket.in(members))),
                 members,
                 StagedChanges.none(RingId.NONE),
                 CommandLine.DEFAULT)

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import io.gramme.FastTicks;
 import io.gramme.admission.FreeAdmission;
 import io.gramme.antientropy.AntiEntropy;
+import io.gramme.antientropy.RaisedReplicasFile;
 import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
@@ -334,6 +335,7 @@ class TransfersTest {
             kit.spawn(FreeAdmission.create()),
             verified,
             new AntiEntropy.RepairLog(annsDisk::pendingRepairs, annsDisk::completeRepair),
+            new RaisedReplicasFile(root),
             settings,
             System::currentTimeMillis,
             () -> false,
