@@ -56,16 +56,21 @@ record DryRun(NodeConditions conditions) {
     return false;
   }
 
-  /** Whether a write is acknowledged. */
+  /**
+   * Whether a write is acknowledged, whichever node receives it. During a transfer, the outcome can
+   * depend on the coordinator, which may be only an old or only a new replica.
+   */
   boolean succeeds(WritePlan all) {
     WritePlan plan = all.within(conditions.reachable());
-    return coordinator(plan).filter(node -> succeeds(plan, node)).isPresent();
+    return plan.primaries().stream()
+        .map(receiver -> coordinator(plan, receiver))
+        .distinct()
+        .allMatch(coordinator -> coordinator.filter(node -> succeeds(plan, node)).isPresent());
   }
 
   /** A candidate that rejects the write passes it to the next one. */
-  private Optional<NodeId> coordinator(WritePlan plan) {
-    return CoordinatorChoice.candidates(plan, plan.primaries().get(0), "", conditions.reachable())
-        .stream()
+  private Optional<NodeId> coordinator(WritePlan plan, NodeId receiver) {
+    return CoordinatorChoice.candidates(plan, receiver, "", conditions.reachable()).stream()
         .filter(conditions::acceptsWrites)
         .findFirst();
   }

@@ -219,7 +219,8 @@ class BucketSentencesProperties {
   private boolean writeFails(RequestPlanner planner, Key key) {
     return !(planner.write(key, Context.NONE, Value.text("milk"), WriteOptions.defaults(TIMEOUT))
             instanceof Plan<WritePlan> write)
-        || rounds.write(write.plan()) instanceof WriteOutcome.Refused;
+        || running.stream()
+            .anyMatch(node -> rounds.write(write.plan(), node) instanceof WriteOutcome.Refused);
   }
 
   private boolean isListingComplete(Bucket bucket) {

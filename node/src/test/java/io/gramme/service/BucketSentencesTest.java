@@ -8,8 +8,12 @@ import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.overview.Report;
 import io.gramme.ring.NewMembership;
+import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
+import io.gramme.ring.TransferMark;
+import io.gramme.ring.TransferMarks;
 import io.gramme.ring.plan.PlanProblem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,6 +97,23 @@ class BucketSentencesTest {
     three.with(Scope.ofType("safe"), Map.of("pr", "all"));
     three.with(Scope.of(new Bucket("safe", Bucket.of("a").name())), Map.of("allow_mult", false));
     assertThat(three.down("cat").headline()).endsWith("fail in bucket type safe (pr all).");
+  }
+
+  /** Only one replica syncs: for the old replicas the full one, if a new replica coordinates. */
+  @Test
+  void namesWritesThatFailOnlyAtNewReplica() {
+    RingVersion first = Overviews.of("ann", "bob", "cat", "dan").ring.version();
+    NodeId eve = new NodeId("eve");
+    List<Member> next = new ArrayList<>(first.members());
+    next.set(2, Member.of(eve));
+    Ring ring = Ring.of(first.next(eve, 1, next, TransferMarks.none(first.id())));
+    TransferMarks marks = ring.marks();
+    for (int partition = 0; partition < ring.partitions(); partition += 2)
+      for (NodeId node : ring.receivers(partition))
+        marks = marks.with(partition, node, TransferMark.READY);
+    Overviews moving = new Overviews(ring.with(marks));
+    moving.with(bucket("logs"), Map.of("n_val", 5, "w", 1, "dw", 1, "sync_on_write", "one"));
+    assertThat(moving.withFullDisk("cat").headline()).contains("fail in bucket logs");
   }
 
   @Test

@@ -62,9 +62,8 @@ record RoundsInRandomOrder(List<NodeId> running, Set<NodeId> full, Random random
     }
   }
 
-  WriteOutcome write(WritePlan all) {
+  WriteOutcome write(WritePlan all, NodeId node) {
     WritePlan plan = all.within(reach().reachable());
-    NodeId node = anyNode();
     return write(plan, node, CoordinatorChoice.candidates(plan, node, "", reach().reachable()));
   }
 
