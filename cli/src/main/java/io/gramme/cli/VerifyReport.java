@@ -9,10 +9,8 @@ import io.gramme.storage.backup.BackupManifest;
 import io.gramme.storage.backup.Coverage;
 import io.gramme.storage.backup.KeyCounts;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 
 /**
@@ -30,15 +28,13 @@ record VerifyReport(
     Coverage coverage,
     KeyCounts counts) {
 
-  /** Backups that are further apart do not come from one run of {@code backup --all}. */
-  private static final Duration ONE_RUN = Duration.ofHours(12);
-
   /** The reasons why the backups would not restore everything. */
   List<String> problems() {
     List<String> problems = new ArrayList<>();
     damaged.forEach((manifest, reason) -> problems.add(manifest + ": " + reason));
     if (!intact.isEmpty() && !coverage.isComplete())
-      problems.add("These backups cannot restore every bucket. Name the backups of all members.");
+      problems.add(
+          "These backups cannot restore every bucket. Name current backups of all members.");
     return problems;
   }
 
@@ -60,7 +56,6 @@ record VerifyReport(
     lines.add("Keys: %d. Deleted or expired: %d.".formatted(counts.keys(), counts.deleted()));
     lines.addAll(leftOut);
     lines.addAll(coverage.sentences());
-    warnings().forEach(each -> lines.add("Warning: " + each + "."));
     return lines;
   }
 
@@ -78,20 +73,6 @@ record VerifyReport(
                         String.valueOf(keys),
                         String.valueOf(coverage.missingPartitions(bucket)))));
     return new Table(List.of("type", "bucket", "n_val", "keys", "missing partitions"), rows);
-  }
-
-  private List<String> warnings() {
-    LongSummaryStatistics times =
-        intact.values().stream().mapToLong(BackupManifest::takenMillis).summaryStatistics();
-    List<String> warnings = new ArrayList<>();
-    for (BackupManifest each : intact.values()) {
-      Duration older = Duration.ofMillis(times.getMax() - each.takenMillis());
-      if (older.compareTo(ONE_RUN) > 0)
-        warnings.add(
-            "the backup of %s is %d hours older than the newest, and lacks the writes since"
-                .formatted(each.origin().node(), older.toHours()));
-    }
-    return warnings;
   }
 
   ObjectNode tree() {
@@ -113,7 +94,6 @@ record VerifyReport(
     tree.put("keys_in_other_buckets", counts.inOtherBuckets());
     tree.set("coverage", new ObjectMapper().valueToTree(coverage.tree()));
     leftOut.forEach(tree.putArray("left_out")::add);
-    warnings().forEach(tree.putArray("warnings")::add);
     if (!problems().isEmpty()) tree.put("error", String.join("; ", problems()));
     return tree;
   }

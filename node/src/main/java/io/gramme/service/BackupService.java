@@ -4,6 +4,7 @@ import io.gramme.buckets.BucketCatalog;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.backup.BackupAge;
 import io.gramme.storage.backup.BackupManifest.RingInfo;
 import io.gramme.storage.backup.BackupRepository;
 import io.gramme.storage.backup.Coverage;
@@ -146,7 +147,10 @@ public final class BackupService implements Backups {
     if (ring.isEmpty() || catalog.isEmpty()) return Optional.empty();
     List<Coverage.Source> sources =
         members.stream()
-            .map(member -> new Coverage.Source(member, ring.get(), unrepaired.contains(member)))
+            .map(
+                member ->
+                    new Coverage.Source(
+                        member, ring.get(), unrepaired.contains(member), BackupAge.NEW))
             .toList();
     return Optional.of(Coverage.ofUnread(ring.get(), catalog.get(), sources).tree());
   }

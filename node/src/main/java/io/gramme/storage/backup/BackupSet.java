@@ -16,6 +16,7 @@ import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,7 +109,7 @@ public final class BackupSet implements AutoCloseable {
       Path manifest, Path folder, LongConsumer listener, BiConsumer<Path, String> whenDamaged) {
     UnpackedBackup backup;
     try {
-      backup = UnpackedBackup.open(manifest, folder, listener, history::add);
+      backup = UnpackedBackup.open(manifest, folder, listener, history);
     } catch (DirectoryRefusedException e) {
       whenDamaged.accept(manifest, e.getMessage());
       return;
@@ -181,16 +182,17 @@ public final class BackupSet implements AutoCloseable {
    */
   public Coverage coverage() {
     List<Coverage.Source> sources = new ArrayList<>();
+    Collection<BackupManifest> all = backups().values();
     for (UnpackedBackup each : opened.values()) {
-      BackupManifest.Origin origin = each.backup().origin();
+      boolean needsRepair = each.backup().origin().needsRepair();
+      BackupAge age = BackupAge.of(each.backup(), all);
       each.state()
           .ring()
-          .ifPresent(
-              ring -> sources.add(new Coverage.Source(origin.node(), ring, origin.needsRepair())));
+          .ifPresent(ring -> sources.add(new Coverage.Source(each.node(), ring, needsRepair, age)));
     }
     if (state.ring().isEmpty()) return Coverage.NO_RING;
     Ring ring = state.ring().get();
-    if (!Coverage.of(ring, catalog(), sources, scope -> BucketPast.UNKNOWN).isComplete())
+    if (!Coverage.of(ring, catalog(), sources, scope -> BucketPast.UNKNOWN).gaps().isEmpty())
       opened.values().forEach(this::addRecordsToHistory);
     return Coverage.of(ring, catalog(), sources, history::of);
   }

@@ -39,16 +39,23 @@ final class BucketHistory {
   /** The {@code n_val} after each change; empty if the scope has none of its own. */
   private final Map<Scope, NavigableMap<HybridTime, Optional<Integer>>> changes = new HashMap<>();
 
+  private final Map<Scope, Long> created = new HashMap<>();
   private final Map<Scope, Period> lowestPeriods = new HashMap<>();
   private final Map<Scope, Integer> lowestInRecords = new HashMap<>();
   private final Map<Scope, Set<BucketPast.Replica>> filled = new HashMap<>();
   private BucketCatalog catalog = BucketCatalog.EMPTY;
 
-  /** Adds changes of properties, in any order. */
-  void add(List<PlacedEntry> entries) {
+  /**
+   * Adds the changes of properties in a backup, in any order.
+   *
+   * @param takenMillis the start of the backup. Its scopes count as created by then, whatever the
+   *     clock of their author was
+   */
+  void add(List<PlacedEntry> entries, long takenMillis) {
     catalog = catalog.with(entries);
     for (PlacedEntry each : entries) {
       Entry entry = each.entry();
+      created.merge(each.scope(), Math.min(entry.time().millis(), takenMillis), Math::min);
       changes
           .computeIfAbsent(each.scope(), any -> new TreeMap<>())
           .put(
@@ -77,11 +84,20 @@ final class BucketHistory {
   }
 
   BucketPast of(Scope scope) {
+    long since = Math.max(createdMillis(scope), createdMillis(Scope.ofType(scope.type())));
     int inJournals = lowestPeriod(scope).replicas();
     int inRecords = lowestInRecords.getOrDefault(scope, inJournals);
     return inRecords < inJournals
-        ? new BucketPast(inRecords, Set.of(), true)
-        : new BucketPast(inJournals, filled.getOrDefault(scope, Set.of()), true);
+        ? new BucketPast(since, inRecords, Set.of(), true)
+        : new BucketPast(since, inJournals, filled.getOrDefault(scope, Set.of()), true);
+  }
+
+  private long createdMillis(Scope scope) {
+    return scope.isType() && isBuiltIn(scope.type()) ? 0 : created.getOrDefault(scope, 0L);
+  }
+
+  private static boolean isBuiltIn(String type) {
+    return BucketCatalog.EMPTY.types().contains(type);
   }
 
   private Period lowestPeriod(Scope scope) {
@@ -93,7 +109,7 @@ final class BucketHistory {
     HybridTime never = new HybridTime(Long.MAX_VALUE);
     Set<HybridTime> times = new TreeSet<>(changesOf(scope).keySet());
     times.addAll(changesOf(Scope.ofType(scope.type())).keySet());
-    if (BucketCatalog.EMPTY.types().contains(scope.type())) times.add(HybridTime.ZERO);
+    if (isBuiltIn(scope.type())) times.add(HybridTime.ZERO);
     Period lowest = new Period(Integer.MAX_VALUE, HybridTime.ZERO, HybridTime.ZERO);
     for (HybridTime time : times) {
       int replicas = replicasAt(scope, time);

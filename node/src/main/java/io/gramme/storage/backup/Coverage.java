@@ -26,24 +26,30 @@ import java.util.stream.Stream;
  * together with those of all other replicas, because then the ring had no more. A replica that a
  * higher {@code n_val} has added counts only if it is known to be filled.
  *
+ * <p>A backup does not count if it is much older than the newest or has an older ring, and not for
+ * a bucket that is younger than it.
+ *
  * @param partitions the number of partitions; 0 if there is no ring
  * @param membersWithoutBackup the members and leaving nodes that have no backup
  * @param formerMembers the nodes that have a backup, but are no longer in the ring
  * @param unrepaired the members whose backups may lack records
- * @param gaps the partitions that are not covered
- * @param missingByScope their number for each type, and for each bucket with properties
+ * @param older the backups that are older than the others
+ * @param gaps the partitions that are not covered, or only by older backups
+ * @param missingByScope the number of those not covered for each type, and for each bucket with
+ *     properties
  */
 public record Coverage(
     int partitions,
     List<NodeId> membersWithoutBackup,
     List<NodeId> formerMembers,
     List<NodeId> unrepaired,
+    List<Source> older,
     List<Gap> gaps,
     Map<Scope, Integer> missingByScope) {
 
   /** The coverage of backups whose nodes had no ring. */
   static final Coverage NO_RING =
-      new Coverage(0, List.of(), List.of(), List.of(), List.of(), Map.of());
+      new Coverage(0, List.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
 
   /** The maximum number of buckets that a sentence names. It counts the others. */
   private static final int MAX_NAMED = 20;
@@ -54,7 +60,12 @@ public record Coverage(
    * @param ring the ring that the node had at that time
    * @param needsRepair whether a full repair of the node was pending
    */
-  public record Source(NodeId node, Ring ring, boolean needsRepair) {}
+  public record Source(NodeId node, Ring ring, boolean needsRepair, BackupAge age) {
+
+    boolean hasOlderRingThan(Ring newest) {
+      return ring.version().epoch() < newest.version().epoch();
+    }
+  }
 
   /** The reason why partitions are not covered. */
   public enum Cause {
@@ -67,12 +78,22 @@ public record Coverage(
     /** Like {@link #UNFILLED} if {@code n_val} was raised, which only the backups show. */
     UNCHECKED(
         "The backups contain only later replicas of %s. If n_val was raised, these can be empty:"
-            + " check with gramme backup verify.");
+            + " check with gramme backup verify."),
+    /** The backups with a replica are too old to count. */
+    OUTDATED(
+        "The backups do not cover %s: those with a replica are older than the bucket, the ring or"
+            + " the last run."),
+    /** The backups with a replica count, but are older than the others. */
+    OLDER("Only older backups cover %s, so the writes since can be missing.");
 
     private final String sentence;
 
     Cause(String sentence) {
       this.sentence = sentence;
+    }
+
+    boolean isMissing() {
+      return this != OLDER;
     }
   }
 
@@ -94,6 +115,7 @@ public record Coverage(
     membersWithoutBackup = List.copyOf(membersWithoutBackup);
     formerMembers = List.copyOf(formerMembers);
     unrepaired = List.copyOf(unrepaired);
+    older = List.copyOf(older);
     gaps = List.copyOf(gaps);
     missingByScope = Map.copyOf(missingByScope);
   }
@@ -138,6 +160,9 @@ public record Coverage(
         List.copyOf(without),
         nodes(isInRing.get(false).stream()),
         nodes(counted.stream().filter(Source::needsRepair)),
+        counted.stream()
+            .filter(each -> each.age().isOlder() || each.hasOlderRingThan(ring))
+            .toList(),
         search.gaps(),
         search.missingByScope());
   }
@@ -148,13 +173,13 @@ public record Coverage(
 
   /** Whether the backups contain a replica of every partition of every bucket. */
   public boolean isComplete() {
-    return partitions > 0 && gaps.isEmpty();
+    return partitions > 0 && missingPartitions().isEmpty();
   }
 
   /** The partitions that are missing for any bucket. */
   public SortedSet<Integer> missingPartitions() {
     SortedSet<Integer> missing = new TreeSet<>();
-    gaps.forEach(gap -> missing.addAll(gap.partitions()));
+    for (Gap gap : gaps) if (gap.cause().isMissing()) missing.addAll(gap.partitions());
     return missing;
   }
 
@@ -175,17 +200,23 @@ public record Coverage(
           "Former members, whose keys are included but cover no partition: "
               + listed(formerMembers)
               + ". Keys that were deleted since their backups can return.");
-    if (!unrepaired.isEmpty() && !gaps.isEmpty())
+    if (!unrepaired.isEmpty() && !isComplete())
       sentences.add(
           "Members that were not repaired yet, whose backups count only with those of all other"
               + " replicas: "
               + listed(unrepaired)
               + ".");
+    for (Source each : older)
+      sentences.add(
+          "The backup of %s (ring epoch %d) is %s older than the newest."
+              .formatted(each.node(), each.ring().version().epoch(), each.age().text()));
     for (Gap gap : gaps) sentences.add(sentence(gap));
     if (gaps.isEmpty())
       sentences.add("The backups cover all " + partitions + " partitions of every bucket.");
-    if (gaps.isEmpty() && !membersWithoutBackup.isEmpty())
+    if (isComplete() && !membersWithoutBackup.isEmpty())
       sentences.add("They lack any write that only members without a backup store.");
+    if (isComplete() && !older.isEmpty())
+      sentences.add("They lack any later write that only members with an older backup store.");
     return sentences;
   }
 

@@ -15,16 +15,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the partitions that backups do not cover, by the rules of {@link Coverage}. */
 final class GapSearch {
 
-  /** Buckets with equal needs have equal gaps. */
-  private record Need(int replicas, BucketPast past) {}
+  /**
+   * Buckets with equal needs have equal gaps.
+   *
+   * @param replicas the {@code n_val}
+   * @param old the number of replicas that have all keys without being filled
+   * @param tooOld the positions of the sources that are too old for the bucket
+   */
+  private record Need(
+      int replicas,
+      int old,
+      Set<BucketPast.Replica> filled,
+      boolean isChecked,
+      Set<Integer> tooOld) {}
 
   /** A gap without its buckets. */
   private record Lack(Cause cause, int replicas, List<Integer> partitions) {}
@@ -48,7 +62,21 @@ final class GapSearch {
   }
 
   private void add(Scope scope, int replicas, Function<Scope, BucketPast> pasts) {
-    byScope.put(scope, known.computeIfAbsent(new Need(replicas, pasts.apply(scope)), this::lacks));
+    BucketPast past = pasts.apply(scope);
+    Set<Integer> tooOld =
+        IntStream.range(0, sources.size())
+            .filter(i -> isTooOld(sources.get(i), past))
+            .boxed()
+            .collect(Collectors.toSet());
+    int old = Math.min(replicas, past.lowestReplicas());
+    Need need = new Need(replicas, old, past.filled(), past.isChecked(), tooOld);
+    byScope.put(scope, known.computeIfAbsent(need, this::lacks));
+  }
+
+  private boolean isTooOld(Source source, BucketPast past) {
+    return source.age().isMuchOlder()
+        || source.hasOlderRingThan(ring)
+        || source.age().takenMillis() < past.createdMillis();
   }
 
   /** The gaps of all types, and of the buckets that differ from their type. */
@@ -76,14 +104,24 @@ final class GapSearch {
     Map<Scope, Integer> missing = new HashMap<>();
     byScope.forEach(
         (scope, lacks) ->
-            missing.put(scope, lacks.stream().mapToInt(lack -> lack.partitions().size()).sum()));
+            missing.put(
+                scope,
+                lacks.stream()
+                    .filter(lack -> lack.cause().isMissing())
+                    .mapToInt(lack -> lack.partitions().size())
+                    .sum()));
     return missing;
   }
 
   private List<Lack> lacks(Need need) {
     Map<Cause, List<Integer>> partitions = new HashMap<>();
+    List<Source> current =
+        IntStream.range(0, sources.size())
+            .filter(i -> !need.tooOld().contains(i))
+            .mapToObj(sources::get)
+            .toList();
     for (int partition = 0; partition < ring.partitions(); partition++) {
-      Optional<Cause> cause = causeOfGap(need, partition);
+      Optional<Cause> cause = causeOfGap(need, current, partition);
       if (cause.isPresent())
         partitions.computeIfAbsent(cause.get(), any -> new ArrayList<>()).add(partition);
     }
@@ -93,22 +131,22 @@ final class GapSearch {
         .toList();
   }
 
-  private Optional<Cause> causeOfGap(Need need, int partition) {
+  private Optional<Cause> causeOfGap(Need need, List<Source> current, int partition) {
     if (!isCovered(sources, partition, need.replicas())) return Optional.of(Cause.NO_REPLICA);
     if (!isFilled(sources, need, partition))
-      return Optional.of(need.past().isChecked() ? Cause.UNFILLED : Cause.UNCHECKED);
-    return Optional.empty();
+      return Optional.of(need.isChecked() ? Cause.UNFILLED : Cause.UNCHECKED);
+    if (!isFilled(current, need, partition)) return Optional.of(Cause.OUTDATED);
+    List<Source> newest = current.stream().filter(each -> !each.age().isOlder()).toList();
+    return isFilled(newest, need, partition) ? Optional.empty() : Optional.of(Cause.OLDER);
   }
 
   /** Whether the backups contain a replica that also has the keys of a lower {@code n_val}. */
   private boolean isFilled(List<Source> some, Need need, int partition) {
-    BucketPast past = need.past();
     List<Source> filled =
         some.stream()
-            .filter(each -> past.filled().contains(new BucketPast.Replica(each.node(), partition)))
+            .filter(each -> need.filled().contains(new BucketPast.Replica(each.node(), partition)))
             .toList();
-    return isCovered(some, partition, Math.min(need.replicas(), past.lowestReplicas()))
-        || isCovered(filled, partition, need.replicas());
+    return isCovered(some, partition, need.old()) || isCovered(filled, partition, need.replicas());
   }
 
   private boolean isCovered(List<Source> some, int partition, int replicas) {

@@ -1,6 +1,5 @@
 package io.gramme.storage.backup;
 
-import io.gramme.buckets.PlacedEntry;
 import io.gramme.codec.MalformedBytesException;
 import io.gramme.model.NodeId;
 import io.gramme.ringstate.RingState;
@@ -23,7 +22,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -49,12 +47,11 @@ record UnpackedBackup(BackupManifest backup, RingState state, Engine records, En
    *
    * @param root a new folder for the copies and links
    * @param listener receives the number of bytes of each read
-   * @param properties receives the changes of bucket properties, which are too large to keep for
-   *     each backup
+   * @param history receives the changes of bucket properties, which are too large to keep for each
+   *     backup
    * @throws DirectoryRefusedException if the backup is damaged
    */
-  static UnpackedBackup open(
-      Path manifest, Path root, LongConsumer listener, Consumer<List<PlacedEntry>> properties)
+  static UnpackedBackup open(Path manifest, Path root, LongConsumer listener, BucketHistory history)
       throws IOException {
     BackupManifest backup = BackupManifest.read(manifest);
     BackupRepository repository = BackupRepository.of(manifest);
@@ -66,7 +63,7 @@ record UnpackedBackup(BackupManifest backup, RingState state, Engine records, En
       Engine records = openDatabase(root, "db");
       try {
         Engine hints = openDatabase(root, "hints/db");
-        properties.accept(journal.changes());
+        history.add(journal.changes(), backup.takenMillis());
         return new UnpackedBackup(backup, journal.state(), records, hints);
       } catch (IOException | RuntimeException e) {
         records.close();

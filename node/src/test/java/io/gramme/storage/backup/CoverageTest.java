@@ -89,7 +89,8 @@ class CoverageTest {
 
   @Test
   void countsUnrepairedBackupOnlyWithAllOtherReplicas() {
-    List<Source> all = Stream.of(ANN, BOB, CAT).map(each -> new Source(each, THREE, true)).toList();
+    List<Source> all =
+        Stream.of(ANN, BOB, CAT).map(each -> new Source(each, THREE, true, BackupAge.NEW)).toList();
     Coverage ofTwo = coverage(THREE, BucketCatalog.EMPTY, all.subList(0, 2));
     assertThat(ofTwo.missingPartitions()).hasSize(16);
     assertThat(ofTwo.sentences()).anyMatch(each -> each.contains("not repaired yet"));
@@ -157,6 +158,75 @@ class CoverageTest {
         .isTrue();
   }
 
+  @Test
+  void namesOlderBackupAndDoesNotCountMuchOlderOne() {
+    BucketHistory history = history(change(scope("cache"), 10, 1));
+    assertThat(coverage(history, withCatAt(998_000)).sentences())
+        .containsExactly("The backups cover all 16 partitions of every bucket.");
+    Coverage older = coverage(history, withCatAt(970_000));
+    assertThat(older.isComplete()).isTrue();
+    assertThat(older.sentences())
+        .contains("The backup of cat (ring epoch 1) is 30 s older than the newest.")
+        .anyMatch(each -> each.matches("Only older backups cover .* of bucket cache .*"))
+        .noneMatch(each -> each.contains("cover all"));
+    Coverage muchOlder = coverage(history, withCatAt(700_000));
+    assertThat(muchOlder.isComplete()).isFalse();
+    assertThat(muchOlder.gaps())
+        .containsExactly(
+            new Gap(Cause.OUTDATED, 1, List.of("bucket cache"), THREE.partitionsOf(CAT)));
+  }
+
+  @Test
+  void doesNotCountBackupForYoungerBucketOrType() {
+    BucketHistory history =
+        history(
+            change(scope("cache"), 10, 1),
+            change(scope("young"), 999_000, 1),
+            change(Scope.ofType("logs"), 999_000, 1));
+    Coverage coverage = coverage(history, withCatAt(998_000));
+    assertThat(coverage.isComplete()).isFalse();
+    assertThat(coverage.gaps()).flatMap(Gap::buckets).containsExactly("bucket young", "type logs");
+  }
+
+  @Test
+  void countsBackupsThatContainBucketFromClockThatIsAhead() {
+    BucketHistory history = history(change(scope("cache"), 2_000_000, 1));
+    assertThat(coverage(history, withCatAt(1_001_000)).gaps()).isEmpty();
+  }
+
+  @Test
+  void doesNotCountBackupOfOlderRing() {
+    Ring four = settled(next(THREE, "ann", "bob", "cat", "dan"));
+    List<Source> sources =
+        Stream.concat(backups(THREE, CAT).stream(), backups(four, ANN, BOB, DAN).stream()).toList();
+    assertThat(coverage(four, CACHE, sources).missingPartitions())
+        .containsExactlyElementsOf(four.partitionsOf(CAT));
+  }
+
+  @Test
+  void allowsTimeForLargeBackups() {
+    BackupManifest large = manifest(CAT, 0, 100L << 30);
+    List<BackupManifest> all = List.of(large, manifest(ANN, 3_600_000, 1));
+    assertThat(BackupAge.of(large, all).isOlder()).isFalse();
+  }
+
+  /** The other backups begin at 1,000,000 ms. */
+  private static List<Source> withCatAt(long millis) {
+    List<BackupManifest> all =
+        List.of(manifest(ANN, 1_000_000, 1), manifest(BOB, 1_000_000, 1), manifest(CAT, millis, 1));
+    return all.stream()
+        .map(each -> new Source(each.origin().node(), THREE, false, BackupAge.of(each, all)))
+        .toList();
+  }
+
+  private static BackupManifest manifest(NodeId node, long millis, long bytes) {
+    return new BackupManifest(
+        new BackupManifest.Origin(node, "0".repeat(16), 1, 1, false),
+        new BackupManifest.RingInfo(1, 16, 0),
+        millis,
+        List.of(new BackupManifest.Entry("db/1.sst", bytes, "0".repeat(64))));
+  }
+
   private static Coverage coverage(Ring ring, BucketCatalog catalog, List<Source> sources) {
     return Coverage.of(ring, catalog, sources, scope -> BucketPast.UNCHANGED);
   }
@@ -167,7 +237,7 @@ class CoverageTest {
 
   private static BucketHistory history(PlacedEntry... changes) {
     BucketHistory history = new BucketHistory();
-    history.add(List.of(changes));
+    history.add(List.of(changes), 1_000_000);
     return history;
   }
 
@@ -204,7 +274,7 @@ class CoverageTest {
   }
 
   private static List<Source> backups(Ring ring, NodeId... nodes) {
-    return Stream.of(nodes).map(node -> new Source(node, ring, false)).toList();
+    return Stream.of(nodes).map(node -> new Source(node, ring, false, BackupAge.NEW)).toList();
   }
 
   private static Scope scope(String bucket) {
