@@ -69,6 +69,7 @@ class RestoreIntoTest {
     assertThat(run.exit()).as("%s", run).isZero();
     assertThat(run.out())
         .contains("Keys in the backups: 27", "Keys sent: 27", "Missing partitions: 0 of 8");
+    assertThat(ring.read("/admin/overview").required("imports")).isEmpty();
     assertEverythingIsRestored();
     assertThat(filesAndTimes()).isEqualTo(before);
 

@@ -91,6 +91,7 @@ final class BackupUpload {
       }
       output.progress("sending", partition + 1, backups.partitions(), PARTITIONS);
     }
+    sender.end(backups.partitions());
     return Optional.empty();
   }
 

@@ -53,14 +53,30 @@ final class RecordSender {
    *     in all attempts, or has started again
    */
   boolean send(RecordBatch batch, int done, int total) {
-    return post(batch, "?done=" + done + "&total=" + total);
+    return post(batch, progress(done, total));
+  }
+
+  /** Tells the node that the import has ended. Without this, it notices after some seconds. */
+  void end(int total) {
+    try {
+      client.exchange(node, request(new RecordBatch(List.of()), progress(total, total)));
+    } catch (NodeUnreachableException e) {
+      // A quorum has stored all records, so the restore is complete.
+    }
+  }
+
+  private static String progress(int done, int total) {
+    return "?done=" + done + "&total=" + total;
+  }
+
+  private static ObjectRequest request(RecordBatch batch, String query) {
+    return ObjectRequest.of("POST", "/internal/records" + query)
+        .with("Content-Type", "application/octet-stream")
+        .with(batch.toBytes());
   }
 
   private boolean post(RecordBatch batch, String query) {
-    ObjectRequest request =
-        ObjectRequest.of("POST", "/internal/records" + query)
-            .with("Content-Type", "application/octet-stream")
-            .with(batch.toBytes());
+    ObjectRequest request = request(batch, query);
     NodeResponse response = exchange(request);
     for (int attempt = 1; attempt < ATTEMPTS && isTemporary(response); attempt++) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS * attempt));

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /**
@@ -46,6 +47,11 @@ final class RestoreCommand implements NodeCommand {
 
   static final String INTO = "--into";
 
+  private static final String DATA = "--data";
+
+  /** The result of {@code --into}, with its document if that is printed. */
+  private record Upload(UploadReport report, Optional<ObjectNode> document) {}
+
   private final SecureRandom random = new SecureRandom();
   private NodeClient client;
 
@@ -60,7 +66,7 @@ final class RestoreCommand implements NodeCommand {
   private List<Path> from = new ArrayList<>();
 
   @Option(
-      names = "--data",
+      names = DATA,
       paramLabel = "DIR",
       description = "The new data directory: empty or missing. Its node must not run.")
   private Optional<Path> data = Optional.empty();
@@ -116,6 +122,8 @@ final class RestoreCommand implements NodeCommand {
     if (Stream.of(data.isPresent(), into.isPresent(), check).filter(each -> each).count() != 1)
       throw new IllegalArgumentException(
           "restore needs one of --data DIR, --into HOST:PORT and --check");
+    warnWithout(INTO, List.of("--work", PropertyRestore.KEEP_OPTION), output);
+    warnWithout(DATA, List.of("--whole-cluster", "--force"), output);
     try {
       BackupSelection selection = BackupSelection.of(from);
       if (check) return check(selection.manifests(), output);
@@ -127,6 +135,14 @@ final class RestoreCommand implements NodeCommand {
     } catch (RestoreStoppedException e) {
       return failed(e.exit(), e.getMessage(), output);
     }
+  }
+
+  private void warnWithout(String mode, List<String> options, CommandOutput output) {
+    ParseResult given = spec.commandLine().getParseResult();
+    if (given.hasMatchedOption(mode)) return;
+    for (String option : options)
+      if (given.hasMatchedOption(option))
+        output.err().printf("Warning: %s has no effect without %s.%n", option, mode);
   }
 
   private int refused(String reason, CommandOutput output) {
@@ -219,16 +235,31 @@ final class RestoreCommand implements NodeCommand {
   }
 
   private int upload(BackupSelection selection, String node, CommandOutput output) {
+    Upload upload =
+        InterruptNotice.during(
+            () -> send(selection, node, output),
+            "The restore was interrupted, and the ring can lack keys. Repeat the command: it sends"
+                + " all keys again.",
+            output,
+            output.isJson(json));
+    UploadReport report = upload.report();
+    upload
+        .document()
+        .ifPresentOrElse(output::document, () -> report.lines().forEach(output.out()::println));
+    report.problems().forEach(output.err()::println);
+    return report.exit().code();
+  }
+
+  private Upload send(BackupSelection selection, String node, CommandOutput output) {
     RingProperties ring = new RingProperties(new NodeSession(client, node));
     RecordSender sender = new RecordSender(node, client);
     sender.begin();
     try (BackupSet backups = open(selection, output)) {
       PropertyRestore properties = new PropertyRestore(backups.catalog(), ring, keepProperties);
       UploadReport report = new BackupUpload(backups, properties, sender, output).run();
-      if (output.isJson(json)) output.document(document(report, backups, node));
-      else report.lines().forEach(output.out()::println);
-      report.problems().forEach(output.err()::println);
-      return report.exit().code();
+      return new Upload(
+          report,
+          output.isJson(json) ? Optional.of(document(report, backups, node)) : Optional.empty());
     }
   }
 

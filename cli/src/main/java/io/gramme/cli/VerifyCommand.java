@@ -62,7 +62,12 @@ final class VerifyCommand implements Callable<Integer> {
     try {
       if (backup.hasMatchedOption("--all") || backup.hasMatchedOption("--keep"))
         throw new IllegalArgumentException("backup verify has neither --all nor --keep");
-      VerifyReport report = verify(BackupSelection.of(paths), output);
+      VerifyReport report =
+          InterruptNotice.during(
+              () -> verify(BackupSelection.of(paths), output),
+              "The check was interrupted, and says nothing about the backups. Repeat the command.",
+              output,
+              isJson);
       if (isJson) output.document(report.tree());
       else report.lines().forEach(output.out()::println);
       report.problems().forEach(output.err()::println);

@@ -122,6 +122,21 @@ class BackupCommandTest {
   }
 
   @Test
+  void warnsOfOptionsWithoutEffect() {
+    String folder = backUp(Duration.ZERO, Duration.ofDays(1));
+    String data = scratch.resolve("restored").toString();
+    assertThat(run("restore", "--from", folder, "--data", data, "--force", "--work", data))
+        .isZero();
+    assertThat(run("restore", "--from", folder, "--check", "--keep-properties", "--force"))
+        .isZero();
+    assertThat(err.toString().lines().filter(line -> line.startsWith("Warning")))
+        .containsExactly(
+            "Warning: --work has no effect without --into.",
+            "Warning: --keep-properties has no effect without --into.",
+            "Warning: --force has no effect without --data.");
+  }
+
+  @Test
   void verifyFailsForBackupWithoutRing() {
     String folder = backUp(Duration.ZERO, Duration.ZERO);
     assertThat(run("backup", "verify", folder)).isEqualTo(1);

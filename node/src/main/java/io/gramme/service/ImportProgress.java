@@ -51,7 +51,7 @@ final class ImportProgress {
   }
 
   private Optional<Import> running(long now) {
-    return last.filter(it -> now - it.lastMillis() < MAX_SILENCE_MILLIS);
+    return last.filter(it -> it.done() < it.total() && now - it.lastMillis() < MAX_SILENCE_MILLIS);
   }
 
   /** The JSON tree of the import in progress; empty without one. */

@@ -23,6 +23,13 @@ class ImportProgressTest {
   }
 
   @Test
+  void endsWithLastPartition() {
+    progress.add(11, 12);
+    progress.add(12, 12);
+    assertThat(progress.tree()).isEmpty();
+  }
+
+  @Test
   void endsWithoutReports() {
     progress.add(11, 12);
     nowMillis += 10_000;
