@@ -28,12 +28,6 @@ class RestoreIntoProperties {
 
   @Tag("long")
   @Property(tries = 10, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
-  void restoresSameContentsOfManyRings(@ForAll long seed) throws Exception {
-    restoresSameContents(seed);
-  }
-
-  @Tag("cluster")
-  @Property(tries = 2, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
   void restoresSameContents(@ForAll long seed) throws Exception {
     Random random = new Random(seed);
     Path folder = Files.createTempDirectory("restore");
