@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -54,10 +56,12 @@ class VnodeExecutorTest {
     int threads = Runtime.getRuntime().availableProcessors();
     var disk = new CompletableFuture<Void>();
     var begun = new CountDownLatch(threads);
+    List<ActorRef<Work>> vnodes = Stream.generate(this::vnode).limit(threads).toList();
+    // Once the executor notices a blocked vnode, no other one returns to the reactor.
+    if (DiskReads.areReported())
+      await().atMost(TIMEOUT).until(() -> vnodes.stream().allMatch(it -> isOnReactor(it, true)));
     try {
-      for (int i = 0; i < threads; i++) {
-        ActorRef<Work> vnode = vnode();
-        if (DiskReads.areReported()) await().atMost(TIMEOUT).until(() -> isOnReactor(vnode, true));
+      for (ActorRef<Work> vnode : vnodes) {
         send(
             vnode,
             new ShortWork(
