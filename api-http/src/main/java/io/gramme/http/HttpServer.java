@@ -15,7 +15,7 @@ import io.gramme.http.route.RouterOfLimits;
 import io.gramme.http.route.Services;
 import io.gramme.metrics.MetricSample;
 import io.gramme.model.Host;
-import io.gramme.service.Admin;
+import io.gramme.service.status.Admin;
 import io.gramme.stats.Metric;
 import io.gramme.stats.SlowRequests;
 import io.gramme.tls.Certificates;

@@ -13,7 +13,7 @@ import io.gramme.http.route.PortRoutes;
 import io.gramme.http.route.Router;
 import io.gramme.metrics.MetricSample;
 import io.gramme.model.Blob;
-import io.gramme.service.RecordBatch;
+import io.gramme.service.backup.RecordBatch;
 import io.gramme.stats.FailedRequests;
 import io.gramme.stats.FailedRequests.Cause;
 import io.gramme.stats.Metric;

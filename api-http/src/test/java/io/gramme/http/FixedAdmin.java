@@ -2,7 +2,7 @@ package io.gramme.http;
 
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
-import io.gramme.service.Admin;
+import io.gramme.service.status.Admin;
 import io.gramme.stats.FailedRequests;
 import io.gramme.stats.SlowRequests;
 import java.time.Duration;

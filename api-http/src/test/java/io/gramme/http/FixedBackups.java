@@ -2,8 +2,8 @@ package io.gramme.http;
 
 import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
-import io.gramme.service.Backups;
-import io.gramme.service.RecordBatch;
+import io.gramme.service.backup.Backups;
+import io.gramme.service.backup.RecordBatch;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.gramme.http;
 
-import io.gramme.service.Overview;
+import io.gramme.service.overview.Overview;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -2,8 +2,8 @@ package io.gramme.http;
 
 import io.gramme.model.Endpoint;
 import io.gramme.service.AdminResult;
-import io.gramme.service.MembershipRequest;
-import io.gramme.service.RingAdmin;
+import io.gramme.service.ring.MembershipRequest;
+import io.gramme.service.ring.RingAdmin;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -2,7 +2,7 @@ package io.gramme.http;
 
 import io.gramme.buckets.BucketProperties;
 import io.gramme.model.Bucket;
-import io.gramme.service.Buckets;
+import io.gramme.service.data.Buckets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.gramme.http;
 import io.gramme.coordination.Refusal;
 import io.gramme.model.Blob;
 import io.gramme.model.Key;
-import io.gramme.service.Listing;
+import io.gramme.service.listing.Listing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

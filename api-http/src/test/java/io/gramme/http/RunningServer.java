@@ -18,7 +18,7 @@ import io.gramme.http.metrics.Metrics;
 import io.gramme.http.route.Router;
 import io.gramme.http.route.Services;
 import io.gramme.metrics.MetricSource;
-import io.gramme.service.NodeLevels;
+import io.gramme.service.security.NodeLevels;
 import io.gramme.tls.Certificates;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.gramme.cli;
 
 import io.gramme.model.Bucket;
-import io.gramme.service.RecordBatch;
+import io.gramme.service.backup.RecordBatch;
 import io.gramme.storage.backup.BackupSet;
 import io.gramme.storage.backup.KeyCounts;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.gramme.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gramme.service.RecordBatch;
+import io.gramme.service.backup.RecordBatch;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -2,8 +2,8 @@ package io.gramme.node;
 
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
-import io.gramme.service.NodeAdmin;
-import io.gramme.service.ReplicaView;
+import io.gramme.service.status.NodeAdmin;
+import io.gramme.service.status.ReplicaView;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;

@@ -40,7 +40,7 @@ public record QuorumReach(Ring ring, Peers peers, NodeId self) {
    *
    * @param http HTTP address of the node
    */
-  Optional<String> warning(String http) {
+  public Optional<String> warning(String http) {
     int without = partitionsWithout();
     if (without == 0) return Optional.empty();
     return Optional.of(

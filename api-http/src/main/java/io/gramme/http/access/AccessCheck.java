@@ -13,7 +13,7 @@ import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.Peer;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.service.Access;
+import io.gramme.service.security.Access;
 import io.gramme.tls.CertificateKind;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@ package io.gramme.http.access;
 
 import io.gramme.access.NodeLevel;
 import io.gramme.http.exchange.Request;
-import io.gramme.service.Access;
+import io.gramme.service.security.Access;
 import java.util.Set;
 
 /**

@@ -4,7 +4,7 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.service.RingAdmin;
+import io.gramme.service.ring.RingAdmin;
 
 /** Ring changes by operators, and the exchange of ring state between nodes. Thread-safe. */
 public final class RingResource {

@@ -1,7 +1,7 @@
 package io.gramme.http.admin;
 
-import io.gramme.service.Access;
-import io.gramme.service.NodeLevels;
+import io.gramme.service.security.Access;
+import io.gramme.service.security.NodeLevels;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -4,7 +4,7 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.service.Access;
+import io.gramme.service.security.Access;
 
 /** Users and their grants. Each change may have a {@code change_id}. Thread-safe. */
 public final class UserResource {

@@ -1,8 +1,8 @@
 package io.gramme.http.app;
 
+import io.gramme.documents.OperatorAddress;
 import io.gramme.http.OperatorPort;
 import io.gramme.model.NodeId;
-import io.gramme.service.OperatorAddress;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -2,9 +2,9 @@ package io.gramme.http.bucket;
 
 import io.gramme.http.exchange.Json;
 import io.gramme.model.Blob;
-import io.gramme.service.Listing;
-import io.gramme.service.Listing.Page;
-import io.gramme.service.Listing.Subject;
+import io.gramme.service.listing.Listing;
+import io.gramme.service.listing.Listing.Page;
+import io.gramme.service.listing.Listing.Subject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.DataType;
 import io.gramme.model.Excerpt;
-import io.gramme.service.Buckets;
+import io.gramme.service.data.Buckets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

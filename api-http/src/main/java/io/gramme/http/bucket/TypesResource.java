@@ -6,7 +6,7 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.Bucket;
 import io.gramme.model.Excerpt;
-import io.gramme.service.Buckets;
+import io.gramme.service.data.Buckets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

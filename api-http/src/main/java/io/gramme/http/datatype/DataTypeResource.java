@@ -19,7 +19,7 @@ import io.gramme.http.object.Tag;
 import io.gramme.http.object.WriteHeader;
 import io.gramme.model.DataType;
 import io.gramme.model.Key;
-import io.gramme.service.KeyValue;
+import io.gramme.service.data.KeyValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

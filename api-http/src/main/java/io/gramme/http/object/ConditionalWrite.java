@@ -5,7 +5,7 @@ import io.gramme.coordination.WriteOptions;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.Key;
-import io.gramme.service.KeyValue;
+import io.gramme.service.data.KeyValue;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -17,7 +17,7 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Segment;
 import io.gramme.model.Key;
-import io.gramme.service.KeyValue;
+import io.gramme.service.data.KeyValue;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package io.gramme.http.probe;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.gramme.documents.OperatorAddress;
 import io.gramme.http.exchange.Json;
 import io.gramme.model.Blob;
 import io.gramme.model.NodeId;
-import io.gramme.service.OperatorAddress;
 import io.gramme.tls.NodeTls;
 import java.net.URI;
 import java.net.http.HttpClient;

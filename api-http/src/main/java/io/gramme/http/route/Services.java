@@ -3,13 +3,13 @@ package io.gramme.http.route;
 import io.gramme.http.admin.SecurityServices;
 import io.gramme.http.admin.SettingsReload;
 import io.gramme.http.metrics.Metrics;
-import io.gramme.service.Admin;
-import io.gramme.service.Backups;
-import io.gramme.service.Buckets;
-import io.gramme.service.KeyValue;
-import io.gramme.service.Listing;
-import io.gramme.service.Overview;
-import io.gramme.service.RingAdmin;
+import io.gramme.service.backup.Backups;
+import io.gramme.service.data.Buckets;
+import io.gramme.service.data.KeyValue;
+import io.gramme.service.listing.Listing;
+import io.gramme.service.overview.Overview;
+import io.gramme.service.ring.RingAdmin;
+import io.gramme.service.status.Admin;
 
 /**
  * The services of a node that its HTTP server uses.

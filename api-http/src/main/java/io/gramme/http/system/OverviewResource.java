@@ -1,12 +1,12 @@
 package io.gramme.http.system;
 
+import io.gramme.documents.OperatorAddress;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.GzipEncoding;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.service.Admin;
-import io.gramme.service.OperatorAddress;
-import io.gramme.service.Overview;
+import io.gramme.service.overview.Overview;
+import io.gramme.service.status.Admin;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,6 +1,7 @@
 package io.gramme.http.system;
 
 import io.gramme.coordination.Refusal;
+import io.gramme.documents.OperatorAddress;
 import io.gramme.http.access.AccessCheck;
 import io.gramme.http.access.SecurityCounts;
 import io.gramme.http.admin.DeprecatedFields;
@@ -16,9 +17,8 @@ import io.gramme.model.Bucket;
 import io.gramme.model.Excerpt;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
-import io.gramme.service.Admin;
-import io.gramme.service.Admin.Readiness;
-import io.gramme.service.OperatorAddress;
+import io.gramme.service.status.Admin;
+import io.gramme.service.status.Admin.Readiness;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

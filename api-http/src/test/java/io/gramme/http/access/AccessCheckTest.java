@@ -10,7 +10,7 @@ import io.gramme.access.Permission;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.Network;
-import io.gramme.service.Access;
+import io.gramme.service.security.Access;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;

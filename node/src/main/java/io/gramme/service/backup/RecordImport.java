@@ -1,0 +1,256 @@
+package io.gramme.service.backup;
+
+import io.gramme.admission.Admission;
+import io.gramme.admission.WorkKind;
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.BucketProperties;
+import io.gramme.causality.Reconciliation;
+import io.gramme.causality.ReplicationPolicy;
+import io.gramme.coordination.ReplicaSet;
+import io.gramme.hints.HintProtocol;
+import io.gramme.hints.HintProtocol.RequireRepair;
+import io.gramme.liveness.PeerMonitor;
+import io.gramme.model.Bucket;
+import io.gramme.model.DataType;
+import io.gramme.model.Durability;
+import io.gramme.model.Excerpt;
+import io.gramme.model.NodeId;
+import io.gramme.quorum.Quorum;
+import io.gramme.quorum.Requirement;
+import io.gramme.quorum.Tally;
+import io.gramme.ring.Ring;
+import io.gramme.service.AdminResult;
+import io.gramme.service.NodeView;
+import io.gramme.vnode.VnodeProtocol;
+import io.gramme.vnode.VnodeProtocol.Merge;
+import io.gramme.vnode.VnodeProtocol.MergeCause;
+import io.gramme.vnode.Vnodes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
+
+/**
+ * Imports the records of a backup into the ring. All reachable replicas merge each record, and a
+ * quorum must store it. A range repair is recorded for each other replica. The import creates no
+ * versions, and discards no siblings that it receives.
+ *
+ * @param view holds the ring, the buckets and the peers
+ * @param vnodes ref of this node's vnodes
+ * @param hints ref of this node's hints, which record range repairs
+ * @param admission grants slices for background work
+ * @param system the actor system
+ */
+public record RecordImport(
+    NodeView view,
+    ActorRef<VnodeProtocol.Command> vnodes,
+    ActorRef<HintProtocol.Command> hints,
+    ActorRef<Admission.Command> admission,
+    ActorSystem<?> system) {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** Implements {@link Backups#take}. */
+  public CompletionStage<AdminResult> take(RecordBatch batch) {
+    Optional<Ring> ring = view.ring().filter(known -> view.membershipStatus().mayServe());
+    Optional<BucketCatalog> catalog = view.catalog();
+    if (ring.isEmpty() || catalog.isEmpty())
+      return CompletableFuture.completedStage(
+          AdminResult.refused(
+              "this node cannot import records: " + view.membershipStatus().message()));
+    List<PendingRecord> records = new ArrayList<>();
+    for (RecordBatch.Item item : batch.items()) {
+      Optional<BucketProperties> bucket = catalog.get().of(item.key().bucket());
+      if (bucket.isEmpty())
+        return CompletableFuture.completedStage(
+            AdminResult.refused(
+                "there is no bucket type "
+                    + item.key().bucket().type()
+                    + " in this ring: create it with its old properties, then continue"));
+      Optional<DataType> stored = item.siblings().dataType();
+      if (stored.isPresent() && !stored.equals(bucket.get().dataType()))
+        return CompletableFuture.completedStage(
+            AdminResult.refused(
+                "the bucket type "
+                    + item.key().bucket().type()
+                    + " of this ring does not have the datatype of the backup: "
+                    + stored.get().text()));
+      records.add(new PendingRecord(item, ring.get(), bucket.get()));
+    }
+    return admitted()
+        .thenCompose(
+            isAdmitted ->
+                isAdmitted ? all(records) : noAnswer("the admission control of this node"));
+  }
+
+  private CompletionStage<Boolean> admitted() {
+    return AskPattern.<Admission.Command, Admission.Answer>ask(
+            admission,
+            replyTo -> new Admission.Ask(WorkKind.TRANSFER, replyTo),
+            TIMEOUT,
+            system.scheduler())
+        .handle((answer, failure) -> failure == null && answer instanceof Admission.Granted);
+  }
+
+  private static CompletionStage<AdminResult> noAnswer(String who) {
+    return CompletableFuture.completedStage(new AdminResult.NoAnswer(who));
+  }
+
+  private CompletionStage<AdminResult> all(List<PendingRecord> records) {
+    List<CompletableFuture<Outcome>> outcomes = records.stream().map(PendingRecord::store).toList();
+    return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))
+        .thenApply(done -> result(outcomes.stream().map(CompletableFuture::join).toList()));
+  }
+
+  private AdminResult result(List<Outcome> outcomes) {
+    List<RequireRepair> repairs = outcomes.stream().flatMap(Outcome::repairs).distinct().toList();
+    repairs.forEach(hints::tell);
+    Optional<Outcome> failed = outcomes.stream().filter(each -> !each.hasQuorum()).findFirst();
+    if (failed.isPresent()) return failed.get().failure();
+    TreeMap<String, Object> tree = new TreeMap<>();
+    tree.put("done", "Imported " + outcomes.size() + " records.");
+    tree.put("records", outcomes.size());
+    tree.put(
+        "pending_repair",
+        repairs.stream().map(each -> each.target().value()).distinct().sorted().toList());
+    view.self().ifPresent(self -> tree.put("start", self.directoryId() + "." + self.startCount()));
+    return new AdminResult.Done(tree);
+  }
+
+  /** The response of a replica to a merge. */
+  private enum Merged {
+    STORED,
+    DISK_FULL,
+    FAILED;
+
+    static Merged of(VnodeProtocol.Reply reply) {
+      if (reply instanceof VnodeProtocol.Stored) return STORED;
+      return reply instanceof VnodeProtocol.Refused refused
+              && refused.why() == VnodeProtocol.Reason.DISK_FULL
+          ? DISK_FULL
+          : FAILED;
+    }
+  }
+
+  /**
+   * The result for one record.
+   *
+   * @param missed the primaries that have not stored it, with their responses
+   */
+  private record Outcome(
+      Bucket bucket, int partition, boolean hasQuorum, SortedMap<NodeId, Merged> missed) {
+
+    Stream<RequireRepair> repairs() {
+      return missed.keySet().stream().map(node -> new RequireRepair(node, partition));
+    }
+
+    /** A retry does not help while a disk is full. */
+    AdminResult failure() {
+      String quorum =
+          "a quorum for the bucket " + bucket.type() + "/" + new Excerpt(bucket.name().text());
+      String full = nodesWith(Merged.DISK_FULL);
+      return missed.containsValue(Merged.FAILED)
+          ? new AdminResult.NoAnswer(nodesWith(Merged.FAILED) + ", which " + quorum + " needs,")
+          : AdminResult.refused("the disk of " + full + " is full, and " + quorum + " needs it");
+    }
+
+    private String nodesWith(Merged response) {
+      return missed.keySet().stream()
+          .filter(node -> missed.get(node) == response)
+          .map(NodeId::value)
+          .collect(Collectors.joining(" or "));
+    }
+  }
+
+  /** The import of one record. */
+  private final class PendingRecord {
+
+    private final RecordBatch.Item item;
+    private final int partition;
+    private final ReplicaSet replicas;
+    private final ReplicationPolicy policy;
+    private final Durability durability;
+
+    PendingRecord(RecordBatch.Item item, Ring ring, BucketProperties bucket) {
+      this.item = item;
+      this.partition = ring.partitionOf(item.key());
+      this.replicas = ReplicaSet.of(ring, partition, bucket.replicas());
+      // A bucket can have siblings from a time when it kept them. Its next write resolves them.
+      this.policy =
+          new ReplicationPolicy(
+              bucket.replicas(),
+              bucket.keepsSiblings() || item.siblings().size() > 1
+                  ? Reconciliation.KEEP_SIBLINGS
+                  : Reconciliation.LAST_WRITE_WINS);
+      this.durability =
+          bucket.durability() == Durability.BUFFERED ? Durability.OS : bucket.durability();
+    }
+
+    /** Stores the record. During a transfer, both the old and the new replicas need a quorum. */
+    CompletableFuture<Outcome> store() {
+      for (NodeId learner : replicas.learners()) sendMerge(learner);
+      List<CompletableFuture<Merged>> responses = new ArrayList<>();
+      for (NodeId primary : replicas.primaries())
+        responses.add(sendMerge(primary).toCompletableFuture());
+      return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+          .thenApply(done -> outcome(responses.stream().map(CompletableFuture::join).toList()));
+    }
+
+    private Outcome outcome(List<Merged> responses) {
+      int required = Quorum.QUORUM.among(replicas.replicas());
+      Tally tally =
+          Tally.of(
+              List.of(new Tally.Need(Requirement.W, required)),
+              responses.size(),
+              replicas.groups());
+      SortedMap<NodeId, Merged> missed = new TreeMap<>();
+      for (int slot = 0; slot < responses.size(); slot++) {
+        if (responses.get(slot) == Merged.STORED) tally = tally.agree(slot, true);
+        else missed.put(replicas.primaries().get(slot), responses.get(slot));
+      }
+      boolean hasQuorum = tally.status() == Tally.Status.REACHED;
+      return new Outcome(item.key().bucket(), partition, hasQuorum, missed);
+    }
+
+    private CompletionStage<Merged> sendMerge(NodeId replica) {
+      return ref(replica)
+          .map(
+              ref ->
+                  AskPattern.<VnodeProtocol.Command, VnodeProtocol.Reply>ask(
+                          ref, this::merge, TIMEOUT, system.scheduler())
+                      .handle(
+                          (reply, failure) -> failure == null ? Merged.of(reply) : Merged.FAILED))
+          .orElse(CompletableFuture.completedStage(Merged.FAILED));
+    }
+
+    private Merge merge(ActorRef<VnodeProtocol.Reply> replyTo) {
+      return new Merge(
+          0,
+          partition,
+          replicas.stamp(),
+          item.key(),
+          item.siblings(),
+          policy,
+          MergeCause.ANTI_ENTROPY,
+          durability,
+          view.nowMillis() + TIMEOUT.toMillis(),
+          replyTo);
+    }
+  }
+
+  private Optional<ActorRef<VnodeProtocol.Command>> ref(NodeId node) {
+    boolean isSelf = view.self().filter(self -> self.id().equals(node)).isPresent();
+    if (isSelf) return Optional.of(vnodes);
+    if (!view.peers().isReachable(node)) return Optional.empty();
+    return view.peers().peer(node).map(peer -> PeerMonitor.ref(peer, Vnodes.PATH, system));
+  }
+}

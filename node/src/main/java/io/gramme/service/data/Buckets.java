@@ -1,0 +1,77 @@
+package io.gramme.service.data;
+
+import io.gramme.buckets.BucketProperties;
+import io.gramme.model.Bucket;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Reads and changes the properties of buckets and bucket types. Thread-safe.
+ *
+ * <p>This node stores a change on disk and sends it to all reachable nodes before the stage
+ * completes. Gossip distributes it to the others.
+ */
+public interface Buckets {
+
+  /** The result of a change. */
+  enum Changed {
+    /** All reachable nodes have stored the change. */
+    DONE,
+    /** The type to create exists. Nothing was changed. */
+    EXISTS,
+    /** The properties of all buckets would exceed their limit. Nothing was changed. */
+    TOO_MANY,
+    /** The journal cannot encode the change. Nothing was changed. */
+    NOT_ENCODABLE,
+    /** The journal could not write the change. */
+    WRITE_FAILED,
+    /** The disk has too little free space. Nothing was changed. */
+    DISK_FULL,
+    /** The disk did not respond in time. The change may still take effect. */
+    TIMED_OUT
+  }
+
+  /** The properties of a bucket; empty if its type does not exist. */
+  Optional<BucketProperties> of(Bucket bucket);
+
+  /** The properties of a type; empty if it does not exist. */
+  Optional<BucketProperties> ofType(String type);
+
+  /**
+   * Changes some properties of a bucket.
+   *
+   * @param change valid properties, see {@link io.gramme.buckets.PropertyRules}
+   */
+  CompletionStage<Changed> change(Bucket bucket, Map<String, Object> change);
+
+  /** The names of all types. */
+  SortedSet<String> types();
+
+  /**
+   * Creates a type. Of several requests at this node, only the first has an effect.
+   *
+   * @param type a valid name, see {@link Bucket#isTypeName}
+   * @param values valid properties
+   */
+  CompletionStage<Changed> createType(String type, Map<String, Object> values);
+
+  /**
+   * Changes some properties of a type and of all its buckets without own values.
+   *
+   * @param type the name of an existing type
+   * @param change valid properties
+   */
+  CompletionStage<Changed> changeType(String type, Map<String, Object> change);
+
+  /**
+   * The other members that prevent the creation of a type with a convergent data type, by the
+   * features that the ring has stored for them.
+   */
+  List<String> membersWithoutDataTypes();
+
+  /** Resets a bucket to the properties of its type. */
+  CompletionStage<Changed> reset(Bucket bucket);
+}

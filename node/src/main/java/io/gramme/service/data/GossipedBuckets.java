@@ -1,0 +1,117 @@
+package io.gramme.service.data;
+
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.buckets.BucketKeeper;
+import io.gramme.buckets.BucketProperties;
+import io.gramme.catalog.CatalogKeeper;
+import io.gramme.model.Bucket;
+import io.gramme.model.Deadline;
+import io.gramme.model.Feature;
+import io.gramme.model.NodeId;
+import io.gramme.service.NodeView;
+import io.gramme.service.status.Admin;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Scheduler;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
+
+/** The bucket properties of this node's catalog, which gossip distributes to all members. */
+public final class GossipedBuckets implements Buckets {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private final NodeView view;
+  private final ActorRef<BucketKeeper.Command> keeper;
+  private final Scheduler scheduler;
+
+  public GossipedBuckets(
+      NodeView view, ActorRef<BucketKeeper.Command> keeper, Scheduler scheduler) {
+    this.view = view;
+    this.keeper = keeper;
+    this.scheduler = scheduler;
+  }
+
+  @Override
+  public Optional<BucketProperties> of(Bucket bucket) {
+    return catalog().of(bucket);
+  }
+
+  @Override
+  public Optional<BucketProperties> ofType(String type) {
+    return catalog().ofType(type);
+  }
+
+  /** Callers ask only a node that {@linkplain Admin#isComplete is complete}. */
+  private BucketCatalog catalog() {
+    return view.catalog().orElseThrow();
+  }
+
+  @Override
+  public CompletionStage<Changed> change(Bucket bucket, Map<String, Object> change) {
+    return ask(
+        (deadline, replyTo) ->
+            new BucketKeeper.Change(Scope.of(bucket), change, deadline, replyTo));
+  }
+
+  @Override
+  public SortedSet<String> types() {
+    return catalog().types();
+  }
+
+  @Override
+  public CompletionStage<Changed> createType(String type, Map<String, Object> values) {
+    return ask(
+        (deadline, replyTo) ->
+            new BucketKeeper.Create(Scope.ofType(type), values, deadline, replyTo));
+  }
+
+  @Override
+  public CompletionStage<Changed> changeType(String type, Map<String, Object> change) {
+    return ask(
+        (deadline, replyTo) ->
+            new BucketKeeper.Change(Scope.ofType(type), change, deadline, replyTo));
+  }
+
+  @Override
+  public List<String> membersWithoutDataTypes() {
+    return view.membersLacking(Feature.DATA_TYPES, catalog().hasDataTypes()).stream()
+        .map(NodeId::value)
+        .toList();
+  }
+
+  @Override
+  public CompletionStage<Changed> reset(Bucket bucket) {
+    return ask((deadline, replyTo) -> new BucketKeeper.Reset(Scope.of(bucket), deadline, replyTo));
+  }
+
+  private CompletionStage<Changed> ask(
+      BiFunction<Deadline, ActorRef<CatalogKeeper.Outcome>, BucketKeeper.Command> command) {
+    Deadline deadline = Deadline.after(TIMEOUT, System::nanoTime);
+    return AskPattern.<BucketKeeper.Command, CatalogKeeper.Outcome>ask(
+            keeper, replyTo -> command.apply(deadline, replyTo), TIMEOUT, scheduler)
+        .handle(
+            (outcome, failure) -> {
+              if (failure != null || outcome instanceof BucketKeeper.DeadlinePassed)
+                return Changed.TIMED_OUT;
+              if (outcome instanceof BucketKeeper.TypeExists) return Changed.EXISTS;
+              if (outcome instanceof CatalogKeeper.NotStored notStored) return changed(notStored);
+              // Gossip brings the change to peers that have not confirmed it.
+              return outcome instanceof BucketKeeper.CatalogFull ? Changed.TOO_MANY : Changed.DONE;
+            });
+  }
+
+  private static Changed changed(CatalogKeeper.NotStored notStored) {
+    return switch (notStored.reason()) {
+      case NOT_ENCODABLE -> Changed.NOT_ENCODABLE;
+      case WRITE_FAILED -> Changed.WRITE_FAILED;
+      case DISK_FULL -> Changed.DISK_FULL;
+    };
+  }
+}

@@ -1,0 +1,58 @@
+package io.gramme.service.data;
+
+import io.gramme.causality.Context;
+import io.gramme.coordination.ReadOptions;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.WriteOptions;
+import io.gramme.coordination.WriteOutcome;
+import io.gramme.datatypes.Operation;
+import io.gramme.model.Key;
+import io.gramme.model.Value;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Reads, writes and deletes single keys (Dynamo §4.1).
+ *
+ * <p>Thread-safe. Every stage completes normally with an outcome, at the latest shortly after the
+ * timeout of the request. An exceptional stage means a bug. The bucket type must exist: check it
+ * with {@link Buckets} first.
+ */
+public interface KeyValue {
+
+  /** The clock for the expiry of values, in milliseconds since 1970. */
+  long nowMillis();
+
+  /** Reads a key. */
+  CompletionStage<ReadOutcome> get(Key key, ReadOptions options);
+
+  /**
+   * Writes a value.
+   *
+   * @param seen the context of the client's last read, {@link Context#BLIND} for none
+   */
+  CompletionStage<WriteOutcome> put(Key key, Context seen, Value value, WriteOptions options);
+
+  /**
+   * Updates a key whose bucket has a convergent data type.
+   *
+   * @param seen the context of the client's last read; removes concern only what it covers
+   */
+  CompletionStage<WriteOutcome> update(
+      Key key, Context seen, Operation operation, WriteOptions options);
+
+  /** Reads the key, then updates it; removes concern what was read. */
+  CompletionStage<WriteOutcome> update(
+      Key key, ReadOptions reading, Operation operation, WriteOptions options);
+
+  /**
+   * Deletes the versions that {@code seen} covers, without a read. Other versions remain as
+   * siblings of the tombstone.
+   */
+  CompletionStage<WriteOutcome> delete(Key key, Context seen, WriteOptions options);
+
+  /**
+   * Reads the key, then deletes the versions that were read; {@link WriteOutcome.NothingToDelete}
+   * if there is no value.
+   */
+  CompletionStage<WriteOutcome> delete(Key key, ReadOptions reading, WriteOptions options);
+}

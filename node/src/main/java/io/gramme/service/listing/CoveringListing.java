@@ -1,0 +1,187 @@
+package io.gramme.service.listing;
+
+import io.gramme.admission.Admission;
+import io.gramme.admission.WorkKind;
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.coordination.Refusal;
+import io.gramme.liveness.PeerMonitor;
+import io.gramme.model.Blob;
+import io.gramme.model.NodeId;
+import io.gramme.ring.Ring;
+import io.gramme.service.NodeView;
+import io.gramme.stats.FailedRequests;
+import io.gramme.vnode.VnodeProtocol;
+import io.gramme.vnode.VnodeProtocol.ListNames;
+import io.gramme.vnode.VnodeProtocol.NamesListed;
+import io.gramme.vnode.Vnodes;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
+
+/**
+ * Lists keys and buckets from one replica of each partition, in order. Each request to a replica
+ * needs a slice from admission control.
+ */
+public final class CoveringListing implements Listing {
+
+  /** Maximum number of pages in progress. Further requests are rejected. */
+  static final int MAX_IN_FLIGHT = 16;
+
+  /** After this time without a reply, the next replica is asked. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final NodeView view;
+  private final ActorRef<VnodeProtocol.Command> vnodes;
+  private final ActorRef<Admission.Command> admission;
+  private final ActorSystem<?> system;
+  private final FailedRequests failed;
+  private final AtomicInteger inFlight = new AtomicInteger();
+
+  /**
+   * @param view holds the ring, the buckets and the peers
+   * @param vnodes ref of this node's vnodes
+   */
+  public CoveringListing(
+      NodeView view,
+      ActorRef<VnodeProtocol.Command> vnodes,
+      ActorRef<Admission.Command> admission,
+      ActorSystem<?> system,
+      FailedRequests failed) {
+    this.view = view;
+    this.vnodes = vnodes;
+    this.admission = admission;
+    this.system = system;
+    this.failed = failed;
+  }
+
+  @Override
+  public CompletionStage<Outcome> page(Subject subject, Position from, int max, Duration timeout) {
+    if (max < 1 || max > MAX_NAMES)
+      throw new IllegalArgumentException(max + " names; a page has 1 to " + MAX_NAMES);
+    Optional<Ring> ring = view.ring().filter(known -> view.membershipStatus().mayServe());
+    Optional<BucketCatalog> catalog = view.catalog();
+    if (ring.isEmpty()) return refused(new Refusal.NotReady(view.membershipStatus().message()));
+    if (catalog.isEmpty())
+      return refused(
+          new Refusal.NotReady("this node is starting: its buckets are not read from disk yet"));
+    Coverage coverage =
+        Coverage.of(
+                ring.get(),
+                catalog.get(),
+                subject,
+                node -> isSelf(node) || view.peers().isReachable(node),
+                node -> view.peers().isSuspected(node))
+            .whileFilling(view.antiEntropy().raised(), subject);
+    ListingRound round =
+        new ListingRound(subject, from, max, ring.get().partitions(), coverage::sources);
+    if (inFlight.incrementAndGet() > MAX_IN_FLIGHT) {
+      inFlight.decrementAndGet();
+      return refused(new Refusal.Overloaded("listings in progress"));
+    }
+    Run run = new Run(subject, round, System.nanoTime() + timeout.toNanos());
+    run.page.whenComplete((outcome, failure) -> inFlight.decrementAndGet());
+    run.advance()
+        .whenComplete(
+            (outcome, failure) -> {
+              if (failure == null) run.page.complete(outcome);
+              else run.page.completeExceptionally(failure);
+            });
+    return run.page;
+  }
+
+  private boolean isSelf(NodeId node) {
+    return view.self().filter(self -> self.id().equals(node)).isPresent();
+  }
+
+  /** The creation of one page. */
+  private final class Run {
+    private final Subject subject;
+    private final ListingRound round;
+    private final long deadlineNanos;
+
+    /** Completed early if the caller cancels it. */
+    private final CompletableFuture<Outcome> page = new CompletableFuture<>();
+
+    Run(Subject subject, ListingRound round, long deadlineNanos) {
+      this.subject = subject;
+      this.round = round;
+      this.deadlineNanos = deadlineNanos;
+    }
+
+    CompletionStage<Outcome> advance() {
+      ListingRound.Step step = round.next();
+      if (step instanceof ListingRound.Done done)
+        return CompletableFuture.completedStage(done.page());
+      Duration left = Duration.ofNanos(deadlineNanos - System.nanoTime());
+      // A client that has left is no failure.
+      if (page.isDone()) return page;
+      if (left.toMillis() < 1) return refused(new Refusal.TimedOut());
+      return admitted(left).thenCompose(answer -> onAdmitted(answer, (ListingRound.Ask) step));
+    }
+
+    /** No answer before the deadline counts as a full queue. */
+    private CompletionStage<Admission.Answer> admitted(Duration left) {
+      return AskPattern.<Admission.Command, Admission.Answer>ask(
+              admission,
+              replyTo -> new Admission.Ask(WorkKind.LISTING, replyTo),
+              left,
+              system.scheduler())
+          .handle(
+              (answer, failure) ->
+                  failure == null ? answer : new Admission.Refused(WorkKind.LISTING));
+    }
+
+    private CompletionStage<Outcome> onAdmitted(Admission.Answer answer, ListingRound.Ask step) {
+      Duration left = Duration.ofNanos(deadlineNanos - System.nanoTime());
+      if (left.toMillis() < 1) return refused(new Refusal.TimedOut());
+      if (!(answer instanceof Admission.Granted))
+        return refused(new Refusal.Overloaded("listings that wait for their turn"));
+      return listNames(step, left.compareTo(TIMEOUT) < 0 ? left : TIMEOUT)
+          .thenCompose(
+              reply -> {
+                if (reply.isPresent() && reply.get() instanceof NamesListed listed)
+                  round.onListed(
+                      listed.names(), listed.last(), listed.isEnd(), listed.isVerified());
+                else round.onFailure();
+                return advance();
+              });
+    }
+
+    private CompletionStage<Optional<VnodeProtocol.Reply>> listNames(
+        ListingRound.Ask step, Duration wait) {
+      Optional<ActorRef<VnodeProtocol.Command>> ref = ref(step.node());
+      if (ref.isEmpty()) return CompletableFuture.completedStage(Optional.empty());
+      Blob bucket = subject instanceof Keys keys ? keys.bucket().name() : Blob.EMPTY;
+      return AskPattern.<VnodeProtocol.Command, VnodeProtocol.Reply>ask(
+              ref.get(),
+              replyTo ->
+                  new ListNames(
+                      0,
+                      step.partition(),
+                      subject.type(),
+                      bucket,
+                      step.after(),
+                      step.limit(),
+                      view.nowMillis() + wait.toMillis(),
+                      replyTo),
+              wait,
+              system.scheduler())
+          .handle((reply, failure) -> Optional.ofNullable(reply));
+    }
+  }
+
+  private Optional<ActorRef<VnodeProtocol.Command>> ref(NodeId node) {
+    if (isSelf(node)) return Optional.of(vnodes);
+    return view.peers().peer(node).map(peer -> PeerMonitor.ref(peer, Vnodes.PATH, system));
+  }
+
+  private CompletionStage<Outcome> refused(Refusal why) {
+    why.cause().ifPresent(cause -> failed.add(cause, ""));
+    return CompletableFuture.completedStage(new Refused(why));
+  }
+}

@@ -1,0 +1,160 @@
+package io.gramme.service.overview;
+
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.buckets.BucketProperties;
+import io.gramme.coordination.Forecast;
+import io.gramme.coordination.NodeConditions;
+import io.gramme.model.Bucket;
+import io.gramme.model.Excerpt;
+import io.gramme.model.RequestFailure;
+import io.gramme.overview.FailingRequests;
+import io.gramme.overview.FailingRequests.Affected;
+import io.gramme.ring.Ring;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The quorums of all buckets. A type stands for its buckets without quorums of their own.
+ *
+ * @param entries the default buckets, if there can be any; then the others by name
+ * @param raised the buckets and types in which only the former replicas count for existing keys
+ */
+public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
+
+  /** The properties that decide whether a request has enough replicas. */
+  private static final List<String> DECISIVE =
+      List.of(
+          "n_val",
+          "r",
+          "w",
+          "dw",
+          "pr",
+          "pw",
+          "node_confirms",
+          "notfound_ok",
+          "basic_quorum",
+          "sync_on_write",
+          BucketProperties.STRICT_QUORUM,
+          BucketProperties.DURABILITY);
+
+  private static final Map<String, Object> DEFAULTS = BucketProperties.DEFAULT_TYPE.asMap();
+
+  /**
+   * A bucket, a type, or all buckets with default quorums.
+   *
+   * @param name for example {@code bucket carts (w 3)}
+   * @param replicas the property {@code n_val}
+   * @param differences the decisive properties that do not have their default
+   */
+  record Entry(String name, int replicas, Map<String, Object> differences) {}
+
+  public static BucketQuorums in(BucketCatalog catalog) {
+    Map<String, Entry> types = new HashMap<>();
+    for (String type : catalog.types())
+      types.put(type, entry(Scope.ofType(type), catalog.ofType(type).orElseThrow()));
+    List<Entry> all = new ArrayList<>(types.values());
+    for (Scope scope : catalog.entries().keySet()) {
+      if (scope.isType()) continue;
+      catalog
+          .of(new Bucket(scope.type(), scope.bucket()))
+          .map(properties -> entry(scope, properties))
+          .filter(own -> !own.differences().equals(types.get(scope.type()).differences()))
+          .ifPresent(all::add);
+    }
+    Comparator<Entry> defaultFirst = Comparator.comparing(each -> !each.differences().isEmpty());
+    return new BucketQuorums(
+        all.stream().distinct().sorted(defaultFirst.thenComparing(Entry::name)).toList(),
+        List.of());
+  }
+
+  /** The same quorums, while the new replicas of these buckets may lack keys. */
+  public BucketQuorums whileFilling(List<RaisedBucket> buckets) {
+    return new BucketQuorums(entries, buckets);
+  }
+
+  private static Entry entry(Scope scope, BucketProperties properties) {
+    Map<String, Object> values = properties.asMap();
+    Map<String, Object> differences = new LinkedHashMap<>();
+    for (String name : DECISIVE)
+      if (!DEFAULTS.get(name).equals(values.get(name))) differences.put(name, values.get(name));
+    String text =
+        differences.entrySet().stream()
+            .map(each -> each.getKey() + " " + new Excerpt(String.valueOf(each.getValue())))
+            .collect(Collectors.joining(", ", name(scope) + " (", ")"));
+    return new Entry(
+        differences.isEmpty() ? FailingRequests.DEFAULT_BUCKETS : text,
+        properties.replicas(),
+        differences);
+  }
+
+  /** The name of a bucket or type in a sentence. */
+  static String name(Scope scope) {
+    if (scope.isType()) return "bucket type " + scope.type();
+    String name = new Excerpt(scope.bucket().text()).toString();
+    return "bucket " + (scope.type().equals(Bucket.DEFAULT_TYPE) ? "" : scope.type() + "/") + name;
+  }
+
+  /** The names of the buckets and types whose keys have a certain number of replicas. */
+  List<String> withReplicas(IntPredicate replicas) {
+    return Stream.concat(
+            entries.stream().filter(each -> replicas.test(each.replicas())).map(Entry::name),
+            raised.stream().filter(each -> replicas.test(each.replicas())).map(String::valueOf))
+        .toList();
+  }
+
+  /**
+   * The requests that fail.
+   *
+   * @param views the conditions of the nodes, as different members see them; the worst counts
+   */
+  FailingRequests failing(Ring ring, Collection<NodeConditions> views) {
+    List<Forecast> forecasts = views.stream().map(view -> new Forecast(ring, view)).toList();
+    Map<Map<String, Object>, Map<RequestFailure, Integer>> known = new HashMap<>();
+    List<Affected> affected = new ArrayList<>();
+    for (Entry entry : entries) {
+      Map<RequestFailure, Integer> failures =
+          known.computeIfAbsent(entry.differences(), own -> worst(forecasts, own));
+      if (!failures.isEmpty()) affected.add(new Affected(entry.name(), failures));
+    }
+    boolean isEveryBucket = affected.size() == entries.size();
+    for (RaisedBucket bucket : raised) {
+      // A listing fails where no verified replica is available.
+      int uncovered =
+          known
+              .computeIfAbsent(Map.of("n_val", bucket.replicas()), own -> worst(forecasts, own))
+              .getOrDefault(RequestFailure.LISTINGS, 0);
+      if (uncovered > 0) affected.add(withUncopiedKeys(bucket, uncovered));
+    }
+    if (affected.isEmpty()) return FailingRequests.NONE;
+    return new FailingRequests(ring.partitions(), affected, isEveryBucket);
+  }
+
+  private static Affected withUncopiedKeys(RaisedBucket bucket, int partitions) {
+    return new Affected(
+        bucket.toString(),
+        Map.of(
+            RequestFailure.READS_OF_UNCOPIED_KEYS,
+            partitions,
+            RequestFailure.LISTINGS,
+            partitions));
+  }
+
+  private static Map<RequestFailure, Integer> worst(
+      List<Forecast> forecasts, Map<String, Object> differences) {
+    BucketProperties bucket = BucketProperties.DEFAULT_TYPE.with(differences);
+    Map<RequestFailure, Integer> worst = new EnumMap<>(RequestFailure.class);
+    for (Forecast forecast : forecasts)
+      forecast.of(bucket).forEach((failure, count) -> worst.merge(failure, count, Math::max));
+    return worst;
+  }
+}

@@ -1,0 +1,78 @@
+package io.gramme.service.overview;
+
+import io.gramme.coordination.NodeConditions;
+import io.gramme.model.NodeId;
+import io.gramme.overview.FailingRequests;
+import io.gramme.overview.Names;
+import io.gramme.ring.Ring;
+import io.gramme.ring.RingVersion;
+import io.gramme.ring.plan.PlanProblem;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks a change of the ring against the properties of the buckets. The plan itself only considers
+ * keys with the ring's number of replicas. An operator can override each problem.
+ *
+ * @param now the current ring
+ * @param target the next version
+ */
+public record BucketRisks(Ring now, RingVersion target, BucketQuorums quorums) {
+
+  public List<PlanProblem> problems() {
+    List<PlanProblem> problems = new ArrayList<>();
+    if (target.id().equals(now.id())) return problems;
+    addLostKeys(problems);
+    addHighQuorums(problems);
+    return problems;
+  }
+
+  private void addLostKeys(List<PlanProblem> problems) {
+    Set<NodeId> remaining = Ring.of(target).participants();
+    Map<Integer, Boolean> known = new HashMap<>();
+    List<String> names =
+        quorums.withReplicas(
+            own ->
+                own < target.replicas()
+                    && known.computeIfAbsent(own, n -> losesKeys(n, remaining)));
+    if (names.isEmpty()) return;
+    problems.add(
+        new PlanProblem(
+            PlanProblem.Kind.LAST_COPIES,
+            "all replicas of some keys would be lost in "
+                + Names.first(names)
+                + ": bring back the node or its disk",
+            "these keys are lost"));
+  }
+
+  private boolean losesKeys(int replicas, Set<NodeId> remaining) {
+    for (int partition = 0; partition < now.partitions(); partition++) {
+      List<NodeId> nodes = now.groups(partition, replicas).get(0);
+      if (Collections.disjoint(nodes, remaining)
+          && !Collections.disjoint(nodes, now.participants())) return true;
+    }
+    return false;
+  }
+
+  /** A change that fails no further requests stays possible, also if some fail already. */
+  private void addHighQuorums(List<PlanProblem> problems) {
+    if (target.members().size() >= now.version().members().size()) return;
+    FailingRequests after = failingWhenSettled(target);
+    if (after.equals(failingWhenSettled(now.version()))) return;
+    for (String clause : after.clauses())
+      problems.add(
+          new PlanProblem(
+              PlanProblem.Kind.QUORUM,
+              "after this change, " + clause + ": lower the quorums first",
+              "these requests fail until the quorums are lower or the ring has more members"));
+  }
+
+  private FailingRequests failingWhenSettled(RingVersion version) {
+    Ring settled = Ring.of(version.withoutMoves());
+    return quorums.failing(settled, Set.of(NodeConditions.healthy(settled.participants())));
+  }
+}

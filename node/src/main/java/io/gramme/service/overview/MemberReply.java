@@ -1,0 +1,79 @@
+package io.gramme.service.overview;
+
+import io.gramme.model.NodeId;
+import io.gramme.overview.Installation;
+import io.gramme.overview.MemberState;
+import io.gramme.overview.MemberState.Condition;
+import io.gramme.overview.Report;
+import io.gramme.ring.Layout;
+import io.gramme.ring.Ring;
+import io.gramme.service.status.Admin;
+import java.util.Optional;
+
+/**
+ * A member as this node knows it, with its own report.
+ *
+ * @param known the element of {@link Admin#members}
+ * @param report empty if this node does not reach the member, or if the member does not respond;
+ *     without fields from an earlier version, and before the first response
+ * @param unavailableSinceMillis the time since which this node does not reach the member, or does
+ *     not receive its report, in milliseconds since 1970; 0 if it does
+ * @param installation how an operator starts the member
+ */
+record MemberReply(
+    Report known, Optional<Report> report, long unavailableSinceMillis, Installation installation) {
+
+  String id() {
+    return known.text("id");
+  }
+
+  Report reported() {
+    return report.orElse(Report.NONE);
+  }
+
+  /** Whether the member sent a report with figures. */
+  boolean hasAnswered() {
+    return !reported().isEmpty();
+  }
+
+  /** The state of the member in a ring. Without a ring, no member is ready. */
+  MemberState state(Optional<Ring> ring, long hintsWaiting) {
+    Condition condition = ring.map(this::condition).orElse(Condition.NOT_READY);
+    return new MemberState(
+        id(),
+        known.text("http"),
+        (int) known.number("capacity"),
+        condition,
+        since(condition, ring),
+        known.text("version"),
+        hintsWaiting,
+        reported(),
+        installation);
+  }
+
+  private Condition condition(Ring ring) {
+    NodeId node = new NodeId(id());
+    if (!known.has("reachable")) return Condition.UNREACHABLE;
+    if (report.isEmpty()) return Condition.NOT_RESPONDING;
+    if (hasAnswered() && !reported().has("ready")) return Condition.NOT_READY;
+    if (!ring.isMember(node)) return Condition.LEAVING;
+    return isJoining(ring, node) ? Condition.JOINING : Condition.UP;
+  }
+
+  /** Whether the ring without its current transfers does not contain the node. */
+  private static boolean isJoining(Ring ring, NodeId node) {
+    if (ring.isSettled()) return false;
+    for (Layout before : ring.version().previousLayouts().layouts())
+      if (before.members().stream().anyMatch(member -> member.id().equals(node))) return false;
+    return !ring.version().previousLayouts().layouts().isEmpty();
+  }
+
+  private long since(Condition condition, Optional<Ring> ring) {
+    return switch (condition) {
+      case UP -> 0;
+      case JOINING, LEAVING -> ring.map(known -> known.version().time()).orElse(0L);
+      case NOT_READY -> reported().number("not_ready_since_millis");
+      case NOT_RESPONDING, UNREACHABLE -> unavailableSinceMillis;
+    };
+  }
+}

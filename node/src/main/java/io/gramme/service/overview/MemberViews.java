@@ -1,0 +1,80 @@
+package io.gramme.service.overview;
+
+import io.gramme.coordination.NodeConditions;
+import io.gramme.model.NodeId;
+import io.gramme.overview.MemberState;
+import io.gramme.overview.Report;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The conditions of the nodes, as the serving members see them. They differ if a connection fails.
+ *
+ * @param serving the members whose replicas are available
+ * @param partitions the number of partitions of the ring
+ */
+record MemberViews(List<MemberState> serving, int partitions) {
+
+  /** Each view needs a forecast. Those with the fewest reachable nodes count. */
+  private static final int MAX_VIEWS = 16;
+
+  static MemberViews of(List<MemberState> members, int partitions) {
+    return new MemberViews(members.stream().filter(MemberState::isServing).toList(), partitions);
+  }
+
+  /** The views after a member has stopped. */
+  MemberViews without(NodeId node) {
+    return new MemberViews(
+        serving.stream().filter(each -> !each.id().equals(node.value())).toList(), partitions);
+  }
+
+  /** The ids of the serving members. */
+  Set<NodeId> ids() {
+    return ids(member -> true);
+  }
+
+  /** The different views; at least one. */
+  Set<NodeConditions> conditions() {
+    Set<NodeId> rejecting = ids(MemberState::rejectsWrites);
+    Map<NodeId, Set<Integer>> unverified = unverified();
+    Stream<List<String>> missed = serving.stream().map(each -> each.report().texts("unreachable"));
+    return (serving.isEmpty() ? Stream.of(List.<String>of()) : missed)
+        .distinct()
+        .map(unreachable -> ids(member -> !unreachable.contains(member.id())))
+        .distinct()
+        .sorted(Comparator.comparing(Set::size))
+        .limit(MAX_VIEWS)
+        .map(reachable -> new NodeConditions(reachable, rejecting, unverified))
+        .collect(Collectors.toSet());
+  }
+
+  private Set<NodeId> ids(Predicate<MemberState> test) {
+    return serving.stream()
+        .filter(test)
+        .map(member -> new NodeId(member.id()))
+        .collect(Collectors.toSet());
+  }
+
+  /** An earlier version reports only their number, so any of its partitions may be unverified. */
+  private Map<NodeId, Set<Integer>> unverified() {
+    Map<NodeId, Set<Integer>> all = new HashMap<>();
+    for (MemberState member : serving) {
+      Report report = member.report().part("unverified");
+      if (report.number("partitions") == 0) continue;
+      List<Double> numbers = report.decimals("numbers");
+      Stream<Integer> some =
+          numbers.isEmpty()
+              ? IntStream.range(0, partitions).boxed()
+              : numbers.stream().map(Double::intValue);
+      all.put(new NodeId(member.id()), some.collect(Collectors.toSet()));
+    }
+    return all;
+  }
+}

@@ -1,0 +1,148 @@
+package io.gramme.service.overview;
+
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.BucketProperties;
+import io.gramme.buckets.IneffectiveProperty;
+import io.gramme.coordination.NodeConditions;
+import io.gramme.model.NodeId;
+import io.gramme.overview.BucketFacts;
+import io.gramme.overview.BucketFacts.WithoutEffect;
+import io.gramme.overview.FailingRequests;
+import io.gramme.overview.Names;
+import io.gramme.overview.RingHealth;
+import io.gramme.ring.ReplicaAvailability;
+import io.gramme.ring.Ring;
+import io.gramme.ring.RingVersion;
+import io.gramme.service.status.RingReport;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The parts of an overview that only depend on the ring, the bucket properties and the serving
+ * members. They seldom change, and need most of the time of a document, so successive documents
+ * share them. Thread-safe.
+ */
+final class RingSummary {
+
+  /** Those of now and without this node; and the same before a change. */
+  private static final int MAX_FORECASTS = 4;
+
+  private final Ring ring;
+  private final BucketCatalog catalog;
+  private final Map<NodeId, Double> ideal;
+  private final List<String> owners;
+  private final List<String> violations;
+  private final Set<String> awaited;
+  private final BucketQuorums quorums;
+  private final int defaultReplicas;
+  private final BucketFacts buckets;
+  private final Map<Set<NodeConditions>, FailingRequests> forecasts = new HashMap<>();
+  private final Map<NodeId, FailingRequests> unavoidable = new HashMap<>();
+  private final Map<Set<NodeId>, ReplicaAvailability> availabilities = new HashMap<>();
+
+  RingSummary(Ring ring, BucketCatalog catalog, List<RaisedBucket> raised) {
+    this.ring = ring;
+    this.catalog = catalog;
+    RingVersion version = ring.version();
+    ideal = version.claim().ideal();
+    owners = version.owners().stream().map(NodeId::value).toList();
+    violations = RingReport.avoidable(version.violations());
+    awaited =
+        ring.awaited(Math.max(version.replicas(), catalog.maxReplicas())).stream()
+            .map(NodeId::value)
+            .collect(Collectors.toSet());
+    quorums = BucketQuorums.in(catalog).whileFilling(raised);
+    int members = version.members().size();
+    defaultReplicas = Math.min(BucketProperties.DEFAULT_TYPE.replicas(), members);
+    buckets =
+        new BucketFacts(
+            quorums.withReplicas(own -> own < defaultReplicas),
+            quorums.withReplicas(own -> Math.min(own, members) == 1),
+            raised.stream().map(String::valueOf).toList(),
+            quorums.failing(ring, Set.of(NodeConditions.healthy(ring.participants()))),
+            withoutEffect(catalog));
+  }
+
+  private static WithoutEffect withoutEffect(BucketCatalog catalog) {
+    int count = 0;
+    List<String> first = new ArrayList<>();
+    for (var each : IneffectiveProperty.in(catalog).entrySet()) {
+      for (IneffectiveProperty property : each.getValue()) {
+        if (count++ < Names.MAX_NAMES)
+          first.add("In " + BucketQuorums.name(each.getKey()) + ", " + property.sentence() + ".");
+      }
+    }
+    return new WithoutEffect(count, first);
+  }
+
+  /** Whether this is the summary of the same objects. */
+  boolean isOf(Ring otherRing, BucketCatalog otherCatalog, List<RaisedBucket> raised) {
+    return ring == otherRing && catalog == otherCatalog && quorums.raised().equals(raised);
+  }
+
+  Ring ring() {
+    return ring;
+  }
+
+  /** The number of partitions that a member should own; 0 if it is leaving. */
+  double idealPartitions(String member) {
+    return RingReport.rounded(ideal.getOrDefault(new NodeId(member), 0.0));
+  }
+
+  /** The availability of the replicas, and its effect on requests. */
+  synchronized RingHealth health(MemberViews views) {
+    Set<NodeId> serving = views.ids();
+    if (!availabilities.containsKey(serving)) {
+      availabilities.clear();
+      int replicas = Math.min(ring.version().replicas(), ring.version().members().size());
+      availabilities.put(serving, ReplicaAvailability.of(ring, replicas, serving::contains));
+    }
+    return new RingHealth(
+        defaultReplicas,
+        availabilities.get(serving),
+        failing(views.conditions()),
+        buckets,
+        awaited);
+  }
+
+  /** The requests that fail in any of these views. */
+  synchronized FailingRequests failing(Set<NodeConditions> views) {
+    if (forecasts.size() >= MAX_FORECASTS && !forecasts.containsKey(views)) forecasts.clear();
+    return forecasts.computeIfAbsent(views, each -> quorums.failing(ring, each));
+  }
+
+  /** The requests that fail without one node, if all others are healthy and all replicas filled. */
+  synchronized FailingRequests failingWithout(NodeId node) {
+    return unavoidable.computeIfAbsent(node, this::forecastWithout);
+  }
+
+  private FailingRequests forecastWithout(NodeId node) {
+    Set<NodeId> others = new HashSet<>(ring.participants());
+    others.remove(node);
+    return quorums.whileFilling(List.of()).failing(ring, Set.of(NodeConditions.healthy(others)));
+  }
+
+  /** The JSON tree of the ring. */
+  SortedMap<String, Object> tree(RingHealth health) {
+    RingVersion version = ring.version();
+    ReplicaAvailability availability = health.availability();
+    SortedMap<String, Object> tree = new TreeMap<>();
+    tree.put("epoch", version.epoch());
+    tree.put("partitions", version.partitions());
+    tree.put("replicas", version.replicas());
+    tree.put("owners", owners);
+    tree.put("settled", ring.isSettled());
+    tree.put("replicas_up", availability.lowest());
+    tree.put("partitions_under_replicated", availability.incomplete());
+    tree.put("partitions_without_quorum", availability.withoutQuorum());
+    tree.put("violations", violations);
+    return tree;
+  }
+}

@@ -1,0 +1,25 @@
+package io.gramme.service.ring;
+
+import io.gramme.model.Endpoint;
+import io.gramme.ringstate.CertificateProblems;
+import io.gramme.service.Introduction;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The client for nodes that have no ring. The front end implements it. Thread-safe. The stages
+ * complete within about two seconds, never exceptionally.
+ */
+public interface NewNodeClient extends CertificateProblems {
+
+  /** Reads the introduction of a node; empty if no node of this kind answers. */
+  CompletionStage<Optional<Introduction>> meet(Endpoint node);
+
+  /**
+   * Sends a ring of which the node is a member.
+   *
+   * @param snapshot the bytes of a {@link io.gramme.ringstate.RingSnapshot}
+   * @return whether the node has accepted it
+   */
+  CompletionStage<Boolean> deliver(Endpoint node, byte[] snapshot);
+}

@@ -1,0 +1,394 @@
+package io.gramme.service.ring;
+
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.liveness.NodeDescriptor;
+import io.gramme.model.Endpoint;
+import io.gramme.model.Feature;
+import io.gramme.model.NodeId;
+import io.gramme.ring.Ring;
+import io.gramme.ring.RingId;
+import io.gramme.ring.plan.Change;
+import io.gramme.ring.plan.MembershipPlan;
+import io.gramme.ring.plan.PlanProblem;
+import io.gramme.ringstate.RingProtocol;
+import io.gramme.ringstate.SeedClient;
+import io.gramme.service.AdminResult;
+import io.gramme.service.Introduction;
+import io.gramme.service.NodeView;
+import io.gramme.service.overview.BucketQuorums;
+import io.gramme.service.overview.BucketRisks;
+import io.gramme.service.overview.RaisedBucket;
+import io.gramme.service.status.RingReport;
+import io.gramme.tls.NodeTls;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Scheduler;
+
+/** Forwards an operator's commands to the ring keeper of this node and to nodes without a ring. */
+public final class RingAdminService implements RingAdmin {
+
+  private static final String NEXT = "next, on any member: plan, then commit";
+
+  /** Shorter than the time that the creator of a ring waits for a response. */
+  private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(1);
+
+  /**
+   * The collaborators of the service.
+   *
+   * @param self the descriptor of this node
+   * @param partitions number of partitions of a new ring
+   * @param replicas replica count of a new ring
+   * @param view holds the current ring
+   * @param keeper ref of the ring keeper
+   * @param client for nodes without a ring
+   * @param seeds the client with which this node joins a ring
+   * @param transfers of this node
+   * @param created reports that the ring is new; completes when the node has its empty catalogs
+   * @param scheduler of the actor system
+   */
+  public record Dependencies(
+      NodeDescriptor self,
+      int partitions,
+      int replicas,
+      NodeView view,
+      ActorRef<RingProtocol.Command> keeper,
+      NewNodeClient client,
+      SeedClient seeds,
+      TransferControl transfers,
+      Supplier<CompletionStage<?>> created,
+      Scheduler scheduler) {}
+
+  private final Dependencies dependencies;
+  private final RingKeeperClient keeper;
+  private final RingCreator creator;
+
+  public RingAdminService(Dependencies dependencies) {
+    this.dependencies = dependencies;
+    this.keeper = new RingKeeperClient(dependencies.keeper(), dependencies.scheduler());
+    this.creator =
+        new RingCreator(
+            dependencies.self().id(),
+            dependencies.partitions(),
+            dependencies.replicas(),
+            keeper,
+            dependencies.client());
+  }
+
+  @Override
+  public CompletionStage<AdminResult> createRing(List<Endpoint> members) {
+    return creator
+        .createRing(members)
+        .thenApply(
+            result -> {
+              if (result instanceof AdminResult.Done)
+                dependencies.view().tls().ifPresent(NodeTls::onRingCreated);
+              return result;
+            })
+        .thenCompose(this::opened);
+  }
+
+  /** Waits until the node of a new ring serves, so that the next command is not rejected. */
+  private CompletionStage<AdminResult> opened(AdminResult result) {
+    if (!(result instanceof AdminResult.Done)) return done(result);
+    return dependencies
+        .created()
+        .get()
+        .thenApply(complete -> result)
+        .toCompletableFuture()
+        .completeOnTimeout(result, OPEN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public CompletionStage<AdminResult> join(Endpoint seed) {
+    NodeDescriptor self = dependencies.self();
+    if (dependencies.view().ring().isPresent()) return meet(seed);
+    return dependencies
+        .seeds()
+        .stage(seed.value(), new Change.Join(self.member()), self)
+        .thenApply(
+            reply -> {
+              if (reply instanceof SeedClient.Refused refused)
+                return AdminResult.refused(refused.message());
+              if (reply instanceof SeedClient.NoAnswer)
+                return new AdminResult.NoAnswer("the node at " + seed);
+              dependencies.view().publishWaitingFor(staged(self, seed) + ", and not committed yet");
+              return done(staged(self, seed) + "; " + NEXT);
+            });
+  }
+
+  /** A member can use a seed only to find an unreachable member of its own ring. */
+  private CompletionStage<AdminResult> meet(Endpoint seed) {
+    CompletionStage<AdminResult> refused =
+        done(AdminResult.refused("node " + dependencies.self().id() + " is in a ring already"));
+    return dependencies
+        .seeds()
+        .identify(seed.value())
+        .thenCompose(
+            descriptor -> {
+              Optional<NodeDescriptor> peer = descriptor.filter(this::isUnreachable);
+              return peer.isEmpty() ? refused : meet(seed, peer.get(), refused);
+            });
+  }
+
+  private boolean isUnreachable(NodeDescriptor peer) {
+    return !peer.id().equals(dependencies.self().id())
+        && !dependencies.view().peers().isReachable(peer.id());
+  }
+
+  private CompletionStage<AdminResult> meet(
+      Endpoint seed, NodeDescriptor member, CompletionStage<AdminResult> otherwise) {
+    return dependencies
+        .seeds()
+        .ringSnapshot(seed.value())
+        .thenCompose(
+            snapshot ->
+                snapshot.isEmpty()
+                    ? otherwise
+                    : keeper
+                        .ask(
+                            replyTo -> new RingProtocol.MeetMember(member, snapshot.get(), replyTo))
+                        .thenApply(reply -> reply.result(known -> foundMember(member))));
+  }
+
+  private SortedMap<String, Object> foundMember(NodeDescriptor member) {
+    return message(
+        "node "
+            + dependencies.self().id()
+            + " has found node "
+            + member.id()
+            + " of its ring at "
+            + member.http()
+            + ", and learns from it where the others are");
+  }
+
+  private static String staged(NodeDescriptor self, Endpoint seed) {
+    return "node " + self.id() + " is staged to join the ring of " + seed;
+  }
+
+  @Override
+  public CompletionStage<AdminResult> stage(MembershipRequest request) {
+    if (request instanceof MembershipRequest.Join join)
+      return admit(join.by(), descriptor -> new Change.Join(descriptor.member()));
+    if (request instanceof MembershipRequest.Replace replace)
+      return admit(
+          replace.by(), descriptor -> new Change.Replace(replace.node(), descriptor.member()));
+    Change change = changeOf(request);
+    return keeper
+        .order((deadline, replyTo) -> new RingProtocol.Stage(change, deadline, replyTo))
+        .thenApply(reply -> reply.result(staged -> staged("staged: " + change)));
+  }
+
+  private static Change changeOf(MembershipRequest request) {
+    if (request instanceof MembershipRequest.Leave leave) return new Change.Leave(leave.node());
+    if (request instanceof MembershipRequest.ForceRemove remove)
+      return new Change.ForceRemove(remove.node());
+    if (request instanceof MembershipRequest.Capacity capacity)
+      return new Change.Capacity(capacity.node(), capacity.capacity());
+    if (request instanceof MembershipRequest.Zone zone)
+      return new Change.Zone(zone.node(), zone.zone());
+    throw new IllegalStateException("a request that needs the address of a new node: " + request);
+  }
+
+  /** Reads the descriptor of a new node and stages its change. */
+  private CompletionStage<AdminResult> admit(Endpoint at, Function<NodeDescriptor, Change> change) {
+    return creator
+        .meet(at)
+        .thenCompose(
+            contact -> {
+              Optional<String> problem =
+                  RingCreationCheck.problem(contact, dependencies.view().formats());
+              if (problem.isPresent()) return done(AdminResult.refused(problem.get()));
+              NodeDescriptor newNode = contact.node().orElseThrow().descriptor();
+              return stageNewNode(change.apply(newNode), newNode);
+            });
+  }
+
+  private CompletionStage<AdminResult> stageNewNode(Change change, NodeDescriptor newNode) {
+    return keeper
+        .order(
+            (deadline, replyTo) ->
+                new RingProtocol.StageNewcomer(change, newNode, deadline, replyTo))
+        .thenApply(reply -> reply.result(staged -> staged("staged: " + change)));
+  }
+
+  private static SortedMap<String, Object> staged(String what) {
+    return message(what + "; nothing moves yet; " + NEXT);
+  }
+
+  @Override
+  public CompletionStage<AdminResult> staged() {
+    return done(new AdminResult.Done(new RingReport(dependencies.view()).staged()));
+  }
+
+  @Override
+  public CompletionStage<AdminResult> clear() {
+    return keeper
+        .order(RingProtocol.Clear::new)
+        .thenApply(reply -> reply.result(staged -> message("nothing is staged any more")));
+  }
+
+  @Override
+  public CompletionStage<AdminResult> plan() {
+    return keeper
+        .ask(RingProtocol.GetPlan::new)
+        .thenApplyAsync(reply -> reply.result(outcome -> new PlanReport(checked(outcome)).tree()));
+  }
+
+  /** The ring keeper has no bucket properties, so this service adds their problems. */
+  private MembershipPlan checked(RingProtocol.Outcome planned) {
+    MembershipPlan plan = ((RingProtocol.Planned) planned).plan();
+    Ring now = dependencies.view().ring().orElseGet(() -> Ring.of(plan.current()));
+    BucketCatalog catalog = dependencies.view().catalog().orElse(BucketCatalog.EMPTY);
+    List<RaisedBucket> raised = RaisedBucket.of(dependencies.view().antiEntropy().raised());
+    BucketQuorums quorums = BucketQuorums.in(catalog).whileFilling(raised);
+    return plan.with(new BucketRisks(now, plan.target(), quorums).problems());
+  }
+
+  @Override
+  public CompletionStage<AdminResult> commit(String plan, boolean force) {
+    RingId id = new RingId(plan);
+    if (force) return commit(id, true);
+    return keeper
+        .ask(RingProtocol.GetPlan::new)
+        .thenComposeAsync(
+            reply -> {
+              List<String> reasons =
+                  reply.outcome().map(outcome -> refusals(outcome, id)).orElseGet(List::of);
+              return reasons.isEmpty() ? commit(id, false) : done(new AdminResult.Refused(reasons));
+            });
+  }
+
+  /** Empty unless buckets have a problem with this plan. The keeper states all other reasons. */
+  private List<String> refusals(RingProtocol.Outcome outcome, RingId id) {
+    if (!(outcome instanceof RingProtocol.Planned planned) || !planned.plan().id().equals(id))
+      return List.of();
+    MembershipPlan plan = checked(planned);
+    return plan.problems().equals(planned.plan().problems())
+        ? List.of()
+        : plan.problems().stream().map(PlanProblem::message).toList();
+  }
+
+  private CompletionStage<AdminResult> commit(RingId id, boolean force) {
+    return keeper
+        .order((deadline, replyTo) -> new RingProtocol.Commit(id, force, deadline, replyTo))
+        .thenApply(
+            reply ->
+                reply.result(
+                    outcome -> {
+                      RingProtocol.RingAdopted now = (RingProtocol.RingAdopted) outcome;
+                      SortedMap<String, Object> tree =
+                          message(
+                              "epoch "
+                                  + now.epoch()
+                                  + " is in force, and partitions begin to move; watch: "
+                                  + "scripts/gramme transfers");
+                      tree.put("epoch", now.epoch());
+                      tree.put("id", now.ring().hex());
+                      return tree;
+                    }));
+  }
+
+  @Override
+  public SortedMap<String, Object> transfers() {
+    return dependencies.transfers().tree();
+  }
+
+  @Override
+  public CompletionStage<AdminResult> pause() {
+    return setPaused(true, "this node fetches no partitions until you run: scripts/gramme resume");
+  }
+
+  @Override
+  public CompletionStage<AdminResult> resume() {
+    return setPaused(false, "this node fetches its new partitions again");
+  }
+
+  private CompletionStage<AdminResult> setPaused(boolean isPaused, String message) {
+    return dependencies
+        .transfers()
+        .pause(isPaused)
+        .thenApply(
+            isDone ->
+                isDone
+                    ? done(message)
+                    : new AdminResult.NoAnswer("the transfer service of this node"));
+  }
+
+  @Override
+  public CompletionStage<AdminResult> ringSnapshot() {
+    return keeper
+        .ask(RingProtocol.GetRingSnapshot::new)
+        .thenApply(
+            reply ->
+                reply.result(
+                    outcome -> {
+                      byte[] snapshot = ((RingProtocol.SnapshotRead) outcome).snapshot();
+                      SortedMap<String, Object> tree = new TreeMap<>();
+                      tree.put("charter", Base64.getEncoder().encodeToString(snapshot));
+                      return tree;
+                    }));
+  }
+
+  @Override
+  public CompletionStage<AdminResult> accept(Map<String, Object> tree) {
+    if (tree.get("charter") instanceof String text) {
+      byte[] snapshot = Base64.getDecoder().decode(text);
+      return keeper
+          .ask(replyTo -> new RingProtocol.Adopt(snapshot, replyTo))
+          .thenApply(reply -> reply.result(taken -> message("this node has accepted the ring")))
+          // Only the node that creates a ring sends a charter.
+          .thenCompose(this::opened);
+    }
+    Optional<NodeDescriptor> newNode =
+        tree.get("newcomer") instanceof Map<?, ?> descriptor
+            ? Introduction.readDescriptor(descriptor)
+            : Optional.empty();
+    if (newNode.isEmpty())
+      throw new IllegalArgumentException("the request has no charter and no newcomer");
+    NodeDescriptor descriptor = newNode.get();
+    Object old = tree.get("replaces");
+    if (old != null && !(old instanceof String id && NodeId.isValid(id)))
+      throw new IllegalArgumentException("\"replaces\" is not a node id");
+    Change change =
+        old == null
+            ? new Change.Join(descriptor.member())
+            : new Change.Replace(new NodeId(old.toString()), descriptor.member());
+    // The new node must also accept TLS and the formats of the ring, and its request does not show
+    // that.
+    boolean needsContact =
+        encrypts() || dependencies.view().formats().wire() > Feature.FIRST_FORMAT;
+    return needsContact && Endpoint.isValid(descriptor.http())
+        ? admit(new Endpoint(descriptor.http()), met -> change)
+        : stageNewNode(change, descriptor);
+  }
+
+  /** Whether this node sends only TLS to other nodes. */
+  private boolean encrypts() {
+    return dependencies.view().tls().filter(NodeTls::encrypts).isPresent();
+  }
+
+  private static CompletionStage<AdminResult> done(AdminResult result) {
+    return CompletableFuture.completedStage(result);
+  }
+
+  private static AdminResult done(String message) {
+    return new AdminResult.Done(message(message));
+  }
+
+  private static SortedMap<String, Object> message(String message) {
+    SortedMap<String, Object> tree = new TreeMap<>();
+    tree.put("done", message);
+    return tree;
+  }
+}

@@ -1,0 +1,21 @@
+package io.gramme.service.ring;
+
+import java.util.SortedMap;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Reports and controls the transfers of this node. Thread-safe. Stages never complete
+ * exceptionally.
+ */
+public interface TransferControl {
+
+  /** The current transfers, as a JSON tree: {@code paused} and a list {@code transfers}. */
+  SortedMap<String, Object> tree();
+
+  /**
+   * Pauses or resumes the transfers, also across restarts.
+   *
+   * @return false if the transfer service did not answer in time
+   */
+  CompletionStage<Boolean> pause(boolean isPaused);
+}

@@ -1,0 +1,276 @@
+package io.gramme.service.security;
+
+import io.gramme.access.AccessCatalog;
+import io.gramme.access.AccessChange;
+import io.gramme.access.AccessKeeper;
+import io.gramme.access.ChangeId;
+import io.gramme.access.CredentialCheck;
+import io.gramme.access.GrantScope;
+import io.gramme.access.Password;
+import io.gramme.access.Permission;
+import io.gramme.access.Secret;
+import io.gramme.access.SecurityLevels;
+import io.gramme.access.User;
+import io.gramme.catalog.CatalogKeeper;
+import io.gramme.model.Blob;
+import io.gramme.model.Deadline;
+import io.gramme.model.Excerpt;
+import io.gramme.model.Network;
+import io.gramme.model.NodeId;
+import io.gramme.service.AdminResult;
+import io.gramme.service.NodeView;
+import java.net.InetAddress;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Scheduler;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
+
+/** Checks credentials against the users of this node, and changes users by the access keeper. */
+public final class AccessService implements Access {
+
+  /** Longer than the journal and the peers take. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private static final int KEY_BYTES = 32;
+  private static final String SECRET = "secret";
+
+  private final NodeView view;
+  private final ActorRef<AccessKeeper.Change> keeper;
+  private final Scheduler scheduler;
+  private final Executor blocking;
+  private final Secret operator;
+  private final SecureRandom random = new SecureRandom();
+  private final CredentialCheck credentials;
+
+  /**
+   * @param blocking for the hashes of passwords
+   * @param operator the secret in the data directory
+   */
+  public AccessService(
+      NodeView view,
+      ActorRef<AccessKeeper.Change> keeper,
+      Scheduler scheduler,
+      Executor blocking,
+      Secret operator) {
+    this.view = view;
+    this.keeper = keeper;
+    this.scheduler = scheduler;
+    this.blocking = blocking;
+    this.operator = operator;
+    credentials = new CredentialCheck(bytes(KEY_BYTES), blocking, System::nanoTime);
+  }
+
+  @Override
+  public AccessCatalog catalog() {
+    return view.access();
+  }
+
+  @Override
+  public Status status() {
+    if (view.isAccessKnown()) return Status.KNOWN;
+    return view.isStateRead() && view.state().isBlank() ? Status.NO_RING : Status.UNKNOWN;
+  }
+
+  @Override
+  public CompletionStage<Identification> identify(String name, String secret, InetAddress address) {
+    if (name.equals(User.OPERATOR.name()))
+      return done(operator.accepts(secret) ? new Accepted(User.OPERATOR) : new Rejected());
+    if (!view.isAccessKnown()) return done(new Unavailable());
+    return credentials
+        .check(catalog(), name, secret, address)
+        .handle(
+            (result, failure) -> {
+              if (failure != null || result == CredentialCheck.Result.BUSY)
+                return new Unavailable();
+              return result == CredentialCheck.Result.ACCEPTED
+                  ? certified(name, address)
+                  : new Rejected();
+            });
+  }
+
+  @Override
+  public Identification certified(String name, InetAddress address) {
+    if (!view.isAccessKnown()) return new Unavailable();
+    return catalog()
+        .user(name)
+        .filter(user -> user.isFrom(address))
+        .<Identification>map(Accepted::new)
+        .orElseGet(Rejected::new);
+  }
+
+  @Override
+  public SortedMap<String, Object> users() {
+    SortedMap<String, Object> tree = new TreeMap<>();
+    tree.put(
+        "users",
+        new TreeMap<>(catalog().users()).values().stream().map(AccessService::tree).toList());
+    return tree;
+  }
+
+  private static SortedMap<String, Object> tree(User user) {
+    SortedMap<String, Object> tree = new TreeMap<>();
+    tree.put("name", user.name());
+    tree.put("from", user.from().stream().map(Network::toString).toList());
+    tree.put("secrets", user.secrets().size());
+    tree.put("password", user.password().isSet());
+    tree.put(
+        "grants",
+        user.grants().entrySet().stream()
+            .map(grant -> grantTree(grant.getKey(), grant.getValue()))
+            .sorted((a, b) -> a.get("on").toString().compareTo(b.get("on").toString()))
+            .toList());
+    return tree;
+  }
+
+  private static SortedMap<String, Object> grantTree(GrantScope on, Set<Permission> permissions) {
+    return new TreeMap<>(
+        Map.of(
+            "on",
+            on.toString(),
+            "permissions",
+            permissions.stream().sorted().map(Permission::text).toList()));
+  }
+
+  @Override
+  public CompletionStage<AdminResult> addUser(
+      String name, List<Network> from, NewLogin login, ChangeId id) {
+    if (!User.isName(name))
+      return done(
+          AdminResult.refused(
+              "'"
+                  + new Excerpt(name)
+                  + "' is not the name of a user: 1 to 64 letters, digits, '-', '_' and '.', and"
+                  + " not all, any, on, to, from or operator"));
+    if (login.password().isEmpty()) {
+      String secret = login.secret().orElseGet(() -> Secret.create(random));
+      return add(
+          name,
+          from,
+          List.of(Secret.of(secret)),
+          Password.NONE,
+          login.secret().isPresent() ? Optional.empty() : Optional.of(secret),
+          id);
+    }
+    String password = login.password().get();
+    return CompletableFuture.supplyAsync(
+            () -> Password.of(password, Blob.wrap(bytes(Password.SALT_BYTES))), blocking)
+        .thenCompose(stored -> add(name, from, List.of(), stored, Optional.empty(), id));
+  }
+
+  private CompletionStage<AdminResult> add(
+      String name,
+      List<Network> from,
+      List<Secret> secrets,
+      Password password,
+      Optional<String> shown,
+      ChangeId id) {
+    User user = new User(name, random.nextLong() | 1, from, secrets, password, Map.of());
+    return change(new AccessChange.AddUser(user), id, named(name, shown));
+  }
+
+  @Override
+  public CompletionStage<AdminResult> removeUser(String name, ChangeId id) {
+    return change(new AccessChange.RemoveUser(name), id, named(name, Optional.empty()));
+  }
+
+  @Override
+  public CompletionStage<AdminResult> addSecret(String name, Optional<String> chosen, ChangeId id) {
+    String secret = chosen.orElseGet(() -> Secret.create(random));
+    return change(
+        new AccessChange.AddSecret(name, Secret.of(secret)),
+        id,
+        named(name, chosen.isPresent() ? Optional.empty() : Optional.of(secret)));
+  }
+
+  @Override
+  public CompletionStage<AdminResult> removeSecret(String name, ChangeId id) {
+    return change(new AccessChange.RemoveSecret(name), id, named(name, Optional.empty()));
+  }
+
+  @Override
+  public CompletionStage<AdminResult> grant(
+      String user, Set<Permission> permissions, GrantScope on, ChangeId id) {
+    return change(
+        new AccessChange.AddGrant(user, permissions, on), id, named(user, Optional.empty()));
+  }
+
+  @Override
+  public CompletionStage<AdminResult> revoke(
+      String user, Set<Permission> permissions, GrantScope on, ChangeId id) {
+    return change(
+        new AccessChange.RemoveGrant(user, permissions, on), id, named(user, Optional.empty()));
+  }
+
+  @Override
+  public CompletionStage<AdminResult> setLevels(SecurityLevels levels) {
+    return change(new AccessChange.SetLevels(levels), ChangeId.NONE, new TreeMap<>());
+  }
+
+  private static SortedMap<String, Object> named(String name, Optional<String> secret) {
+    SortedMap<String, Object> tree = new TreeMap<>();
+    tree.put("name", name);
+    secret.ifPresent(text -> tree.put(SECRET, text));
+    return tree;
+  }
+
+  /** With a secret that this node has created, each copy of a request is another change. */
+  private CompletionStage<AdminResult> change(
+      AccessChange change, ChangeId sent, SortedMap<String, Object> success) {
+    ChangeId id = success.containsKey(SECRET) ? ChangeId.NONE : sent;
+    Deadline deadline = Deadline.after(TIMEOUT, System::nanoTime);
+    return AskPattern.<AccessKeeper.Change, CatalogKeeper.Outcome>ask(
+            keeper,
+            replyTo -> new AccessKeeper.Change(change, id, deadline, replyTo),
+            TIMEOUT,
+            scheduler)
+        .handle((outcome, failure) -> result(outcome, success));
+  }
+
+  /** The result for the operator. There is no outcome after a timeout. */
+  private static AdminResult result(
+      CatalogKeeper.Outcome outcome, SortedMap<String, Object> success) {
+    if (outcome instanceof CatalogKeeper.Done) return new AdminResult.Done(success);
+    if (outcome instanceof AccessKeeper.Refused refused)
+      return AdminResult.refused(refused.reason());
+    if (outcome instanceof CatalogKeeper.NotStored notStored)
+      return new AdminResult.NotStored(notStored.reason());
+    if (outcome instanceof CatalogKeeper.Unconfirmed unconfirmed)
+      return unconfirmed(
+          unconfirmed.peers().stream()
+              .map(NodeId::value)
+              .sorted()
+              .collect(Collectors.joining(", ", "node ", "")),
+          success);
+    return unconfirmed("the access keeper of this node", success);
+  }
+
+  /** A secret that this node has created is only in this result, and the user can exist. */
+  private static AdminResult unconfirmed(String silent, SortedMap<String, Object> success) {
+    if (!success.containsKey(SECRET)) return new AdminResult.NoAnswer(silent);
+    success.put(
+        "warning",
+        silent + " did not respond in time, and may reject this secret for some seconds");
+    return new AdminResult.Done(success);
+  }
+
+  private byte[] bytes(int count) {
+    byte[] bytes = new byte[count];
+    random.nextBytes(bytes);
+    return bytes;
+  }
+
+  private static <T> CompletionStage<T> done(T result) {
+    return CompletableFuture.completedStage(result);
+  }
+}

@@ -1,0 +1,143 @@
+package io.gramme.service.security;
+
+import io.gramme.access.NodeLevel;
+import io.gramme.model.Feature;
+import io.gramme.model.NodeId;
+import io.gramme.service.AdminResult;
+import io.gramme.service.NodeView;
+import io.gramme.tls.NodeTls;
+import io.gramme.tls.RingLevel;
+import io.gramme.tls.TlsReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Changes the level of the connections between nodes. The other members adopt it when they probe
+ * this node. It decides by their last reports, which are at most 15 s old. For an unreachable
+ * member, it decides by the features in the ring state.
+ */
+public final class SteppedNodeLevels implements NodeLevels {
+
+  private static final Duration PAUSE = Duration.ofMillis(250);
+  private static final int MAX_CHECKS = 60;
+
+  private final NodeId self;
+  private final NodeView view;
+  private final NodeTls tls;
+  private final Executor executor;
+
+  /**
+   * @param self this node
+   * @param executor runs the checks while a change spreads
+   */
+  public SteppedNodeLevels(NodeId self, NodeView view, NodeTls tls, Executor executor) {
+    this.self = self;
+    this.view = view;
+    this.tls = tls;
+    this.executor = executor;
+  }
+
+  @Override
+  public NodeLevel level() {
+    return tls.level().level();
+  }
+
+  @Override
+  public CompletionStage<List<String>> blockers(NodeLevel next) {
+    return CompletableFuture.completedStage(reasonsAgainst(next));
+  }
+
+  @Override
+  public boolean hadCertificate(NodeId member) {
+    return !view.membersLacking(Feature.TLS, false).contains(member);
+  }
+
+  @Override
+  public CompletionStage<AdminResult> change(NodeLevel next) {
+    List<String> reasons = reasonsAgainst(next);
+    if (!reasons.isEmpty())
+      return CompletableFuture.completedStage(new AdminResult.Refused(reasons));
+    RingLevel changed = tls.level().changed(next);
+    tls.adopt(changed);
+    return awaitMembers(changed, MAX_CHECKS);
+  }
+
+  private List<String> reasonsAgainst(NodeLevel next) {
+    NodeLevel now = tls.level().level();
+    if (next == NodeLevel.OFF)
+      return List.of(
+          "only a node without a certificate has level off: at level accept, remove gramme.tls.dir"
+              + " from one node after the other, and restart it");
+    if (Math.abs(next.compareTo(now)) != 1)
+      return List.of(
+          "the level is " + now.text() + ", and it changes by one step: accept, speak, require");
+    if (next.compareTo(now) < 0) return List.of();
+    Function<TlsReport, Optional<String>> isReady =
+        next == NodeLevel.REQUIRE ? this::plainPeers : report -> Optional.empty();
+    return Stream.concat(
+            isReady.apply(tls.report()).map(reason -> self + reason).stream(),
+            others().stream().flatMap(member -> objection(member, isReady).stream()))
+        .toList();
+  }
+
+  private Optional<String> objection(NodeId member, Function<TlsReport, Optional<String>> isReady) {
+    if (!view.peers().isReachable(member))
+      return hadCertificate(member)
+          ? Optional.empty()
+          : Optional.of(member + " is unreachable, and not known to have a certificate");
+    Optional<TlsReport> report = tls.report(member);
+    if (report.isEmpty())
+      return Optional.of(member + " has no certificate, or its version does not support TLS");
+    if (!report.get().level().equals(tls.level()))
+      return Optional.of(member + " still has level " + report.get().level().level().text());
+    return isReady.apply(report.get()).map(reason -> member + reason);
+  }
+
+  /** A report counts an unreachable peer as plain, because it has no connection. */
+  private Optional<String> plainPeers(TlsReport report) {
+    int plain = report.peers() - report.encryptedPeers();
+    long unreachable = others().stream().filter(each -> !view.peers().isReachable(each)).count();
+    return plain <= unreachable
+        ? Optional.empty()
+        : Optional.of(
+            " has not encrypted its connections to " + plain + " of " + report.peers() + " peers");
+  }
+
+  private Set<NodeId> others() {
+    Set<NodeId> others = new TreeSet<>();
+    view.ring().ifPresent(ring -> others.addAll(ring.participants()));
+    others.remove(self);
+    return others;
+  }
+
+  /** Completes when all reachable members apply a level. */
+  private CompletionStage<AdminResult> awaitMembers(RingLevel changed, int checksLeft) {
+    List<String> missing = new ArrayList<>();
+    for (NodeId member : others())
+      if (view.peers().isReachable(member) && !hasAdopted(member, changed))
+        missing.add(member.value());
+    if (missing.isEmpty())
+      return CompletableFuture.completedStage(new AdminResult.Done(new TreeMap<>()));
+    if (checksLeft == 0)
+      return CompletableFuture.completedStage(new AdminResult.NoAnswer(String.join(", ", missing)));
+    Executor later =
+        CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS, executor);
+    return CompletableFuture.completedFuture(checksLeft - 1)
+        .thenComposeAsync(left -> awaitMembers(changed, left), later);
+  }
+
+  private boolean hasAdopted(NodeId member, RingLevel changed) {
+    return tls.report(member).filter(it -> it.level().compareTo(changed) >= 0).isPresent();
+  }
+}

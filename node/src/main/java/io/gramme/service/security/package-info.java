@@ -1,0 +1,2 @@
+/** Changes of users, grants and the levels of protection. */
+package io.gramme.service.security;

@@ -1,0 +1,331 @@
+package io.gramme.service.status;
+
+import io.gramme.causality.SteadyClock;
+import io.gramme.liveness.NodeDescriptor;
+import io.gramme.liveness.Peers;
+import io.gramme.liveness.ProbeAnswer;
+import io.gramme.model.BuildVersion;
+import io.gramme.model.Key;
+import io.gramme.model.Member;
+import io.gramme.model.NodeId;
+import io.gramme.ring.Ring;
+import io.gramme.ringstate.MembershipStatus;
+import io.gramme.service.Introduction;
+import io.gramme.service.NodeView;
+import io.gramme.service.QuorumReach;
+import io.gramme.stats.DeprecatedMetrics;
+import io.gramme.stats.FailedRequests;
+import io.gramme.stats.Latency;
+import io.gramme.stats.Metric;
+import io.gramme.stats.NodeStats;
+import io.gramme.stats.SlowRequests;
+import io.gramme.storage.DataDirectory;
+import io.gramme.storage.WriteWatch;
+import io.gramme.storage.WriterStats;
+import io.gramme.tls.NodeTls;
+import io.gramme.tls.TlsReport;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+
+/** Answers an operator's queries from the {@link NodeView}. */
+public final class NodeAdmin implements Admin {
+
+  /** The version of Riak whose interface the front end follows. */
+  private static final String RIAK_VERSION = "3.2.1";
+
+  private final DataDirectory directory;
+  private final NodeView view;
+  private final NodeStats stats;
+  private final Requests requests;
+  private final NodeDescriptor descriptor;
+
+  /** The actions that the node performs for an operator or a peer. */
+  public interface Requests {
+
+    /** Probes a peer that has probed this node; false if a test has cut the connection to it. */
+    boolean notice(NodeId asker);
+
+    /** Cuts the connections to these peers only; false if the settings do not allow it. */
+    boolean cutOff(Set<NodeId> peers);
+
+    /** Reads a key from this node's replica; empty if the settings do not allow it. */
+    Optional<CompletionStage<SortedMap<String, Object>>> replica(Key key);
+  }
+
+  /**
+   * @param descriptor of this node
+   */
+  public NodeAdmin(
+      DataDirectory directory,
+      NodeView view,
+      NodeStats stats,
+      Requests requests,
+      NodeDescriptor descriptor) {
+    this.directory = directory;
+    this.view = view;
+    this.stats = stats;
+    this.requests = requests;
+    this.descriptor = descriptor;
+  }
+
+  @Override
+  public boolean noticed(NodeId asker) {
+    return requests.notice(asker);
+  }
+
+  @Override
+  public boolean cutOff(Set<NodeId> peers) {
+    return requests.cutOff(peers);
+  }
+
+  @Override
+  public Optional<CompletionStage<SortedMap<String, Object>>> replica(Key key) {
+    return requests.replica(key);
+  }
+
+  @Override
+  public Readiness readiness() {
+    List<String> reasons = new ArrayList<>();
+    boolean mayServe = view.membershipStatus().mayServe();
+    if (view.isRestarting()) reasons.add("the node restarts its actors");
+    if (!mayServe) reasons.add(waiting());
+    if (mayServe || view.ring().isPresent()) {
+      if (view.catalog().isEmpty())
+        reasons.add("no other member has confirmed the users and bucket properties of this node");
+      if (!view.isSettled()) reasons.add("the node is looking for the other members of the ring");
+    }
+    List<String> warnings = warnings();
+    // A certificate that the peers reject can be the cause of the other reasons.
+    view.tls().flatMap(NodeTls::fault).ifPresent(reasons.isEmpty() ? warnings::add : reasons::add);
+    return new Readiness(reasons, warnings);
+  }
+
+  @Override
+  public boolean isComplete() {
+    return view.membershipStatus().mayServe() && view.catalog().isPresent();
+  }
+
+  /** The reasons why the node cannot serve all requests, although it accepts them. */
+  private List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    directory.writes().fault().map(NodeAdmin::warning).ifPresent(warnings::add);
+    reach().flatMap(reach -> reach.warning(descriptor.http())).ifPresent(warnings::add);
+    return warnings;
+  }
+
+  /** Health checks need no credentials, so the text omits the error of the engine. */
+  private static String warning(WriteWatch.Fault fault) {
+    return switch (fault.kind()) {
+      case FULL -> "The disk of this node is full, so it rejects writes. Free disk space.";
+      case FAILING -> "The disk of this node rejects writes. The log has the error.";
+      case STALLED -> "The disk of this node does not respond to writes. Check the disk.";
+    };
+  }
+
+  private Optional<QuorumReach> reach() {
+    return QuorumReach.of(view, directory.nodeId());
+  }
+
+  /** The reason why the node does not serve. */
+  private String waiting() {
+    MembershipStatus membershipStatus = view.membershipStatus();
+    if (membershipStatus.kind() != MembershipStatus.Kind.NO_RING || !view.isStateRead())
+      return membershipStatus.message();
+    return view.waitingFor().isEmpty() ? membershipStatus.message() : view.waitingFor();
+  }
+
+  @Override
+  public SortedMap<String, Object> stats() {
+    long now = System.nanoTime();
+    SortedMap<String, Object> all = new TreeMap<>();
+    all.put("nodename", directory.nodeId().value());
+    all.put("riak_core_version", RIAK_VERSION);
+    all.put("riak_kv_version", RIAK_VERSION);
+    all.put("gramme_version", BuildVersion.OURS.number());
+    all.put("storage_backend", directory.engineKind().name());
+    putLatency(all, "node_get", stats.reads(), now);
+    putLatency(all, "node_put", stats.writes(), now);
+    all.put("node_get_fsm_active", stats.reads().inFlight());
+    all.put("node_put_fsm_active", stats.writes().inFlight());
+    putCounts(all, "vnode_gets", Metric.VNODE_READS, now);
+    putCounts(all, "vnode_puts", Metric.VNODE_WRITES, now);
+    putCounts(all, "read_repairs", Metric.READ_REPAIRS, now);
+    all.put("coord_redirs_total", stats.total(Metric.WRITES_FORWARDED));
+    stats.totals().forEach((metric, total) -> put(all, metric, total));
+    WriterStats writer = directory.writer().stats();
+    all.put("gramme_write_queue_objects", writer.queuedObjects());
+    all.put("gramme_write_queue_bytes", writer.queuedBytes());
+    all.put("gramme_write_queue_micros", writer.longestWaitMicros());
+    all.put("gramme_write_batches", writer.totals().batches());
+    all.put("gramme_write_batches_synced", writer.totals().syncedBatches());
+    all.put("gramme_write_batches_failed", writer.totals().failedBatches());
+    all.put("gramme_buffered_writes_lost", writer.totals().lostBuffered());
+    all.put("gramme_hints", view.hints().hints());
+    all.put("gramme_hint_bytes", view.hints().bytes());
+    put(all, Metric.RANGES_PENDING_REPAIR, view.hints().pendingRanges());
+    all.put("gramme_tombstones", view.antiEntropy().tombstones().count());
+    all.put(
+        "ring_members",
+        view.ring().map(ring -> RingReport.ids(ring.version())).orElseGet(List::of));
+    all.put("ring_num_partitions", view.ring().map(Ring::partitions).orElse(0));
+    all.put(
+        "gramme_partitions_without_quorum", reach().map(QuorumReach::partitionsWithout).orElse(0));
+    all.put(
+        "connected_nodes", view.peers().reachable().stream().map(NodeId::value).sorted().toList());
+    return all;
+  }
+
+  /** Adds a metric, also under its deprecated name. */
+  private static void put(SortedMap<String, Object> all, Metric metric, long value) {
+    all.put(metric.publicName(), value);
+    DeprecatedMetrics.publicName(metric).ifPresent(name -> all.put(name, value));
+  }
+
+  private void putCounts(SortedMap<String, Object> all, String name, Metric metric, long now) {
+    all.put(name, stats.lastMinute(metric, now));
+    all.put(name + "_total", stats.total(metric));
+  }
+
+  private static void putLatency(
+      SortedMap<String, Object> all, String name, Latency latency, long now) {
+    Latency.Summary minute = latency.lastMinute(now);
+    all.put(name + "s", minute.count());
+    all.put(name + "s_total", latency.total());
+    all.put(name + "_fsm_time_mean", minute.mean());
+    all.put(name + "_fsm_time_median", minute.median());
+    all.put(name + "_fsm_time_95", minute.p95());
+    all.put(name + "_fsm_time_99", minute.p99());
+    all.put(name + "_fsm_time_100", minute.max());
+  }
+
+  @Override
+  public SortedMap<String, Object> ring() {
+    return new RingReport(view).ring();
+  }
+
+  @Override
+  public long ringEpoch() {
+    return view.ring().map(ring -> ring.version().epoch()).orElse(0L);
+  }
+
+  @Override
+  public Set<String> addresses() {
+    Set<String> all = new TreeSet<>(Set.of(descriptor.http()));
+    RingReport report = new RingReport(view);
+    view.ring().ifPresent(ring -> ring.participants().forEach(id -> all.add(report.http(id))));
+    return all;
+  }
+
+  @Override
+  public List<SortedMap<String, Object>> members() {
+    List<SortedMap<String, Object>> members = new ArrayList<>();
+    view.ring()
+        .ifPresent(
+            ring -> {
+              for (NodeId id : new TreeSet<>(ring.participants())) members.add(describe(ring, id));
+            });
+    return members;
+  }
+
+  private SortedMap<String, Object> describe(Ring ring, NodeId id) {
+    SortedMap<String, Object> tree = new TreeMap<>();
+    boolean isSelf = id.equals(directory.nodeId());
+    Optional<Member> member =
+        ring.version().members().stream().filter(each -> each.id().equals(id)).findFirst();
+    tree.put("id", id.value());
+    tree.put("capacity", member.map(Member::capacity).orElse(0));
+    tree.put("zone", ring.zoneOf(id));
+    tree.put("partitions", member.isPresent() ? ring.partitionsOf(id).size() : 0);
+    tree.put("self", isSelf);
+    tree.put("reachable", isSelf || view.peers().isReachable(id));
+    tree.put("http", isSelf ? descriptor.http() : new RingReport(view).http(id));
+    tree.put("version", isSelf ? BuildVersion.OURS.number() : versionOf(id));
+    tree.put("remark", remark(id, member.isPresent()));
+    tree.put(
+        "address",
+        isSelf
+            ? view.self().map(self -> self.address()).orElse("")
+            : view.peers().peer(id).map(Peers.Peer::address).orElse(""));
+    return tree;
+  }
+
+  /** The version of a peer's program; empty if it is unknown, or earlier than this field. */
+  private String versionOf(NodeId peer) {
+    return Optional.ofNullable(view.probeAnswers().get(peer)).map(ProbeAnswer::version).orElse("");
+  }
+
+  /** A remark about a node for operators; empty if there is none. */
+  private String remark(NodeId id, boolean isMember) {
+    Optional<String> refusal =
+        Optional.ofNullable(view.probeAnswers().get(id))
+            .flatMap(answer -> answer.refusal(view.state().root(), view.formats()));
+    return refusal.orElse(isMember ? "" : "leaves after the transfer of its partitions");
+  }
+
+  @Override
+  public SortedMap<String, Object> hints() {
+    return new BackgroundReport(view).hints();
+  }
+
+  @Override
+  public SortedMap<String, Object> antiEntropy() {
+    SortedMap<String, Object> tree = new BackgroundReport(view).antiEntropy();
+    tree.put("owed_because", List.copyOf(new LinkedHashSet<>(directory.repairReasons().values())));
+    return tree;
+  }
+
+  @Override
+  public SortedMap<String, Object> slow() {
+    return new SlowReport(stats.slow()).tree(view.nowMillis(), System.nanoTime());
+  }
+
+  @Override
+  public SlowRequests slowRequests() {
+    return stats.slow();
+  }
+
+  @Override
+  public FailedRequests failedRequests() {
+    return stats.failed();
+  }
+
+  @Override
+  public SortedMap<String, Object> consistency() {
+    return new ConsistencyReport(stats.replicas()).tree();
+  }
+
+  @Override
+  public SortedMap<String, Object> self() {
+    SortedMap<String, Object> tree =
+        new Introduction(descriptor, ringEpoch(), view.formats()).tree();
+    tree.put("version", BuildVersion.OURS.number());
+    tree.put("commit", BuildVersion.OURS.commit());
+    tree.put("membership", view.membershipStatus().kind().name().toLowerCase(Locale.ROOT));
+    // Without this field, other nodes do not count this node as one without a ring.
+    if (!view.isStateRead()) tree.remove("ring_epoch");
+    if (!view.state().isBlank()) tree.put("ring_root", view.state().root().hex());
+    view.self()
+        .ifPresent(
+            self -> {
+              tree.put("address", self.address());
+              tree.put("cluster_id", self.clusterId());
+              tree.put("cluster_size", self.clusterSize());
+              tree.put("cluster_gone", List.copyOf(new TreeSet<>(self.downAddresses())));
+              tree.put("reap_mark", self.mark().stored());
+              tree.put("reap_mark_agreed", self.mark().agreed());
+              tree.put("emptied", self.isEmptied());
+            });
+    view.tls().ifPresent(tls -> tree.put(TlsReport.FIELD, tls.report().tree()));
+    tree.put("clock_millis", System.currentTimeMillis());
+    tree.put("clock_jump_millis", view.time().map(SteadyClock::jumpMillis).orElse(0L));
+    return tree;
+  }
+}

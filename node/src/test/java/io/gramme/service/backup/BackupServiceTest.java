@@ -1,0 +1,171 @@
+package io.gramme.service.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gramme.model.NodeId;
+import io.gramme.service.AdminResult;
+import io.gramme.service.NodeView;
+import io.gramme.storage.DataDirectory;
+import io.gramme.storage.backup.BackupManifest;
+import io.gramme.storage.backup.NodeBackup;
+import io.gramme.storage.engine.EngineChoice;
+import io.gramme.storage.engine.StorageSettings;
+import io.gramme.storage.files.DurableFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupServiceTest {
+
+  private static final NodeId ANN = new NodeId("ann");
+
+  @TempDir private Path scratch;
+
+  private final SecureRandom random = new SecureRandom();
+  private final NodeView view = new NodeView();
+  private final List<BackupService> services = new ArrayList<>();
+
+  @AfterEach
+  void stopServices() {
+    services.forEach(BackupService::stop);
+  }
+
+  @Test
+  void refusesBackupWithoutDirectory() {
+    BackupService service = service(List.of(), Long.MAX_VALUE);
+    assertThat(view.newestBackup()).isEmpty();
+    assertThat(service.begin(1)).isInstanceOf(AdminResult.Refused.class);
+    assertThat(service.tree()).containsEntry("state", "none").containsEntry("folder", "");
+  }
+
+  @Test
+  void reportsBackupInFolderOfNode() {
+    try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
+        DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
+      BackupService service = service(what(directory, hints), Long.MAX_VALUE);
+      await().until(() -> view.newestBackup().equals(Optional.of(Instant.MIN)));
+      assertThat(service.begin(Backups.KEEP_ALL)).isInstanceOf(AdminResult.Done.class);
+      await().until(() -> !service.tree().get("state").equals("running"));
+      assertThat(service.tree())
+          .containsEntry("state", "done")
+          .containsEntry("repair_pending", true)
+          .containsKeys("writes_paused_micros", "compactions_paused_micros", "bytes_written");
+      Path file = scratch.resolve("backups/ann").resolve(service.tree().get("backup") + ".backup");
+      assertThat(service.tree().get("backups")).isEqualTo(List.of(file.getFileName().toString()));
+      BackupManifest manifest = BackupManifest.read(file);
+      assertThat(manifest.origin().node()).isEqualTo(ANN);
+      assertThat(view.newestBackup()).contains(Instant.ofEpochMilli(manifest.takenMillis()));
+    }
+  }
+
+  @Test
+  void reportsNoLostRecordsInNewRing() {
+    try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
+        DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
+      view.publishNewRing();
+      BackupService service = service(what(directory, hints), Long.MAX_VALUE);
+      service.begin(1);
+      await().until(() -> service.tree().get("state").equals("done"));
+      assertThat(directory.pendingRepairs()).isNotEmpty();
+      assertThat(service.tree()).containsEntry("repair_pending", false);
+    }
+  }
+
+  @Test
+  void publishesNewestCompleteBackupAtStartAndAfterDeletes() throws IOException {
+    try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
+        DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
+      NodeBackup backup = what(directory, hints).get(0);
+      backUp(backup, 1_000, 9);
+      backUp(backup, 2_000, 9);
+      backUp(backup, view.nowMillis() + Duration.ofDays(400).toMillis(), 9);
+      service(List.of(backup), Long.MAX_VALUE);
+      awaitNewest(Instant.ofEpochMilli(2_000));
+      Files.writeString(backup.repository().manifests().get(1), "format=1\n");
+      awaitNewest(Instant.ofEpochMilli(1_000));
+      new DurableFolder(backup.repository().files()).delete();
+      awaitNewest(Instant.MIN);
+    }
+  }
+
+  @Test
+  void keepsNewBackupWhenClockWasSetBack() {
+    try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
+        DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
+      NodeBackup backup = what(directory, hints).get(0);
+      backUp(backup, 2_000, 1);
+      backUp(backup, 1_000, 1);
+      assertThat(backup.repository().newestComplete(Instant.now()))
+          .contains(Instant.ofEpochMilli(1_000));
+    }
+  }
+
+  private static void backUp(NodeBackup backup, long millis, int keep) {
+    BackupManifest.RingInfo ring = new BackupManifest.RingInfo(1, 8, 0);
+    backup.run(
+        new NodeBackup.Options(ring, keep, () -> Long.MAX_VALUE), millis, far -> {}, () -> false);
+  }
+
+  private void awaitNewest(Instant begin) {
+    await().untilAsserted(() -> assertThat(view.newestBackup()).contains(begin));
+  }
+
+  @Test
+  void refusesSecondBackupUntilFirstEnds() {
+    try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
+        DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
+      BackupService service = service(what(directory, hints), 1);
+      service.begin(1);
+      assertThat(service.begin(1))
+          .isEqualTo(AdminResult.refused("another backup of this node is in progress"));
+      service.stop();
+      await().until(() -> service.tree().get("state").equals("failed"));
+      assertThat(service.tree()).containsEntry("backups", List.of()).containsKey("error");
+      assertThat(view.newestBackup()).contains(Instant.MIN);
+    }
+  }
+
+  @Test
+  void reportsUnwritableDirectory() throws IOException {
+    Files.writeString(scratch.resolve("backups"), "a file");
+    try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
+        DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
+      BackupService service = service(what(directory, hints), Long.MAX_VALUE);
+      service.begin(1);
+      await().until(() -> service.tree().get("state").equals("failed"));
+      assertThat(service.tree().get("error")).asString().contains("backups");
+    }
+  }
+
+  private List<NodeBackup> what(DataDirectory directory, DataDirectory hints) {
+    return BackupService.under(
+        scratch.resolve("backups").toString(), scratch.resolve("data"), directory, hints);
+  }
+
+  private BackupService service(List<NodeBackup> what, long bytesPerSecond) {
+    BackupService service =
+        new BackupService(
+            new BackupService.Settings(
+                what, bytesPerSecond, Duration.ofHours(1), Duration.ofMillis(20)),
+            view,
+            batch -> CompletableFuture.completedStage(AdminResult.refused("imports are disabled")));
+    services.add(service);
+    return service;
+  }
+
+  private DataDirectory open(Path root, EngineChoice engine) {
+    return DataDirectory.open(
+        root, ANN, StorageSettings.DEFAULTS.withEngine(engine), random::nextLong);
+  }
+}

@@ -1,0 +1,183 @@
+package io.gramme.service.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.gramme.admission.Admission;
+import io.gramme.admission.Admission.Granted;
+import io.gramme.admission.WorkKind;
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.causality.Dot;
+import io.gramme.causality.HybridTime;
+import io.gramme.causality.Reconciliation;
+import io.gramme.causality.Siblings;
+import io.gramme.causality.Version;
+import io.gramme.causality.VersionVector;
+import io.gramme.hints.HintProtocol;
+import io.gramme.liveness.ProbeAnswer;
+import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
+import io.gramme.model.Key;
+import io.gramme.model.Member;
+import io.gramme.model.NodeId;
+import io.gramme.model.Value;
+import io.gramme.ring.Ring;
+import io.gramme.ring.RingVersion;
+import io.gramme.ringstate.MembershipStatus;
+import io.gramme.service.AdminResult;
+import io.gramme.service.NodeView;
+import io.gramme.vnode.VnodeProtocol;
+import io.gramme.vnode.VnodeProtocol.Merge;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Imports from a backup, with probes for vnodes and admission control. */
+class RecordImportTest {
+
+  private static final NodeId ANN = new NodeId("ann");
+  private static final Siblings APPLES =
+      Siblings.of(
+          new Version(
+              new Dot(9, 4), HybridTime.ofMillis(6), VersionVector.EMPTY, Value.text("apples")));
+  private static final Key CART = Key.of("shop", "cart");
+
+  @AutoClose("shutdownTestKit")
+  private static ActorTestKit kit;
+
+  private final NodeView view = new NodeView();
+  private final TestProbe<VnodeProtocol.Command> vnodes = kit.createTestProbe();
+  private final TestProbe<HintProtocol.Command> hints = kit.createTestProbe();
+  private final TestProbe<Admission.Command> admission = kit.createTestProbe();
+  private final RecordImport recordImport =
+      new RecordImport(view, vnodes.ref(), hints.ref(), admission.ref(), kit.system());
+
+  @BeforeAll
+  static void startKit() {
+    kit = ActorTestKit.create("intake", ConfigFactory.parseString("pekko.loglevel = OFF"));
+  }
+
+  @Test
+  void storesUnchangedSiblingsBeforeItResponds() {
+    ringOf(ANN);
+    CompletableFuture<AdminResult> taken = take(CART);
+    grant();
+    Merge merge = vnodes.expectMessageClass(Merge.class);
+    assertThat(merge.key()).isEqualTo(CART);
+    assertThat(merge.siblings()).isEqualTo(APPLES);
+    assertThat(taken).isNotDone();
+    merge.replyTo().tell(new VnodeProtocol.Stored(merge.request(), ANN));
+    assertThat(taken.join()).isInstanceOf(AdminResult.Done.class);
+  }
+
+  @Test
+  void reportsNoAnswerWithoutQuorum() {
+    ringOf(ANN, new NodeId("bob"), new NodeId("cat"));
+    CompletableFuture<AdminResult> taken = take(CART);
+    grant();
+    Merge merge = vnodes.expectMessageClass(Merge.class);
+    merge.replyTo().tell(new VnodeProtocol.Stored(merge.request(), ANN));
+    assertThat(taken.join())
+        .isInstanceOfSatisfying(
+            AdminResult.NoAnswer.class,
+            failure -> assertThat(failure.who()).contains("bob or cat", "default/shop"));
+  }
+
+  @Test
+  void recordsRangeRepairForEachReplicaThatMissesRecord() {
+    ringOf(ANN, new NodeId("bob"));
+    take(CART);
+    grant();
+    Merge merge = vnodes.expectMessageClass(Merge.class);
+    merge.replyTo().tell(new VnodeProtocol.Stored(merge.request(), ANN));
+    hints.expectMessage(new HintProtocol.RequireRepair(new NodeId("bob"), merge.partition()));
+  }
+
+  @Test
+  void namesMemberWhoseDiskIsFull() {
+    ringOf(ANN);
+    CompletableFuture<AdminResult> taken = take(CART);
+    grant();
+    Merge merge = vnodes.expectMessageClass(Merge.class);
+    merge
+        .replyTo()
+        .tell(new VnodeProtocol.Refused(merge.request(), ANN, VnodeProtocol.Reason.DISK_FULL));
+    assertThat(taken.join())
+        .isEqualTo(
+            AdminResult.refused(
+                "the disk of ann is full, and a quorum for the bucket default/shop needs it"));
+  }
+
+  @Test
+  void keepsSiblingsWhenBucketDoesNot() {
+    ringOf(ANN);
+    Version pears =
+        new Version(
+            new Dot(3, 1), HybridTime.ofMillis(7), VersionVector.EMPTY, Value.text("pears"));
+    recordImport.take(
+        new RecordBatch(List.of(new RecordBatch.Item(CART, APPLES.merge(Siblings.of(pears))))));
+    grant();
+    assertThat(vnodes.expectMessageClass(Merge.class).policy().reconciliation())
+        .isEqualTo(Reconciliation.KEEP_SIBLINGS);
+  }
+
+  @Test
+  void doesNotCountReplicaThatRejects() {
+    ringOf(ANN);
+    CompletableFuture<AdminResult> taken = take(CART);
+    grant();
+    Merge merge = vnodes.expectMessageClass(Merge.class);
+    merge
+        .replyTo()
+        .tell(new VnodeProtocol.Refused(merge.request(), ANN, VnodeProtocol.Reason.values()[0]));
+    assertThat(taken.join()).isInstanceOf(AdminResult.NoAnswer.class);
+  }
+
+  @Test
+  void rejectsUnknownBucketTypeBeforeItStores() {
+    ringOf(ANN);
+    Key foreign = new Key(new Bucket("foreign", Blob.utf8("shop")), Blob.utf8("cart"));
+    assertThat(take(CART, foreign).join()).isInstanceOf(AdminResult.Refused.class);
+    vnodes.expectNoMessage();
+  }
+
+  @Test
+  void waitsForSlice() {
+    ringOf(ANN);
+    CompletableFuture<AdminResult> taken = take(CART);
+    Admission.Ask ask = admission.expectMessageClass(Admission.Ask.class);
+    ask.replyTo().tell(new Admission.Refused(WorkKind.TRANSFER));
+    assertThat(taken.join()).isInstanceOf(AdminResult.NoAnswer.class);
+    vnodes.expectNoMessage();
+  }
+
+  @Test
+  void refusesImportWhenNodeDoesNotServe() {
+    assertThat(take(CART).join()).isInstanceOf(AdminResult.Refused.class);
+  }
+
+  private void ringOf(NodeId... members) {
+    view.publishRing(
+        Ring.of(RingVersion.first(List.of(members).stream().map(Member::of).toList(), 4, 3)));
+    view.publishMembershipStatus(new MembershipStatus(MembershipStatus.Kind.MEMBER, ""));
+    view.publishCatalog(BucketCatalog.EMPTY);
+    view.publishSelf(new ProbeAnswer(ANN, 1, "", "", 0));
+  }
+
+  private void grant() {
+    Admission.Ask ask = admission.expectMessageClass(Admission.Ask.class);
+    ask.replyTo().tell(new Granted(ask.kind()));
+  }
+
+  private CompletableFuture<AdminResult> take(Key... keys) {
+    return recordImport
+        .take(
+            new RecordBatch(
+                List.of(keys).stream().map(key -> new RecordBatch.Item(key, APPLES)).toList()))
+        .toCompletableFuture();
+  }
+}

@@ -1,0 +1,226 @@
+package io.gramme.service.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.causality.Context;
+import io.gramme.causality.Dot;
+import io.gramme.causality.HybridTime;
+import io.gramme.causality.Siblings;
+import io.gramme.causality.Version;
+import io.gramme.causality.VersionVector;
+import io.gramme.coordination.Coordinators;
+import io.gramme.coordination.ReadOptions;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.Refusal;
+import io.gramme.coordination.WriteOptions;
+import io.gramme.coordination.WriteOutcome;
+import io.gramme.model.Expiry;
+import io.gramme.model.Key;
+import io.gramme.model.Member;
+import io.gramme.model.NodeId;
+import io.gramme.model.Value;
+import io.gramme.quorum.Requirement;
+import io.gramme.ring.Ring;
+import io.gramme.ring.RingVersion;
+import io.gramme.ringstate.MembershipStatus;
+import io.gramme.service.NodeView;
+import io.gramme.stats.FailedRequests;
+import io.gramme.stats.Latency;
+import io.gramme.stats.NodeStats;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Requests and their statistics, with a probe for the coordinators. */
+class CoordinatedKeyValueTest {
+
+  private static final Key CART = Key.of("carts", "ann");
+  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration AT_ONCE = Duration.ofNanos(1);
+
+  private static final long NOW = 1_000_000;
+
+  @AutoClose("shutdownTestKit")
+  private static ActorTestKit kit;
+
+  private final NodeStats stats = new NodeStats(System.nanoTime());
+  private final NodeView view = new NodeView();
+  private final TestProbe<Coordinators.Command> coordinators = kit.createTestProbe();
+  private final KeyValue values =
+      new CoordinatedKeyValue(view, coordinators.ref(), kit.system(), stats, () -> NOW);
+
+  @BeforeEach
+  void start() {
+    Member ann = Member.of(new NodeId("ann"));
+    view.publishRing(Ring.of(RingVersion.first(List.of(ann), 16, 3)));
+    view.publishMembershipStatus(new MembershipStatus(MembershipStatus.Kind.MEMBER, ""));
+    view.publishCatalog(BucketCatalog.EMPTY);
+  }
+
+  @BeforeAll
+  static void startKit() {
+    kit = ActorTestKit.create("key-value", ConfigFactory.parseString("pekko.loglevel = OFF"));
+  }
+
+  @Test
+  void countsRequestInFlightUntilResponse() {
+    CompletableFuture<ReadOutcome> read = read(LONG);
+    Coordinators.Read asked = coordinators.expectMessageClass(Coordinators.Read.class);
+    assertThat(stats.reads().inFlight()).isEqualTo(1);
+    asked.callback().accept(new ReadOutcome.NotFound());
+    read.join();
+    assertThat(stats.reads().inFlight()).isZero();
+    assertThat(tail(stats.reads()).p99()).isLessThan(Latency.LONGEST_MICROS);
+  }
+
+  @Test
+  void doesNotCountRefusedReadAsFast() {
+    CompletableFuture<ReadOutcome> read = read(LONG);
+    answerRead(new Refusal.Overloaded("full"));
+    read.join();
+    assertThat(tail(stats.reads())).isEqualTo(new Latency.Tail(1, Latency.LONGEST_MICROS));
+    assertThat(stats.reads().lastMinute(System.nanoTime()).count()).isZero();
+  }
+
+  @Test
+  void doesNotCountReadWithShortDeadlineAsFast() {
+    CompletableFuture<ReadOutcome> read = read(AT_ONCE);
+    answerRead(new Refusal.Unsatisfied(Requirement.R, 1, 2));
+    read.join();
+    assertThat(tail(stats.reads())).isEqualTo(new Latency.Tail(1, Latency.LONGEST_MICROS));
+  }
+
+  @Test
+  void timesOutLostRequest() {
+    assertThat(read(AT_ONCE))
+        .succeedsWithin(LONG)
+        .isEqualTo(new ReadOutcome.Refused(new Refusal.TimedOut()));
+    assertThat(stats.reads().inFlight()).isZero();
+  }
+
+  @Test
+  void recordsLatencyOfFailedRead() {
+    CompletableFuture<ReadOutcome> read = read(LONG);
+    answerRead(new Refusal.Unsatisfied(Requirement.R, 1, 2));
+    read.join();
+    assertThat(tail(stats.reads()).count()).isEqualTo(1);
+    assertThat(tail(stats.reads()).p99()).isLessThan(Latency.LONGEST_MICROS);
+  }
+
+  @Test
+  void doesNotCountRefusedOrLateWriteAsFast() {
+    CompletableFuture<WriteOutcome> late = write(AT_ONCE);
+    answerWrite(new Refusal.TimedOut());
+    late.join();
+    CompletableFuture<WriteOutcome> refused = write(LONG);
+    answerWrite(new Refusal.Overloaded("full"));
+    refused.join();
+    assertThat(tail(stats.writes())).isEqualTo(new Latency.Tail(2, Latency.LONGEST_MICROS));
+    assertThat(stats.writes().inFlight()).isZero();
+  }
+
+  @Test
+  void countsFailureOnceAndNoMistakeOfClient() {
+    var delete = values.delete(CART, ReadOptions.defaults(LONG), WriteOptions.defaults(LONG));
+    answerRead(new Refusal.Unsatisfied(Requirement.R, 1, 2));
+    delete.toCompletableFuture().join();
+    for (Refusal mistake :
+        List.of(new Refusal.TooManySiblings(5), new Refusal.WrongTime(HybridTime.ofMillis(1)))) {
+      CompletableFuture<WriteOutcome> write = write(LONG);
+      answerWrite(mistake);
+      write.join();
+    }
+    stats.sample(System.nanoTime());
+    FailedRequests.Minute minute = stats.failed().lastMinute(System.nanoTime()).orElseThrow();
+    assertThat(minute.failed()).isEqualTo(1);
+    assertThat(minute.cause()).isEqualTo(FailedRequests.Cause.QUORUM);
+    assertThat(minute.bucket()).isEqualTo("carts");
+  }
+
+  @Test
+  void returnsExpiredValueAsDeleted() {
+    assertThat(found(fading(NOW + 1)).siblings().isDeleted()).isFalse();
+    ReadOutcome.Found gone = found(fading(NOW));
+    assertThat(gone.siblings().isDeleted()).isTrue();
+    assertThat(gone.context().seen()).isEqualTo(fading(NOW).seen());
+  }
+
+  @Test
+  void returnsNothingToDeleteForExpiredValue() {
+    var outcome =
+        values
+            .delete(CART, ReadOptions.defaults(LONG), WriteOptions.defaults(LONG))
+            .toCompletableFuture();
+    answerFound(fading(NOW));
+    assertThat(outcome.join()).isEqualTo(new WriteOutcome.NothingToDelete());
+    coordinators.expectNoMessage();
+  }
+
+  private ReadOutcome.Found found(Siblings siblings) {
+    CompletableFuture<ReadOutcome> read = read(LONG);
+    answerFound(siblings);
+    return (ReadOutcome.Found) read.join();
+  }
+
+  private void answerFound(Siblings siblings) {
+    coordinators
+        .expectMessageClass(Coordinators.Read.class)
+        .callback()
+        .accept(new ReadOutcome.Found(siblings, new Context(siblings.seen(), "ann")));
+  }
+
+  private static Siblings fading(long expiresMillis) {
+    return Siblings.of(
+        new Version(
+            new Dot(1, 1),
+            HybridTime.ofMillis(1),
+            VersionVector.EMPTY,
+            Value.text("milk").expiring(new Expiry.At(expiresMillis))));
+  }
+
+  @Test
+  void refusesRequestsWhenRingRejectsNode() {
+    view.publishMembershipStatus(
+        new MembershipStatus(MembershipStatus.Kind.REFUSED, "ann runs already at h9:1"));
+    Refusal why = new Refusal.NotReady("ann runs already at h9:1");
+    assertThat(read(LONG).join()).isEqualTo(new ReadOutcome.Refused(why));
+    assertThat(write(LONG).join()).isEqualTo(new WriteOutcome.Refused(why));
+    coordinators.expectNoMessage();
+  }
+
+  private CompletableFuture<ReadOutcome> read(Duration timeout) {
+    return values.get(CART, ReadOptions.defaults(timeout)).toCompletableFuture();
+  }
+
+  private CompletableFuture<WriteOutcome> write(Duration timeout) {
+    return values
+        .put(CART, Context.NONE, Value.text("milk"), WriteOptions.defaults(timeout))
+        .toCompletableFuture();
+  }
+
+  private void answerRead(Refusal why) {
+    coordinators
+        .expectMessageClass(Coordinators.Read.class)
+        .callback()
+        .accept(new ReadOutcome.Refused(why));
+  }
+
+  private void answerWrite(Refusal why) {
+    coordinators
+        .expectMessageClass(Coordinators.Write.class)
+        .callback()
+        .accept(new WriteOutcome.Refused(why));
+  }
+
+  private static Latency.Tail tail(Latency latency) {
+    return latency.tailOfMinute(System.nanoTime());
+  }
+}

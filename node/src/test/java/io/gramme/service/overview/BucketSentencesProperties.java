@@ -1,0 +1,245 @@
+package io.gramme.service.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.buckets.BucketProperties;
+import io.gramme.causality.Context;
+import io.gramme.coordination.ReadOptions;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.ReadPlan;
+import io.gramme.coordination.RequestPlanner;
+import io.gramme.coordination.RequestPlanner.Plan;
+import io.gramme.coordination.WriteOptions;
+import io.gramme.coordination.WriteOutcome;
+import io.gramme.coordination.WritePlan;
+import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
+import io.gramme.model.Key;
+import io.gramme.model.Member;
+import io.gramme.model.NodeId;
+import io.gramme.model.Value;
+import io.gramme.overview.Report;
+import io.gramme.ring.Ring;
+import io.gramme.ring.RingVersion;
+import io.gramme.ring.TransferMark;
+import io.gramme.ring.TransferMarks;
+import io.gramme.service.listing.Coverage;
+import io.gramme.service.listing.Listing;
+import io.gramme.service.listing.ListingRound;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+/** For random rings, faults and properties, the sentences state what the rounds of requests do. */
+class BucketSentencesProperties {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final Pattern SENTENCE =
+      Pattern.compile("((?:Reads|Writes|Listings)[a-z ]*?) in ([^.]*)\\.");
+  private static final Bucket PLAIN = Bucket.of("plain");
+  private static final Bucket OWN = Bucket.of("own");
+  private static final Bucket INHERITING = new Bucket("typed", Blob.utf8("inheriting"));
+  private static final Bucket OVERRIDING = new Bucket("typed", Blob.utf8("overriding"));
+
+  private final List<NodeId> running = new ArrayList<>();
+  private final Set<NodeId> full = new HashSet<>();
+  private final Map<NodeId, List<Integer>> unverified = new HashMap<>();
+  private Overviews overviews;
+  private RoundsInRandomOrder rounds;
+
+  @Property(tries = 300)
+  void sentencesNameExactlyTheRequestsThatFail(@ForAll Random random) {
+    overviews = new Overviews(ring(random));
+    overviews.with(Scope.of(OWN), properties(random));
+    overviews.with(Scope.ofType("typed"), properties(random));
+    overviews.with(Scope.of(OVERRIDING), properties(random));
+    addFaults(random);
+    rounds = new RoundsInRandomOrder(running, full, random);
+    Report document = overviews.document();
+    boolean isAnyFailing = false;
+    for (Bucket bucket : List.of(PLAIN, OWN, INHERITING, OVERRIDING)) {
+      Set<String> failures = failures(bucket);
+      isAnyFailing |= !failures.isEmpty();
+      assertThat(stated(document, bucket))
+          .as("%s in %s: %s", bucket, overviews.ring, document.parts("problems"))
+          .isEqualTo(failures);
+    }
+    assertThat(document.text("headline").contains("Requests for some keys"))
+        .isEqualTo(isAnyFailing);
+    if (isAnyFailing) assertThat(document.toString()).doesNotContain("not affected");
+  }
+
+  /** One to seven members. In some rings, partitions move to a new member. */
+  private static Ring ring(Random random) {
+    List<Member> members = new ArrayList<>();
+    int zones = 1 + random.nextInt(3);
+    for (int i = 1 + random.nextInt(7); i > 0; i--)
+      members.add(new Member(new NodeId("n" + i), 100, "z" + i % zones));
+    RingVersion first = RingVersion.first(members, Overviews.PARTITIONS, 3);
+    if (random.nextInt(3) > 0) return Ring.of(first);
+    if (members.size() > 1 && random.nextBoolean()) members.remove(0);
+    members.add(new Member(new NodeId("new"), 100, "z0"));
+    Ring ring = Ring.of(first.next(new NodeId("new"), 1, members, TransferMarks.none(first.id())));
+    TransferMarks marks = ring.marks();
+    for (int partition = 0; partition < ring.partitions(); partition += 2)
+      for (NodeId node : ring.receivers(partition))
+        marks = marks.with(partition, node, TransferMark.READY);
+    return ring.with(marks);
+  }
+
+  private static Map<String, Object> properties(Random random) {
+    int replicas = 1 + random.nextInt(5);
+    Map<String, Object> all = new TreeMap<>(Map.of("n_val", replicas));
+    List<Object> quorums = List.of("one", "quorum", "all", replicas, 1 + random.nextInt(replicas));
+    for (String name : List.of("r", "w", "dw", "pr", "pw", "node_confirms"))
+      if (random.nextInt(4) == 0) all.put(name, quorums.get(random.nextInt(quorums.size())));
+    for (String name : List.of("notfound_ok", "basic_quorum", BucketProperties.STRICT_QUORUM))
+      if (random.nextBoolean()) all.put(name, random.nextBoolean());
+    if (random.nextInt(4) == 0) all.put(BucketProperties.DURABILITY, "buffered");
+    if (random.nextInt(4) == 0) all.put("sync_on_write", random.nextBoolean() ? "one" : "all");
+    return all;
+  }
+
+  private void addFaults(Random random) {
+    running.clear();
+    full.clear();
+    unverified.clear();
+    for (NodeId node : new TreeSet<>(overviews.ring.participants())) {
+      if (!running.isEmpty() && random.nextInt(4) == 0) {
+        overviews.down(node.value());
+        continue;
+      }
+      running.add(node);
+      if (random.nextInt(8) == 0) {
+        full.add(node);
+        overviews.withFullDisk(node.value());
+      }
+      boolean isNewDisk = random.nextInt(8) == 0;
+      unverified.put(
+          node,
+          IntStream.range(0, Overviews.PARTITIONS)
+              .filter(p -> isNewDisk && random.nextBoolean())
+              .boxed()
+              .toList());
+      overviews.withUnverified(node.value(), unverified.get(node));
+    }
+  }
+
+  /** The failures that the problems state for a bucket, under the name that applies to it. */
+  private Set<String> stated(Report document, Bucket bucket) {
+    Set<String> stated = new TreeSet<>();
+    for (Report problem : document.parts("problems")) {
+      if (problem.text("kind").equals("quorum_too_high") && !isHealthy()) continue;
+      Matcher sentence = SENTENCE.matcher(problem.text("effect"));
+      while (sentence.find())
+        if (sentence.group(2).equals("all buckets") || sentence.group(2).contains(name(bucket)))
+          stated.add(sentence.group(1));
+    }
+    return stated;
+  }
+
+  /** Otherwise the problem of a member states all failures. */
+  private boolean isHealthy() {
+    return overviews.document().parts("problems").stream()
+        .noneMatch(
+            each ->
+                !each.texts("members").isEmpty() && SENTENCE.matcher(each.text("effect")).find());
+  }
+
+  private String name(Bucket bucket) {
+    BucketProperties own = overviews.catalog.of(bucket).orElseThrow();
+    if (own.equals(BucketProperties.DEFAULT_TYPE) || own.equals(BucketProperties.NEW_TYPE))
+      return "buckets with default quorums";
+    boolean isInherited = own.equals(overviews.catalog.ofType(bucket.type()).orElseThrow());
+    return BucketQuorums.name(isInherited ? Scope.ofType(bucket.type()) : Scope.of(bucket)) + " (";
+  }
+
+  /** Sends requests for one key of each partition. */
+  private Set<String> failures(Bucket bucket) {
+    RequestPlanner planner =
+        new RequestPlanner(overviews.ring, overviews.catalog.of(bucket).orElseThrow());
+    Collection<Key> keys = keys(bucket);
+    Set<String> failures = new TreeSet<>();
+    boolean hasFailedRead =
+        add(failures, "Reads fail", keys, key -> readFails(planner, key, node -> true))
+            || add(
+                failures,
+                "Reads can fail",
+                keys,
+                key -> readFails(planner, key, node -> isVerified(node, key)));
+    if (!hasFailedRead)
+      add(
+          failures,
+          "Reads of missing keys fail",
+          keys,
+          key -> readFails(planner, key, node -> false));
+    add(failures, "Writes fail", keys, key -> writeFails(planner, key));
+    if (!isListingComplete(bucket)) failures.add("Listings are incomplete");
+    return failures;
+  }
+
+  private static boolean add(
+      Set<String> failures, String words, Collection<Key> keys, Predicate<Key> fails) {
+    long count = keys.stream().filter(fails).count();
+    return count > 0
+        && failures.add(words + (count == keys.size() ? " for all keys" : " for some keys"));
+  }
+
+  private Collection<Key> keys(Bucket bucket) {
+    Map<Integer, Key> keys = new TreeMap<>();
+    for (int i = 0; keys.size() < Overviews.PARTITIONS; i++) {
+      Key key = new Key(bucket, Blob.utf8("k" + i));
+      keys.put(overviews.ring.partitionOf(key), key);
+    }
+    return keys.values();
+  }
+
+  private boolean isVerified(NodeId node, Key key) {
+    return !unverified.get(node).contains(overviews.ring.partitionOf(key));
+  }
+
+  private boolean readFails(RequestPlanner planner, Key key, Predicate<NodeId> storesKey) {
+    return !(planner.read(key, ReadOptions.defaults(TIMEOUT)) instanceof Plan<ReadPlan> read)
+        || rounds.read(read.plan(), storesKey, node -> isVerified(node, key))
+            instanceof ReadOutcome.Refused;
+  }
+
+  private boolean writeFails(RequestPlanner planner, Key key) {
+    return !(planner.write(key, Context.NONE, Value.text("milk"), WriteOptions.defaults(TIMEOUT))
+            instanceof Plan<WritePlan> write)
+        || running.stream()
+            .anyMatch(node -> rounds.write(write.plan(), node) instanceof WriteOutcome.Refused);
+  }
+
+  private boolean isListingComplete(Bucket bucket) {
+    Listing.Subject subject = new Listing.Keys(bucket);
+    Coverage coverage =
+        Coverage.of(overviews.ring, overviews.catalog, subject, running::contains, node -> false);
+    ListingRound round =
+        new ListingRound(
+            subject,
+            new Listing.Position(0, Blob.EMPTY, true),
+            1,
+            Overviews.PARTITIONS,
+            coverage::sources);
+    while (round.next() instanceof ListingRound.Ask ask)
+      round.onListed(
+          List.of(), Blob.EMPTY, true, !unverified.get(ask.node()).contains(ask.partition()));
+    return ((ListingRound.Done) round.next()).page().uncovered().isEmpty();
+  }
+}

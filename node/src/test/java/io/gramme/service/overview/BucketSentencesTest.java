@@ -1,0 +1,221 @@
+package io.gramme.service.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.model.Bucket;
+import io.gramme.model.Member;
+import io.gramme.model.NodeId;
+import io.gramme.overview.Report;
+import io.gramme.ring.NewMembership;
+import io.gramme.ring.Ring;
+import io.gramme.ring.RingVersion;
+import io.gramme.ring.TransferMark;
+import io.gramme.ring.TransferMarks;
+import io.gramme.ring.plan.PlanProblem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The overview, the check before a stop and the plan name the buckets whose requests fail. */
+class BucketSentencesTest {
+
+  private static final NodeId CAT = new NodeId("cat");
+
+  private final Overviews three = Overviews.of("ann", "bob", "cat");
+
+  private static Scope bucket(String name) {
+    return Scope.of(Bucket.of(name));
+  }
+
+  @Test
+  void namesBucketThatWritesToAllReplicas() {
+    three.with(bucket("orders"), Map.of("w", 3)).down("cat");
+    assertThat(three.headline())
+        .isEqualTo("2 of 3 members are up. Requests for some keys fail in bucket orders (w 3).");
+    Report problem = three.problem("member_unreachable");
+    assertThat(problem.text("severity")).isEqualTo("critical");
+    assertThat(problem.text("effect"))
+        .startsWith(
+            "Writes fail for all keys in bucket orders (w 3). All other reads and writes have their quorum.");
+  }
+
+  @Test
+  void givesAllClearWhenFallbackCompletesQuorum() {
+    Overviews four = Overviews.of("ann", "bob", "cat", "dan");
+    four.with(bucket("orders"), Map.of("w", 3)).down("cat");
+    assertThat(four.headline()).endsWith("All keys can be read and written.");
+    assertThat(four.problem("member_unreachable").text("effect"))
+        .startsWith("Clients are not affected");
+  }
+
+  @Test
+  void namesBucketsWithOneReplica() {
+    three.with(bucket("cache"), Map.of("n_val", 1));
+    assertThat(three.headline())
+        .endsWith("Every key has 3 replicas, except in bucket cache (n_val 1).");
+    assertThat(three.down("cat").problem("member_unreachable").text("effect"))
+        .startsWith(
+            "Reads fail for some keys in bucket cache (n_val 1). Listings are incomplete in bucket cache (n_val 1).");
+  }
+
+  @Test
+  void namesBucketsWhoseReplicasRoseWhileTheirKeysAreUnavailable() {
+    Overviews five = Overviews.of("ann", "bob", "cat", "dan", "eve").down("dan").down("eve");
+    five.with(bucket("cache"), Map.of("n_val", 1)).raising(bucket("cache"), 3, "bob");
+    five.with(bucket("pairs"), Map.of("n_val", 2, "r", 1)).raising(bucket("pairs"), 3, "cat");
+    String names = " in bucket cache (n_val was 1) and bucket pairs (n_val was 2).";
+    assertThat(five.document().parts("problems").get(0).text("effect"))
+        .contains("Reads can return \"not found\" for some keys" + names)
+        .contains("Listings are incomplete" + names);
+    assertThat(five.problem("replicas_unfilled").text("severity")).isEqualTo("critical");
+  }
+
+  @Test
+  void formerReplicaMustNotStopBeforeNewOnesAreFilled() {
+    three.with(bucket("cache"), Map.of("n_val", 1)).raising(bucket("cache"), 3, "bob");
+    assertThat(three.headline()).endsWith("3 replicas, except in bucket cache (n_val was 1).");
+    assertThat(three.problem("replicas_unfilled").text("severity")).isEqualTo("info");
+    Report check = three.document().part("stop_check");
+    assertThat(check.texts("reasons")).isNotEmpty().allMatch(it -> it.contains("bucket cache"));
+    assertThat(check.has("can_stop_with_failures")).isFalse();
+    three.reporting("bob", RaisedBucket.FIELD, List.of());
+    assertThat(three.document().part("stop_check").has("can_stop")).isTrue();
+  }
+
+  @Test
+  void riseAboveThreeReplicasAllowsStop() {
+    three.raising(bucket("carts"), 4, "bob").with(bucket("carts"), Map.of("r", 2, "w", 2, "dw", 2));
+    assertThat(three.headline()).isEqualTo("All 3 members are up. Every key has 3 replicas.");
+    assertThat(three.document().part("stop_check").has("can_stop")).isTrue();
+  }
+
+  @Test
+  void namesTypeForBucketsThatInheritItsQuorums() {
+    three.with(Scope.ofType("safe"), Map.of("pr", "all"));
+    three.with(Scope.of(new Bucket("safe", Bucket.of("a").name())), Map.of("allow_mult", false));
+    assertThat(three.down("cat").headline()).endsWith("fail in bucket type safe (pr all).");
+  }
+
+  /** Only one replica syncs: for the old replicas the full one, if a new replica coordinates. */
+  @Test
+  void namesWritesThatFailOnlyAtNewReplica() {
+    RingVersion first = Overviews.of("ann", "bob", "cat", "dan").ring.version();
+    NodeId eve = new NodeId("eve");
+    List<Member> next = new ArrayList<>(first.members());
+    next.set(2, Member.of(eve));
+    Ring ring = Ring.of(first.next(eve, 1, next, TransferMarks.none(first.id())));
+    TransferMarks marks = ring.marks();
+    for (int partition = 0; partition < ring.partitions(); partition += 2)
+      for (NodeId node : ring.receivers(partition))
+        marks = marks.with(partition, node, TransferMark.READY);
+    Overviews moving = new Overviews(ring.with(marks));
+    moving.with(bucket("logs"), Map.of("n_val", 5, "w", 1, "dw", 1, "sync_on_write", "one"));
+    assertThat(moving.withFullDisk("cat").headline()).contains("fail in bucket logs");
+  }
+
+  @Test
+  void namesAtMostFiveBuckets() {
+    for (int i = 1; i <= 7; i++) three.with(bucket("b" + i), Map.of("w", 3));
+    assertThat(three.down("cat").headline()).endsWith("bucket b5 (w 3) and 2 others.");
+  }
+
+  @Test
+  void findsQuorumAboveNumberOfMembers() {
+    Report problem =
+        Overviews.of("ann", "bob")
+            .with(bucket("orders"), Map.of("w", 3))
+            .problem("quorum_too_high");
+    assertThat(problem.text("effect"))
+        .isEqualTo("Writes fail for all keys in bucket orders (w 3).");
+  }
+
+  @Test
+  void unverifiedReplicaIsProblemAtOnceWhenReadsNeedIt() {
+    three.withUnverified("bob", List.of(7));
+    assertThat(three.document().parts("problems")).isEmpty();
+    assertThat(three.down("cat").headline()).endsWith("Requests for some keys can fail.");
+    assertThat(three.problem("partitions_unverified").text("effect"))
+        .contains("Reads can fail for some keys in all buckets.");
+  }
+
+  @Test
+  void findsFailuresThatOnlyClientsOfAnotherMemberHave() {
+    three.reporting("bob", "unreachable", List.of("cat"));
+    assertThat(three.problem("members_disconnected").text("severity")).isEqualTo("info");
+    Report problem = three.with(bucket("orders"), Map.of("w", 3)).problem("members_disconnected");
+    assertThat(problem.text("text")).isEqualTo("bob does not reach cat.");
+    assertThat(problem.text("effect")).contains("Writes fail for all keys in bucket orders (w 3).");
+  }
+
+  @Test
+  void givesNoAllClearWhileDiskRejectsWrites() {
+    Overviews four = Overviews.of("ann", "bob", "cat", "dan").down("cat").withFullDisk("bob");
+    assertThat(four.document().toString())
+        .doesNotContain("not affected", "can be read and written");
+  }
+
+  @Test
+  void damageStaysWarningWhenKeysHaveOneReplica() {
+    three.with(bucket("cache"), Map.of("n_val", 1)).reporting("bob", "damage_millis", 1);
+    assertThat(three.problem("data_damaged").fields()).containsEntry("severity", "warning");
+    assertThat(three.problem("data_damaged").text("effect")).contains("bucket cache (n_val 1)");
+  }
+
+  @Test
+  void propertyWithoutEffectIsOnlyInformation() {
+    three.with(bucket("carts"), Map.of("nval", 1));
+    assertThat(three.headline()).isEqualTo("All 3 members are up. Every key has 3 replicas.");
+    Report problem = three.problem("properties_without_effect");
+    assertThat(problem.text("severity")).isEqualTo("info");
+    assertThat(problem.text("effect")).contains("bucket carts", "nval", "n_val");
+  }
+
+  @Test
+  void stopNeedsConsentWhenBucketAlwaysNeedsMember() {
+    Report check = three.with(bucket("orders"), Map.of("w", 3)).document().part("stop_check");
+    assertThat(check.has("can_stop")).isFalse();
+    assertThat(check.has("can_stop_with_failures")).isTrue();
+    assertThat(check.texts("reasons"))
+        .containsExactly("Without ann, writes fail for all keys in bucket orders (w 3).");
+    assertThat(three.down("cat").document().part("stop_check").has("can_stop_with_failures"))
+        .isFalse();
+  }
+
+  @Test
+  void planNamesQuorumThatRemainingMembersCannotReach() {
+    assertThat(risksWithoutCat(Set.of())).isEmpty();
+    three.with(bucket("orders"), Map.of("w", 3)).with(bucket("cache"), Map.of("n_val", 1));
+    assertThat(risksWithoutCat(Set.of()))
+        .containsExactly(
+            "after this change, writes fail for all keys in bucket orders (w 3): lower the quorums first");
+  }
+
+  @Test
+  void planNamesBucketThatLosesKeysWithRemovedMember() {
+    three.with(bucket("cache"), Map.of("n_val", 1)).with(bucket("pairs"), Map.of("n_val", 2));
+    assertThat(risksWithoutCat(Set.of(CAT)))
+        .containsExactly(
+            "all replicas of some keys would be lost in bucket cache (n_val 1): bring back the node or its disk");
+  }
+
+  @Test
+  void planNamesBucketWhoseNewReplicasLackKeysOfRemovedMember() {
+    assertThat(risksWithoutCat(Set.of(CAT), new RaisedBucket("bucket cache", 1)))
+        .singleElement()
+        .asString()
+        .contains("would be lost in bucket cache (n_val was 1)");
+  }
+
+  private List<String> risksWithoutCat(Set<NodeId> removed, RaisedBucket... raised) {
+    RingVersion now = three.ring.version();
+    List<Member> others = now.members().stream().filter(each -> !each.id().equals(CAT)).toList();
+    RingVersion target =
+        now.next(CAT, 1, new NewMembership(others, removed, Map.of()), three.ring.marks());
+    return new BucketRisks(
+            three.ring, target, BucketQuorums.in(three.catalog).whileFilling(List.of(raised)))
+        .problems().stream().map(PlanProblem::message).toList();
+  }
+}

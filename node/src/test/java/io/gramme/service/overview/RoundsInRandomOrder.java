@@ -1,0 +1,105 @@
+package io.gramme.service.overview;
+
+import io.gramme.causality.Dot;
+import io.gramme.causality.HybridTime;
+import io.gramme.causality.Siblings;
+import io.gramme.causality.Version;
+import io.gramme.causality.VersionVector;
+import io.gramme.coordination.CoordinatorChoice;
+import io.gramme.coordination.Reach;
+import io.gramme.coordination.ReadEffect;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.ReadPlan;
+import io.gramme.coordination.ReadRound;
+import io.gramme.coordination.WriteEffect;
+import io.gramme.coordination.WriteOutcome;
+import io.gramme.coordination.WritePlan;
+import io.gramme.coordination.WriteRound;
+import io.gramme.machine.Step;
+import io.gramme.model.NodeId;
+import io.gramme.model.Value;
+import io.gramme.vnode.RecordRules;
+import io.gramme.vnode.VnodeProtocol.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Runs requests as a client sends them: to any running node, which forwards writes. The responses
+ * of the replicas arrive in a random order.
+ *
+ * @param full the running nodes that reject writes and hints
+ */
+record RoundsInRandomOrder(List<NodeId> running, Set<NodeId> full, Random random) {
+
+  private static final RecordRules RULES = new RecordRules(20, 5, 1_000);
+  private static final Siblings MILK =
+      Siblings.of(
+          new Version(
+              new Dot(1, 1), HybridTime.ofMillis(1), VersionVector.EMPTY, Value.text("milk")));
+
+  ReadOutcome read(ReadPlan plan, Predicate<NodeId> storesKey, Predicate<NodeId> isVerified) {
+    Step<ReadRound, ReadEffect> step =
+        ReadRound.begin(plan.within(reach().reachable()), reach(), anyNode());
+    List<ReadEffect> open = new ArrayList<>(step.effects());
+    while (true) {
+      ReadEffect effect = open.remove(random.nextInt(open.size()));
+      if (effect instanceof ReadEffect.Reply reply) return reply.outcome();
+      if (effect instanceof ReadEffect.AskFallback ask) {
+        step = step.next().onAnswer(ask.fallback(), Siblings.NONE, false);
+      } else {
+        NodeId node;
+        if (effect instanceof ReadEffect.Ask ask) node = ask.primary();
+        else if (effect instanceof ReadEffect.AskForDigest ask) node = ask.primary();
+        else continue;
+        step =
+            step.next()
+                .onAnswer(node, storesKey.test(node) ? MILK : Siblings.NONE, isVerified.test(node));
+      }
+      open.addAll(step.effects());
+    }
+  }
+
+  WriteOutcome write(WritePlan all, NodeId node) {
+    WritePlan plan = all.within(reach().reachable());
+    return write(plan, node, CoordinatorChoice.candidates(plan, node, "", reach().reachable()));
+  }
+
+  private WriteOutcome write(WritePlan plan, NodeId self, List<NodeId> candidates) {
+    Step<WriteRound, WriteEffect> step = WriteRound.begin(plan, self, RULES, candidates);
+    List<WriteEffect> open = new ArrayList<>(step.effects());
+    while (true) {
+      WriteEffect effect = open.remove(random.nextInt(open.size()));
+      if (effect instanceof WriteEffect.Reply reply) return reply.outcome();
+      step = respond(step.next(), effect, plan, self);
+      open.addAll(step.effects());
+    }
+  }
+
+  private Step<WriteRound, WriteEffect> respond(
+      WriteRound round, WriteEffect effect, WritePlan plan, NodeId self) {
+    if (effect instanceof WriteEffect.Forward sent)
+      return round.onForwardAnswered(sent.to(), write(plan, sent.to(), List.of(sent.to())));
+    if (effect instanceof WriteEffect.CreateVersion
+        || effect instanceof WriteEffect.CreateHintedVersion)
+      return full.contains(self) ? store(round, self) : round.onVersionCreated(MILK, reach());
+    if (effect instanceof WriteEffect.Replicate sent) return store(round, sent.to());
+    if (effect instanceof WriteEffect.SendHint sent) return store(round, sent.fallback());
+    if (effect instanceof WriteEffect.StoreLocalHint) return store(round, self);
+    return Step.to(round);
+  }
+
+  private Step<WriteRound, WriteEffect> store(WriteRound round, NodeId node) {
+    return full.contains(node) ? round.onRefused(node, Reason.DISK_FULL) : round.onStored(node);
+  }
+
+  private Reach reach() {
+    return Reach.of(Set.copyOf(running));
+  }
+
+  private NodeId anyNode() {
+    return running.get(random.nextInt(running.size()));
+  }
+}

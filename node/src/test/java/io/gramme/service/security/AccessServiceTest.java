@@ -1,0 +1,171 @@
+package io.gramme.service.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.access.AccessCatalog;
+import io.gramme.access.AccessChange;
+import io.gramme.access.AccessKeeper;
+import io.gramme.access.ChangeId;
+import io.gramme.access.GrantScope;
+import io.gramme.access.Password;
+import io.gramme.access.Permission;
+import io.gramme.access.Secret;
+import io.gramme.access.SecurityLevels;
+import io.gramme.access.User;
+import io.gramme.catalog.CatalogKeeper;
+import io.gramme.model.Network;
+import io.gramme.model.NodeId;
+import io.gramme.service.AdminResult;
+import io.gramme.service.NodeView;
+import java.net.InetAddress;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+class AccessServiceTest {
+
+  private static final InetAddress LOCAL = InetAddress.getLoopbackAddress();
+  private static final Network ELSEWHERE = Network.parse("10.1.0.0/16").orElseThrow();
+  private static final Access.Identification REJECTED = new Access.Rejected();
+
+  @AutoClose("shutdownTestKit")
+  private static ActorTestKit kit;
+
+  private final NodeView view = new NodeView();
+  private final TestProbe<AccessKeeper.Change> keeper = kit.createTestProbe();
+  private final Access service =
+      new AccessService(
+          view, keeper.getRef(), kit.scheduler(), Runnable::run, Secret.of("of the operator"));
+
+  @BeforeAll
+  static void startKit() {
+    kit = ActorTestKit.create("access-service");
+  }
+
+  private static <T> T now(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().join();
+  }
+
+  private static User shop(List<Network> from) {
+    Map<GrantScope, Set<Permission>> grants =
+        Map.of(
+            GrantScope.parse("siblings/carts*").orElseThrow(),
+            Set.of(Permission.PUT, Permission.GET));
+    return new User("shop", 1, from, List.of(Secret.of("secret")), Password.NONE, grants);
+  }
+
+  private void publish(User user) {
+    view.publishAccess(new AccessCatalog(SecurityLevels.NONE, Map.of(user.name(), user)));
+  }
+
+  @Test
+  void identifiesUserByItsSecretAndNetwork() {
+    publish(shop(List.of()));
+    assertThat(now(service.identify("shop", "secret", LOCAL)))
+        .isEqualTo(new Access.Accepted(shop(List.of())));
+    assertThat(now(service.identify("shop", "wrong", LOCAL))).isEqualTo(REJECTED);
+    assertThat(now(service.identify("ops", "secret", LOCAL))).isEqualTo(REJECTED);
+    assertThat(service.certified("shop", LOCAL)).isInstanceOf(Access.Accepted.class);
+    publish(shop(List.of(ELSEWHERE)));
+    assertThat(now(service.identify("shop", "secret", LOCAL))).isEqualTo(REJECTED);
+    assertThat(service.certified("shop", LOCAL)).isEqualTo(REJECTED);
+  }
+
+  /** A rejection would tell a client that its credentials are wrong for ever. */
+  @Test
+  void identifiesOnlyOperatorBeforeUsersAreRead() {
+    view.publishLastLevels(AccessCatalog.EMPTY);
+    assertThat(now(service.identify("shop", "secret", LOCAL))).isEqualTo(new Access.Unavailable());
+    assertThat(service.certified("shop", LOCAL)).isEqualTo(new Access.Unavailable());
+    assertThat(now(service.identify("operator", "of the operator", LOCAL)))
+        .isEqualTo(new Access.Accepted(User.OPERATOR));
+    assertThat(now(service.identify("operator", "wrong", LOCAL))).isEqualTo(REJECTED);
+    for (Permission each : Permission.values())
+      assertThat(service.catalog().allows(User.OPERATOR, each, GrantScope.ANY)).isTrue();
+  }
+
+  @Test
+  void listsUsersWithoutTheirSecrets() {
+    publish(shop(List.of(ELSEWHERE)));
+    assertThat(service.users())
+        .hasToString(
+            "{users=[{from=[10.1.0.0/16], grants=[{on=siblings/carts*, permissions=[get, put]}],"
+                + " name=shop, password=false, secrets=1}]}");
+  }
+
+  @Test
+  void showsNewSecretOnceAndStoresItsHash() {
+    CompletionStage<AdminResult> result =
+        service.addUser("shop", List.of(), Access.NewLogin.NONE, ChangeId.NONE);
+    AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
+    User added = ((AccessChange.AddUser) change.change()).user();
+    change.replyTo().tell(new CatalogKeeper.Done());
+    String secret = (String) ((AdminResult.Done) now(result)).tree().get("secret");
+    assertThat(secret).hasSize(43);
+    assertThat(added.accepts(secret)).isTrue();
+    assertThat(added.toString()).doesNotContain(secret);
+  }
+
+  /** The user exists, and its secret could not be read later. */
+  @Test
+  void showsNewSecretWithWarningWhenNodeDoesNotConfirm() {
+    CompletionStage<AdminResult> result =
+        service.addSecret("shop", Optional.empty(), ChangeId.NONE);
+    AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
+    change.replyTo().tell(new CatalogKeeper.Unconfirmed(Set.of(new NodeId("bob"))));
+    var shown = ((AdminResult.Done) now(result)).tree();
+    assertThat((String) shown.get("secret")).hasSize(43);
+    assertThat((String) shown.get("warning")).startsWith("node bob did not respond");
+  }
+
+  @Test
+  void doesNotRepeatSecretOfClient() {
+    String secret = Secret.create(new SecureRandom());
+    CompletionStage<AdminResult> result =
+        service.addSecret("shop", Optional.of(secret), ChangeId.NONE);
+    AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
+    assertThat(change.change()).isEqualTo(new AccessChange.AddSecret("shop", Secret.of(secret)));
+    change.replyTo().tell(new CatalogKeeper.Done());
+    assertThat(now(result)).hasToString("Done[tree={name=shop}]");
+  }
+
+  @Test
+  void storesHashOfChosenPassword() {
+    CompletionStage<AdminResult> result =
+        service.addUser(
+            "ops",
+            List.of(),
+            new Access.NewLogin(Optional.empty(), Optional.of("chosen:text")),
+            ChangeId.NONE);
+    AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
+    User added = ((AccessChange.AddUser) change.change()).user();
+    change.replyTo().tell(new CatalogKeeper.Done());
+    assertThat(now(result)).hasToString("Done[tree={name=ops}]");
+    assertThat(added.password().accepts("chosen:text")).isTrue();
+  }
+
+  @Test
+  void rejectsReservedAndInvalidNames() {
+    for (String name : List.of("all", "any", "on", "to", "from", "operator", "", "a:b", "a b"))
+      assertThat(now(service.addUser(name, List.of(), Access.NewLogin.NONE, ChangeId.NONE)))
+          .as(name)
+          .isInstanceOf(AdminResult.Refused.class);
+  }
+
+  @Test
+  void namesNodesThatDidNotConfirm() {
+    CompletionStage<AdminResult> result = service.removeUser("shop", ChangeId.NONE);
+    AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
+    Set<NodeId> silent = Set.of(new NodeId("cat"), new NodeId("bob"));
+    change.replyTo().tell(new CatalogKeeper.Unconfirmed(silent));
+    assertThat(now(result)).isEqualTo(new AdminResult.NoAnswer("node bob, cat"));
+  }
+}

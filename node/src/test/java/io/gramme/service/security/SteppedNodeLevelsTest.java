@@ -1,0 +1,155 @@
+package io.gramme.service.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.gramme.access.NodeLevel;
+import io.gramme.liveness.Peers;
+import io.gramme.model.Member;
+import io.gramme.model.NodeId;
+import io.gramme.ring.Ring;
+import io.gramme.ring.RingVersion;
+import io.gramme.ringstate.MemberSupport;
+import io.gramme.ringstate.Nodes;
+import io.gramme.ringstate.RingDelta;
+import io.gramme.ringstate.RingState;
+import io.gramme.service.AdminResult;
+import io.gramme.service.NodeView;
+import io.gramme.tls.Certificates;
+import io.gramme.tls.NodeTls;
+import io.gramme.tls.RingLevel;
+import io.gramme.tls.TestAuthority;
+import io.gramme.tls.TlsReport;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Ann changes the level of a ring with bob. */
+class SteppedNodeLevelsTest {
+
+  private static final NodeId ANN = new NodeId("ann");
+  private static final NodeId BOB = new NodeId("bob");
+  private static final RingLevel ACCEPT = new RingLevel(NodeLevel.ACCEPT, 5);
+  private static final RingLevel SPEAK = new RingLevel(NodeLevel.SPEAK, 6);
+
+  @TempDir private static Path issued;
+  private static Certificates ann;
+  private static Certificates bob;
+
+  @TempDir private Path data;
+  private final NodeView view = new NodeView();
+  @AutoClose private NodeTls tls;
+  private NodeLevels levels;
+
+  @BeforeAll
+  static void issue() {
+    TestAuthority authority = TestAuthority.create(issued);
+    ann = certificates(authority.issue(issued.resolve("ann"), "gramme:node:ann"));
+    bob = certificates(authority.issue(issued.resolve("bob"), "gramme:node:bob"));
+  }
+
+  private static Certificates certificates(Path folder) {
+    return Certificates.open(ConfigFactory.parseMap(Map.of("gramme.tls.dir", folder.toString())))
+        .orElseThrow();
+  }
+
+  @BeforeEach
+  void begin() {
+    tls = new NodeTls(ann, data);
+    tls.begin(
+        ANN,
+        new NodeTls.Membership() {
+          @Override
+          public boolean isAccepted(NodeId node) {
+            return true;
+          }
+
+          @Override
+          public Peers members() {
+            return view.peers();
+          }
+        });
+    tls.adopt(ACCEPT);
+    levels = new SteppedNodeLevels(ANN, view, tls, Runnable::run);
+    view.publishRing(Ring.of(RingVersion.first(List.of(Member.of(ANN), Member.of(BOB)), 16, 2)));
+    publishBob(true);
+  }
+
+  private void publishBob(boolean isReachable) {
+    view.publishPeers(
+        new Peers(Map.of(BOB, new Peers.Peer(BOB, "pekko://gramme@bob:1", isReachable))));
+  }
+
+  private void report(RingLevel level, int encryptedPeers) {
+    TlsReport report =
+        new TlsReport(level, "gramme:node:bob", Instant.now().plusSeconds(9), encryptedPeers, 1);
+    tls.receive(TestAuthority.session(ann, bob), Map.of("id", "bob", "tls", report.tree()));
+  }
+
+  private List<String> blockers(NodeLevel next) {
+    return levels.blockers(next).toCompletableFuture().join();
+  }
+
+  @Test
+  void namesMemberThatPreventsHigherLevel() {
+    assertThat(blockers(NodeLevel.SPEAK)).singleElement().asString().startsWith("bob has no cert");
+    publishBob(false);
+    assertThat(blockers(NodeLevel.SPEAK))
+        .containsExactly("bob is unreachable, and not known to have a certificate");
+    publishBob(true);
+    report(new RingLevel(NodeLevel.SPEAK, 4), 0);
+    assertThat(blockers(NodeLevel.SPEAK)).containsExactly("bob still has level speak");
+    report(ACCEPT, 0);
+    assertThat(blockers(NodeLevel.SPEAK)).isEmpty();
+  }
+
+  @Test
+  void requiresEncryptedConnectionsOfAllMembersBeforeRequire() {
+    tls.adopt(SPEAK);
+    report(SPEAK, 0);
+    assertThat(blockers(NodeLevel.REQUIRE))
+        .containsExactly(
+            "ann has not encrypted its connections to 1 of 1 peers",
+            "bob has not encrypted its connections to 1 of 1 peers");
+  }
+
+  @Test
+  void risesWhileMemberWithCertificateIsUnreachable() {
+    RingState state = Nodes.founded(ANN, BOB);
+    MemberSupport support =
+        new MemberSupport(new TreeMap<>(Map.of(BOB, new MemberSupport.Entry(1, Set.of("tls")))));
+    view.publishState(state.merge(RingDelta.about(state.root()).with(support)));
+    publishBob(false);
+    for (NodeLevel next : List.of(NodeLevel.SPEAK, NodeLevel.REQUIRE))
+      assertThat(levels.change(next).toCompletableFuture().join())
+          .isInstanceOf(AdminResult.Done.class);
+  }
+
+  @Test
+  void changesByOneStep() {
+    report(ACCEPT, 0);
+    assertThat(levels.change(NodeLevel.REQUIRE).toCompletableFuture().join())
+        .isInstanceOf(AdminResult.Refused.class);
+    assertThat(tls.level()).isEqualTo(ACCEPT);
+  }
+
+  /** Otherwise the next command would be rejected. */
+  @Test
+  void changeCompletesWhenMemberHasAdoptedIt() {
+    report(ACCEPT, 0);
+    CompletableFuture<AdminResult> change = levels.change(NodeLevel.SPEAK).toCompletableFuture();
+    assertThat(tls.level()).isEqualTo(SPEAK);
+    assertThat(change).isNotDone();
+    report(SPEAK, 0);
+    assertThat(change.join()).isInstanceOf(AdminResult.Done.class);
+  }
+}
