@@ -2,9 +2,9 @@ package io.gramme.bench;
 
 import io.gramme.model.Durability;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.GroupCommit;
-import io.gramme.storage.WriteFailure;
-import io.gramme.storage.WriteListener;
+import io.gramme.storage.commit.GroupCommit;
+import io.gramme.storage.commit.WriteFailure;
+import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StorageSettings;

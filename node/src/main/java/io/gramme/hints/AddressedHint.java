@@ -1,7 +1,7 @@
 package io.gramme.hints;
 
 import io.gramme.hints.HintRules.Recipient;
-import io.gramme.storage.HintStore.Hint;
+import io.gramme.storage.records.HintStore.Hint;
 
 /**
  * A hint with its recipient.

@@ -1,8 +1,8 @@
 package io.gramme.hints;
 
-import io.gramme.storage.DamagedHint;
-import io.gramme.storage.HintStore;
-import io.gramme.storage.HintStore.Skipped;
+import io.gramme.storage.records.DamagedHint;
+import io.gramme.storage.records.HintStore;
+import io.gramme.storage.records.HintStore.Skipped;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

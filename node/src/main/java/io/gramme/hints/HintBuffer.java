@@ -7,7 +7,7 @@ import io.gramme.hints.HintRules.ClusterView;
 import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
 import io.gramme.stats.Metric;
-import io.gramme.storage.DamagedHint;
+import io.gramme.storage.records.DamagedHint;
 import io.gramme.vnode.RecordRules.VersionSource;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.Stored;

@@ -1,8 +1,8 @@
 package io.gramme.hints;
 
 import io.gramme.model.Key;
-import io.gramme.storage.HintStore.Hint;
-import io.gramme.storage.HintStore.HintVisitor;
+import io.gramme.storage.records.HintStore.Hint;
+import io.gramme.storage.records.HintStore.HintVisitor;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

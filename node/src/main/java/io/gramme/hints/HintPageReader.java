@@ -2,8 +2,8 @@ package io.gramme.hints;
 
 import io.gramme.hints.HintRules.Recipient;
 import io.gramme.model.Key;
-import io.gramme.storage.HintStore.Hint;
-import io.gramme.storage.HintStore.HintVisitor;
+import io.gramme.storage.records.HintStore.Hint;
+import io.gramme.storage.records.HintStore.HintVisitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,6 +3,10 @@ package io.gramme.storage;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
 import io.gramme.storage.DirectoryState.Naming;
+import io.gramme.storage.commit.GroupCommit;
+import io.gramme.storage.commit.SpaceGuard;
+import io.gramme.storage.commit.SpareRoom;
+import io.gramme.storage.commit.WriteWatch;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
@@ -13,6 +17,12 @@ import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.FileOwner;
 import io.gramme.storage.files.OwnerOnly;
 import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.records.Compactions;
+import io.gramme.storage.records.DatabaseSnapshot;
+import io.gramme.storage.records.FailureMarkingEngine;
+import io.gramme.storage.records.HintStore;
+import io.gramme.storage.records.Store;
+import io.gramme.storage.records.Sweep;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +68,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
   /** The environment of a directory, which tests replace. */
-  record Dependencies(
+  public record Dependencies(
       LongSupplier randomness,
       LongSupplier freeBytes,
       LongSupplier nanos,
@@ -179,7 +189,7 @@ public final class DataDirectory implements AutoCloseable {
     return open(root, naming, firstStart, settings, dependencies(root, randomness));
   }
 
-  static DataDirectory open(
+  public static DataDirectory open(
       Path root, Naming naming, StorageSettings settings, Dependencies dependencies) {
     return open(root, naming, 1, settings, dependencies);
   }
@@ -251,7 +261,7 @@ public final class DataDirectory implements AutoCloseable {
     new DurableFolder(root.toAbsolutePath().getParent()).sync();
   }
 
-  static Dependencies dependencies(Path root, LongSupplier randomness) {
+  public static Dependencies dependencies(Path root, LongSupplier randomness) {
     File disk = root.toFile();
     return new Dependencies(
         randomness,
@@ -261,7 +271,7 @@ public final class DataDirectory implements AutoCloseable {
         BootId.readFrom(BootId.LINUX));
   }
 
-  static Naming only(Path root, NodeId node) {
+  public static Naming only(Path root, NodeId node) {
     return recorded -> {
       if (recorded.isPresent() && !recorded.get().equals(node))
         throw new DirectoryRefusedException(

@@ -16,6 +16,7 @@ import io.gramme.storage.engine.Tables;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.OwnerOnly;
 import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.records.Successor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,6 +6,9 @@ import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.records.DamageReporter;
+import io.gramme.storage.records.PendingRepairs;
+import io.gramme.storage.records.TreeValidity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +46,7 @@ final class DirectoryState implements DamageReporter {
 
   /** Selects the id of the node, based on the recorded one. */
   @FunctionalInterface
-  interface Naming {
+  public interface Naming {
     NodeId name(Optional<NodeId> recorded);
   }
 

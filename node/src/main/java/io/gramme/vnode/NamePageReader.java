@@ -5,7 +5,7 @@ import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
-import io.gramme.storage.Store;
+import io.gramme.storage.records.Store;
 import io.gramme.vnode.VnodeProtocol.ListNames;
 import io.gramme.vnode.VnodeProtocol.NamesListed;
 import java.util.ArrayList;

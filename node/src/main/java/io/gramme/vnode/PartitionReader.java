@@ -6,7 +6,7 @@ import io.gramme.merkle.LeafEntry;
 import io.gramme.model.Blob;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
-import io.gramme.storage.Store;
+import io.gramme.storage.records.Store;
 import io.gramme.vnode.MaintenanceProtocol.DeletedKey;
 import io.gramme.vnode.MaintenanceProtocol.Expire;
 import io.gramme.vnode.MaintenanceProtocol.FindTombstones;

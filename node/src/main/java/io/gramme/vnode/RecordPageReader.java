@@ -7,7 +7,7 @@ import io.gramme.codec.MalformedBytesException;
 import io.gramme.model.Blob;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
-import io.gramme.storage.Store;
+import io.gramme.storage.records.Store;
 import io.gramme.vnode.TransferProtocol.FetchRecords;
 import io.gramme.vnode.TransferProtocol.RecordCopy;
 import io.gramme.vnode.TransferProtocol.RecordPage;

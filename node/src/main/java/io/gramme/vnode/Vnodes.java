@@ -1,6 +1,6 @@
 package io.gramme.vnode;
 
-import io.gramme.storage.Store;
+import io.gramme.storage.records.Store;
 import io.gramme.vnode.BatchProtocol.CommandBatch;
 import io.gramme.vnode.VnodeProtocol.Command;
 import io.gramme.vnode.VnodeProtocol.Input;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
-import io.gramme.storage.DamagedHint;
-import io.gramme.storage.HintStore;
-import io.gramme.storage.HintStore.Skipped;
+import io.gramme.storage.records.DamagedHint;
+import io.gramme.storage.records.HintStore;
+import io.gramme.storage.records.HintStore.Skipped;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

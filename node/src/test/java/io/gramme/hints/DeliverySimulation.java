@@ -21,7 +21,7 @@ import io.gramme.model.NodeId;
 import io.gramme.model.Value;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
-import io.gramme.storage.HintStore.Hint;
+import io.gramme.storage.records.HintStore.Hint;
 import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import java.time.Duration;

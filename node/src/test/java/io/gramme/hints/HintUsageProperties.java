@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.causality.LocalRecord;
 import io.gramme.model.Key;
-import io.gramme.storage.HintStore.Hint;
+import io.gramme.storage.records.HintStore.Hint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import io.gramme.ring.TransferMark;
 import io.gramme.ring.TransferMarks;
-import io.gramme.storage.HintStore.Hint;
+import io.gramme.storage.records.HintStore.Hint;
 import io.gramme.vnode.RecordRules;
 import java.time.Duration;
 import java.util.List;

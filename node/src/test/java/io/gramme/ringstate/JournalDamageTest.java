@@ -14,7 +14,7 @@ import io.gramme.causality.HybridClock;
 import io.gramme.config.Configuration;
 import io.gramme.model.Bucket;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.SpareRoom;
+import io.gramme.storage.commit.SpareRoom;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.journal.ControlJournal;
 import java.io.IOException;

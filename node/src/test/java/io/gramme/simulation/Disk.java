@@ -1,8 +1,8 @@
 package io.gramme.simulation;
 
 import io.gramme.model.Durability;
-import io.gramme.storage.WriteFailure;
-import io.gramme.storage.WriteListener;
+import io.gramme.storage.commit.WriteFailure;
+import io.gramme.storage.commit.WriteListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -15,7 +15,7 @@ import io.gramme.model.ReapMark;
 import io.gramme.ring.RingId;
 import io.gramme.ringstate.SimulatedAddresses;
 import io.gramme.simulation.Properties.Setting;
-import io.gramme.storage.HintStore.Hint;
+import io.gramme.storage.records.HintStore.Hint;
 import io.gramme.vnode.VerifiedReplicas;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.gramme.simulation;
 
 import io.gramme.causality.LocalRecord;
 import io.gramme.model.Durability;
-import io.gramme.storage.WriteFailure;
-import io.gramme.storage.WriteListener;
+import io.gramme.storage.commit.WriteFailure;
+import io.gramme.storage.commit.WriteListener;
 import java.util.Optional;
 
 /**

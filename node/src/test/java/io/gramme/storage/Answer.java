@@ -1,5 +1,7 @@
 package io.gramme.storage;
 
+import io.gramme.storage.commit.WriteFailure;
+import io.gramme.storage.commit.WriteListener;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,7 +30,7 @@ public final class Answer implements WriteListener {
     first.complete(what);
   }
 
-  List<String> results() {
+  public List<String> results() {
     return results;
   }
 

@@ -34,22 +34,22 @@ public final class Cart {
     return holding(number, "item " + number);
   }
 
-  static LocalRecord holding(int number, String text) {
+  public static LocalRecord holding(int number, String text) {
     return created(number, Value.text(text), 3);
   }
 
   /** A record with another number of replicas than 3. */
-  static LocalRecord holding(int number, int replicas) {
+  public static LocalRecord holding(int number, int replicas) {
     return created(number, Value.text("item " + number), replicas);
   }
 
   /** A record with a tombstone. Its number is the time in milliseconds. */
-  static LocalRecord deleted(int number, int replicas) {
+  public static LocalRecord deleted(int number, int replicas) {
     return created(number, new Tombstone(), replicas);
   }
 
   /** A record whose value expires {@link #LIFETIME_MILLIS} after the time of its number. */
-  static LocalRecord expiring(int number, int replicas) {
+  public static LocalRecord expiring(int number, int replicas) {
     Value value = Value.text("item " + number).expiring(new Expiry.At(number + LIFETIME_MILLIS));
     return created(number, value, replicas);
   }

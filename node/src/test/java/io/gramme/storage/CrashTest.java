@@ -13,6 +13,8 @@ import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.EntryChange;
+import io.gramme.storage.records.Audit;
+import io.gramme.storage.records.Store;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

@@ -11,10 +11,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** A real engine that fails, recovers and hangs on request, and records its scans. */
-final class FailingEngine implements Engine {
+public final class FailingEngine implements Engine {
 
   /** The result of the next write. */
-  enum Next {
+  public enum Next {
     SUCCEEDS,
     FAILS,
     /** The caller receives a failure, but the write is on disk. */
@@ -22,7 +22,7 @@ final class FailingEngine implements Engine {
   }
 
   /** Controls whether and how writes fail. */
-  static final class Switch {
+  public static final class Switch {
     private volatile Optional<RuntimeException> failure = Optional.empty();
     private volatile Next next = Next.SUCCEEDS;
     private volatile CountDownLatch gate = new CountDownLatch(0);
@@ -38,17 +38,17 @@ final class FailingEngine implements Engine {
     }
 
     /** One write has this result. Later writes succeed. */
-    void next(Next how) {
+    public void next(Next how) {
       next = how;
     }
 
     /** All writes wait from now on. */
-    void stall() {
+    public void stall() {
       gate = new CountDownLatch(1);
       arrivals.drainPermits();
     }
 
-    void awaitStalledWrite() {
+    public void awaitStalledWrite() {
       try {
         if (!arrivals.tryAcquire(20, TimeUnit.SECONDS)) throw new AssertionError("no write came");
       } catch (InterruptedException e) {
@@ -56,12 +56,12 @@ final class FailingEngine implements Engine {
       }
     }
 
-    void goOn() {
+    public void goOn() {
       gate.countDown();
     }
 
     /** The lower bounds of all scans. */
-    List<byte[]> scans() {
+    public List<byte[]> scans() {
       return scans;
     }
   }
@@ -71,7 +71,7 @@ final class FailingEngine implements Engine {
   private final Engine engine;
   private final Switch broken;
 
-  FailingEngine(Engine engine, Switch broken) {
+  public FailingEngine(Engine engine, Switch broken) {
     this.engine = engine;
     this.broken = broken;
   }

@@ -18,6 +18,8 @@ import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.journal.ControlJournal;
+import io.gramme.storage.records.Audit;
+import io.gramme.storage.records.Store;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;

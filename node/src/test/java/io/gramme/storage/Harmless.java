@@ -1,15 +1,19 @@
 package io.gramme.storage;
 
+import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;
+import io.gramme.storage.records.DamageReporter;
+import io.gramme.storage.records.Store;
+import io.gramme.storage.records.TreeValidity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /** Creates stores whose disk has never failed or been damaged. */
-record Harmless() implements DamageReporter {
+public record Harmless() implements DamageReporter {
 
-  static Store store(GroupCommit writer) {
+  public static Store store(GroupCommit writer) {
     try {
       TreeValidity none = TreeValidity.read(new DurableFile(Path.of("there-is-no-such-file")), 1);
       return new Store(1, writer, new Harmless(), none);

@@ -56,7 +56,7 @@ public record Scratch(Path path) implements AutoCloseable {
   }
 
   /** Marks a data directory as one whose process was killed. */
-  static void markUnclean(Path data) throws IOException {
+  public static void markUnclean(Path data) throws IOException {
     DurableFile file = new DurableFile(data.resolve("identity"));
     Identity clean = Identity.readFrom(file);
     new Identity(

@@ -3,6 +3,7 @@ package io.gramme.storage;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.MemoryEngine;
+import io.gramme.storage.entries.EntryKind;
 import io.gramme.storage.files.StorageFailedException;
 import java.util.List;
 import java.util.Optional;
@@ -11,9 +12,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 
 /** A memory engine that hangs and fails on request, and records its batches. */
-final class ScriptedEngine implements Engine {
+public final class ScriptedEngine implements Engine {
 
-  record Batch(int records, boolean synced) {}
+  public record Batch(int records, boolean synced) {}
 
   private final MemoryEngine memory = new MemoryEngine();
   private final List<Batch> batches = new CopyOnWriteArrayList<>();
@@ -23,33 +24,33 @@ final class ScriptedEngine implements Engine {
   private volatile Optional<RuntimeException> failure = Optional.empty();
 
   /** All writes wait from now on. */
-  void stall() {
+  public void stall() {
     gate = new CountDownLatch(1);
     arrivals.drainPermits();
   }
 
-  void awaitStalledWrite() {
+  public void awaitStalledWrite() {
     arrivals.acquireUninterruptibly();
   }
 
-  void goOn() {
+  public void goOn() {
     gate.countDown();
   }
 
-  void failWith(RuntimeException reason) {
+  public void failWith(RuntimeException reason) {
     failure = Optional.of(reason);
   }
 
-  void recover() {
+  public void recover() {
     failure = Optional.empty();
   }
 
-  List<Batch> batches() {
+  public List<Batch> batches() {
     return batches;
   }
 
   /** The thread that wrote each batch. */
-  List<Thread> writers() {
+  public List<Thread> writers() {
     return writers;
   }
 

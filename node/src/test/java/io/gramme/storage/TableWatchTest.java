@@ -16,6 +16,8 @@ import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.engine.Table;
 import io.gramme.storage.engine.Tables;
+import io.gramme.storage.records.Store;
+import io.gramme.storage.records.StoredKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,7 +15,7 @@ import io.gramme.stats.Latency;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.WriteWatch;
+import io.gramme.storage.commit.WriteWatch;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.tls.NodeTls;
 import io.gramme.transfer.TransfersView.Incoming;

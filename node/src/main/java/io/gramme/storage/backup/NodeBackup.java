@@ -1,7 +1,6 @@
 package io.gramme.storage.backup;
 
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.DatabaseSnapshot;
 import io.gramme.storage.DirectoryLock;
 import io.gramme.storage.backup.BackupManifest.Entry;
 import io.gramme.storage.backup.BackupManifest.Origin;
@@ -13,6 +12,7 @@ import io.gramme.storage.files.FileThrottle;
 import io.gramme.storage.files.OwnerOnly;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.journal.JournalCopy;
+import io.gramme.storage.records.DatabaseSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

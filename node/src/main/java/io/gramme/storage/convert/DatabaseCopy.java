@@ -1,6 +1,5 @@
 package io.gramme.storage.convert;
 
-import io.gramme.storage.DatabaseSnapshot;
 import io.gramme.storage.convert.Conversion.Phase;
 import io.gramme.storage.convert.Conversion.Progress;
 import io.gramme.storage.engine.Engine;
@@ -13,6 +12,7 @@ import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.engine.Table;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.OwnerOnly;
+import io.gramme.storage.records.DatabaseSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package io.gramme.storage.convert;
 
 import io.gramme.storage.ClosedFiles;
 import io.gramme.storage.Identity;
-import io.gramme.storage.Sweep;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineKind;
@@ -10,6 +9,7 @@ import io.gramme.storage.engine.EngineMarker;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
+import io.gramme.storage.records.Sweep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.gramme.storage.journal;
 
-import io.gramme.storage.DatabaseSnapshot;
 import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.engine.LogInspection;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.records.DatabaseSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

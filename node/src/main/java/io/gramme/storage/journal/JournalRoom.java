@@ -1,6 +1,6 @@
 package io.gramme.storage.journal;
 
-import io.gramme.storage.SpareRoom;
+import io.gramme.storage.commit.SpareRoom;
 import io.gramme.storage.files.StorageFailedException;
 import java.io.File;
 import java.nio.file.Path;

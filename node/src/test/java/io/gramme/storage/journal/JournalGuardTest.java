@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.storage.Scratch;
-import io.gramme.storage.SpareRoom;
+import io.gramme.storage.commit.SpareRoom;
 import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,0 +1,102 @@
+package io.gramme.storage.commit;
+
+import io.gramme.model.Blob;
+import io.gramme.storage.engine.Engine;
+import io.gramme.storage.engine.Engine.EntryVisitor;
+import io.gramme.storage.engine.EntryChange;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * The writes that have not reached the engine, and reads that include them.
+ *
+ * <p>Of several changes to a key only the last is stored, with the number of its write. Any number
+ * of threads can read while one thread at a time adds or removes.
+ */
+final class PendingWrites {
+
+  private record Pending(long number, EntryChange change) {
+
+    Optional<byte[]> value() {
+      return change instanceof EntryChange.Put put ? Optional.of(put.value()) : Optional.empty();
+    }
+  }
+
+  private final Engine engine;
+  private final ConcurrentSkipListMap<Blob, Pending> latest = new ConcurrentSkipListMap<>();
+
+  PendingWrites(Engine engine) {
+    this.engine = engine;
+  }
+
+  void add(long number, List<EntryChange> changes) {
+    for (EntryChange change : changes) {
+      latest.put(Blob.wrap(change.key()), new Pending(number, change));
+    }
+  }
+
+  /**
+   * Removes the changes of a write that was stored or has failed. Later changes to the same keys
+   * stay.
+   */
+  void remove(long number, List<EntryChange> changes) {
+    for (EntryChange change : changes) {
+      latest.remove(Blob.wrap(change.key()), new Pending(number, change));
+    }
+  }
+
+  /** The last value that was written to the key, stored or waiting. */
+  Optional<byte[]> get(byte[] key) {
+    Optional<Pending> pending = Optional.ofNullable(latest.get(Blob.wrap(key)));
+    return pending.isPresent() ? pending.get().value() : engine.get(key);
+  }
+
+  /**
+   * Visits entries like {@link Engine#scan}. The scan includes every write that was submitted
+   * before the call, unless it fails. The copy of the waiting writes is as bounded as the queue of
+   * the writer.
+   */
+  void scan(byte[] from, byte[] to, EntryVisitor visitor) {
+    TreeMap<Blob, Pending> waiting = new TreeMap<>();
+    latest.subMap(Blob.wrap(from), Blob.wrap(to)).forEach(waiting::put);
+    Merge merge = new Merge(waiting, visitor);
+    engine.scan(from, to, merge);
+    merge.finish();
+  }
+
+  /** Merges the waiting writes into the entries of the engine. Both are sorted by key. */
+  private static final class Merge implements EntryVisitor {
+
+    private final TreeMap<Blob, Pending> waiting;
+    private final EntryVisitor visitor;
+    private boolean isContinued = true;
+
+    Merge(TreeMap<Blob, Pending> waiting, EntryVisitor visitor) {
+      this.waiting = waiting;
+      this.visitor = visitor;
+    }
+
+    @Override
+    public boolean visit(byte[] key, byte[] value) {
+      Blob at = Blob.wrap(key);
+      boolean overwritten = waiting.containsKey(at);
+      while (isContinued && !waiting.isEmpty() && waiting.firstKey().compareTo(at) <= 0)
+        visitFirst();
+      if (isContinued && !overwritten) isContinued = visitor.visit(key, value);
+      return isContinued;
+    }
+
+    void finish() {
+      while (isContinued && !waiting.isEmpty()) visitFirst();
+    }
+
+    private void visitFirst() {
+      Map.Entry<Blob, Pending> first = waiting.pollFirstEntry();
+      Optional<byte[]> value = first.getValue().value();
+      if (value.isPresent()) isContinued = visitor.visit(first.getKey().bytes(), value.get());
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.gramme.storage.entries;
+
+import io.gramme.codec.ByteReader;
+import io.gramme.codec.ByteWriter;
+import io.gramme.codec.MalformedBytesException;
+import io.gramme.storage.records.StoredKey;
+
+/**
+ * The kinds of entries in a database, with the format of their keys. The format is permanent.
+ *
+ * <pre>
+ * database of a node    key                                                    value
+ *   counted             partition 'c'                                          start
+ *   expiry              partition 'e' millis key                               nothing
+ *   index               partition 'i' replicas hash key                        digest
+ *   leaf                partition 'l' replicas leaf                            hash
+ *   record              partition 'r' key                                      record
+ *   tombstone           partition 't' millis key                               nothing
+ *   stop                partition, the letter before a kind, nothing or 0      nothing
+ * database of hints
+ *   hint                'h' target 0 partition key                             millis record
+ *   pending repair      'o' target 0 partition                                 nothing
+ * both
+ *   dead                255 'd' section                                        from to bytes
+ * </pre>
+ *
+ * <p>Partition, leaf and start have four bytes, the number of replicas has one. Hash, digest and
+ * milliseconds have eight. All are big-endian, so the entries sort by number. The target is ASCII.
+ * {@link StoredKey} describes the key, {@link io.gramme.causality.LocalRecord} the record. Each
+ * value has a {@link ChecksummedValue checksum}.
+ */
+public enum EntryKind {
+  /** The last start in which the hash trees of the partition were rebuilt from its records. */
+  COUNTED('c'),
+  /** An entry for each record with expiring values, by the earliest expiry. */
+  EXPIRY('e'),
+  /** An entry for each record: its hash tree, its position in the tree, and its digest. */
+  INDEX('i'),
+  /** An entry for each leaf of a hash tree whose hash is not 0. */
+  LEAF('l'),
+  /** The record of a key. */
+  RECORD('r'),
+  /** An entry for each record that contains only tombstones, by the time of the latest one. */
+  TOMBSTONE('t'),
+  /** A hint. */
+  HINT('h'),
+  /** A partition in which another node missed a write without a hint. */
+  PENDING_REPAIR('o'),
+  /** The deleted entries of a section that no compaction has removed; see {@link DeadRanges}. */
+  DEAD('d');
+
+  private static final int PARTITION_BYTES = Integer.BYTES;
+
+  private final int letter;
+
+  EntryKind(char letter) {
+    this.letter = letter;
+  }
+
+  /** The byte that identifies the kind. */
+  public int letter() {
+    return letter;
+  }
+
+  /** Whether a key in the database of a node has this kind. */
+  public boolean isKindOf(byte[] key) {
+    return key.length > PARTITION_BYTES && key[PARTITION_BYTES] == letter;
+  }
+
+  /** Writes the start of a key. */
+  public ByteWriter begin(int partition) {
+    return ByteWriter.growing(64).writeInt(partition).writeByte(letter);
+  }
+
+  /** The lower bound of the keys of this kind in a partition, inclusive. */
+  public byte[] firstOf(int partition) {
+    return begin(partition).toByteArray();
+  }
+
+  /** The upper bound of the keys of this kind in a partition, exclusive. */
+  public byte[] endOf(int partition) {
+    return ByteWriter.growing(8).writeInt(partition).writeByte(letter + 1).toByteArray();
+  }
+
+  /**
+   * Reads the start of a key that {@link #begin} wrote, and returns the partition.
+   *
+   * @throws MalformedBytesException if the key has another kind
+   */
+  public int readPartition(ByteReader in) {
+    int partition = in.readInt();
+    if (partition < 0 || in.readByte() != letter)
+      throw new MalformedBytesException("not the key of an entry of the kind " + name());
+    return partition;
+  }
+}

@@ -1,0 +1,236 @@
+package io.gramme.storage.records;
+
+import io.gramme.causality.LocalRecord;
+import io.gramme.codec.ByteWriter;
+import io.gramme.merkle.EntryDigest;
+import io.gramme.model.Blob;
+import io.gramme.model.Key;
+import io.gramme.storage.engine.EntryChange;
+import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.entries.ChecksummedValue;
+import io.gramme.storage.entries.EntryKind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks one slice of a partition's entries, of all kinds, in the order of their keys.
+ *
+ * <p>A record is correct if its checksum matches. Every other entry must match the records. Each
+ * record needs its index entry and its entries by time, and no others may exist. The hash of a leaf
+ * must be the XOR of its index entries, on disk and in memory.
+ *
+ * <p>Wrong entries are corrected immediately, an index entry together with its leaf. Slices do not
+ * depend on each other, so writes can come between them. An instance checks one slice.
+ */
+final class ScrubPass {
+
+  private final PartitionEntries entries;
+  private final PartitionTrees trees;
+  private final DamageReporter damage;
+
+  private final List<String> removed = new ArrayList<>();
+  private int checked;
+  private int repaired;
+  private boolean hasMore;
+  private byte[] last = {};
+  private long lastPosition = -1;
+
+  ScrubPass(PartitionEntries entries, PartitionTrees trees, DamageReporter damage) {
+    this.entries = entries;
+    this.trees = trees;
+    this.damage = damage;
+  }
+
+  /**
+   * Checks the next entries.
+   *
+   * @param after the last key of the previous slice
+   * @param limit the maximum number of entries, at least 1
+   */
+  ScrubResult slice(Optional<Blob> after, int limit) {
+    ensureValid();
+    byte[] from =
+        after
+            .map(position -> Arrays.copyOf(position.bytes(), position.size() + 1))
+            .orElseGet(() -> partitionStart(entries.partition()));
+    entries
+        .writer()
+        .scan(
+            from,
+            partitionStart(entries.partition() + 1),
+            (key, value) -> {
+              hasMore = checked == limit;
+              if (hasMore) return false;
+              checked++;
+              last = key;
+              check(key, value);
+              return true;
+            });
+    return new ScrubResult(
+        hasMore ? Optional.of(Blob.wrap(last)) : Optional.empty(), checked, repaired, removed);
+  }
+
+  /**
+   * Damaged records prevent a rebuild of the trees. This pass removes them, and a later one
+   * corrects the leaves.
+   */
+  private void ensureValid() {
+    try {
+      repaired += trees.ensureValid();
+    } catch (StoreDamagedException damaged) {
+      damage.reportDamage(damaged);
+    }
+  }
+
+  private static byte[] partitionStart(int partition) {
+    return ByteWriter.growing(Integer.BYTES).writeInt(partition).toByteArray();
+  }
+
+  private void check(byte[] key, byte[] value) {
+    try {
+      if (EntryKind.INDEX.isKindOf(key))
+        checkIndex(PartitionEntries.decodedIndexKey(key), key, value);
+      else if (EntryKind.LEAF.isKindOf(key)) checkLeaf(PartitionEntries.decodedLeafKey(key));
+      else if (EntryKind.TOMBSTONE.isKindOf(key)) checkTimeIndex(EntryKind.TOMBSTONE, key, value);
+      else if (EntryKind.EXPIRY.isKindOf(key)) checkTimeIndex(EntryKind.EXPIRY, key, value);
+    } catch (StoreDamagedException damagedKey) {
+      repair(new EntryChange.Delete(key));
+    }
+    if (EntryKind.RECORD.isKindOf(key)) checkRecord(key, value);
+  }
+
+  private void checkIndex(IndexKey at, byte[] key, byte[] value) {
+    int leaf = PartitionEntries.SHAPE.leafOf(at.keyHash());
+    long position = (long) at.replicas() << Integer.SIZE | leaf;
+    if (position != lastPosition) checkLeaf(new LeafKey(at.partition(), at.replicas(), leaf));
+    lastPosition = position;
+    Optional<LocalRecord> record = readable(at.key());
+    if (record.isEmpty()) return;
+    EntryDigest digest = EntryDigest.of(at.key(), record.get().siblings());
+    boolean belongs =
+        record.get().policy().replicas() == at.replicas() && digest.keyHash() == at.keyHash();
+    long correct = belongs ? digest.digest() : EntryDigest.ABSENT;
+    long found = PartitionEntries.digestOrAbsent(key, value);
+    if (correct == EntryDigest.ABSENT || found != correct) repairIndex(at, found, correct);
+  }
+
+  /**
+   * The record of a key; empty if it is damaged. The check of the record itself reports the damage.
+   */
+  private Optional<LocalRecord> readable(Key key) {
+    byte[] stored = new StoredKey(entries.partition(), key).toBytes();
+    Optional<byte[]> value = entries.writer().get(stored);
+    if (value.isEmpty()) return Optional.of(LocalRecord.NONE);
+    try {
+      return Optional.of(PartitionEntries.decodedRecord(stored, value.get()));
+    } catch (StoreDamagedException damaged) {
+      return Optional.empty();
+    }
+  }
+
+  private void checkLeaf(LeafKey at) {
+    if (!trees.areValid()) return;
+    long correct = entries.leafHash(at.replicas(), at.leaf());
+    byte[] key = at.toBytes();
+    Optional<byte[]> stored = entries.writer().get(key);
+    long found = stored.isPresent() ? PartitionEntries.digestOrAbsent(key, stored.get()) : 0;
+    boolean isRedundant = stored.isPresent() && found == 0;
+    if (found == correct && !isRedundant && trees.leafHash(at.replicas(), at.leaf()) == correct)
+      return;
+    repair(at.holding(correct));
+    trees.setLeaf(at.replicas(), at.leaf(), correct);
+  }
+
+  private void checkRecord(byte[] key, byte[] value) {
+    Key name;
+    LocalRecord record;
+    try {
+      name = PartitionEntries.decodedKey(key);
+      record = PartitionEntries.decodedRecord(key, value);
+    } catch (StoreDamagedException damaged) {
+      remove(key, damaged);
+      return;
+    }
+    EntryDigest digest = EntryDigest.of(name, record.siblings());
+    IndexKey at =
+        new IndexKey(entries.partition(), record.policy().replicas(), digest.keyHash(), name);
+    Optional<byte[]> stored = entries.writer().get(at.toBytes());
+    long found =
+        stored.isPresent() ? PartitionEntries.digestOrAbsent(at.toBytes(), stored.get()) : 0;
+    if (found != digest.digest()) repairIndex(at, found, digest.digest());
+    repairMissing(TimeIndexKey.ofTombstone(entries.partition(), name, record));
+    repairMissing(TimeIndexKey.ofExpiry(entries.partition(), name, record));
+  }
+
+  private void repairMissing(Optional<TimeIndexKey> required) {
+    required
+        .map(TimeIndexKey::toBytes)
+        .filter(indexKey -> entries.writer().get(indexKey).isEmpty())
+        .ifPresent(indexKey -> repair(ChecksummedValue.NOTHING.under(indexKey)));
+  }
+
+  /**
+   * Removes the entries that belong to the record first. After a crash the next pass therefore
+   * finds the record again.
+   */
+  private void remove(byte[] key, StoreDamagedException reason) {
+    String path = HexFormat.of().formatHex(key);
+    try {
+      Key name = PartitionEntries.decodedKey(key);
+      path = name.path();
+      damage.reportRemoval(
+          new StoreDamagedException("the record of " + path + ": " + reason.getMessage()));
+      removeFromIndex(name);
+    } catch (StoreDamagedException damagedKey) {
+      damage.reportRemoval(
+          new StoreDamagedException("the record at " + path + " has a damaged key"));
+    }
+    entries.repair(List.of(new EntryChange.Delete(key)));
+    removed.add(path);
+  }
+
+  private void removeFromIndex(Key name) {
+    long keyHash = EntryDigest.of(name, LocalRecord.NONE.siblings()).keyHash();
+    for (int replicas : trees.replicaCounts()) {
+      IndexKey at = new IndexKey(entries.partition(), replicas, keyHash, name);
+      Optional<byte[]> stored = entries.writer().get(at.toBytes());
+      if (stored.isEmpty()) continue;
+      repairIndex(
+          at, PartitionEntries.digestOrAbsent(at.toBytes(), stored.get()), EntryDigest.ABSENT);
+    }
+  }
+
+  private void checkTimeIndex(EntryKind kind, byte[] key, byte[] value) {
+    TimeIndexKey at = PartitionEntries.decodedTimeIndexKey(kind, key);
+    Optional<LocalRecord> record = readable(at.key());
+    if (record.isEmpty()) return;
+    boolean correct = at.asOf(record.get()).filter(at::equals).isPresent();
+    if (!correct) repair(new EntryChange.Delete(key));
+    else if (!PartitionEntries.matchesChecksum(key, value))
+      repair(ChecksummedValue.NOTHING.under(key));
+  }
+
+  private void repairIndex(IndexKey at, long found, long correct) {
+    byte[] key = at.toBytes();
+    List<EntryChange> changes = new ArrayList<>();
+    changes.add(
+        correct == EntryDigest.ABSENT
+            ? new EntryChange.Delete(key)
+            : ChecksummedValue.ofLong(correct).under(key));
+    int leaf = PartitionEntries.SHAPE.leafOf(at.keyHash());
+    boolean areTreesValid = trees.areValid();
+    long hash = entries.leafHash(at.replicas(), leaf) ^ found ^ correct;
+    if (areTreesValid) changes.add(new LeafKey(at.partition(), at.replicas(), leaf).holding(hash));
+    entries.repair(changes);
+    if (areTreesValid) trees.setLeaf(at.replicas(), leaf, hash);
+    repaired++;
+  }
+
+  private void repair(EntryChange change) {
+    entries.repair(List.of(change));
+    repaired++;
+  }
+}

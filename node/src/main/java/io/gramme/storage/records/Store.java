@@ -1,0 +1,370 @@
+package io.gramme.storage.records;
+
+import io.gramme.causality.LocalRecord;
+import io.gramme.merkle.Branch;
+import io.gramme.merkle.LeafEntry;
+import io.gramme.merkle.TreeNode;
+import io.gramme.merkle.TreeShape;
+import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
+import io.gramme.model.Durability;
+import io.gramme.model.Key;
+import io.gramme.storage.DataDirectory;
+import io.gramme.storage.commit.GroupCommit;
+import io.gramme.storage.commit.WriteFailure;
+import io.gramme.storage.commit.WriteListener;
+import io.gramme.storage.engine.EntryChange;
+import io.gramme.storage.engine.StorageClosedException;
+import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.entries.EntryKind;
+import io.gramme.storage.files.StorageFailedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+
+/**
+ * The records of one partition, with their index, their hash trees, and their entries by time for
+ * tombstones and expiry.
+ *
+ * <p>Any number of threads can read, but only one caller writes. Each write states the record that
+ * it replaces. Writes take effect in the order of the calls, and later reads include them. If a
+ * write fails, reads return the previous record, and the incarnation of the {@link DataDirectory}
+ * has changed by then.
+ *
+ * <p>A record, its index entry, the hash of its leaf and its entries by time change in one batch.
+ * There is one hash tree of {@link TreeShape#DEFAULT} per number of replicas in use. The first use
+ * loads the trees from their stored leaves. After a failed write they may differ from the records.
+ * The store then rebuilds them before it returns any hash, also after a restart.
+ *
+ * <p>Each entry has a checksum of its key and value, so damage causes an exception and never
+ * another record.
+ */
+public final class Store {
+
+  /** Receives the records of a scan. */
+  @FunctionalInterface
+  public interface RecordVisitor {
+
+    /**
+     * Receives the next record.
+     *
+     * @return whether to continue
+     */
+    boolean visit(Key key, LocalRecord record);
+  }
+
+  /** A key whose record contains only tombstones, and its position in their order by time. */
+  public record Deleted(Key key, Blob position) {}
+
+  /**
+   * The maximum size that {@link #bytesAfter} adds up itself if the engine has no estimate: 4 MiB.
+   */
+  public static final long MAX_TOTAL_BYTES = 4 << 20;
+
+  private final int partition;
+  private final GroupCommit writer;
+  private final DamageReporter damage;
+  private final PartitionEntries entries;
+  private final PartitionTrees trees;
+  private final TimeIndexes times;
+  private boolean tombstonesCounted;
+  private long tombstones;
+
+  public Store(int partition, GroupCommit writer, DamageReporter damage, TreeValidity validity) {
+    this.partition = partition;
+    this.writer = writer;
+    this.damage = damage;
+    this.entries = new PartitionEntries(partition, writer);
+    this.trees = new PartitionTrees(entries, validity);
+    this.times = new TimeIndexes(partition, writer);
+  }
+
+  /**
+   * The record of a key, or {@link LocalRecord#NONE}.
+   *
+   * @throws StoreDamagedException if the record is damaged; the message names the key
+   * @throws StorageFailedException if the disk cannot be read
+   * @throws StorageClosedException if the directory is closed
+   */
+  public LocalRecord get(Key key) {
+    try {
+      return entries.record(key);
+    } catch (StoreDamagedException e) {
+      throw reported(
+          new StoreDamagedException("the record of " + key.path() + ": " + e.getMessage(), e));
+    }
+  }
+
+  /**
+   * Replaces the record of a key. A record without siblings deletes the key. The call takes as long
+   * as {@link GroupCommit#submit}, and the listener receives the result.
+   *
+   * @param before the result of {@link #get}, without another write of this key in between
+   */
+  public synchronized void put(
+      Key key,
+      LocalRecord before,
+      LocalRecord after,
+      Durability durability,
+      WriteListener listener) {
+    boolean areTreesValid;
+    try {
+      areTreesValid = trees.areValid();
+    } catch (StorageClosedException e) {
+      listener.failed(WriteFailure.CLOSED);
+      return;
+    } catch (StorageFailedException e) {
+      listener.failed(WriteFailure.FAILED);
+      return;
+    }
+    RecordUpdate update = RecordUpdate.of(partition, key, before, after);
+    List<EntryChange> changes = new ArrayList<>(update.changes());
+    if (areTreesValid) changes.addAll(trees.changes(update.leafChanges()));
+    boolean isAccepted =
+        RecordUpdate.isShrinking(before, after)
+            ? writer.submitShrinking(
+                changes, RecordUpdate.storedBytes(before), durability, listener)
+            : writer.submit(changes, durability, listener);
+    if (!isAccepted) return;
+    if (areTreesValid) trees.flip(update.leafChanges());
+    tombstones += update.tombstones();
+    update.timeEntries().forEach(times::added);
+  }
+
+  /**
+   * Deletes the record of a key, like {@link #put}.
+   *
+   * @param before the result of {@link #get}, without another write of this key in between
+   */
+  public void delete(Key key, LocalRecord before, Durability durability, WriteListener listener) {
+    put(key, before, LocalRecord.NONE, durability, listener);
+  }
+
+  /**
+   * The root hashes of the non-empty trees, by number of replicas.
+   *
+   * @throws StoreDamagedException if a rebuild finds a damaged record
+   * @throws StorageFailedException if the disk cannot be read, or the trees need a rebuild and the
+   *     disk accepts no writes
+   * @throws StorageClosedException if the directory is closed
+   */
+  public synchronized SortedMap<Integer, Long> roots() {
+    ensureValid();
+    return trees.roots();
+  }
+
+  /**
+   * An inner node of the tree for a number of replicas, empty if no key has this number. Throws
+   * like {@link #roots}.
+   *
+   * @throws IndexOutOfBoundsException if the shape has no such inner node
+   */
+  public synchronized Branch branch(int replicas, TreeNode node) {
+    ensureValid();
+    return trees.view(replicas).branch(node);
+  }
+
+  /**
+   * The keys of a leaf with their digests, in no particular order. Throws like {@link #roots}.
+   *
+   * @throws IndexOutOfBoundsException if the shape has no such leaf
+   */
+  public synchronized List<LeafEntry> leaf(int replicas, int leaf) {
+    Objects.checkIndex(leaf, PartitionEntries.SHAPE.leaves());
+    ensureValid();
+    return reading(() -> entries.leaf(replicas, leaf));
+  }
+
+  /**
+   * The number of records that contain only tombstones. The first call counts them. Throws like
+   * {@link #roots}.
+   */
+  public synchronized long tombstones() {
+    ensureValid();
+    if (tombstonesCounted) return tombstones;
+    long[] counted = {0};
+    reading(
+        () -> {
+          entries.forEach(EntryKind.TOMBSTONE, (key, value) -> ++counted[0] > 0);
+          return true;
+        });
+    tombstones = counted[0];
+    tombstonesCounted = true;
+    return tombstones;
+  }
+
+  /**
+   * The time of the oldest record that contains only tombstones, in milliseconds since 1970. Throws
+   * like {@link #roots}.
+   */
+  public synchronized OptionalLong oldestTombstoneMillis() {
+    List<TimeIndexKey> oldest = earliest(EntryKind.TOMBSTONE, Blob.EMPTY, Long.MAX_VALUE, 1);
+    return oldest.isEmpty() ? OptionalLong.empty() : OptionalLong.of(oldest.get(0).millis());
+  }
+
+  /**
+   * The keys whose records contain only tombstones, all older than a time, oldest first. Throws
+   * like {@link #roots}.
+   *
+   * @param after the position of a key of an earlier call; {@link Blob#EMPTY} to start
+   * @param millis the upper bound for the latest tombstone of a record, in milliseconds since 1970
+   * @param limit the maximum number of keys
+   */
+  public synchronized List<Deleted> tombstonesBefore(Blob after, long millis, int limit) {
+    return earliest(EntryKind.TOMBSTONE, after, millis, limit).stream()
+        .map(entry -> new Deleted(entry.key(), Blob.wrap(entry.toBytes())))
+        .toList();
+  }
+
+  /**
+   * The keys with a value that expires before a time, earliest first. Throws like {@link #roots}.
+   *
+   * @param millis the upper bound, in milliseconds since 1970
+   * @param limit the maximum number of keys
+   */
+  public synchronized List<Key> expiringBefore(long millis, int limit) {
+    return earliest(EntryKind.EXPIRY, Blob.EMPTY, millis, limit).stream()
+        .map(TimeIndexKey::key)
+        .toList();
+  }
+
+  private List<TimeIndexKey> earliest(EntryKind kind, Blob after, long millis, int limit) {
+    ensureValid();
+    return reading(() -> times.earliest(kind, after, millis, limit));
+  }
+
+  /**
+   * Rebuilds the trees from the records, and corrects the index, the leaves and the entries by time
+   * that differ. It reads the whole partition. Throws like {@link #roots}.
+   *
+   * @return the number of corrected entries
+   */
+  public synchronized int recount() {
+    clearSummaries();
+    return reading(trees::count);
+  }
+
+  /**
+   * Checks a slice of the partition: records against their checksums, all other entries against the
+   * records. It corrects wrong entries. It removes damaged records, so that other replicas can
+   * restore them, and records a full repair in {@link DataDirectory#pendingRepairs} first.
+   *
+   * @param after the end of the previous slice; empty for the first one
+   * @param limit the maximum number of entries, at least 1; a record has at least two
+   * @throws StoreDamagedException if the engine cannot read past the damage; the next start sets it
+   *     aside
+   * @throws StorageFailedException if the disk cannot be read, or rejects corrections
+   * @throws StorageClosedException if the directory is closed
+   */
+  public synchronized ScrubResult scrub(Optional<Blob> after, int limit) {
+    if (limit < 1) throw new IllegalArgumentException("limit is " + limit + ", must be at least 1");
+    clearSummaries();
+    return reading(() -> new ScrubPass(entries, trees, damage).slice(after, limit));
+  }
+
+  /** Corrections and failed writes change entries without {@link #put}. */
+  private void clearSummaries() {
+    tombstonesCounted = false;
+    times.clear();
+  }
+
+  private void ensureValid() {
+    boolean counted = !reading(trees::areValid);
+    if (!counted) return;
+    clearSummaries();
+    reading(trees::ensureValid);
+  }
+
+  /**
+   * Visits the records of the partition in the order of type, bucket and key, approximately as of
+   * the call. Memory use is bounded by the size of the waiting writes.
+   *
+   * @throws StoreDamagedException if records are damaged; earlier ones may have been visited
+   * @throws StorageFailedException if the disk cannot be read
+   * @throws StorageClosedException if the directory is closed, also during the scan
+   */
+  public void forEach(RecordVisitor visitor) {
+    scan(StoredKey.firstOf(partition), StoredKey.endOf(partition), visitor);
+  }
+
+  /** Visits the records after {@code key}, which need not exist, like {@link #forEach}. */
+  public void forEachAfter(Key key, RecordVisitor visitor) {
+    scan(new StoredKey(partition, key).next(), StoredKey.endOf(partition), visitor);
+  }
+
+  /** Visits the records of a bucket, like {@link #forEach}. */
+  public void forEachIn(Bucket bucket, RecordVisitor visitor) {
+    scan(StoredKey.firstOf(partition, bucket), StoredKey.endOf(partition, bucket), visitor);
+  }
+
+  /** Visits the records of all buckets of a type, like {@link #forEach}. */
+  public void forEachOf(String type, RecordVisitor visitor) {
+    scan(StoredKey.firstOf(partition, type), StoredKey.endOf(partition, type), visitor);
+  }
+
+  /** Visits the records of the later buckets of the same type, like {@link #forEach}. */
+  public void forEachAfter(Bucket bucket, RecordVisitor visitor) {
+    scan(StoredKey.endOf(partition, bucket), StoredKey.endOf(partition, bucket.type()), visitor);
+  }
+
+  /** The approximate size of all records; see {@link #bytesAfter}. */
+  public long bytes() {
+    return bytesFrom(StoredKey.firstOf(partition));
+  }
+
+  /**
+   * The approximate size of the records after {@code key}. The call is cheap. If the engine has no
+   * estimate, because all writes are recent, it adds up at most {@link #MAX_TOTAL_BYTES}.
+   *
+   * @throws StorageFailedException if the disk cannot be read
+   * @throws StorageClosedException if the directory is closed
+   */
+  public long bytesAfter(Key key) {
+    return bytesFrom(new StoredKey(partition, key).next());
+  }
+
+  private long bytesFrom(byte[] from) {
+    byte[] to = StoredKey.endOf(partition);
+    long counted = reading(() -> writer.approximateBytes(from, to));
+    if (counted > 0) return counted;
+    long[] bytes = {0};
+    return reading(
+        () -> {
+          writer.scan(
+              from, to, (key, value) -> (bytes[0] += key.length + value.length) < MAX_TOTAL_BYTES);
+          return bytes[0];
+        });
+  }
+
+  private void scan(byte[] from, byte[] to, RecordVisitor visitor) {
+    reading(
+        () -> {
+          writer.scan(
+              from,
+              to,
+              (key, value) ->
+                  visitor.visit(
+                      PartitionEntries.decodedKey(key),
+                      PartitionEntries.decodedRecord(key, value)));
+          return true;
+        });
+  }
+
+  private <T> T reading(Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (StoreDamagedException e) {
+      throw reported(
+          new StoreDamagedException("partition " + partition + ": " + e.getMessage(), e));
+    }
+  }
+
+  private StoreDamagedException reported(StoreDamagedException found) {
+    damage.reportDamage(found);
+    return found;
+  }
+}
