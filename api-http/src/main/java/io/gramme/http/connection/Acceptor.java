@@ -1,6 +1,8 @@
 package io.gramme.http.connection;
 
 import io.gramme.http.connection.FirstRequest.Kind;
+import io.gramme.http.parser.Head;
+import io.gramme.http.parser.RejectedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

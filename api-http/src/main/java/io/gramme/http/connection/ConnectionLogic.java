@@ -2,8 +2,11 @@ package io.gramme.http.connection;
 
 import io.gramme.http.connection.Connection.Phase;
 import io.gramme.http.connection.Connections.Order;
-import io.gramme.http.connection.RequestReader.Event;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.parser.Head;
+import io.gramme.http.parser.RejectedException;
+import io.gramme.http.parser.RequestReader;
+import io.gramme.http.parser.RequestReader.Event;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpResponse;

@@ -1,5 +1,10 @@
 package io.gramme.http.connection;
 
+import io.gramme.http.parser.Head;
+import io.gramme.http.parser.HeadLimits;
+import io.gramme.http.parser.HeadReader;
+import io.gramme.http.parser.Input;
+import io.gramme.http.parser.RejectedException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

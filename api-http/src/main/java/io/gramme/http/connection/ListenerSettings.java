@@ -1,5 +1,6 @@
 package io.gramme.http.connection;
 
+import io.gramme.http.parser.HeadLimits;
 import io.gramme.model.Network;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.gramme.http.connection;
 
-import io.gramme.http.connection.RequestReader.Event;
 import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.Request;
+import io.gramme.http.parser.RequestReader.Event;
 import io.gramme.model.Blob;
 import java.util.ArrayDeque;
 import java.util.Optional;

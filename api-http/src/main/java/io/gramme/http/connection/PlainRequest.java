@@ -1,5 +1,6 @@
 package io.gramme.http.connection;
 
+import io.gramme.http.parser.Head;
 import java.nio.charset.StandardCharsets;
 import org.apache.pekko.util.ByteString;
 

@@ -15,12 +15,15 @@ class ArchitectureTest {
   static final ArchRule packagesFormNoCycle =
       slices().matching("io.gramme.(**)").should().beFreeOfCycles();
 
-  /** The HTTP server uses only the services of the node, and the types in their signatures. */
+  /**
+   * The HTTP server uses only the services of the node, and the types in their signatures. The
+   * requests to peers implement interfaces of the node's inner packages.
+   */
   @ArchTest
   static final ArchRule whatLiesBehindTheServicesIsNotTouched =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.gramme.http.app..")
+          .resideOutsideOfPackages("io.gramme.http.app..", "io.gramme.http.probe..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -47,8 +50,7 @@ class ArchitectureTest {
               "io.gramme.http.bucket..",
               "io.gramme.http.system..",
               "io.gramme.http.metrics..",
-              "io.gramme.http.route..",
-              "io.gramme.http.probe..")
+              "io.gramme.http.route..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.apache.pekko..");

@@ -1,4 +1,4 @@
-package io.gramme.http.app;
+package io.gramme.http.probe;
 
 import io.gramme.documents.OperatorAddress;
 import io.gramme.http.OperatorPort;
@@ -15,11 +15,11 @@ import org.slf4j.LoggerFactory;
  * @param operators the operator port of this node
  * @param older the peers whose last response had no operator port
  */
-record PeerVersions(OperatorPort operators, Set<NodeId> older) {
+public record PeerVersions(OperatorPort operators, Set<NodeId> older) {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerVersions.class);
 
-  PeerVersions(OperatorPort operators) {
+  public PeerVersions(OperatorPort operators) {
     this(operators, ConcurrentHashMap.newKeySet());
   }
 

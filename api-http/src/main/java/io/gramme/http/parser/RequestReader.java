@@ -1,4 +1,4 @@
-package io.gramme.http.connection;
+package io.gramme.http.parser;
 
 import io.gramme.http.exchange.Response;
 import io.gramme.model.Blob;
@@ -16,10 +16,10 @@ import org.apache.pekko.util.ByteString;
  *    └──malformed or too large──▶ Rejected, then nothing
  * </pre>
  */
-final class RequestReader {
+public final class RequestReader {
 
   /** One step of a request. */
-  sealed interface Event {
+  public sealed interface Event {
 
     /** A request with its body of at most {@link Pieces#PIECE_BYTES}. */
     record Whole(Head head, Blob body) implements Event {}
@@ -54,17 +54,17 @@ final class RequestReader {
   /**
    * @param room reserves memory until the request ends; returns false above the limit
    */
-  RequestReader(HeadLimits limits, LongPredicate room) {
+  public RequestReader(HeadLimits limits, LongPredicate room) {
     this.heads = new HeadReader(limits, room);
   }
 
   /** Adds bytes. The caller must have read all events of the earlier ones. */
-  void add(ByteString bytes) {
+  public void add(ByteString bytes) {
     if (!isClosed) input.set(bytes);
   }
 
   /** The next event. Empty if it needs more bytes, or if the reader is closed. */
-  Optional<Event> next() {
+  public Optional<Event> next() {
     if (isClosed) return Optional.empty();
     try {
       if (head.isEmpty()) {
@@ -80,43 +80,43 @@ final class RequestReader {
   }
 
   /** Whether a part of a request has arrived that is not in an event yet. */
-  boolean isInsideRequest() {
+  public boolean isInsideRequest() {
     return heads.isInside() || isInsideBody();
   }
 
   /** Whether a part of a body has arrived that is not in an event yet. */
-  boolean isInsideBody() {
+  public boolean isInsideBody() {
     return head.isPresent() && !isStarted;
   }
 
   /** Whether a body has begun whose last part is not in an event yet. */
-  boolean isInsideLargeBody() {
+  public boolean isInsideLargeBody() {
     return head.isPresent() && isStarted;
   }
 
   /** Whether the reader holds no part of a request, and accepts another. */
-  boolean isBetweenRequests() {
+  public boolean isBetweenRequests() {
     return !isClosed && head.isEmpty() && !heads.isInside() && input.isEmpty();
   }
 
   /** The memory of the unread bytes. */
-  long waitingBytes() {
+  public long waitingBytes() {
     return input.isEmpty() ? 0 : input.bytes.length;
   }
 
   /** Whether no event follows. */
-  boolean isClosed() {
+  public boolean isClosed() {
     return isClosed;
   }
 
   /** Closes after the current request. */
-  void finish() {
+  public void finish() {
     isLast = true;
     if (head.isEmpty() && !heads.isInside()) close();
   }
 
   /** Drops all unread bytes and reads no more. */
-  void close() {
+  public void close() {
     isClosed = true;
     input.clear();
     heads.clear();

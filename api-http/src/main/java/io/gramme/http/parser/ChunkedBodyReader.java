@@ -1,4 +1,4 @@
-package io.gramme.http.connection;
+package io.gramme.http.parser;
 
 /**
  * Reads a chunked body (RFC 9112, section 7.1). It checks chunk extensions and trailers, and drops

@@ -1,4 +1,4 @@
-package io.gramme.http.connection;
+package io.gramme.http.parser;
 
 import io.gramme.http.exchange.Request;
 
@@ -11,7 +11,7 @@ import io.gramme.http.exchange.Request;
  * @param bodyBytes the length of the body; {@link #CHUNKED} if the length is unknown
  * @param awaitsContinue whether the client waits for "100 Continue" before it sends the body
  */
-record Head(
+public record Head(
     Request request,
     Protocol protocol,
     boolean keepsAlive,
@@ -22,16 +22,16 @@ record Head(
   static final long CHUNKED = -1;
 
   /** The supported versions of HTTP. */
-  enum Protocol {
+  public enum Protocol {
     HTTP_1_0,
     HTTP_1_1
   }
 
-  boolean isChunked() {
+  public boolean isChunked() {
     return bodyBytes == CHUNKED;
   }
 
-  boolean hasBody() {
+  public boolean hasBody() {
     return bodyBytes != 0;
   }
 }

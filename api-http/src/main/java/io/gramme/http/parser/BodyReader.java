@@ -1,4 +1,4 @@
-package io.gramme.http.connection;
+package io.gramme.http.parser;
 
 /** Finds the bytes of one request body in the bytes of a connection. Not thread-safe. */
 interface BodyReader {

@@ -1,4 +1,4 @@
-package io.gramme.http.connection;
+package io.gramme.http.parser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

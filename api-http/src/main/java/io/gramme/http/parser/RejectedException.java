@@ -1,4 +1,4 @@
-package io.gramme.http.connection;
+package io.gramme.http.parser;
 
 import io.gramme.http.exchange.Response;
 
@@ -6,13 +6,13 @@ import io.gramme.http.exchange.Response;
  * Rejects a malformed or too large request. It has no stack trace, because clients can cause it at
  * any rate.
  */
-final class RejectedException extends Exception {
+public final class RejectedException extends Exception {
 
   private static final long serialVersionUID = 1;
 
   private final transient Response response;
 
-  RejectedException(int status, String text) {
+  public RejectedException(int status, String text) {
     this(Response.text(status, text + "\n"));
   }
 
@@ -22,24 +22,24 @@ final class RejectedException extends Exception {
   }
 
   /** A rejection at a limit of this node. The client may retry, here or at another node. */
-  static RejectedException overloaded(String cause) {
+  public static RejectedException overloaded(String cause) {
     String text = "overloaded: " + cause + "; try again, or at another node\n";
     return new RejectedException(Response.text(503, text).with("Retry-After", "1"));
   }
 
   /** A rejection while the node has no actor system. The request has had no effect. */
-  static RejectedException restarting() {
+  public static RejectedException restarting() {
     String text = "not ready: this node restarts its actors; try again, or at another node\n";
     return new RejectedException(Response.text(503, text).with("Retry-After", "1"));
   }
 
   /** The end of a request that outlasts its node. It may have had its effect. */
-  static RejectedException unfinished() {
+  public static RejectedException unfinished() {
     return new RejectedException(503, "request timed out: this node stops or restarts its actors");
   }
 
   /** The response that the client receives before the connection closes. */
-  Response response() {
+  public Response response() {
     return response;
   }
 }

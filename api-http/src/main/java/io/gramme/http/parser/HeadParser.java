@@ -1,4 +1,4 @@
-package io.gramme.http.connection;
+package io.gramme.http.parser;
 
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;

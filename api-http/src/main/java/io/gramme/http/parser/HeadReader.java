@@ -1,4 +1,4 @@
-package io.gramme.http.connection;
+package io.gramme.http.parser;
 
 import java.util.Optional;
 import java.util.function.LongPredicate;
@@ -7,7 +7,7 @@ import java.util.function.LongPredicate;
  * Finds the next request head in the bytes of a connection. It skips blank lines before a request
  * and counts them toward the size limit. Not thread-safe.
  */
-final class HeadReader {
+public final class HeadReader {
 
   private static final int MIN_BYTES = 1 << 10;
 
@@ -33,13 +33,13 @@ final class HeadReader {
   /**
    * @param reserve reserves memory until the request ends; returns false above the limit
    */
-  HeadReader(HeadLimits limits, LongPredicate reserve) {
+  public HeadReader(HeadLimits limits, LongPredicate reserve) {
     this.limits = limits;
     this.reserve = reserve;
   }
 
   /** Reads up to the end of the head. Empty if the head is incomplete. */
-  Optional<Head> read(Input input) throws RejectedException {
+  public Optional<Head> read(Input input) throws RejectedException {
     skipBlankLines(input);
     int from = input.at;
     boolean isComplete = moveToEnd(input);

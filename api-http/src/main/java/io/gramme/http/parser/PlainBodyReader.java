@@ -1,4 +1,4 @@
-package io.gramme.http.connection;
+package io.gramme.http.parser;
 
 /** Reads a body of known length. */
 final class PlainBodyReader implements BodyReader {

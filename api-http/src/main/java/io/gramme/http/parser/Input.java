@@ -1,16 +1,16 @@
-package io.gramme.http.connection;
+package io.gramme.http.parser;
 
 import org.apache.pekko.util.ByteString;
 
 /** The last bytes of the connection, with the current read position. Not thread-safe. */
-final class Input {
+public final class Input {
 
   byte[] bytes = {};
   int at;
   int end;
 
   /** Replaces the bytes, which must be read to their end. */
-  void set(ByteString arrived) {
+  public void set(ByteString arrived) {
     if (!isEmpty()) throw new IllegalStateException("bytes are left");
     bytes = arrived.toArrayUnsafe();
     at = 0;
@@ -21,7 +21,7 @@ final class Input {
     return end - at;
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return at == end;
   }
 

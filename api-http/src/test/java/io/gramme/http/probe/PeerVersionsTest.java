@@ -1,4 +1,4 @@
-package io.gramme.http.app;
+package io.gramme.http.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,5 @@
-package io.gramme.http.app;
+package io.gramme.http.probe;
 
-import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.http.probe.HttpPeerProbe.PeerResponse;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.model.Endpoint;
@@ -23,7 +22,8 @@ import java.util.stream.Collectors;
  * Exchanges ring snapshots and join requests over HTTP, if one of the two nodes has no ring, and
  * reads the reports of members.
  */
-record RingHttpClient(HttpPeerProbe http) implements SeedClient, NewNodeClient, MemberClient {
+public record RingHttpClient(HttpPeerProbe http)
+    implements SeedClient, NewNodeClient, MemberClient {
 
   private static final String SELF = "/internal/self";
   private static final String RING = "/internal/ring";

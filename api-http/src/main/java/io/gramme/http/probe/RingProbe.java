@@ -1,7 +1,5 @@
-package io.gramme.http.app;
+package io.gramme.http.probe;
 
-import io.gramme.http.probe.HttpPeerProbe;
-import io.gramme.http.probe.PeerClocks;
 import io.gramme.liveness.PeerProbe;
 import io.gramme.liveness.ProbeAnswer;
 import io.gramme.model.NodeId;
@@ -23,7 +21,7 @@ import org.apache.pekko.actor.AddressFromURIString;
  * @param clocks receives the time of each peer
  * @param versions receives each response
  */
-record RingProbe(HttpPeerProbe http, PeerClocks clocks, PeerVersions versions)
+public record RingProbe(HttpPeerProbe http, PeerClocks clocks, PeerVersions versions)
     implements PeerProbe {
 
   @Override

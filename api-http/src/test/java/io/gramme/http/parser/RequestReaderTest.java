@@ -1,8 +1,8 @@
-package io.gramme.http.connection;
+package io.gramme.http.parser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.http.connection.ReadRequests.Read;
+import io.gramme.http.parser.ReadRequests.Read;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,8 +1,8 @@
-package io.gramme.http.connection;
+package io.gramme.http.parser;
 
-import io.gramme.http.connection.Head.Protocol;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;
+import io.gramme.http.parser.Head.Protocol;
 import java.util.Locale;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
-package io.gramme.http.connection;
+package io.gramme.http.parser;
 
-import io.gramme.http.connection.RequestReader.Event;
 import io.gramme.http.exchange.Header;
+import io.gramme.http.parser.RequestReader.Event;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,10 +1,9 @@
-package io.gramme.http.app;
+package io.gramme.http.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.gramme.http.exchange.Json;
-import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.model.Endpoint;
