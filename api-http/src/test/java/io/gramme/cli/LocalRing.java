@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.cli.session.HttpNodeClient;
+import io.gramme.cli.session.NodeClient;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.ObjectResponse;
 import io.gramme.http.app.WholeNode;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.gramme.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gramme.cli.session.HttpNodeClient;
 import io.gramme.http.app.WholeNode;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,6 +2,7 @@ package io.gramme.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.storage.files.DurableFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectRequest;
 import io.gramme.http.app.WholeNode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,12 @@
 package io.gramme.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.cli.session.ConnectionOptions;
+import io.gramme.cli.session.NodeClient;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.ObjectResponse;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

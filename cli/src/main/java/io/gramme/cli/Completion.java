@@ -1,6 +1,8 @@
 package io.gramme.cli;
 
-import io.gramme.cli.Action.Option;
+import io.gramme.cli.session.Action;
+import io.gramme.cli.session.Action.Option;
+import io.gramme.cli.session.NodeResponse;
 import java.util.List;
 import picocli.AutoComplete;
 import picocli.CommandLine;

@@ -1,6 +1,35 @@
 package io.gramme.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.cli.backup.BackupCommand;
+import io.gramme.cli.backup.ConvertCommand;
+import io.gramme.cli.backup.RestoreCommand;
+import io.gramme.cli.doctor.DoctorCommand;
+import io.gramme.cli.keys.DataTypeCommands;
+import io.gramme.cli.keys.KeyCommands;
+import io.gramme.cli.keys.ListCommand;
+import io.gramme.cli.keys.TypeCommands;
+import io.gramme.cli.ring.OverviewCommands;
+import io.gramme.cli.ring.ReloadCommand;
+import io.gramme.cli.ring.RingCommands;
+import io.gramme.cli.ring.StatusCommands;
+import io.gramme.cli.security.AccessCommands;
+import io.gramme.cli.security.CertificateCommand;
+import io.gramme.cli.session.Action;
+import io.gramme.cli.session.ConnectionOptions;
+import io.gramme.cli.session.HttpNodeClient;
+import io.gramme.cli.session.LocalNode;
+import io.gramme.cli.session.NodeClient;
+import io.gramme.cli.session.NodeCommand;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.NodeUrl;
+import io.gramme.cli.session.TypedInput;
+import io.gramme.cli.session.WatchLoop;
+import io.gramme.cli.terminal.Console;
+import io.gramme.cli.terminal.Program;
+import io.gramme.cli.terminal.TerminalWriter;
 import io.gramme.model.BuildVersion;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -35,12 +64,8 @@ import picocli.CommandLine.ParseResult;
 public record Gramme(
     NodeClient client, String defaultNode, Map<String, String> defaults, Streams streams) {
 
-  /** The first word of commands, which depends on the installation. */
-  static final String PROGRAM = System.getProperty("gramme.launcher.program", "scripts/gramme");
-
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final String DEFAULT_NODE = "127.0.0.1:8098";
-  static final String JSON = "--json";
 
   /** The released names of commands, which stay as deprecated aliases. */
   private static final Map<String, String> DEPRECATED_NAMES = Map.of("create", "found");
@@ -51,7 +76,7 @@ public record Gramme(
           "HOST:PORT",
           "The node to ask, with https:// if necessary (default: NODE; or set GRAMME_NODE).");
   private static final String NODE = NODE_OPTION.name();
-  private static final Action.Option JSON_OPTION = Action.Option.flag(JSON, "Print JSON.");
+  private static final Action.Option JSON_OPTION = Action.Option.flag(Program.JSON, "Print JSON.");
 
   /**
    * The streams of the process.
@@ -63,7 +88,7 @@ public record Gramme(
   record Streams(InputStream in, OutputStream out, Console.Screen screen) {}
 
   /** A program without input and without a terminal. */
-  Gramme(NodeClient client, String defaultNode) {
+  public Gramme(NodeClient client, String defaultNode) {
     this(
         client,
         defaultNode,
@@ -108,7 +133,7 @@ public record Gramme(
   }
 
   /** Returns the parser with all commands. */
-  CommandLine commandLine() {
+  public CommandLine commandLine() {
     List<NodeCommand> others =
         List.of(new BackupCommand(client, defaultNode), new RestoreCommand(client));
     return commandLine(actions().toList(), others);
@@ -127,13 +152,13 @@ public record Gramme(
   }
 
   private CommandLine commandLine(List<Action> actions, List<NodeCommand> others) {
-    CommandSpec top = CommandSpec.create().name(PROGRAM);
+    CommandSpec top = CommandSpec.create().name(Program.NAME);
     top.versionProvider(() -> new String[] {"Gramme " + BuildVersion.OURS});
     top.usageMessage()
         .description("Reads and writes keys, changes and shows a ring, through any of its nodes.")
         .footer(
             "",
-            "start, stop and status without --node run one node here: " + PROGRAM + " --help",
+            "start, stop and status without --node run one node here: " + Program.NAME + " --help",
             "Exit codes: 0 done, 1 refused or not found, 2 usage error, 3 no answer from a node.");
     addShared(top);
     // Commands inherit these, also those that define their other options themselves.
@@ -151,7 +176,7 @@ public record Gramme(
     line.setParameterExceptionHandler(
         (e, arguments) -> {
           int code = defaultHandler.handleParseException(e, arguments);
-          if (List.of(arguments).contains(JSON))
+          if (List.of(arguments).contains(Program.JSON))
             console(e.getCommandLine()).document(NodeResponse.failed(illegal(e)).document());
           return code;
         });
@@ -239,7 +264,7 @@ public record Gramme(
       index++;
     }
     List<String> footer = new ArrayList<>(List.of(""));
-    action.examples().forEach(each -> footer.add("Example: " + PROGRAM + " " + each));
+    action.examples().forEach(each -> footer.add("Example: " + Program.NAME + " " + each));
     spec.usageMessage().description(action.summary()).footer(footer.toArray(String[]::new));
     return spec;
   }
@@ -291,7 +316,7 @@ public record Gramme(
 
   private static int fail(Exception failure, Console console, Map<String, String> options) {
     NodeResponse response = NodeResponse.failed(failure);
-    show(response, tree -> List.of(), console, options.containsKey(JSON));
+    show(response, tree -> List.of(), console, options.containsKey(Program.JSON));
     return response.exit().code();
   }
 
@@ -311,10 +336,10 @@ public record Gramme(
       NodeUrl url = NodeUrl.parse(NODE, parsed.option(NODE).orElse(defaultNode));
       NodeClient connected = client.with(ConnectionOptions.of(url, parsed.options()));
       response = run(action, new NodeSession(connected, url.address(), console), parsed);
-      show(response, action.formatter(), console, parsed.has(JSON));
+      show(response, action.formatter(), console, parsed.has(Program.JSON));
     } catch (NodeUnreachableException | IllegalArgumentException | UncheckedIOException e) {
       response = NodeResponse.failed(e);
-      show(response, action.formatter(), console, parsed.has(JSON));
+      show(response, action.formatter(), console, parsed.has(Program.JSON));
     }
     NodeResponse.Exit exit =
         response.isDone() ? action.formatter().exit(response.tree()) : response.exit();
@@ -326,7 +351,7 @@ public record Gramme(
     WatchLoop.Query query = () -> action.handler().on(session, parsed);
     if (!parsed.isWatching() || action.loop().isEmpty()) return query.send();
     WatchLoop loop = action.loop().get();
-    return loop.repeat(query, action.formatter(), session.console(), parsed.has(JSON));
+    return loop.repeat(query, action.formatter(), session.console(), parsed.has(Program.JSON));
   }
 
   /** Prints the result, even a partial one. The reasons of a failure go to the error stream. */

@@ -1,5 +1,6 @@
 package io.gramme.cli;
 
+import io.gramme.cli.session.HttpNodeClient;
 import io.gramme.model.BuildVersion;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
 package io.gramme.cli;
 
+import io.gramme.cli.session.ObjectResponse;
+import io.gramme.cli.terminal.Console;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStreamWriter;
@@ -11,29 +13,29 @@ import java.util.Map;
 import picocli.CommandLine;
 
 /** Runs commands and records their output. */
-final class CommandRunner {
+public final class CommandRunner {
 
-  final RecordedNodes nodes = new RecordedNodes();
-  final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+  public final RecordedNodes nodes = new RecordedNodes();
+  public final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   final StringWriter err = new StringWriter();
 
   private byte[] input = {};
 
   /** Returns a runner for a ring of two members, see {@link RecordedNodes#setTwoMembers}. */
-  static CommandRunner withTwoMembers() {
+  public static CommandRunner withTwoMembers() {
     CommandRunner runner = new CommandRunner();
     runner.nodes.setTwoMembers();
     return runner;
   }
 
   /** Sets the standard input. */
-  CommandRunner withInput(String text) {
+  public CommandRunner withInput(String text) {
     input = text.getBytes(StandardCharsets.UTF_8);
     return this;
   }
 
   /** Runs a command and returns its exit code. */
-  int run(String... arguments) {
+  public int run(String... arguments) {
     Gramme.Streams streams =
         new Gramme.Streams(new ByteArrayInputStream(input), bytes, Console.Screen.NONE);
     CommandLine line = new Gramme(nodes, "h1:8098", Map.of(), streams).commandLine();
@@ -43,16 +45,16 @@ final class CommandRunner {
   }
 
   /** Returns the standard output. */
-  String out() {
+  public String out() {
     return bytes.toString(StandardCharsets.UTF_8);
   }
 
-  String err() {
+  public String err() {
     return err.toString();
   }
 
   /** Returns a response with a text body. */
-  static ObjectResponse response(int status, String body, String... namesAndTexts) {
+  public static ObjectResponse response(int status, String body, String... namesAndTexts) {
     Map<String, String> headers = new HashMap<>();
     for (int i = 0; i < namesAndTexts.length; i += 2)
       headers.put(namesAndTexts[i], namesAndTexts[i + 1]);

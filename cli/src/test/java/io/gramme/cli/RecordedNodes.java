@@ -3,6 +3,12 @@ package io.gramme.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gramme.cli.session.ConnectionOptions;
+import io.gramme.cli.session.NodeClient;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.ObjectResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Nodes with prepared responses. They record all requests. */
-final class RecordedNodes implements NodeClient {
+public final class RecordedNodes implements NodeClient {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -22,7 +28,7 @@ final class RecordedNodes implements NodeClient {
   private Optional<ObjectResponse> defaultResponse = Optional.empty();
 
   /** Sets the JSON response to {@code "METHOD host:port/path"}. */
-  RecordedNodes respond(String request, int status, String body) {
+  public RecordedNodes respond(String request, int status, String body) {
     documents.put(request, new NodeResponse(status, tree(body), body));
     return this;
   }
@@ -36,12 +42,12 @@ final class RecordedNodes implements NodeClient {
   }
 
   /** Returns the requests as {@code METHOD host:port/path body}. */
-  List<String> requests() {
+  public List<String> requests() {
     return requests;
   }
 
   /** Returns the options of the last command. */
-  ConnectionOptions options() {
+  public ConnectionOptions options() {
     return options;
   }
 
@@ -79,13 +85,13 @@ final class RecordedNodes implements NodeClient {
   }
 
   /** Sets the response to a request for a key. */
-  RecordedNodes respond(String request, ObjectResponse response) {
+  public RecordedNodes respond(String request, ObjectResponse response) {
     objects.put(request, response);
     return this;
   }
 
   /** Sets the response to all other requests. */
-  RecordedNodes rejectAll(int status, String reason) {
+  public RecordedNodes rejectAll(int status, String reason) {
     defaultResponse = Optional.of(CommandRunner.response(status, reason));
     return this;
   }

@@ -1,0 +1,133 @@
+package io.gramme.cli.backup;
+
+import io.gramme.cli.terminal.CommandOutput;
+import io.gramme.model.Bucket;
+import io.gramme.service.backup.RecordBatch;
+import io.gramme.storage.backup.BackupSet;
+import io.gramme.storage.backup.KeyCounts;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Restores backups into a running ring. It reads all keys once to count them and to compare the
+ * properties of their buckets. Then it sets the properties and sends the keys.
+ *
+ * <p>It stores no progress, so each run sends everything. The nodes merge all siblings with their
+ * dots and version vectors, and a key that arrives twice changes nothing.
+ */
+final class BackupUpload {
+
+  private static final long BATCH_BYTES = 256 * 1024;
+  private static final String PARTITIONS = "partitions";
+
+  /** A scan keeps this many buckets in memory. It passes others on more than once. */
+  private static final int MAX_KNOWN_BUCKETS = 10_000;
+
+  private final BackupSet backups;
+  private final PropertyRestore properties;
+  private final RecordSender sender;
+  private final CommandOutput output;
+  private final long nowMillis = System.currentTimeMillis();
+  private final KeyCounts sent = new KeyCounts(nowMillis);
+  private final SortedSet<Integer> unsent = new TreeSet<>();
+  private final List<String> tooLarge = new ArrayList<>();
+  private final List<RecordBatch.Item> batch = new ArrayList<>();
+  private long batchBytes;
+  private KeyCounts inBackups = new KeyCounts(nowMillis);
+
+  BackupUpload(
+      BackupSet backups, PropertyRestore properties, RecordSender sender, CommandOutput output) {
+    this.backups = backups;
+    this.properties = properties;
+    this.sender = sender;
+    this.output = output;
+  }
+
+  /**
+   * Runs the restore. The report names a failure that follows the properties.
+   *
+   * @throws RestoreStoppedException if the properties cannot be restored; no key was sent then
+   */
+  UploadReport run() {
+    PropertyRestore.Result changes = properties.run(this::scan);
+    Optional<RestoreStoppedException> stop = sendAll();
+    output.endProgress();
+    return new UploadReport(
+        backups.coverage(),
+        backups.leftOutSentences(),
+        changes,
+        inBackups,
+        new UploadReport.Sent(sent, unsent, tooLarge, sender.pendingRepair(), stop));
+  }
+
+  private void scan(Consumer<Bucket> action) {
+    inBackups = new KeyCounts(nowMillis);
+    Set<Bucket> known = new HashSet<>();
+    for (int partition = 0; partition < backups.partitions(); partition++) {
+      backups.forEach(
+          partition,
+          (key, siblings) -> {
+            inBackups.add(key, siblings);
+            if (known.add(key.bucket())) action.accept(key.bucket());
+            if (known.size() == MAX_KNOWN_BUCKETS) known.clear();
+            return true;
+          });
+      output.progress("reading", partition + 1, backups.partitions(), PARTITIONS);
+    }
+  }
+
+  private Optional<RestoreStoppedException> sendAll() {
+    for (int partition = 0; partition < backups.partitions(); partition++) {
+      try {
+        send(partition);
+      } catch (RestoreStoppedException stop) {
+        for (int rest = partition; rest < backups.partitions(); rest++) unsent.add(rest);
+        return Optional.of(stop);
+      }
+      output.progress("sending", partition + 1, backups.partitions(), PARTITIONS);
+    }
+    sender.end(backups.partitions());
+    return Optional.empty();
+  }
+
+  private void send(int partition) {
+    backups.forEach(
+        partition,
+        (key, siblings) -> {
+          add(new RecordBatch.Item(key, siblings), partition);
+          return true;
+        });
+    flush(partition);
+  }
+
+  private void add(RecordBatch.Item item, int partition) {
+    long bytes = item.bytes();
+    if (batch.size() == RecordBatch.MAX_ITEMS || batchBytes + bytes > BATCH_BYTES) flush(partition);
+    batch.add(item);
+    batchBytes += bytes;
+  }
+
+  private void flush(int partition) {
+    if (!batch.isEmpty()) send(List.copyOf(batch), partition);
+    batch.clear();
+    batchBytes = 0;
+  }
+
+  /** A key that is too large for the node does not stop the others. */
+  private void send(List<RecordBatch.Item> items, int partition) {
+    if (sender.send(new RecordBatch(items), partition, backups.partitions())) {
+      items.forEach(item -> sent.add(item.key(), item.siblings()));
+    } else if (items.size() > 1) {
+      items.forEach(item -> send(List.of(item), partition));
+    } else {
+      unsent.add(partition);
+      if (tooLarge.size() < UploadReport.MAX_NAMED) tooLarge.add(items.get(0).key().path());
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package io.gramme.cli.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.cli.session.NodeClient;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectRequest;
+import io.gramme.service.backup.RecordBatch;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Sends records of backups to one start of one node. After another start, the address can belong to
+ * a ring that lacks the earlier records. Not thread-safe.
+ */
+final class RecordSender {
+
+  private static final int ATTEMPTS = 20;
+  private static final long PAUSE_MILLIS = 100;
+  private static final int TOO_LARGE = 413;
+
+  private final String node;
+  private final NodeClient client;
+  private final SortedSet<String> pendingRepair = new TreeSet<>();
+
+  /** Empty until the first response, and for nodes of earlier versions. */
+  private String start = "";
+
+  /**
+   * @param node the address of the node, {@code host:port}
+   * @param client the client for all nodes
+   */
+  RecordSender(String node, NodeClient client) {
+    this.node = node;
+    this.client = client;
+  }
+
+  /**
+   * Sends an empty batch. It shows that the node accepts records of this user, and names its start.
+   *
+   * @throws RestoreStoppedException like {@link #send}
+   */
+  void begin() {
+    post(new RecordBatch(List.of()), "");
+  }
+
+  /**
+   * Sends a batch. It retries while the node cannot reach a quorum of replicas.
+   *
+   * @param done the number of complete partitions, for the overview of the ring
+   * @param total the number of partitions of the backups
+   * @return true if a quorum has stored each record; false if the batch is too large for the node
+   * @throws RestoreStoppedException if the node rejects the batch, has no quorum or does not answer
+   *     in all attempts, or has started again
+   */
+  boolean send(RecordBatch batch, int done, int total) {
+    return post(batch, progress(done, total));
+  }
+
+  /** Tells the node that the import has ended. Without this, it notices after some seconds. */
+  void end(int total) {
+    try {
+      client.exchange(node, request(new RecordBatch(List.of()), progress(total, total)));
+    } catch (NodeUnreachableException e) {
+      // A quorum has stored all records, so the restore is complete.
+    }
+  }
+
+  private static String progress(int done, int total) {
+    return "?done=" + done + "&total=" + total;
+  }
+
+  private static ObjectRequest request(RecordBatch batch, String query) {
+    return ObjectRequest.of("POST", "/internal/records" + query)
+        .with("Content-Type", "application/octet-stream")
+        .with(batch.toBytes());
+  }
+
+  private boolean post(RecordBatch batch, String query) {
+    ObjectRequest request = request(batch, query);
+    NodeResponse response = exchange(request);
+    for (int attempt = 1; attempt < ATTEMPTS && isTemporary(response); attempt++) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS * attempt));
+      response = exchange(request);
+    }
+    if (response.status() == TOO_LARGE) return false;
+    if (!response.isDone())
+      throw RestoreStoppedException.of(
+          "The node at " + node + " does not store the records", response);
+    onStored(response.tree());
+    return true;
+  }
+
+  /** Returns the members that lack replicas until a range repair. */
+  List<String> pendingRepair() {
+    return List.copyOf(pendingRepair);
+  }
+
+  private static boolean isTemporary(NodeResponse response) {
+    return response.exit() == NodeResponse.Exit.UNREACHABLE;
+  }
+
+  /** A lost connection is temporary only if the next response shows that the node is the same. */
+  private NodeResponse exchange(ObjectRequest request) {
+    try {
+      return NodeResponse.of(client.exchange(node, request));
+    } catch (NodeUnreachableException e) {
+      if (start.isEmpty())
+        throw new RestoreStoppedException(NodeResponse.Exit.UNREACHABLE, e.getMessage());
+      return NodeResponse.failed(e);
+    }
+  }
+
+  private void onStored(JsonNode response) {
+    String current = response.path("start").asText();
+    if (!start.isEmpty() && !start.equals(current))
+      throw new RestoreStoppedException(
+          NodeResponse.Exit.REFUSED,
+          "The node at " + node + " has started again, so its ring may lack what it received");
+    start = current;
+    response.path("pending_repair").forEach(member -> pendingRepair.add(member.asText()));
+  }
+}

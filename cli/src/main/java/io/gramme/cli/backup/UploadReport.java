@@ -1,0 +1,128 @@
+package io.gramme.cli.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.model.NodeId;
+import io.gramme.model.PrintableText;
+import io.gramme.storage.backup.Coverage;
+import io.gramme.storage.backup.KeyCounts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The result of a restore into a ring. It is a success only if nothing is missing.
+ *
+ * @param coverage the partitions that the backups contain
+ * @param leftOut a sentence for each backup of a former member that is not sent
+ * @param properties the changes of types and buckets
+ * @param inBackups the distinct keys of all backups
+ */
+record UploadReport(
+    Coverage coverage,
+    List<String> leftOut,
+    PropertyRestore.Result properties,
+    KeyCounts inBackups,
+    Sent sent) {
+
+  /** The maximum number of keys that a report names. */
+  static final int MAX_NAMED = 20;
+
+  /**
+   * What the ring has received.
+   *
+   * @param keys the keys that a quorum has stored
+   * @param incomplete the partitions of the backups that have other keys
+   * @param tooLarge the paths of the first {@link #MAX_NAMED} keys that are too large for the node
+   * @param pendingRepair the members that lack replicas until a range repair
+   * @param stop the failure that ended the restore
+   */
+  record Sent(
+      KeyCounts keys,
+      SortedSet<Integer> incomplete,
+      List<String> tooLarge,
+      List<String> pendingRepair,
+      Optional<RestoreStoppedException> stop) {}
+
+  NodeResponse.Exit exit() {
+    return sent.stop()
+        .map(RestoreStoppedException::exit)
+        .orElse(problems().isEmpty() ? NodeResponse.Exit.DONE : NodeResponse.Exit.REFUSED);
+  }
+
+  /** Returns the changes and the counts. */
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    if (!properties.createdTypes().isEmpty())
+      lines.add("Created bucket types: " + String.join(", ", properties.createdTypes()));
+    if (properties.changed() > 0)
+      lines.add("Types and buckets that received properties: " + properties.changed());
+    properties.kept().forEach(each -> lines.add("Unchanged: " + each));
+    if (!sent.pendingRepair().isEmpty())
+      lines.add(
+          "Members that receive their replicas later, by a repair: "
+              + String.join(", ", sent.pendingRepair()));
+    lines.addAll(leftOut);
+    if (coverage.isComplete()) lines.addAll(coverage.sentences());
+    lines.add("Keys in the backups: " + counted(inBackups));
+    lines.add("Keys sent: " + counted(sent.keys()));
+    lines.add("Missing partitions: " + missingPartitions().size() + " of " + coverage.partitions());
+    return lines;
+  }
+
+  private static String counted(KeyCounts counts) {
+    return counts.keys()
+        + (counts.deleted() == 0 ? "" : ", and " + counts.deleted() + " deleted or expired");
+  }
+
+  /** Returns sentences that name what is missing; empty after a success. */
+  List<String> problems() {
+    List<String> problems = new ArrayList<>();
+    if (!coverage.isComplete()) problems.addAll(coverage.sentences());
+    for (String key : sent.tooLarge())
+      problems.add(
+          "The key "
+              + PrintableText.of(key)
+              + " is too large for the node. Raise gramme.http.max-value-bytes on all nodes, and"
+              + " repeat the command.");
+    sent.stop().ifPresent(stop -> problems.addAll(List.of(stop.getMessage(), unsent())));
+    return problems;
+  }
+
+  private String unsent() {
+    return "The restore is incomplete: keys of the partitions "
+        + sent.incomplete().first()
+        + " to "
+        + sent.incomplete().last()
+        + " are not sent. Repeat the command: it sends all keys again.";
+  }
+
+  ObjectNode document() {
+    ObjectNode tree = NodeSession.document().put("complete", problems().isEmpty());
+    tree.put("keys", inBackups.keys()).put("deleted_keys", inBackups.deleted());
+    tree.put("keys_sent", sent.keys().keys()).put("deleted_keys_sent", sent.keys().deleted());
+    tree.put("partitions", coverage.partitions());
+    coverage.membersWithoutBackup().stream()
+        .map(NodeId::value)
+        .forEach(tree.putArray("members_without_backup")::add);
+    leftOut.forEach(tree.putArray("left_out")::add);
+    coverage.sentences().forEach(tree.putArray("coverage_sentences")::add);
+    missingPartitions().forEach(tree.putArray("missing_partitions")::add);
+    properties.createdTypes().forEach(tree.putArray("created_types")::add);
+    tree.put("changed_properties", properties.changed());
+    properties.kept().forEach(tree.putArray("kept_properties")::add);
+    sent.pendingRepair().forEach(tree.putArray("pending_repair")::add);
+    String reason = String.join("; ", problems());
+    if (exit() == NodeResponse.Exit.REFUSED) tree.put("refused", reason);
+    return reason.isEmpty() ? tree : tree.put("error", reason);
+  }
+
+  private SortedSet<Integer> missingPartitions() {
+    SortedSet<Integer> missing = new TreeSet<>(coverage.missingPartitions());
+    missing.addAll(sent.incomplete());
+    return missing;
+  }
+}

@@ -1,0 +1,152 @@
+package io.gramme.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.config.ListeningAddress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * The checks of other members for {@code gramme doctor}: whether they respond, whether they reach
+ * this node, and their clocks.
+ *
+ * @param session asks the node of this host
+ * @param clock the clock of this machine, in milliseconds since 1970
+ */
+record MemberChecks(NodeSession session, LongSupplier clock) {
+
+  private static final int MAX_MEMBERS = 5;
+  private static final long MAX_SKEW_MILLIS = 1_000;
+  private static final String CLOCK = "clock";
+  private static final String MEMBERS = "members";
+  private static final String PORTS = "ports";
+  private static final int NOT_FOUND = 404;
+  private static final String OPEN_PORTS =
+      "Open the HTTP port and the 16 ports from gramme.artery.base-port on in the firewall.";
+
+  /**
+   * Checks the first members.
+   *
+   * @param seeds the addresses in the settings
+   * @param isRunning whether the node of this host runs, so that it knows all members
+   * @param free the addresses of this node, if no process uses them
+   */
+  List<Diagnosis> all(List<String> seeds, boolean isRunning, List<ListeningAddress> free) {
+    Map<String, String> others = new LinkedHashMap<>();
+    seeds.forEach(seed -> others.put(seed, ""));
+    if (isRunning) others.putAll(members());
+    List<Diagnosis> all = new ArrayList<>();
+    try (PortListeners listeners = PortListeners.open(free)) {
+      others.entrySet().stream()
+          .limit(MAX_MEMBERS)
+          .forEach(each -> all.addAll(check(each.getKey(), each.getValue(), listeners)));
+    } catch (IOException e) {
+      all.add(new Diagnosis(PORTS, e.toString(), "Repeat the command."));
+    }
+    return all;
+  }
+
+  /** Returns the id of this node by the address of each other member. */
+  private Map<String, String> members() {
+    Map<String, String> others = new LinkedHashMap<>();
+    try {
+      JsonNode members = session.brief().get("/admin/members").tree();
+      String self = "";
+      for (JsonNode each : members) if (each.path("self").asBoolean()) self = id(each);
+      for (JsonNode each : members)
+        if (!each.path("self").asBoolean()) others.put(each.path("http").asText(), self);
+    } catch (NodeUnreachableException e) {
+      // The node is starting. The seeds remain.
+    }
+    return others;
+  }
+
+  private static String id(JsonNode member) {
+    return member.path("id").asText();
+  }
+
+  /**
+   * @param self the id of this node; empty if it does not run
+   * @param listeners the open ports of this node; none if it runs
+   */
+  private List<Diagnosis> check(String address, String self, PortListeners listeners) {
+    NodeSession other = new NodeSession(session.client(), address).brief();
+    try {
+      long before = clock.getAsLong();
+      NodeResponse response = other.get("/internal/self");
+      long after = clock.getAsLong();
+      List<Diagnosis> all = new ArrayList<>();
+      all.add(clock(address, response.tree().path("clock_millis").asLong(after), before, after));
+      if (!self.isEmpty())
+        for (JsonNode each : members(other))
+          if (id(each).equals(self)) all.add(reachability(address, each));
+      if (!listeners.ports().isEmpty()) connectBack(other, listeners).ifPresent(all::add);
+      return all;
+    } catch (NodeUnreachableException e) {
+      return List.of(
+          new Diagnosis(
+              MEMBERS,
+              address + " does not respond",
+              "Start it, or open its ports. If its address has changed, correct gramme.seeds."));
+    }
+  }
+
+  /** Returns empty if the member has an earlier version, which cannot check ports. */
+  private Optional<Diagnosis> connectBack(NodeSession other, PortListeners listeners)
+      throws NodeUnreachableException {
+    NodeResponse response =
+        new NodeSession(session.client(), other.node())
+            .get("/admin/connect-back?" + listeners.query());
+    if (response.status() == NOT_FOUND) return Optional.empty();
+    if (!response.isDone())
+      return Optional.of(
+          Diagnosis.good(
+              PORTS, other.node() + " has not checked them: " + response.reasons().get(0)));
+    List<Integer> missing = new ArrayList<>(listeners.ports());
+    response.tree().path("reached").forEach(port -> missing.remove((Integer) port.asInt()));
+    String host = response.tree().path("address").asText();
+    return Optional.of(
+        Diagnosis.of(
+            PORTS,
+            other.node()
+                + (missing.isEmpty()
+                    ? " reaches them at " + host
+                    : " does not reach " + host + " at " + missing.get(0) + others(missing)),
+            !missing.isEmpty(),
+            OPEN_PORTS));
+  }
+
+  private static String others(List<Integer> ports) {
+    return ports.size() == 1 ? "" : " and " + (ports.size() - 1) + " other ports";
+  }
+
+  private static JsonNode members(NodeSession other) throws NodeUnreachableException {
+    return other.get("/admin/members").tree();
+  }
+
+  private static Diagnosis reachability(String address, JsonNode self) {
+    boolean isReachable = self.path("reachable").asBoolean();
+    return Diagnosis.of(
+        MEMBERS,
+        address + (isReachable ? " reaches this node" : " does not reach this node"),
+        !isReachable,
+        OPEN_PORTS);
+  }
+
+  /** The peer read its clock between two times of this one. */
+  private static Diagnosis clock(String address, long peer, long before, long after) {
+    long skew = peer < before ? before - peer : Math.max(0, peer - after);
+    return Diagnosis.of(
+        CLOCK,
+        "differs by " + skew + " ms from " + address,
+        skew > MAX_SKEW_MILLIS,
+        "Correct the clock that differs from the others: chronyc makestep");
+  }
+}

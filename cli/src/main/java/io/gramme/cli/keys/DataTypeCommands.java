@@ -1,0 +1,113 @@
+package io.gramme.cli.keys;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.session.Action;
+import io.gramme.cli.session.Action.Argument;
+import io.gramme.cli.session.Action.ParsedArguments;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.ObjectResponse;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** The commands that update counters, sets and maps. */
+public final class DataTypeCommands {
+
+  private static final String ADD = "add";
+  private static final String REMOVE = "remove";
+
+  private DataTypeCommands() {}
+
+  public static List<Action> all() {
+    return List.of(counter(), set(), map());
+  }
+
+  private static Action counter() {
+    return Action.of(
+            "counter",
+            "Increments or decrements a counter. After an unknown outcome, read it with get before"
+                + " you repeat the command.",
+            "counter increment pages/home 5 --type counters",
+            List.of(
+                Argument.any(
+                    "increment|decrement BUCKET/KEY AMOUNT",
+                    "A whole number, also a negative one.")),
+            (session, parsed) -> {
+              String usage = "counter increment|decrement BUCKET/KEY AMOUNT";
+              require(parsed, 3, usage, "increment", "decrement");
+              String amount = lastArgument(parsed, usage);
+              if (!amount.matches("[-+]?[0-9]+"))
+                throw new IllegalArgumentException("the amount is a whole number, not " + amount);
+              ObjectNode operation = NodeSession.document();
+              operation.put(parsed.first(), new BigInteger(amount));
+              return update(session, parsed, operation.toString());
+            },
+            Action::confirmation)
+        .with(KeyCommands.TYPE, KeyCommands.ENCODED);
+  }
+
+  private static Action set() {
+    return Action.of(
+            "set",
+            "Adds elements to a set, or removes those that the node finds there.",
+            "set add posts/post-1 news sport --type sets",
+            List.of(Argument.any("add|remove BUCKET/KEY TEXT", "One or more elements.")),
+            (session, parsed) -> {
+              require(parsed, 3, "set add|remove BUCKET/KEY TEXT...", ADD, REMOVE);
+              ObjectNode operation = NodeSession.document();
+              ArrayNode elements = operation.putArray(parsed.first() + "_all");
+              parsed.arguments().stream().skip(2).forEach(elements::add);
+              return update(session, parsed, operation.toString());
+            },
+            Action::confirmation)
+        .withExample("set remove posts/post-1 sport --type sets")
+        .with(KeyCommands.TYPE, KeyCommands.ENCODED);
+  }
+
+  private static Action map() {
+    return Action.of(
+            "map",
+            "Updates the fields of a map. The name of a field ends with its type.",
+            "map update users/ann '{\"update\":{\"visits_counter\":1}}' --type maps",
+            List.of(Argument.any("update BUCKET/KEY JSON", "The operations; see docs/HTTP.md.")),
+            (session, parsed) -> {
+              String usage = "map update BUCKET/KEY JSON, with the JSON in single quotes";
+              require(parsed, 3, usage, "update");
+              return update(session, parsed, lastArgument(parsed, usage));
+            },
+            Action::confirmation)
+        .with(KeyCommands.TYPE, KeyCommands.ENCODED);
+  }
+
+  private static void require(ParsedArguments parsed, int count, String usage, String... verbs) {
+    List<String> arguments = parsed.arguments();
+    if (arguments.size() < count || !List.of(verbs).contains(arguments.get(0)))
+      throw new IllegalArgumentException("the command is " + usage);
+  }
+
+  /** The argument after the key. Further ones would have no effect. */
+  private static String lastArgument(ParsedArguments parsed, String usage) {
+    if (parsed.arguments().size() > 3)
+      throw new IllegalArgumentException("the command is " + usage);
+    return parsed.arguments().get(2);
+  }
+
+  private static NodeResponse update(NodeSession session, ParsedArguments parsed, String operation)
+      throws NodeUnreachableException {
+    ObjectPath path =
+        ObjectPath.ofKey(
+            parsed.second(), KeyCommands.typeOf(parsed), parsed.has(KeyCommands.ENCODED.name()));
+    ObjectResponse response =
+        session.exchange(
+            ObjectRequest.of("POST", path.dataTypePath())
+                .with("Content-Type", "application/json")
+                .with(operation.getBytes(StandardCharsets.UTF_8)));
+    return response.isDone()
+        ? NodeResponse.of(NodeSession.document("done", "Updated " + path + "."))
+        : response.refusal();
+  }
+}

@@ -1,0 +1,269 @@
+package io.gramme.cli.keys;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.session.Action;
+import io.gramme.cli.session.Action.Argument;
+import io.gramme.cli.session.Action.Option;
+import io.gramme.cli.session.Action.ParsedArguments;
+import io.gramme.cli.session.Explanation;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.ObjectResponse;
+import io.gramme.cli.terminal.Console;
+import io.gramme.cli.terminal.LocalFile;
+import io.gramme.cli.terminal.Quantity;
+import java.net.URLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The commands that read, write and delete single keys. */
+public final class KeyCommands {
+
+  static final Option TYPE = new Option("--type", "TYPE", "Type of the bucket (default: default).");
+  static final Option ENCODED = Option.flag("--encoded", "Names are percent-encoded: a%20b, %FF.");
+
+  private static final Argument KEY =
+      Argument.one(
+          "BUCKET/KEY",
+          "The first slash separates them. For a slash in BUCKET, use --encoded and %2F.");
+  private static final String CONTEXT = "--context";
+  private static final Option OUTPUT_FILE =
+      new Option("-o", "FILE", "Write the value to this file.");
+  private static final Option SIBLINGS =
+      Option.flag("--siblings", "Show all siblings with their tags.");
+  private static final Option TAG = new Option("--tag", "TAG", "Read the sibling with this tag.");
+  private static final Option CONTENT_TYPE =
+      new Option("--content-type", "TYPE", "Content type of the value (default: by file name).");
+  private static final Option IF_NONE_MATCH =
+      Option.flag("--if-none-match", "Write only if the key has no value.");
+  private static final Option EXPIRES_IN =
+      new Option("--expires-in", "SECONDS", "Time until the value is deleted; 0: never.");
+  private static final Option EXPLAIN =
+      Option.flag("--explain", "Show the requests to the nodes and their responses.");
+  private static final List<Option> READ_COUNTS =
+      List.of(
+          new Option("--r", "N", "Number of replicas that must respond."),
+          new Option("--pr", "N", "Number of primaries that must respond."));
+  private static final List<Option> WRITE_COUNTS =
+      List.of(
+          new Option("--w", "N", "Number of replicas that must store the write."),
+          new Option("--pw", "N", "Number of primaries that must store the write."),
+          new Option("--dw", "N", "Number of replicas that must write it to disk."));
+  private static final Option TIMEOUT =
+      new Option("--timeout", "MILLIS", "Timeout of the request.");
+
+  private static final String TEXT_TYPE = "text/plain";
+  private static final String BYTES_TYPE = "application/octet-stream";
+  private static final int MULTIPLE_CHOICES = 300;
+
+  private KeyCommands() {}
+
+  public static List<Action> all() {
+    return List.of(get(), put(), delete());
+  }
+
+  private static Action get() {
+    return Action.of(
+            "get",
+            "Reads a key. If concurrent writes left siblings, it fails with exit code 1; --siblings"
+                + " shows them.",
+            "get tour/greeting",
+            List.of(KEY),
+            KeyCommands::read,
+            new ValueFormatter())
+        .withExample("get --type siblings --siblings --context seen carts/ann")
+        .with(
+            TYPE,
+            SIBLINGS,
+            TAG,
+            OUTPUT_FILE,
+            context("Write the causal context to this file, for put and del."))
+        .with(READ_COUNTS.toArray(Option[]::new))
+        .with(TIMEOUT, ENCODED, EXPLAIN);
+  }
+
+  private static Action put() {
+    return Action.of(
+            "put",
+            "Writes a key. To replace the value that get has read, with its siblings, add"
+                + " --context. Without it, a bucket that allows siblings adds one.",
+            "put tour/greeting hello",
+            List.of(
+                KEY, Argument.one("VALUE", "Text, @FILE for a file, or - for the standard input.")),
+            KeyCommands::write,
+            Action::confirmation)
+        .withExample("put --type siblings --context seen carts/ann @cart.txt")
+        .with(TYPE, CONTENT_TYPE, context("File that get --context has written."))
+        .with(IF_NONE_MATCH, EXPIRES_IN)
+        .with(WRITE_COUNTS.toArray(Option[]::new))
+        .with(TIMEOUT, ENCODED, EXPLAIN);
+  }
+
+  private static Action delete() {
+    List<Option> counts = new ArrayList<>(READ_COUNTS);
+    counts.addAll(WRITE_COUNTS);
+    return Action.of(
+            "del",
+            "Deletes a key: the versions of --context, or else all that a read returns.",
+            "del tour/greeting",
+            List.of(KEY),
+            KeyCommands::remove,
+            Action::confirmation)
+        .with(TYPE, context("File that get --context has written."))
+        .with(counts.toArray(Option[]::new))
+        .with(TIMEOUT, ENCODED, EXPLAIN);
+  }
+
+  private static Option context(String summary) {
+    return new Option(CONTEXT, "FILE", summary);
+  }
+
+  private static NodeResponse read(NodeSession session, ParsedArguments parsed)
+      throws NodeUnreachableException {
+    ObjectPath objectPath = objectPath(parsed);
+    String tag = parsed.option(TAG.name()).map(each -> "vtag=" + each).orElse("");
+    ObjectResponse response =
+        exchange(
+            session,
+            parsed,
+            ObjectRequest.of("GET", objectPath.keyPath() + query(parsed, tag))
+                .with("Accept", "multipart/mixed, */*;q=0.9"));
+    Optional<String> file = parsed.option(CONTEXT);
+    if (file.isPresent() && (response.isDone() || !response.context().isEmpty()))
+      LocalFile.of(file.get()).write(response.context() + "\n");
+    if (!response.isDone() && response.status() != MULTIPLE_CHOICES)
+      return response.status() == 404 ? notFound(response, objectPath) : response.refusal();
+    KeyContents contents = KeyContents.of(response);
+    if (parsed.has("--json")) return NodeResponse.of(contents.tree());
+    if (parsed.has(SIBLINGS.name())) {
+      ObjectNode tree = contents.tree().deepCopy();
+      return NodeResponse.of(tree.put("all", true));
+    }
+    Optional<byte[]> single = contents.single();
+    if (single.isEmpty())
+      return NodeResponse.text(
+          MULTIPLE_CHOICES,
+          objectPath
+              + " has "
+              + contents.count()
+              + " siblings. Show them with --siblings, read one with --tag, or write the merged"
+              + " value with put --context.");
+    if (parsed.option(OUTPUT_FILE.name()).isEmpty()) return NodeResponse.of(contents.tree());
+    LocalFile target = LocalFile.of(parsed.option(OUTPUT_FILE.name()).get());
+    target.write(single.get());
+    String size = new Quantity(single.get().length).bytes();
+    return NodeResponse.of(NodeSession.document("done", "Wrote " + size + " to " + target + "."));
+  }
+
+  /** Formats a single value byte by byte, and siblings as lines with their metadata. */
+  private static final class ValueFormatter implements Action.Formatter {
+    @Override
+    public List<String> lines(JsonNode tree) {
+      return tree.has("done") ? Action.confirmation(tree) : new KeyContents(tree).lines();
+    }
+
+    @Override
+    public Optional<byte[]> value(JsonNode tree) {
+      boolean isAll = tree.path("all").asBoolean() || tree.has("done");
+      return isAll ? Optional.empty() : new KeyContents(tree).single();
+    }
+  }
+
+  private static NodeResponse write(NodeSession session, ParsedArguments parsed)
+      throws NodeUnreachableException {
+    ObjectPath objectPath = objectPath(parsed);
+    String argument = parsed.second();
+    byte[] value = LocalFile.valueOf(argument, session.console());
+    ObjectRequest request =
+        ObjectRequest.of("PUT", objectPath.keyPath() + query(parsed, ""))
+            .with(
+                "Content-Type",
+                parsed.option(CONTENT_TYPE.name()).orElseGet(() -> contentTypeOf(argument)))
+            .with(value);
+    if (parsed.has(IF_NONE_MATCH.name())) request = request.with("If-None-Match", "*");
+    Optional<String> expires = parsed.option(EXPIRES_IN.name());
+    if (expires.isPresent()) request = request.with("X-Gramme-Expires-In", expires.get());
+    ObjectResponse response = exchange(session, parsed, withContext(request, parsed));
+    return response.isDone() ? done("Stored " + objectPath + ".") : response.refusal();
+  }
+
+  /** Returns the content type of a value without {@code --content-type}. */
+  private static String contentTypeOf(String argument) {
+    if (argument.equals("-")) return BYTES_TYPE;
+    return argument.startsWith("@")
+        ? Optional.ofNullable(URLConnection.guessContentTypeFromName(argument)).orElse(BYTES_TYPE)
+        : TEXT_TYPE;
+  }
+
+  private static NodeResponse remove(NodeSession session, ParsedArguments parsed)
+      throws NodeUnreachableException {
+    ObjectPath objectPath = objectPath(parsed);
+    ObjectRequest request = ObjectRequest.of("DELETE", objectPath.keyPath() + query(parsed, ""));
+    ObjectResponse response = exchange(session, parsed, withContext(request, parsed));
+    if (response.status() == 404) return notFound(response, objectPath);
+    return response.isDone() ? done("Deleted " + objectPath + ".") : response.refusal();
+  }
+
+  private static NodeResponse done(String sentence) {
+    return NodeResponse.of(NodeSession.document("done", sentence));
+  }
+
+  /** Keeps the text of the node if it has one, for example about an unknown bucket type. */
+  private static NodeResponse notFound(ObjectResponse response, ObjectPath objectPath) {
+    String text = response.text().strip();
+    return text.isEmpty() || text.equals("not found")
+        ? NodeResponse.text(404, "There is nothing at " + objectPath + ".")
+        : response.refusal();
+  }
+
+  private static ObjectRequest withContext(ObjectRequest request, ParsedArguments parsed) {
+    Optional<String> file = parsed.option(CONTEXT);
+    if (file.isEmpty()) return request;
+    String context = LocalFile.of(file.get()).text().strip();
+    return context.isEmpty() ? request : request.with("X-Riak-Vclock", context);
+  }
+
+  private static ObjectResponse exchange(
+      NodeSession session, ParsedArguments parsed, ObjectRequest request)
+      throws NodeUnreachableException {
+    boolean isExplained = parsed.has(EXPLAIN.name());
+    ObjectResponse response =
+        session.exchange(isExplained ? request.with("X-Gramme-Explain", "true") : request);
+    if (isExplained) exchecked(response, session.console());
+    return response;
+  }
+
+  /** Prints the explanation to the error stream, because the value can go to a pipe. */
+  private static void exchecked(ObjectResponse response, Console console) {
+    String header = response.header("x-gramme-explain").orElse("");
+    new Explanation(header).lines().forEach(console::errorLine);
+  }
+
+  private static ObjectPath objectPath(ParsedArguments parsed) {
+    return ObjectPath.ofKey(parsed.first(), typeOf(parsed), parsed.has(ENCODED.name()));
+  }
+
+  static String typeOf(ParsedArguments parsed) {
+    return parsed.option(TYPE.name()).orElse(ObjectPath.DEFAULT_TYPE);
+  }
+
+  /** Returns the query: options that are parameters of the same name, and an optional parameter. */
+  private static String query(ParsedArguments parsed, String parameter) {
+    List<String> parameters = new ArrayList<>();
+    for (String name : List.of("r", "pr", "w", "pw", "dw", "timeout"))
+      parsed
+          .option("--" + name)
+          .ifPresent(value -> parameters.add(name + "=" + checked(name, value)));
+    if (!parameter.isEmpty()) parameters.add(parameter);
+    return parameters.isEmpty() ? "" : "?" + String.join("&", parameters);
+  }
+
+  private static String checked(String name, String value) {
+    if (value.matches("[A-Za-z0-9]+")) return value;
+    throw new IllegalArgumentException("--" + name + " is a number or a word, not " + value);
+  }
+}

@@ -1,0 +1,206 @@
+package io.gramme.cli.keys;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.gramme.buckets.BucketProperties;
+import io.gramme.buckets.IneffectiveProperty;
+import io.gramme.cli.session.Action;
+import io.gramme.cli.session.Action.Argument;
+import io.gramme.cli.session.Action.Option;
+import io.gramme.cli.session.Action.ParsedArguments;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.ObjectResponse;
+import io.gramme.cli.terminal.JsonOutline;
+import io.gramme.cli.terminal.Table;
+import io.gramme.model.DataType;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The commands for bucket types and for the properties of types and buckets. */
+public final class TypeCommands {
+
+  private static final Option RESET =
+      Option.flag("--reset", "Reset the bucket to the properties of its type.");
+  private static final Option FORCE =
+      Option.flag("--force", "Create the type although a property looks like a misspelt datatype.");
+  private static final List<String> COLUMNS =
+      List.of(
+          "n_val",
+          "r",
+          "w",
+          "dw",
+          "allow_mult",
+          "last_write_wins",
+          "gramme_durability",
+          "datatype");
+  private static final String CREATE = "create";
+  private static final int CONFLICT = 409;
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private TypeCommands() {}
+
+  public static List<Action> all() {
+    return List.of(types(), properties());
+  }
+
+  private static Action types() {
+    return Action.of(
+            "types",
+            "Lists the bucket types, or creates one: create TYPE and its properties.",
+            "types",
+            List.of(Argument.any("create TYPE NAME=VALUE", "The new type and its properties.")),
+            TypeCommands::listOrCreate,
+            tree -> tree.has("types") ? table(tree.path("types")) : Action.confirmation(tree))
+        .withExample("types create carts n_val=3 allow_mult=true")
+        .with(FORCE);
+  }
+
+  private static Action properties() {
+    return Action.of(
+            "props",
+            "Shows the properties of a bucket, or of a type if no bucket is given. With NAME=VALUE"
+                + " it changes them.",
+            "props tour",
+            List.of(Argument.any("BUCKET NAME=VALUE", "The bucket and the changes.")),
+            TypeCommands::showOrChange,
+            tree ->
+                tree.has("props")
+                    ? new JsonOutline(tree.path("props")).lines()
+                    : Action.confirmation(tree))
+        .withExample("props tour w=3 gramme_durability=sync")
+        .with(KeyCommands.TYPE, RESET, KeyCommands.ENCODED);
+  }
+
+  private static NodeResponse listOrCreate(NodeSession session, ParsedArguments parsed)
+      throws NodeUnreachableException {
+    if (parsed.arguments().isEmpty()) return session.get("/admin/bucket-types");
+    if (!parsed.first().equals(CREATE) || parsed.arguments().size() < 2)
+      throw new IllegalArgumentException("types, or types create TYPE NAME=VALUE");
+    List<String> changes = parsed.arguments().subList(2, parsed.arguments().size());
+    String type = ObjectPath.parse("", parsed.second(), false).type();
+    ObjectNode properties = properties(changes);
+    Optional<String> misspelt = misspeltDataType(properties);
+    if (misspelt.isPresent() && !parsed.force())
+      return NodeResponse.text(
+          CONFLICT,
+          misspelt.get()
+              + " has no effect; the nearest property is datatype. A type cannot get a datatype"
+              + " later, and cannot be deleted. Correct the name, or add --force.");
+    ObjectRequest request = ObjectRequest.of("POST", "/types/" + type);
+    return store(session, request, properties, "The type " + parsed.second() + " is there");
+  }
+
+  /** The name of a property that probably stands for {@code datatype}, if that one is missing. */
+  private static Optional<String> misspeltDataType(ObjectNode properties) {
+    if (properties.has(BucketProperties.DATA_TYPE)) return Optional.empty();
+    return properties.properties().stream()
+        .filter(each -> resemblesDataType(each.getKey(), each.getValue().asText()))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  private static boolean resemblesDataType(String name, String value) {
+    return new IneffectiveProperty(name).nearest().equals(Optional.of(BucketProperties.DATA_TYPE))
+        || DataType.parse(value).filter(DataType::isForKeys).isPresent();
+  }
+
+  private static NodeResponse showOrChange(NodeSession session, ParsedArguments parsed)
+      throws NodeUnreachableException {
+    List<String> arguments = parsed.arguments();
+    boolean namesBucket = !arguments.isEmpty() && !arguments.get(0).contains("=");
+    ObjectPath objectPath =
+        ObjectPath.parse(
+            namesBucket ? parsed.first() : "",
+            KeyCommands.typeOf(parsed),
+            parsed.has(KeyCommands.ENCODED.name()));
+    String path = objectPath.propertiesPath();
+    List<String> changes = arguments.subList(namesBucket ? 1 : 0, arguments.size());
+    if (parsed.has(RESET.name())) return reset(session, path, changes);
+    if (changes.isEmpty()) return session.get(path);
+    return store(session, ObjectRequest.of("PUT", path), properties(changes), "Changed");
+  }
+
+  private static NodeResponse reset(NodeSession session, String path, List<String> changes)
+      throws NodeUnreachableException {
+    if (!changes.isEmpty())
+      throw new IllegalArgumentException(
+          "--reset takes no NAME=VALUE; set the properties after it");
+    NodeResponse response = session.delete(path);
+    return response.isDone()
+        ? NodeResponse.of(NodeSession.document("done", "It has the properties of its type again."))
+        : response;
+  }
+
+  /**
+   * Sends properties, and prints the warnings of the node to the error stream.
+   *
+   * @param done the sentence for a success, without its full stop
+   */
+  private static NodeResponse store(
+      NodeSession session, ObjectRequest request, ObjectNode properties, String done)
+      throws NodeUnreachableException {
+    String body = NodeSession.document().set("props", properties).toString();
+    ObjectResponse response =
+        session.exchange(
+            request
+                .with("Content-Type", "application/json")
+                .with(body.getBytes(StandardCharsets.UTF_8)));
+    if (!response.isDone()) return NodeResponse.of(response);
+    Optional<String> warnings = response.header("x-gramme-warning");
+    if (warnings.isEmpty()) return NodeResponse.of(NodeSession.document("done", done + "."));
+    ObjectNode result =
+        NodeSession.document("done", done + ", but not every property has an effect.");
+    for (String warning : warnings.get().split(" \\| ")) {
+      session.console().errorLine("Warning: " + warning + ".");
+      result.withArrayProperty("warnings").add(warning);
+    }
+    return NodeResponse.of(result);
+  }
+
+  /**
+   * Converts {@code n_val=3} to a number, {@code allow_mult=true} to a boolean, {@code
+   * precommit=[]} to an empty list, the rest to texts.
+   */
+  private static ObjectNode properties(List<String> changes) {
+    ObjectNode properties = NodeSession.document();
+    for (String each : changes) {
+      int equals = each.indexOf('=');
+      if (equals < 1) throw new IllegalArgumentException("NAME=VALUE, not " + each);
+      String name = each.substring(0, equals);
+      if (properties.has(name)) throw new IllegalArgumentException(name + " stands more than once");
+      properties.set(name, value(each.substring(equals + 1)));
+    }
+    return properties;
+  }
+
+  private static JsonNode value(String text) {
+    if (!text.matches("-?[0-9.]+|true|false|null|\\[]")) return TextNode.valueOf(text);
+    try {
+      return JSON.readTree(text);
+    } catch (JsonProcessingException e) {
+      return TextNode.valueOf(text);
+    }
+  }
+
+  private static List<String> table(JsonNode types) {
+    List<String> headings = new ArrayList<>(COLUMNS);
+    headings.add(0, "type");
+    Table table = Table.of(headings.toArray(String[]::new));
+    for (JsonNode each : types) {
+      List<Object> row = new ArrayList<>();
+      row.add(each.path("name").asText());
+      for (String name : COLUMNS) row.add(each.path("props").path(name).asText());
+      table = table.row(row.toArray());
+    }
+    return table.lines();
+  }
+}

@@ -1,0 +1,202 @@
+package io.gramme.cli.ring;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.session.Action;
+import io.gramme.cli.session.Action.Argument;
+import io.gramme.cli.session.Action.ParsedArguments;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeSession;
+import java.util.List;
+
+/** The commands that change a ring, in the order of their use. */
+public final class RingCommands {
+
+  private static final String CREATE = "/admin/ring/create";
+
+  /** The deprecated route, which released nodes have. */
+  private static final String FOUND = "/admin/ring/found";
+
+  private static final int NOT_FOUND = 404;
+  private static final String JOIN = "/admin/ring/join";
+  private static final String STAGED = "/admin/ring/changes";
+  private static final String PLAN = "/admin/plan";
+  private static final String COMMIT = "/admin/ring/commit";
+
+  private static final Argument NODE = Argument.one("NODE", "Id of a member, for example n2.");
+  private static final Argument NEW_NODE =
+      Argument.one("HOST:PORT", "HTTP address of a running node without a ring.");
+
+  private RingCommands() {}
+
+  public static List<Action> all() {
+    return List.of(
+        create(),
+        join(),
+        leave(),
+        replace(),
+        forceRemove(),
+        capacity(),
+        zone(),
+        changes(),
+        clear(),
+        plan(),
+        commit());
+  }
+
+  private static Action create() {
+    return Action.of(
+        "create",
+        "Creates the first ring, of running nodes without one. Once in the life of a cluster.",
+        "create h1:8098 h2:8098 h3:8098",
+        List.of(new Argument("HOST:PORT", "HTTP address of each node.", 1, Integer.MAX_VALUE)),
+        (session, parsed) -> {
+          ObjectNode document = NodeSession.document();
+          parsed.arguments().forEach(document.putArray("members")::add);
+          // Only a node of the new ring can create it, so --node is not necessary.
+          boolean isMember = parsed.arguments().contains(session.node());
+          NodeSession first =
+              isMember
+                  ? session
+                  : new NodeSession(session.client(), parsed.first(), session.console());
+          NodeResponse response = first.post(CREATE, document);
+          return response.status() == NOT_FOUND ? first.post(FOUND, document) : response;
+        },
+        Action::confirmation);
+  }
+
+  private static Action join() {
+    return Action.of(
+        "join",
+        "Stages the join of the node at --node, which has no ring, to the ring of a seed.",
+        "--node h4:8098 join h1:8098",
+        List.of(Argument.one("SEED", "HTTP address of any member.")),
+        (session, parsed) -> session.post(JOIN, NodeSession.document("seed", parsed.first())),
+        Action::confirmation);
+  }
+
+  private static Action leave() {
+    return staging(
+        "leave",
+        "Stages that a member transfers its data and leaves.",
+        "leave n2",
+        List.of(NODE),
+        parsed -> NodeSession.document("change", "leave", "node", parsed.first()));
+  }
+
+  private static Action replace() {
+    return staging(
+        "replace",
+        "Stages that a new node replaces a member, which can be down.",
+        "replace n2 h4:8098",
+        List.of(NODE, NEW_NODE),
+        parsed ->
+            NodeSession.document(
+                "change", "replace", "node", parsed.first(), "by", parsed.second()));
+  }
+
+  private static Action forceRemove() {
+    return staging(
+        "force-remove",
+        "Stages the removal of a dead member. The other replicas restore its data.",
+        "force-remove n2",
+        List.of(NODE),
+        parsed -> NodeSession.document("change", "force-remove", "node", parsed.first()));
+  }
+
+  private static Action capacity() {
+    return staging(
+        "capacity",
+        "Stages a larger or smaller share of the data for a member.",
+        "capacity n2 200",
+        List.of(NODE, Argument.one("PERCENT", "Share in percent of a normal member: 1 to 1000.")),
+        parsed -> {
+          ObjectNode document = NodeSession.document("change", "capacity", "node", parsed.first());
+          return parsed.second().matches("[0-9]{1,9}")
+              ? document.put("capacity", Integer.parseInt(parsed.second()))
+              : document.put("capacity", parsed.second());
+        });
+  }
+
+  private static Action zone() {
+    return staging(
+        "zone",
+        "Stages another zone for a member. Replicas are spread across zones.",
+        "zone n2 rack-b",
+        List.of(NODE, Argument.one("ZONE", "Rack, room or data centre; \"\" for none.")),
+        parsed ->
+            NodeSession.document(
+                "change", "zone", "node", parsed.first(), "zone", parsed.second()));
+  }
+
+  private static Action changes() {
+    return Action.of(
+        "changes",
+        "Shows the staged changes.",
+        "changes",
+        List.of(),
+        (session, parsed) -> session.get(STAGED),
+        tree -> new AdminView(tree).changes());
+  }
+
+  private static Action clear() {
+    return Action.of(
+        "clear",
+        "Discards the staged changes.",
+        "clear",
+        List.of(),
+        (session, parsed) -> session.delete(STAGED),
+        Action::confirmation);
+  }
+
+  private static Action plan() {
+    return Action.of(
+        "plan",
+        "Shows the result of the staged changes: moves, bytes, time, balance, problems.",
+        "plan",
+        List.of(),
+        (session, parsed) -> session.get(PLAN),
+        tree -> new AdminView(tree).plan());
+  }
+
+  private static Action commit() {
+    return Action.of(
+            "commit",
+            "Applies the staged changes. --force ignores the risks that plan lists.",
+            "commit",
+            List.of(new Argument("PLAN", "Id from plan (default: the current plan).", 0, 1)),
+            (session, parsed) -> {
+              String id;
+              if (parsed.arguments().isEmpty()) {
+                NodeResponse plan = session.get(PLAN);
+                if (!plan.isDone()) return plan;
+                id = plan.tree().path("plan").asText();
+              } else {
+                id = parsed.first();
+              }
+              return session.post(
+                  COMMIT, NodeSession.document("plan", id).put("force", parsed.force()));
+            },
+            Action::confirmation)
+        .forcible();
+  }
+
+  /** Creates the JSON of a staged change. */
+  private interface ChangeDocument {
+    ObjectNode of(ParsedArguments parsed);
+  }
+
+  private static Action staging(
+      String name,
+      String summary,
+      String example,
+      List<Argument> arguments,
+      ChangeDocument change) {
+    return Action.of(
+        name,
+        summary,
+        example,
+        arguments,
+        (session, parsed) -> session.post(STAGED, change.of(parsed)),
+        Action::confirmation);
+  }
+}

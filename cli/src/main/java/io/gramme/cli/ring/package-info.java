@@ -1,0 +1,2 @@
+/** The commands that show and change a ring. */
+package io.gramme.cli.ring;

@@ -1,0 +1,2 @@
+/** The commands for users, grants and certificates. */
+package io.gramme.cli.security;

@@ -1,0 +1,83 @@
+package io.gramme.cli.session;
+
+import io.gramme.cli.session.Action.Option;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The options of a command that select its connections.
+ *
+ * @param scheme {@code http} or {@code https}; empty if no option selects one
+ * @param authorities the file with the trusted CAs
+ * @param user the name of the user that sends the requests
+ * @param secretFile the file with the secret of this user
+ */
+public record ConnectionOptions(
+    Optional<String> scheme,
+    Optional<Path> authorities,
+    Optional<String> user,
+    Optional<String> secretFile) {
+
+  public static final ConnectionOptions NONE =
+      new ConnectionOptions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+  private static final Option AUTHORITIES =
+      new Option(
+          "--ca",
+          "FILE",
+          "Use https, and trust the CAs in this file (default: those of the node on this host; or"
+              + " set GRAMME_CA).");
+  private static final Option USER =
+      new Option("--user", "NAME", "Send requests as this user (or set GRAMME_USER).");
+  private static final Option SECRET_FILE =
+      new Option(
+          "--secret-file",
+          "FILE",
+          "File with the secret of --user (default: a prompt; or set GRAMME_SECRET_FILE).");
+
+  /** The options, which all commands have. */
+  public static final List<Option> ALL = List.of(AUTHORITIES, USER, SECRET_FILE);
+
+  /** The environment variable of each option. */
+  public static final Map<String, String> VARIABLES =
+      Map.of(
+          "GRAMME_CA", AUTHORITIES.name(),
+          "GRAMME_USER", USER.name(),
+          "GRAMME_SECRET_FILE", SECRET_FILE.name());
+
+  /**
+   * Reads the options.
+   *
+   * @param url the node of the command
+   * @param options the values by option name
+   * @throws IllegalArgumentException if they contradict each other
+   */
+  public static ConnectionOptions of(NodeUrl url, Map<String, String> options) {
+    Optional<String> user = Optional.ofNullable(options.get(USER.name()));
+    Optional<String> authorities = Optional.ofNullable(options.get(AUTHORITIES.name()));
+    Optional<String> implied = user.or(() -> authorities).map(each -> NodeUrl.HTTPS);
+    ConnectionOptions all =
+        new ConnectionOptions(
+            url.scheme().or(() -> implied),
+            authorities.map(Path::of),
+            user,
+            Optional.ofNullable(options.get(SECRET_FILE.name())));
+    if (user.isPresent() && !all.isEncrypted(false))
+      throw new IllegalArgumentException(
+          "--user needs https, because http would reveal the secret");
+    if (user.isEmpty() && all.secretFile().isPresent())
+      throw new IllegalArgumentException("--secret-file needs --user NAME");
+    return all;
+  }
+
+  /**
+   * Returns whether requests use https.
+   *
+   * @param byDefault whether they do if no option selects it
+   */
+  boolean isEncrypted(boolean byDefault) {
+    return scheme.map(NodeUrl.HTTPS::equals).orElse(byDefault);
+  }
+}

@@ -1,0 +1,100 @@
+package io.gramme.cli.session;
+
+import io.gramme.cli.terminal.PemFile;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/**
+ * Selects for each node the scheme, the trusted certificates and the credentials. It reads
+ * certificates only for nodes that a command uses, because they delay the start. Not thread-safe.
+ */
+final class Connections {
+
+  private static final String AUTHORITIES = "ca.pem";
+
+  private final Optional<LocalNode> local;
+  private final ConnectionOptions options;
+  private final Map<Boolean, Security> byLocality = new HashMap<>();
+  private Optional<Credentials> user = Optional.empty();
+
+  /**
+   * How requests reach a node.
+   *
+   * @param encryption the context for https; empty for http
+   * @param credentials the sender of the requests; without https, only the operator of a closed
+   *     node
+   */
+  record Security(Optional<SSLContext> encryption, Optional<Credentials> credentials) {
+
+    private static final Security NONE = new Security(Optional.empty(), Optional.empty());
+  }
+
+  /**
+   * @param local the node of this host
+   * @param options the options of the command
+   */
+  Connections(Optional<LocalNode> local, ConnectionOptions options) {
+    this.local = local;
+    this.options = options;
+  }
+
+  /** Returns the same for the options of a command. */
+  Connections with(ConnectionOptions others) {
+    return new Connections(local, others);
+  }
+
+  /**
+   * Returns the security of requests to a node.
+   *
+   * @param node its client address
+   */
+  Security to(String node) {
+    boolean isLocal = local.isPresent() && local.get().isAt(node);
+    return byLocality.computeIfAbsent(isLocal, key -> isLocal ? toLocal(local.get()) : toOthers());
+  }
+
+  /**
+   * Only the node that owns the data directory receives the secret of its operator: another process
+   * at its address has another certificate. A node without a certificate needs the secret only
+   * until it has the users of its ring, and the request does not leave the host.
+   */
+  private Security toLocal(LocalNode node) {
+    boolean isEncrypted = options.isEncrypted(node.certificates().isPresent());
+    if (!isEncrypted && node.certificates().isEmpty() && node.mayBeClosed())
+      return new Security(Optional.empty(), node.operator());
+    if (!isEncrypted || node.certificates().isEmpty()) return security(isEncrypted);
+    Path folder = node.certificates().get();
+    SSLContext context =
+        ServerTrust.ofNode(
+            options.authorities().orElse(folder.resolve(AUTHORITIES)),
+            new PemFile(folder.resolve("node.pem")));
+    return new Security(Optional.of(context), user().or(node::operator));
+  }
+
+  private Security toOthers() {
+    return security(options.isEncrypted(local.flatMap(LocalNode::certificates).isPresent()));
+  }
+
+  private Security security(boolean isEncrypted) {
+    if (!isEncrypted) return Security.NONE;
+    Optional<Path> authorities =
+        options
+            .authorities()
+            .or(
+                () ->
+                    local.flatMap(LocalNode::certificates).map(each -> each.resolve(AUTHORITIES)));
+    SSLContext context =
+        authorities.map(ServerTrust::ofAuthorities).orElseGet(ServerTrust::ofSystem);
+    return new Security(Optional.of(context), user());
+  }
+
+  /** Asks for the secret once, also if a command uses several nodes. */
+  private Optional<Credentials> user() {
+    if (user.isEmpty())
+      user = options.user().map(name -> Credentials.read(name, options.secretFile()));
+    return user;
+  }
+}

@@ -1,0 +1,120 @@
+package io.gramme.cli.session;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.documents.OperatorAddress;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Sends each request over a connection of its own.
+ *
+ * @param connections the connection for each node
+ * @param timeout the timeout of one request
+ * @param operatorAddresses the operator address of each node, by its client address
+ */
+public record HttpNodeClient(
+    Connections connections, Duration timeout, Map<String, String> operatorAddresses)
+    implements NodeClient {
+
+  private static final int NOT_FOUND = 404;
+  private static final List<String> OPERATOR_PATHS =
+      List.of("/admin/", "/internal/", "/metrics", "/stats");
+
+  public static HttpNodeClient withTimeout(Duration timeout) {
+    return withTimeout(timeout, Optional.empty());
+  }
+
+  /**
+   * Creates a client.
+   *
+   * @param timeout the timeout of one request
+   * @param local the node of this host
+   */
+  public static HttpNodeClient withTimeout(Duration timeout, Optional<LocalNode> local) {
+    Connections connections = new Connections(local, ConnectionOptions.NONE);
+    return new HttpNodeClient(connections, timeout, new HashMap<>());
+  }
+
+  @Override
+  public NodeClient with(ConnectionOptions options) {
+    return new HttpNodeClient(connections.with(options), timeout, new HashMap<>());
+  }
+
+  @Override
+  public NodeClient within(Duration other) {
+    return new HttpNodeClient(connections, other, operatorAddresses);
+  }
+
+  @Override
+  public NodeResponse send(String node, String method, String path, JsonNode body)
+      throws NodeUnreachableException {
+    ObjectRequest request = ObjectRequest.of(method, path).with("Content-Type", "application/json");
+    ObjectResponse response =
+        exchange(
+            node,
+            body.isMissingNode()
+                ? request
+                : request.with(body.toString().getBytes(StandardCharsets.UTF_8)));
+    return NodeResponse.of(response);
+  }
+
+  /** A node with an operator port returns 404 for operator paths at its client port. */
+  @Override
+  public ObjectResponse exchange(String node, ObjectRequest request)
+      throws NodeUnreachableException {
+    if (OPERATOR_PATHS.stream().noneMatch(request.path()::startsWith))
+      return send(node, node, request);
+    String known = operatorAddresses.getOrDefault(node, node);
+    try {
+      ObjectResponse response = send(node, known, request);
+      if (response.status() != NOT_FOUND || !known.equals(node)) return response;
+      String address = operatorAddress(node);
+      return address.equals(node) ? response : send(node, address, request);
+    } catch (NodeUnreachableException e) {
+      // The node can have another port after a restart.
+      operatorAddresses.remove(node);
+      throw e;
+    }
+  }
+
+  /** Asks a node for the address at which it serves {@code /admin} and {@code /internal}. */
+  private String operatorAddress(String node) throws NodeUnreachableException {
+    JsonNode self =
+        NodeResponse.of(send(node, node, ObjectRequest.of("GET", "/internal/self"))).tree();
+    Map<String, Integer> port =
+        Map.of(OperatorAddress.FIELD, self.path(OperatorAddress.FIELD).asInt());
+    String address = OperatorAddress.of(node, port).orElse(node);
+    operatorAddresses.put(node, address);
+    return address;
+  }
+
+  /**
+   * Sends a request.
+   *
+   * @param node the client address of the node
+   * @param address the client address, or that for operators
+   */
+  private ObjectResponse send(String node, String address, ObjectRequest request)
+      throws NodeUnreachableException {
+    Connections.Security security = connections.to(node);
+    try (NodeConnection connection = new NodeConnection(address, security.encryption(), timeout)) {
+      return connection.exchange(request, security.credentials());
+    } catch (IOException e) {
+      throw new NodeUnreachableException("The node at " + address + " does not answer" + reason(e));
+    }
+  }
+
+  private static String reason(IOException failure) {
+    String text = failure.getMessage() == null ? "" : ": " + failure.getMessage();
+    if (text.contains("certification path"))
+      return ": no trusted CA has signed its certificate. Name the CA of the ring with --ca FILE";
+    if (text.contains("unrecognized SSL message"))
+      return " over https. If it has no certificate, use --node http://HOST:PORT";
+    return text;
+  }
+}

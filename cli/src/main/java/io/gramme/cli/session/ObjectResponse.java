@@ -1,0 +1,46 @@
+package io.gramme.cli.session;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The response to a request for a key.
+ *
+ * @param status the HTTP status
+ * @param headers the first value of each header, by its name in lower case
+ * @param body the body
+ */
+public record ObjectResponse(int status, Map<String, String> headers, byte[] body) {
+
+  private static final int FIRST_SUCCESS = 200;
+  private static final int FIRST_REDIRECT = 300;
+
+  public ObjectResponse {
+    headers = Map.copyOf(headers);
+  }
+
+  /** Returns a header by its name in lower case. */
+  public Optional<String> header(String name) {
+    return Optional.ofNullable(headers.get(name));
+  }
+
+  public boolean isDone() {
+    return status >= FIRST_SUCCESS && status < FIRST_REDIRECT;
+  }
+
+  /** Returns the causal context; empty if the response has none. */
+  public String context() {
+    return header("x-riak-vclock").orElse("");
+  }
+
+  public String text() {
+    return new String(body, StandardCharsets.UTF_8);
+  }
+
+  /** Returns the reason of a failure as a response without JSON. */
+  public NodeResponse refusal() {
+    return new NodeResponse(status, MissingNode.getInstance(), text());
+  }
+}

@@ -1,0 +1,13 @@
+package io.gramme.cli.terminal;
+
+/** The words by which messages name this program and its options. */
+public final class Program {
+
+  /** The first word of commands, which depends on the installation. */
+  public static final String NAME = System.getProperty("gramme.launcher.program", "scripts/gramme");
+
+  /** The option that selects JSON as the output. */
+  public static final String JSON = "--json";
+
+  private Program() {}
+}

@@ -1,0 +1,105 @@
+package io.gramme.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.cli.Gramme;
+import io.gramme.cli.RecordedNodes;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.terminal.CommandOutput;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** The command {@code backup --all} in a ring of n1, n2 and n3. */
+class BackupAllTest {
+
+  private static final String COVERAGE = "{\"coverage\":{\"sentences\":[\"All is covered.\"]}}";
+
+  private final RecordedNodes nodes = new RecordedNodes();
+  private final StringWriter out = new StringWriter();
+  private final StringWriter err = new StringWriter();
+
+  @BeforeEach
+  void setMembers() {
+    nodes.respond(
+        "GET h1:1/admin/members",
+        200,
+        """
+        [{"id":"n1","http":"advertised:1","self":true},
+         {"id":"n2","http":"h2:1"},
+         {"id":"n3","http":"h3:1"}]""");
+  }
+
+  @Test
+  void returnsZeroWhenEveryMemberHasBackup() {
+    for (int i = 1; i <= 3; i++) endsWith(i, done("n" + i, i == 2));
+    nodes.respond("GET h1:1/admin/backups?of=n1,n2,n3&unrepaired=n2", 200, COVERAGE);
+    assertThat(run("backup", "--all")).isZero();
+    assertThat(out.toString()).endsWith("3 of 3 members have a backup.\nAll is covered.\n");
+  }
+
+  @Test
+  void continuesAfterMemberThatDoesNotRespond() {
+    endsWith(1, done("n1", false));
+    endsWith(3, done("n3", false));
+    nodes.respond("GET h1:1/admin/backups?of=n1,n3&unrepaired=", 200, "{}");
+    nodes.respond("GET h3:1/admin/backups?of=n1,n3&unrepaired=", 200, COVERAGE);
+    assertThat(run("backup", "--all", "--keep", "7")).isEqualTo(3);
+    assertThat(out.toString()).contains("/b/n1/", "/b/n3/", "2 of 3 members", "All is covered.");
+    assertThat(err.toString()).contains("h2:1 (n2): The node at h2:1 does not answer");
+    assertThat(nodes.requests()).noneMatch(each -> each.startsWith("POST h2:1"));
+  }
+
+  @Test
+  void failsWhenMemberRestartsOrAnotherNodeHasItsAddress() {
+    endsWith(1, "{\"state\":\"none\"}");
+    endsWith(2, done("stranger", false));
+    endsWith(3, done("n3", false));
+    assertThat(run("backup", "--all")).isEqualTo(1);
+    assertThat(err.toString()).contains("(n1): the node has restarted", "(n2): another node");
+    assertThat(out.toString()).contains("1 of 3 members", "No member reports which partitions");
+  }
+
+  @Test
+  void failsWhenMembersAreUnknown() {
+    endsWith(1, done("n1", false));
+    nodes.respond("GET h1:1/admin/members", 403, "needs observe");
+    assertThat(run("backup", "--all")).isEqualTo(1);
+    nodes.respond("GET h1:1/admin/members", 200, "[]");
+    assertThat(run("backup", "--all")).isEqualTo(3);
+    assertThat(err.toString()).contains("needs observe", "has no ring");
+  }
+
+  @Test
+  void stopsWaitingForBackupWithoutProgress() {
+    endsWith(1, "{\"state\":\"running\",\"bytes\":5,\"folder\":\"/b/n1\"}");
+    MemberBackup member = new MemberBackup("n1", new NodeSession(nodes, "h1:1"), Duration.ZERO);
+    assertThat(member.run(0, new CommandOutput(line().getCommandSpec())).text())
+        .contains("no progress", "/b/n1");
+  }
+
+  private void endsWith(int member, String state) {
+    String address = "h" + member + ":1";
+    nodes
+        .respond("GET " + address + "/stats", 200, "{}")
+        .respond("POST " + address + "/admin/backups", 200, "{}")
+        .respond("GET " + address + "/admin/backups", 200, state);
+  }
+
+  private static String done(String id, boolean isUnrepaired) {
+    return "{\"state\":\"done\",\"folder\":\"/b/%s\",\"repair_pending\":%s}"
+        .formatted(id, isUnrepaired);
+  }
+
+  private CommandLine line() {
+    CommandLine line = new Gramme(nodes, "h1:1").commandLine();
+    return line.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
+  }
+
+  private int run(String... arguments) {
+    return line().execute(arguments);
+  }
+}
