@@ -28,14 +28,8 @@
         <exclude>soak</exclude>
         <exclude>ycsb</exclude>
         <exclude>lib/build-released</exclude>
-        <exclude>lib/cassandra.sh</exclude>
-        <exclude>lib/couchdb.sh</exclude>
-        <exclude>lib/engines.sh</exclude>
-        <exclude>lib/goals.sh</exclude>
-        <exclude>lib/load.sh</exclude>
         <exclude>lib/secure.sh</exclude>
         <exclude>lib/tests.sh</exclude>
-        <exclude>lib/ycsb.sh</exclude>
       </excludes>
       <fileMode>0755</fileMode>
     </fileSet>
