@@ -1,14 +1,14 @@
 # shellcheck shell=bash
 # The load generator, for scripts that measure the development cluster. Source node.sh and cluster.sh first.
 
-LOAD_CLASS=io.gramme.bench.load.Bench
-
-# Runs the load generator: generate_load OPTION... SCENARIO...
-# With RUN_BY=exec, a background job has the pid of the generator, so that a script can stop it.
-generate_load() {
-  launcher_flags
+# Replaces this shell by a command of the load generator: exec_load bench|beside|client-bench OPTION... SCENARIO...
+# A background job thus has the pid of the generator, so that a script can stop it.
+exec_load() {
+  local command=$1
+  shift
   find_access
-  # The generator creates little garbage. The serial collector leaves the cores to the nodes.
-  ${RUN_BY:-} "$JAVA" -Xms64m -Xmx192m "${JVM_FLAGS[0]}" -XX:+UseSerialGC -cp "$DIST/lib/*" "$LOAD_CLASS" \
-    --file "$ROOT/bench/scenarios.conf" ${access[@]+"${access[@]}"} "$@"
+  exec_measure 192m "$command" --file "$ROOT/bench/scenarios.conf" ${access[@]+"${access[@]}"} "$@"
 }
+
+# Runs a command of the load generator, with the arguments of exec_load.
+generate_load() { (exec_load "$@"); }

@@ -1,5 +1,6 @@
 package io.gramme.bench;
 
+import io.gramme.bench.process.ProcessFigures;
 import io.gramme.model.Durability;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.commit.GroupCommit;
@@ -61,7 +62,7 @@ record EngineRun(EngineChoice engine, Path parent, Load load) {
       long residentAfterLoad;
       try (DataDirectory directory = open(folder)) {
         add(row, load(directory.writer()));
-        residentAfterLoad = resident("VmRSS");
+        residentAfterLoad = thisProcess().residentBytes() >> 20;
       }
       long start = System.nanoTime();
       long residentAtTheEnd;
@@ -69,12 +70,12 @@ record EngineRun(EngineChoice engine, Path parent, Load load) {
         add(row, seconds(start) * 1_000);
         add(row, reads(directory.writer(), 0));
         add(row, reads(directory.writer(), load.keys()));
-        residentAtTheEnd = resident("VmRSS");
+        residentAtTheEnd = thisProcess().residentBytes() >> 20;
       }
       add(row, (double) bytesUnder(folder) / MEBIBYTE);
       add(row, residentAfterLoad);
       add(row, residentAtTheEnd);
-      add(row, resident("VmHWM"));
+      add(row, thisProcess().peakResidentBytes() >> 20);
       return row + " |";
     } finally {
       remove(folder);
@@ -165,15 +166,8 @@ record EngineRun(EngineChoice engine, Path parent, Load load) {
         .array();
   }
 
-  /** A memory value of this process in MiB, from Linux's {@code /proc}; 0 if unknown. */
-  private static long resident(String name) throws IOException {
-    Path status = Path.of("/proc/self/status");
-    if (!Files.isReadable(status)) return 0;
-    return Files.readAllLines(status).stream()
-        .filter(line -> line.startsWith(name + ":"))
-        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024)
-        .findAny()
-        .orElse(0);
+  private static ProcessFigures thisProcess() {
+    return ProcessFigures.of(ProcessHandle.current().pid());
   }
 
   private static long bytesUnder(Path folder) throws IOException {

@@ -1,23 +1,22 @@
 package io.gramme.bench;
 
 import io.gramme.bench.http.Node;
-import io.gramme.bench.http.NodeConsole;
 import io.gramme.bench.http.StoreClients;
+import io.gramme.bench.options.CannotStartException;
+import io.gramme.bench.options.NodeList;
 import io.gramme.bench.orders.Cart;
 import io.gramme.bench.orders.Invoice;
 import io.gramme.bench.orders.Invoices;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
@@ -41,12 +40,7 @@ public final class LoadOrders implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(
-      paramLabel = "host:port",
-      description = "nodes to use, in turn (default: ${DEFAULT-VALUE})",
-      defaultValue = "${env:GRAMME_DEV_NODES:-127.0.0.1:8098 127.0.0.1:8099 127.0.0.1:8100}",
-      split = " ")
-  private List<String> addresses = new ArrayList<>();
+  @Mixin private NodeList nodeList;
 
   @Option(names = "--limit", paramLabel = "N", description = "load only the first N invoices")
   private int limit = Integer.MAX_VALUE;
@@ -63,37 +57,20 @@ public final class LoadOrders implements Callable<Integer> {
       description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
   private Progress.Form form = Progress.Form.LINES;
 
-  /** Runs the command and exits with its code. */
-  public static void main(String[] args) {
-    System.exit(commandLine().execute(args));
-  }
-
-  /** Creates the command. */
-  static CommandLine commandLine() {
-    return new CommandLine(new LoadOrders()).setCaseInsensitiveEnumValuesAllowed(true);
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
+  public Integer call() throws CannotStartException, InterruptedException {
+    if (limit < 1) throw new ParameterException(spec.commandLine(), "--limit must be at least 1");
+    if (concurrency < 1 || concurrency > MAX_CONCURRENCY)
+      throw new ParameterException(spec.commandLine(), "--concurrency must be 1 to 1024");
     try (StoreClients clients = clients()) {
-      for (Node node : clients.nodes()) {
-        if (!new NodeConsole(node).answers()) {
-          spec.commandLine().getErr().println(node + " does not answer; is the cluster running?");
-          return 2;
-        }
-      }
-      return new Run(clients, out).load();
+      nodeList.requireRunning();
+      return new Run(clients, spec.commandLine().getOut()).load();
     }
   }
 
   private StoreClients clients() {
-    if (limit < 1) throw new ParameterException(spec.commandLine(), "--limit must be at least 1");
-    if (concurrency < 1 || concurrency > MAX_CONCURRENCY) {
-      throw new ParameterException(spec.commandLine(), "--concurrency must be 1 to 1024");
-    }
     try {
-      return new StoreClients(addresses.stream().map(Node::parse).toList());
+      return new StoreClients(nodeList.all());
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }

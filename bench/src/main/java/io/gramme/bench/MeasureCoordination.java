@@ -1,7 +1,8 @@
 package io.gramme.bench;
 
 import io.gramme.bench.http.Login;
-import io.gramme.bench.http.Node;
+import io.gramme.bench.options.CannotStartException;
+import io.gramme.bench.options.NodeList;
 import io.gramme.client.Bucket;
 import io.gramme.client.ClientSettings;
 import io.gramme.client.ClientStats;
@@ -23,12 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
@@ -55,12 +55,7 @@ public final class MeasureCoordination implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(
-      paramLabel = "host:port",
-      description = "some nodes (default: ${DEFAULT-VALUE})",
-      defaultValue = "${env:GRAMME_DEV_NODES:-127.0.0.1:8098 127.0.0.1:8099 127.0.0.1:8100}",
-      split = " ")
-  private List<String> addresses = new ArrayList<>();
+  @Mixin private NodeList nodeList;
 
   @Option(names = "--seconds", description = "of each round (default: ${DEFAULT-VALUE})")
   private int seconds = 20;
@@ -80,14 +75,6 @@ public final class MeasureCoordination implements Callable<Integer> {
   @Option(names = "--hedge", description = "hedge slow reads (default: ${DEFAULT-VALUE})")
   private boolean hedge;
 
-  /** Runs the command and exits with its code. */
-  public static void main(String[] args) {
-    System.exit(
-        new CommandLine(new MeasureCoordination())
-            .setOverwrittenOptionsAllowed(true)
-            .execute(args));
-  }
-
   @Override
   public Integer call() throws Exception {
     PrintWriter out = spec.commandLine().getOut();
@@ -95,10 +82,8 @@ public final class MeasureCoordination implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "all numbers must be at least 1");
     try (Measured servers = measured(Coordination.SERVER_DRIVEN);
         Measured client = measured(Coordination.CLIENT_DRIVEN)) {
-      if (client.client.refreshRing().join() == 0) {
-        spec.commandLine().getErr().println("no node returns the ring; is the cluster running?");
-        return 2;
-      }
+      if (client.client.refreshRing().join() == 0)
+        throw new CannotStartException("no node returns the ring; is the cluster running?");
       for (int round = 0; round <= rounds; round++) {
         for (Measured each : List.of(servers, client)) {
           each.run();
@@ -118,7 +103,7 @@ public final class MeasureCoordination implements Callable<Integer> {
   private Measured measured(Coordination coordination) {
     try {
       Login login = Login.in(System.getenv());
-      String[] urls = addresses.stream().map(Node::parse).map(login::url).toArray(String[]::new);
+      String[] urls = nodeList.all().stream().map(login::url).toArray(String[]::new);
       ClientSettings settings =
           login
               .added(ClientSettings.of(urls))

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -62,12 +61,6 @@ public final class MeasureEngines implements Callable<Integer> {
   @Option(names = "--inside", hidden = true)
   private boolean inside;
 
-  /** Runs the command and exits with its code. */
-  public static void main(String[] args) {
-    System.exit(
-        new CommandLine(new MeasureEngines()).setOverwrittenOptionsAllowed(true).execute(args));
-  }
-
   @Override
   public Integer call() throws Exception {
     if (keys < 1 || size < 1 || reads < 1 || cacheMebibytes < 1)
@@ -104,7 +97,8 @@ public final class MeasureEngines implements Callable<Integer> {
                 "-XX:+UseG1GC",
                 "-cp",
                 System.getProperty("java.class.path"),
-                MeasureEngines.class.getName(),
+                Measure.class.getName(),
+                spec.name(),
                 "--inside",
                 "--engines=" + engine,
                 "--keys=" + keys,

@@ -4,23 +4,23 @@ import io.gramme.bench.http.Node;
 import io.gramme.bench.http.NodeConsole;
 import io.gramme.bench.http.OperationFailedException;
 import io.gramme.bench.http.StoreClients;
+import io.gramme.bench.options.CannotStartException;
+import io.gramme.bench.options.NodeList;
 import io.gramme.client.Bucket;
 import io.gramme.client.BucketName;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
@@ -53,12 +53,7 @@ public final class MeasureHealing implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(
-      paramLabel = "host:port",
-      description = "the three nodes (default: ${DEFAULT-VALUE})",
-      defaultValue = "${env:GRAMME_DEV_NODES:-127.0.0.1:8098 127.0.0.1:8099 127.0.0.1:8100}",
-      split = " ")
-  private List<String> addresses = new ArrayList<>();
+  @Mixin private NodeList nodeList;
 
   @Option(names = "--keys", paramLabel = "N", description = "number of keys (default: 100000)")
   private int keys = 100_000;
@@ -76,39 +71,20 @@ public final class MeasureHealing implements Callable<Integer> {
       description = "for the replicas to become equal (default: ${DEFAULT-VALUE})")
   private int timeoutSeconds = 300;
 
-  /** Runs the command and exits with its code. */
-  public static void main(String[] args) {
-    System.exit(
-        new CommandLine(new MeasureHealing()).setOverwrittenOptionsAllowed(true).execute(args));
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws CannotStartException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
-    List<Node> nodes = nodes();
-    for (Node node : nodes) {
-      if (!new NodeConsole(node).answers()) {
-        spec.commandLine().getErr().println(node + " does not answer; is the cluster running?");
-        return 2;
-      }
-    }
+    List<Node> nodes = nodeList.all();
+    if (nodes.size() != 3 || keys < 1)
+      throw new ParameterException(
+          spec.commandLine(), "three nodes and at least one key are required");
+    nodeList.requireRunning();
     try (StoreClients all = new StoreClients(nodes);
         StoreClients connected = new StoreClients(nodes.subList(0, 2))) {
       return new Run(nodes, all, connected, out).measure();
     } catch (OperationFailedException e) {
       spec.commandLine().getErr().println(e.getMessage());
       return 1;
-    }
-  }
-
-  private List<Node> nodes() {
-    try {
-      List<Node> nodes = addresses.stream().map(Node::parse).toList();
-      if (nodes.size() == 3 && keys >= 1) return nodes;
-      throw new ParameterException(
-          spec.commandLine(), "three nodes and at least one key are required");
-    } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }
   }
 

@@ -132,7 +132,7 @@ class LoadOrdersTest {
   }
 
   private int run(List<String> args) {
-    CommandLine command = LoadOrders.commandLine();
+    CommandLine command = Measure.command("load-orders");
     command.setOut(new PrintWriter(output, true)).setErr(new PrintWriter(output, true));
     return command.execute(args.toArray(String[]::new));
   }

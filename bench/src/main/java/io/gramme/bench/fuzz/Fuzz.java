@@ -1,18 +1,16 @@
 package io.gramme.bench.fuzz;
 
-import io.gramme.bench.http.Node;
+import io.gramme.bench.options.CannotStartException;
+import io.gramme.bench.options.NodeList;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
@@ -34,12 +32,7 @@ public final class Fuzz implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(
-      paramLabel = "host:port",
-      description = "nodes to use (default: ${DEFAULT-VALUE})",
-      defaultValue = "${env:GRAMME_DEV_NODES:-127.0.0.1:8098 127.0.0.1:8099 127.0.0.1:8100}",
-      split = " ")
-  private List<String> addresses = new ArrayList<>();
+  @Mixin private NodeList nodeList;
 
   @Option(names = "--requests", description = "to send (default: ${DEFAULT-VALUE})")
   private long requests = 100_000;
@@ -56,13 +49,8 @@ public final class Fuzz implements Callable<Integer> {
           "part of the paths to request, such as /types/fuzz- for data types (default: any)")
   private String path = "";
 
-  /** Runs the command and exits with its code. */
-  public static void main(String[] args) {
-    System.exit(new CommandLine(new Fuzz()).execute(args));
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws CannotStartException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     AtomicLong shown = new AtomicLong();
     long every = Math.max(1, requests / 20);
@@ -80,15 +68,13 @@ public final class Fuzz implements Callable<Integer> {
       out.flush();
       return report.isRight() ? 0 : 1;
     } catch (IOException e) {
-      spec.commandLine().getErr().println("The run could not start: " + e.getMessage());
-      return 2;
+      throw new CannotStartException("The run could not start: " + e.getMessage());
     }
   }
 
   private FuzzRun run() {
     try {
-      return new FuzzRun(
-          addresses.stream().map(Node::parse).toList(), seed, requests, threads, path);
+      return new FuzzRun(nodeList.all(), seed, requests, threads, path);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }

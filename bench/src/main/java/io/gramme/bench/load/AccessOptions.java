@@ -23,13 +23,8 @@ final class AccessOptions {
       description = "contains the secret of the user")
   private Path secret = Path.of("");
 
-  /**
-   * Parses nodes, and gives them this access.
-   *
-   * @param nodes {@code HOST:PORT} or {@code HOST:PORT@PID}
-   */
-  List<LoadedNode> nodes(List<String> nodes) throws IOException {
-    List<LoadedNode> plain = nodes.stream().map(LoadedNode::parse).toList();
+  /** The nodes with this access. */
+  List<LoadedNode> grantedTo(List<LoadedNode> plain) throws IOException {
     if (ca.isEmpty()) return plain;
     SecureAccess access = SecureAccess.read(ca.get(0), user, secret);
     return plain.stream().map(node -> node.with(access)).toList();

@@ -2,23 +2,15 @@ package io.gramme.bench.load;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * Measures two clusters alternately and prints the ratios of this tree to the other.
@@ -27,20 +19,7 @@ import picocli.CommandLine.Spec;
  * run, 2 for invalid arguments.
  */
 @Command(name = "beside", description = "Measures two clusters alternately.")
-public final class Beside implements Callable<Integer> {
-
-  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
-
-  @Spec private CommandSpec spec;
-
-  @Parameters(paramLabel = "SCENARIO", arity = "1..*")
-  private List<String> names = new ArrayList<>();
-
-  @Option(names = "--file", required = true, description = "the scenarios")
-  private Path file;
-
-  @Option(names = "--node", required = true, description = "HOST:PORT@PID of this tree")
-  private List<String> nodes = new ArrayList<>();
+public final class Beside extends ScenarioCommand {
 
   @Option(names = "--other", required = true, description = "HOST:PORT@PID of the other tree")
   private List<String> others = new ArrayList<>();
@@ -48,16 +27,8 @@ public final class Beside implements Callable<Integer> {
   /** The access to the nodes of this tree. */
   @Mixin private AccessOptions access;
 
-  @Option(names = "--set", description = "FIELD=VALUE in all scenarios")
-  private Map<String, String> fields = new LinkedHashMap<>();
-
   @Option(names = "--set-this", description = "FIELD=VALUE in the scenarios of this tree only")
   private Map<String, String> ownFields = new LinkedHashMap<>();
-
-  @Option(
-      names = "--unmeasured",
-      description = "a scenario that runs first on both, without results")
-  private List<String> unmeasured = new ArrayList<>();
 
   @Option(names = "--turns", description = "measured turns of each tree per scenario")
   private int turns = 10;
@@ -65,26 +36,13 @@ public final class Beside implements Callable<Integer> {
   @Option(names = "--within", description = "the allowed increase of CPU time in percent")
   private double within = 3;
 
-  /** Runs the command and exits with its code. */
-  public static void main(String[] args) {
-    System.exit(new CommandLine(new Beside()).execute(args));
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
-    try {
-      if (turns < 2) throw new IllegalArgumentException("--turns must be at least 2");
-      Scenarios scenarios = Scenarios.read(file).with(fields);
-      return new Run(
-              side(access.nodes(nodes), scenarios.with(ownFields)),
-              side(others.stream().map(LoadedNode::parse).toList(), scenarios))
-          .run(scenarios);
-    } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
-    } catch (IOException e) {
-      spec.commandLine().getErr().println(e.getMessage());
-      return 1;
-    }
+  int run(Scenarios scenarios) throws IOException, InterruptedException {
+    if (turns < 2) throw new IllegalArgumentException("--turns must be at least 2");
+    return new Run(
+            side(access.grantedTo(nodes()), scenarios.with(ownFields)),
+            side(others.stream().map(LoadedNode::parse).toList(), scenarios))
+        .run(scenarios);
   }
 
   private static Side side(List<LoadedNode> targets, Scenarios scenarios) {
@@ -110,7 +68,7 @@ public final class Beside implements Callable<Integer> {
   /** One run of the command. */
   private final class Run {
 
-    private final PrintWriter out = spec.commandLine().getOut();
+    private final PrintWriter out = out();
     private final Side thisTree;
     private final Side other;
 
@@ -120,29 +78,29 @@ public final class Beside implements Callable<Integer> {
     }
 
     int run(Scenarios scenarios) throws IOException, InterruptedException {
+      List<Scenario> measured = measured(scenarios);
       thisTree.cluster().pause();
       other.cluster().pause();
-      for (String name : unmeasured)
-        for (Scenario scenario : scenarios.named(name)) {
-          thisTree.measure(scenario);
-          other.measure(scenario);
-        }
+      warmUp(scenarios, this::runOnBoth);
       out.println(
           "| scenario | turns | server µs/op, ratio (95 %) | ops/s, ratio (95 %) "
               + "| anonymous memory, ratio (95 %) | this µs/op | other µs/op | this p99 ms "
               + "| other p99 ms | failed requests | |");
       out.println("|---".repeat(11) + "|");
       boolean isAbove = false;
-      for (String name : names)
-        for (Scenario scenario : scenarios.named(name)) isAbove |= compare(scenario);
+      for (Scenario scenario : measured) isAbove |= compare(scenario);
       return isAbove ? 1 : 0;
+    }
+
+    private void runOnBoth(Scenario scenario) throws IOException, InterruptedException {
+      thisTree.measure(scenario);
+      other.measure(scenario);
     }
 
     /** Whether the CPU time of this tree certainly exceeds the limit. */
     private boolean compare(Scenario scenario) throws IOException, InterruptedException {
       // The first turn of each tree stores the keys and compiles the code of the scenario.
-      thisTree.measure(scenario);
-      other.measure(scenario);
+      runOnBoth(scenario);
       List<Measurement> own = new ArrayList<>();
       List<Measurement> others = new ArrayList<>();
       List<Double> cpu = new ArrayList<>();

@@ -1,22 +1,14 @@
 package io.gramme.bench.load;
 
+import io.gramme.bench.process.ProcessFigures;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * Compares the Java client with its HTTP library, used directly. Both send the same requests in
@@ -26,55 +18,18 @@ import picocli.CommandLine.Spec;
  * arguments.
  */
 @Command(name = "client-bench", description = "Compares the Java client with its HTTP library.")
-public final class ClientBench implements Callable<Integer> {
-
-  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+public final class ClientBench extends ScenarioCommand {
 
   /** Each scenario is divided into this number of rows. */
   private static final int ROWS = 4;
 
-  @Spec private CommandSpec spec;
-
-  @Parameters(paramLabel = "SCENARIO", arity = "1..*")
-  private List<String> names = new ArrayList<>();
-
-  @Option(names = "--file", required = true, description = "the scenarios")
-  private Path file;
-
-  @Option(names = "--node", required = true, description = "HOST:PORT or HOST:PORT@PID")
-  private List<String> nodes = new ArrayList<>();
-
-  @Option(names = "--set", description = "FIELD=VALUE in all scenarios")
-  private Map<String, String> fields = new LinkedHashMap<>();
-
-  @Option(names = "--unmeasured", description = "a scenario that runs first, without results")
-  private List<String> unmeasured = new ArrayList<>();
-
   @Option(names = "--turns", description = "processes of each kind per scenario")
   private int turns = 4;
 
-  /** Runs the command and exits with its code. */
-  public static void main(String[] args) {
-    System.exit(commandLine().execute(args));
-  }
-
-  /** Creates the command. */
-  static CommandLine commandLine() {
-    return new CommandLine(new ClientBench());
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
-    try {
-      if (turns < 2) throw new IllegalArgumentException("--turns must be at least 2");
-      return new Run(nodes.stream().map(LoadedNode::parse).toList())
-          .run(Scenarios.read(file).with(fields));
-    } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
-    } catch (IOException e) {
-      spec.commandLine().getErr().println(e.getMessage());
-      return 1;
-    }
+  int run(Scenarios scenarios) throws IOException, InterruptedException {
+    if (turns < 2) throw new IllegalArgumentException("--turns must be at least 2");
+    return new Run(nodes()).run(scenarios);
   }
 
   /**
@@ -97,7 +52,7 @@ public final class ClientBench implements Callable<Integer> {
   /** One run of the command. */
   private final class Run {
 
-    private final PrintWriter out = spec.commandLine().getOut();
+    private final PrintWriter out = out();
     private final List<LoadedNode> targets;
     private final Preparation preparation;
     private long failures;
@@ -108,16 +63,18 @@ public final class ClientBench implements Callable<Integer> {
     }
 
     int run(Scenarios scenarios) throws IOException, InterruptedException {
-      for (String name : unmeasured)
-        for (Scenario scenario : scenarios.named(name)) {
-          preparation.prepare(scenario);
-          new LoadRun(targets, scenario, REQUEST_TIMEOUT, () -> false).measure();
-        }
+      List<Scenario> measured = measured(scenarios);
+      warmUp(
+          scenarios,
+          scenario -> {
+            preparation.prepare(scenario);
+            new LoadRun(targets, scenario, REQUEST_TIMEOUT, () -> false).measure();
+          });
       out.println(
           "| scenario | seconds after the start | client ops/s | library ops/s"
               + " | client : library at its end (95 %) | client µs/op | library µs/op |");
       out.println("|---|---|---|---|---|---|---|");
-      for (String name : names) for (Scenario scenario : scenarios.named(name)) compare(scenario);
+      for (Scenario scenario : measured) compare(scenario);
       return failures == 0 ? 0 : 1;
     }
 

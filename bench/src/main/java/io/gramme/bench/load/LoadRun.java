@@ -1,5 +1,6 @@
 package io.gramme.bench.load;
 
+import io.gramme.bench.process.ProcessFigures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -73,16 +72,6 @@ public final class RingLab implements Callable<Integer> {
       split = ",",
       description = "nodes of the rings in the cost comparison, 4 to 10000 (default: 1000,10000)")
   private List<Integer> sizes = List.of(1_000, 10_000);
-
-  /** Runs the command and exits with its code. */
-  public static void main(String[] args) {
-    System.exit(commandLine().execute(args));
-  }
-
-  /** Creates the command. */
-  static CommandLine commandLine() {
-    return new CommandLine(new RingLab()).setOverwrittenOptionsAllowed(true);
-  }
 
   @Override
   public Integer call() {

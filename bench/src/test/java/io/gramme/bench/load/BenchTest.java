@@ -2,6 +2,7 @@ package io.gramme.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.bench.Measure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -85,7 +86,7 @@ class BenchTest {
       Collections.addAll(args, "--set", field);
     }
     Collections.addAll(args, more);
-    CommandLine command = Bench.commandLine();
+    CommandLine command = Measure.command("bench");
     command.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
     return command.execute(args.toArray(String[]::new));
   }

@@ -2,6 +2,7 @@ package io.gramme.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.bench.Measure;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ class ClientBenchTest {
     for (String field : List.of("length=2s", "keys=50", "connections=2"))
       Collections.addAll(args, "--set", field);
     Collections.addAll(args, more);
-    CommandLine command = ClientBench.commandLine();
+    CommandLine command = Measure.command("client-bench");
     command.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
     return command.execute(args.toArray(String[]::new));
   }

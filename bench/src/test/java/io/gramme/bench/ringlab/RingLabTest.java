@@ -2,6 +2,7 @@ package io.gramme.bench.ringlab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.bench.Measure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -61,7 +62,7 @@ class RingLabTest {
   }
 
   private int run(String... arguments) {
-    CommandLine command = RingLab.commandLine();
+    CommandLine command = Measure.command("ring-lab");
     command.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
     return command.execute(arguments);
   }

@@ -1,4 +1,4 @@
-package io.gramme.bench.load;
+package io.gramme.bench.process;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,10 +10,12 @@ import java.nio.file.Path;
  * @param cpuMicros user and system time so far, with a resolution of 10 ms
  * @param residentBytes resident memory
  * @param anonymousBytes the part of it that is not a mapped file, such as the heap
+ * @param peakResidentBytes the most resident memory so far
  */
-record ProcessFigures(long cpuMicros, long residentBytes, long anonymousBytes) {
+public record ProcessFigures(
+    long cpuMicros, long residentBytes, long anonymousBytes, long peakResidentBytes) {
 
-  private static final ProcessFigures UNKNOWN = new ProcessFigures(0, 0, 0);
+  private static final ProcessFigures UNKNOWN = new ProcessFigures(0, 0, 0, 0);
 
   /** USER_HZ is 100 on every machine that runs Java. */
   private static final long MICROS_PER_TICK = 10_000;
@@ -22,7 +24,7 @@ record ProcessFigures(long cpuMicros, long residentBytes, long anonymousBytes) {
   private static final int SYSTEM_TIME = 12;
 
   /** The current values of a process. */
-  static ProcessFigures of(long pid) {
+  public static ProcessFigures of(long pid) {
     if (pid == 0) return UNKNOWN;
     return of(Path.of("/proc", String.valueOf(pid)));
   }
@@ -34,7 +36,8 @@ record ProcessFigures(long cpuMicros, long residentBytes, long anonymousBytes) {
       return new ProcessFigures(
           ticks(Files.readString(process.resolve("stat"))) * MICROS_PER_TICK,
           bytes("VmRSS:", status),
-          bytes("RssAnon:", status));
+          bytes("RssAnon:", status),
+          bytes("VmHWM:", status));
     } catch (IOException e) {
       return UNKNOWN;
     }

@@ -1,0 +1,57 @@
+package io.gramme.bench;
+
+import io.gramme.bench.fuzz.Fuzz;
+import io.gramme.bench.load.Bench;
+import io.gramme.bench.load.Beside;
+import io.gramme.bench.load.ClientBench;
+import io.gramme.bench.options.CannotStartException;
+import io.gramme.bench.ringlab.RingLab;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import picocli.CommandLine;
+
+/**
+ * The measuring program. Its first argument names a command. Users run the commands by scripts, so
+ * the help of each shows its own name, and not that of this program.
+ */
+public final class Measure {
+
+  private static final Map<String, Supplier<Callable<Integer>>> COMMANDS =
+      Map.of(
+          "bench", Bench::new,
+          "beside", Beside::new,
+          "client-bench", ClientBench::new,
+          "fuzz", Fuzz::new,
+          "load-orders", LoadOrders::new,
+          "measure-coordination", MeasureCoordination::new,
+          "measure-engines", MeasureEngines::new,
+          "measure-healing", MeasureHealing::new,
+          "ring-lab", RingLab::new);
+
+  private Measure() {}
+
+  /** Runs a command and exits with its code. */
+  public static void main(String[] args) {
+    if (args.length == 0 || !COMMANDS.containsKey(args[0])) {
+      System.err.println(
+          "The first argument must be one of " + COMMANDS.keySet().stream().sorted().toList());
+      System.exit(CommandLine.ExitCode.USAGE);
+    }
+    System.exit(command(args[0]).execute(Arrays.copyOfRange(args, 1, args.length)));
+  }
+
+  /** Creates the command of this name. */
+  public static CommandLine command(String name) {
+    return new CommandLine(COMMANDS.get(name).get())
+        .setOverwrittenOptionsAllowed(true)
+        .setCaseInsensitiveEnumValuesAllowed(true)
+        .setExecutionExceptionHandler(
+            (failure, command, parsed) -> {
+              if (!(failure instanceof CannotStartException)) throw failure;
+              command.getErr().println(failure.getMessage());
+              return CommandLine.ExitCode.USAGE;
+            });
+  }
+}

@@ -1,0 +1,2 @@
+/** The CPU time and memory of processes of this machine. */
+package io.gramme.bench.process;
