@@ -29,7 +29,8 @@ class ReadmeTest {
   private static final Document README = Document.read(ROOT, "README.md");
   private static final Document EXAMPLES = Document.read(ROOT, "docs/TOUR.md");
   private static final Document CLIENT = Document.read(ROOT, "docs/CLIENT.md");
-  private static final Document OPERATIONS = Document.read(ROOT, "docs/OPERATIONS.md");
+  private static final Document RING_CHANGES = Document.read(ROOT, "docs/RING-CHANGES.md");
+  private static final Document INSTALL = Document.read(ROOT, "docs/INSTALL.md");
   private static final Document PERFORMANCE = Document.read(ROOT, "docs/PERFORMANCE.md");
   private static final Document THREE_HOSTS =
       Document.read(ROOT, "conf/sample-three-hosts/README.md");
@@ -53,24 +54,39 @@ class ReadmeTest {
 
   @Test
   @Order(1)
-  void demoFindsEveryOrderAndCartAtEveryNode() {
-    String demo = run.typed(README.block("scripts/demo")).get(0).text();
-    assertThat(demo).contains("200 invoices", "mismatches   0", address(0) + "/ui");
-    assertThat(demo).contains(address(1), address(2));
+  void demoFindsEveryOrderAndServesWithoutOneNode() {
+    List<Outcome> outcomes = run.typed(README.block("scripts/demo"));
+    assertThat(outcomes.get(0).text())
+        .contains("200 invoices", "mismatches   0", address(0) + "/ui", address(1), address(2));
+    assertThat(last(outcomes)).contains("200 OK", "X-Riak-Vclock: ", "X-Gramme-Ring: 1", "hello");
     assertThat(run.typed(README.block("scripts/load-orders")).get(0).text())
-        .contains("mismatches   0")
+        .contains("100 invoices", "mismatches   0")
         .doesNotContain(address(1));
-    assertThat(run.typed(PERFORMANCE.command("scripts/load-orders")).text())
-        .contains("100 invoices", "mismatches   0");
   }
 
   @Test
   @Order(2)
-  void returnsValueThroughAnotherNode() {
-    List<Outcome> outcomes =
-        run.typed(README.block("curl -X PUT -H 'Content-Type: text/plain' -d 'hello'"));
-    assertThat(outcomes.get(1).text())
-        .contains("200 OK", "X-Riak-Vclock: ", "X-Gramme-Ring: 1", "hello");
+  void programsInPythonAndJavaScriptReplaceSiblingsByTheirUnion() throws IOException {
+    Document page = Document.read(ROOT, "docs/PROGRAMS.md");
+    Files.writeString(ROOT.resolve("target/cart.py"), page.block("import json").text());
+    Files.writeString(ROOT.resolve("target/cart.mjs"), page.block("/** Returns").text());
+    List<String> lines =
+        run.markAsTyped(page.block("curl")).stream().map(line -> "cd target && " + line).toList();
+    assertThat(last(lines.stream().map(run::typed).toList())).isEqualTo("bread, jam, milk, tea\n");
+
+    for (String program : List.of("python3 target/cart.py", "node target/cart.mjs")) {
+      String key = program.substring(0, 4);
+      String cart = " http://127.0.0.1:8098/types/siblings/buckets/carts/keys/%2B" + key;
+      String add = program + " 127.0.0.1:8098 +" + key;
+      assertThat(run.typed(add + " tea").text()).isEqualTo("tea\n");
+      // The delete has not seen the second value, so that the siblings include a tombstone.
+      run.typed("context=$(curl -I" + cart + " | tr -d '\\r' | grep X-Riak-Vclock)");
+      run.typed("curl -X PUT -H 'Content-Type: application/json' -d '[\"milk\"]'" + cart);
+      run.typed("curl -X DELETE -H \"$context\"" + cart);
+      assertThat(run.typed(add + " jam").text()).isEqualTo("jam, milk\n");
+      assertThat(run.typed("curl -i" + cart).text()).contains("200 OK");
+      assertThat(run.typed(add + " salt").text()).isEqualTo("jam, milk, salt\n");
+    }
   }
 
   @Test
@@ -106,7 +122,7 @@ class ReadmeTest {
   void javaClientExamplesReturnDocumentedResults() throws IOException {
     Block first = CLIENT.block("try (GrammeClient");
     Block update = CLIENT.block("Bucket<ShoppingCart> carts");
-    Block conditional = CLIENT.block("Bucket<Integer> stock");
+    Block conditional = CLIENT.block("Bucket<String> pages");
     run.markAsTyped(first);
     run.markAsTyped(update);
     run.markAsTyped(conditional);
@@ -114,7 +130,7 @@ class ReadmeTest {
     run.markAsTyped(secured);
     Block dataType = CLIENT.block("RemoteSet cart");
     run.markAsTyped(dataType);
-    String set = last(run.typed(Document.read(ROOT, "docs/HTTP.md").block("curl -X POST")));
+    String set = last(run.typed(Document.read(ROOT, "docs/DATA-TYPES.md").block("curl -X POST")));
     assertThat(set).contains("{\"type\":\"set\",\"value\":[\"bread\"],\"context\":");
     String cart =
         Files.readString(
@@ -133,7 +149,7 @@ class ReadmeTest {
             + conditional.text()
             + dataType.text()
             + "      System.out.println(cart.read().values());\n"
-            + "      System.out.println(stock.get(\"apples\").value());\n"
+            + "      System.out.println(isSaved + \" \" + pages.get(\"start\").value());\n"
             + "      var notes = client.bucket(\"notes\", Codec.text());\n"
             + "      System.out.println(notes.get(\"monday\").value());\n"
             + "      System.out.println(carts.get(\"dora\").value());\n"
@@ -144,12 +160,13 @@ class ReadmeTest {
     Files.writeString(ROOT.resolve("target/Examples.java"), source);
     Outcome outcomes =
         run.type(
-            "java -cp 'api-http/target/gramme-0.2.0/lib/*' target/Examples.java 127.0.0.1:8098");
+            "java -XX:TieredStopAtLevel=1 -cp 'api-http/target/gramme-0.2.0/lib/*'"
+                + " target/Examples.java 127.0.0.1:8098");
     assertThat(outcomes).matches(Outcome::isDone);
     assertThat(outcomes.text())
         .contains(
             "[bread]",
-            "Optional[5]",
+            "true Optional[Welcome back]",
             "Optional[bread, milk]",
             "Optional[ShoppingCart[pieces={bread=1}]]");
   }
@@ -226,7 +243,7 @@ class ReadmeTest {
   @Order(12)
   void fourthNodeReceivesItsPartitions() {
     List<String> lines = run.markAsTyped(EXAMPLES.block("scripts/dev-cluster add"));
-    run.markAsTyped(OPERATIONS.block("scripts/gramme plan"));
+    run.markAsTyped(RING_CHANGES.block("scripts/gramme plan"));
     assertThat(run.type(lines.get(0))).matches(Outcome::isDone);
     Waiting.that("the plan can be committed")
         .untilAsserted(
@@ -244,7 +261,8 @@ class ReadmeTest {
   @Test
   @Order(13)
   void backsUpRunningNodes() {
-    List<Outcome> outcomes = run.typed(OPERATIONS.block("scripts/gramme backup"));
+    List<Outcome> outcomes =
+        run.typed(Document.read(ROOT, "docs/BACKUP.md").block("scripts/gramme backup"));
     assertThat(outcomes.get(0).text()).contains("/backups/n1/", "writes were held up");
     assertThat(last(outcomes)).contains("/n1/", "/n2/", "/n3/", "/n4/", "The backups cover all");
   }
@@ -284,7 +302,7 @@ class ReadmeTest {
     for (int i = 0; i < 3; i++)
       run.typed(
           start.replace("node1", "node" + (i + 1)) + host(i) + " -Dgramme.ring.partitions=64");
-    List<String> found = run.markAsTyped(OPERATIONS.block("scripts/gramme create"));
+    List<String> found = run.markAsTyped(RING_CHANGES.block("scripts/gramme create"));
     // The ring can exist although the response came too late.
     String already = "is in a ring already";
     Waiting.that("all nodes respond and form one ring")
@@ -304,10 +322,10 @@ class ReadmeTest {
   @Order(18)
   void singleNodeCreatesItsOwnRingAndConvertsToRocksDb() {
     String engine = " -Dgramme.storage.engine=";
-    run.typed(README.command("scripts/gramme start --alone") + host(3) + engine + "leveldb-jni");
+    run.typed(INSTALL.command("scripts/gramme start --alone") + host(3) + engine + "leveldb-jni");
     assertThat(run.typed("scripts/gramme status" + run(3)).text()).contains("ready    yes");
     run.typed("scripts/gramme put notes/first bread --node " + address(3));
-    for (String line : run.markAsTyped(OPERATIONS.block("scripts/gramme stop")))
+    for (String line : run.markAsTyped(INSTALL.block("scripts/gramme stop")))
       run.typed(line.endsWith("stop") ? line + run(3) : line + host(3) + engine + "auto");
     assertThat(run.shell().room().resolve("hosts/n3/data/db/engine")).hasContent("ROCKSDB");
     assertThat(run.typed("scripts/gramme get notes/first --node " + address(3)).text())

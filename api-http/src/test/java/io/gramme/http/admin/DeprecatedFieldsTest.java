@@ -53,7 +53,7 @@ class DeprecatedFieldsTest {
   @ParameterizedTest
   @MethodSource("aliases")
   void theManualListsBothNames(Map.Entry<String, String> alias) throws IOException {
-    assertThat(Files.readString(Path.of("../docs/OPERATIONS.md")))
+    assertThat(Files.readString(Path.of("../docs/DEPRECATED.md")))
         .contains("`" + alias.getValue() + "` → `" + last(alias.getKey()) + "`");
   }
 

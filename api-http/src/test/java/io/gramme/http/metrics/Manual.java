@@ -14,13 +14,12 @@ import java.util.stream.Collectors;
 /**
  * The tables of metrics in the operator's manual.
  *
- * @param text the page
+ * @param metrics the page of current metrics
+ * @param deprecatedNames the page of deprecated names
  */
-record Manual(String text) {
+record Manual(String metrics, String deprecatedNames) {
 
-  private static final String BEGIN = "## Metrics\n";
-  private static final String REASONS = "### Discarded data\n";
-  private static final String DEPRECATED = "## Deprecated names\n";
+  private static final String REASONS = "## Discarded data\n";
 
   private static final Pattern DEPRECATED_ROW =
       Pattern.compile("(?m)^\\| `(gramme_[a-z_]+)` \\| `(gramme_[a-z_]+)` \\|$");
@@ -29,7 +28,9 @@ record Manual(String text) {
 
   static Manual read() {
     try {
-      return new Manual(Files.readString(Path.of("../docs/OPERATIONS.md")));
+      return new Manual(
+          Files.readString(Path.of("../docs/METRICS.md")),
+          Files.readString(Path.of("../docs/DEPRECATED.md")));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -37,19 +38,19 @@ record Manual(String text) {
 
   /** The metrics in the first column of its tables, which may have several in a row. */
   SortedSet<String> families() {
-    return firstColumn(section(BEGIN, "\n## "), "`(gramme_[a-z_]+)`");
+    return firstColumn(metrics, "`(gramme_[a-z_]+)`");
   }
 
   /** The values of the label {@code reason}. */
   SortedSet<String> reasons() {
-    return firstColumn(section(REASONS, "\n##"), "`([a-z_]+)`");
+    return firstColumn(metrics.substring(metrics.indexOf(REASONS)), "`([a-z_]+)`");
   }
 
   /** The current name of each deprecated metric. */
   SortedMap<String, String> deprecated() {
     SortedMap<String, String> names = new TreeMap<>();
     DEPRECATED_ROW
-        .matcher(section(DEPRECATED, "\n## "))
+        .matcher(deprecatedNames)
         .results()
         .forEach(row -> names.put(row.group(1), row.group(2)));
     return names;
@@ -62,11 +63,5 @@ record Manual(String text) {
         .flatMap(cell -> Pattern.compile(name).matcher(cell.group()).results())
         .map(result -> result.group(1))
         .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private String section(String begin, String end) {
-    int from = text.indexOf(begin) + begin.length();
-    int to = text.indexOf(end, from);
-    return text.substring(from, to < 0 ? text.length() : to);
   }
 }
