@@ -144,12 +144,12 @@ public final class Bucket<T> {
    * Replaces the values of a read, unless the key has changed since.
    *
    * <pre>{@code
-   * Found<Integer> stock = counts.get("apples");
-   * while (!counts.putIfUnchanged("apples", stock.value().orElse(0) + 1, stock))
-   *   stock = counts.get("apples");
+   * Found<String> opened = pages.get("start");
+   * boolean isSaved = pages.putIfUnchanged("start", "Welcome back", opened);
    * }</pre>
    *
-   * <p>The limits of {@link #putIfAbsent(Name, Object)} apply.
+   * <p>The limits of {@link #putIfAbsent(Name, Object)} apply. A loop around this method therefore
+   * loses concurrent increments; {@link RemoteCounter} keeps them.
    *
    * @param read of this key; if it was empty, the key must still have no value
    * @return true if the value was written; false if the key has changed

@@ -37,10 +37,10 @@ class SamplesTest {
   @Test
   void snippetsRun() {
     assertThat(Snippets.readAndWrite(store.address())).isEqualTo("bread, milk");
-    assertThat(Snippets.update(client)).isEqualTo(1);
-    assertThat(Snippets.update(client)).isEqualTo(2);
+    assertThat(Snippets.update(client).pieces()).containsEntry("bread", 1);
+    assertThat(Snippets.update(client).pieces()).containsEntry("bread", 2);
     assertThat(Snippets.delete(client)).isTrue();
-    assertThat(Snippets.conditional(client)).isEqualTo(5);
+    assertThat(Snippets.conditional(client)).isEqualTo("Welcome back");
     assertThat(Snippets.expiring(client)).isTrue();
     assertThat(Snippets.async(client).join()).isEqualTo(3);
     assertThat(Snippets.failures(client)).isEqualTo("stored");

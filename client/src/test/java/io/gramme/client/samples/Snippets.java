@@ -32,12 +32,12 @@ final class Snippets {
     }
   }
 
-  static int update(GrammeClient client) {
-    Bucket<Integer> counts =
+  static ShoppingCart update(GrammeClient client) {
+    Bucket<ShoppingCart> carts =
         client
-            .bucket(BucketName.of("counts").inType("siblings"), Codec.json(Integer.class))
-            .resolving(Resolver.merging(Math::max));
-    return counts.update("visits", 0, visits -> visits + 1);
+            .bucket(BucketName.of("carts").inType("siblings"), Codec.json(ShoppingCart.class))
+            .resolving(Resolver.merging(ShoppingCart::union));
+    return carts.update("dora", ShoppingCart.EMPTY, cart -> cart.plus("bread"));
   }
 
   static boolean delete(GrammeClient client) {
@@ -47,13 +47,12 @@ final class Snippets {
     return notes.get("monday").isEmpty();
   }
 
-  static int conditional(GrammeClient client) {
-    Bucket<Integer> stock = client.bucket("stock", Codec.json(Integer.class));
-    stock.putIfAbsent("apples", 0);
-    Found<Integer> found = stock.get("apples");
-    while (!stock.putIfUnchanged("apples", found.value().orElse(0) + 5, found))
-      found = stock.get("apples");
-    return stock.get("apples").value().orElse(0);
+  static String conditional(GrammeClient client) {
+    Bucket<String> pages = client.bucket(BucketName.of("pages").inType("siblings"), Codec.text());
+    pages.putIfAbsent("start", "Welcome");
+    Found<String> opened = pages.get("start");
+    boolean isSaved = pages.putIfUnchanged("start", "Welcome back", opened);
+    return isSaved ? pages.get("start").value().orElse("nothing") : "not saved";
   }
 
   static boolean expiring(GrammeClient client) {
