@@ -5,7 +5,7 @@ import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.model.NodeId;
 import io.gramme.model.PrintableText;
-import io.gramme.storage.backup.Coverage;
+import io.gramme.storage.backup.BackupCoverage;
 import io.gramme.storage.backup.KeyCounts;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * @param inBackups the distinct keys of all backups
  */
 record UploadReport(
-    Coverage coverage,
+    BackupCoverage coverage,
     List<String> leftOut,
     PropertyRestore.Result properties,
     KeyCounts inBackups,

@@ -8,8 +8,8 @@ import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.terminal.Quantity;
 import io.gramme.cli.terminal.Table;
 import io.gramme.model.PrintableText;
+import io.gramme.storage.backup.BackupCoverage;
 import io.gramme.storage.backup.BackupManifest;
-import io.gramme.storage.backup.Coverage;
 import io.gramme.storage.backup.KeyCounts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ record VerifyReport(
     Map<Path, String> damaged,
     List<String> leftOut,
     BucketCatalog catalog,
-    Coverage coverage,
+    BackupCoverage coverage,
     KeyCounts counts) {
 
   /** The reasons why the backups would not restore everything. */

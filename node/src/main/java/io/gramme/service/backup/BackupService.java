@@ -7,9 +7,9 @@ import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.backup.BackupAge;
+import io.gramme.storage.backup.BackupCoverage;
 import io.gramme.storage.backup.BackupManifest.RingInfo;
 import io.gramme.storage.backup.BackupRepository;
-import io.gramme.storage.backup.Coverage;
 import io.gramme.storage.backup.NodeBackup;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;
@@ -147,14 +147,14 @@ public final class BackupService implements Backups {
     Optional<Ring> ring = view.ring();
     Optional<BucketCatalog> catalog = view.catalog();
     if (ring.isEmpty() || catalog.isEmpty()) return Optional.empty();
-    List<Coverage.Source> sources =
+    List<BackupCoverage.Source> sources =
         members.stream()
             .map(
                 member ->
-                    new Coverage.Source(
+                    new BackupCoverage.Source(
                         member, ring.get(), unrepaired.contains(member), BackupAge.NEW))
             .toList();
-    return Optional.of(Coverage.ofUnread(ring.get(), catalog.get(), sources).tree());
+    return Optional.of(BackupCoverage.ofUnread(ring.get(), catalog.get(), sources).tree());
   }
 
   @Override

@@ -180,21 +180,22 @@ public final class BackupSet implements AutoCloseable {
    * What the backups cover of the newest ring in any of them. If a member has no usable backup, it
    * reads all records, and throws like {@link #forEach}.
    */
-  public Coverage coverage() {
-    List<Coverage.Source> sources = new ArrayList<>();
+  public BackupCoverage coverage() {
+    List<BackupCoverage.Source> sources = new ArrayList<>();
     Collection<BackupManifest> all = backups().values();
     for (UnpackedBackup each : opened.values()) {
       boolean needsRepair = each.backup().origin().needsRepair();
       BackupAge age = BackupAge.of(each.backup(), all);
       each.state()
           .ring()
-          .ifPresent(ring -> sources.add(new Coverage.Source(each.node(), ring, needsRepair, age)));
+          .ifPresent(
+              ring -> sources.add(new BackupCoverage.Source(each.node(), ring, needsRepair, age)));
     }
-    if (state.ring().isEmpty()) return Coverage.NO_RING;
+    if (state.ring().isEmpty()) return BackupCoverage.NO_RING;
     Ring ring = state.ring().get();
-    if (!Coverage.of(ring, catalog(), sources, scope -> BucketPast.UNKNOWN).gaps().isEmpty())
+    if (!BackupCoverage.of(ring, catalog(), sources, scope -> BucketPast.UNKNOWN).gaps().isEmpty())
       opened.values().forEach(this::addRecordsToHistory);
-    return Coverage.of(ring, catalog(), sources, history::of);
+    return BackupCoverage.of(ring, catalog(), sources, history::of);
   }
 
   private void addRecordsToHistory(UnpackedBackup backup) {

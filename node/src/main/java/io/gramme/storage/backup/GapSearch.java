@@ -6,9 +6,9 @@ import io.gramme.model.Bucket;
 import io.gramme.model.NodeId;
 import io.gramme.model.PrintableText;
 import io.gramme.ring.Ring;
-import io.gramme.storage.backup.Coverage.Cause;
-import io.gramme.storage.backup.Coverage.Gap;
-import io.gramme.storage.backup.Coverage.Source;
+import io.gramme.storage.backup.BackupCoverage.Cause;
+import io.gramme.storage.backup.BackupCoverage.Gap;
+import io.gramme.storage.backup.BackupCoverage.Source;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds the partitions that backups do not cover, by the rules of {@link Coverage}. */
+/** Finds the partitions that backups do not cover, by the rules of {@link BackupCoverage}. */
 final class GapSearch {
 
   /**

@@ -86,7 +86,7 @@ class BackupSetTest {
 
   private static BucketKeeper.Adopted oneReplica(Scope scope) {
     return new BucketKeeper.Adopted(
-        List.copyOf(CoverageTest.with(BucketCatalog.EMPTY, scope, 1).encoded()));
+        List.copyOf(BackupCoverageTest.with(BucketCatalog.EMPTY, scope, 1).encoded()));
   }
 
   @ParameterizedTest
@@ -153,7 +153,7 @@ class BackupSetTest {
       assertThat(set.catalog().replicasOf(CACHE)).isEqualTo(1);
       assertThat(set.coverage().membersWithoutBackup()).containsExactly(new NodeId("cat"));
       assertThat(set.coverage().gaps())
-          .flatMap(Coverage.Gap::buckets)
+          .flatMap(BackupCoverage.Gap::buckets)
           .containsExactly("bucket cache", "type logs");
     }
   }

@@ -22,16 +22,16 @@ import io.gramme.ring.Memberships;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import io.gramme.ring.TransferMark;
-import io.gramme.storage.backup.Coverage.Cause;
-import io.gramme.storage.backup.Coverage.Gap;
-import io.gramme.storage.backup.Coverage.Source;
+import io.gramme.storage.backup.BackupCoverage.Cause;
+import io.gramme.storage.backup.BackupCoverage.Gap;
+import io.gramme.storage.backup.BackupCoverage.Source;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class CoverageTest {
+class BackupCoverageTest {
 
   private static final NodeId ANN = new NodeId("ann");
   private static final NodeId BOB = new NodeId("bob");
@@ -42,7 +42,7 @@ class CoverageTest {
 
   @Test
   void coversEveryBucketWithOneReplicaOfEachPartition() {
-    Coverage coverage = coverage(THREE, BucketCatalog.EMPTY, backups(THREE, ANN));
+    BackupCoverage coverage = coverage(THREE, BucketCatalog.EMPTY, backups(THREE, ANN));
     assertThat(coverage.isComplete()).isTrue();
     assertThat(coverage.sentences())
         .containsExactly(
@@ -56,7 +56,7 @@ class CoverageTest {
     BucketCatalog catalog = with(CACHE, Scope.ofType("logs"), 1);
     catalog = with(catalog, new Scope("logs", Blob.utf8("audit")), 3);
     catalog = with(catalog, new Scope("siblings", Blob.utf8("carts")), 1);
-    Coverage coverage = coverage(THREE, catalog, backups(THREE, ANN, BOB));
+    BackupCoverage coverage = coverage(THREE, catalog, backups(THREE, ANN, BOB));
     List<String> names = List.of("bucket cache", "bucket carts of type siblings", "type logs");
     assertThat(coverage.isComplete()).isFalse();
     assertThat(coverage.gaps())
@@ -76,7 +76,7 @@ class CoverageTest {
       int bits = subset;
       NodeId[] nodes =
           all.stream().filter(each -> (bits >> all.indexOf(each) & 1) == 1).toArray(NodeId[]::new);
-      Coverage coverage = coverage(ring, catalog, backups(ring, nodes));
+      BackupCoverage coverage = coverage(ring, catalog, backups(ring, nodes));
       for (int n : List.of(1, 2, 3, 7))
         assertThat(coverage.missingPartitions(Bucket.of(buckets.get(n))))
             .as("n_val %d with %s", n, List.of(nodes))
@@ -91,7 +91,7 @@ class CoverageTest {
   void countsUnrepairedBackupOnlyWithAllOtherReplicas() {
     List<Source> all =
         Stream.of(ANN, BOB, CAT).map(each -> new Source(each, THREE, true, BackupAge.NEW)).toList();
-    Coverage ofTwo = coverage(THREE, BucketCatalog.EMPTY, all.subList(0, 2));
+    BackupCoverage ofTwo = coverage(THREE, BucketCatalog.EMPTY, all.subList(0, 2));
     assertThat(ofTwo.missingPartitions()).hasSize(16);
     assertThat(ofTwo.sentences()).anyMatch(each -> each.contains("not repaired yet"));
     assertThat(coverage(THREE, CACHE, all).isComplete()).isTrue();
@@ -113,7 +113,7 @@ class CoverageTest {
   @Test
   void ignoresBackupOfFormerMember() {
     Ring two = settled(next(THREE, "ann", "bob"));
-    Coverage coverage = coverage(two, BucketCatalog.EMPTY, backups(THREE, CAT));
+    BackupCoverage coverage = coverage(two, BucketCatalog.EMPTY, backups(THREE, CAT));
     assertThat(coverage.formerMembers()).containsExactly(CAT);
     assertThat(coverage.missingPartitions()).hasSize(16);
   }
@@ -149,12 +149,12 @@ class CoverageTest {
   @Test
   void claimsNothingAboutAddedReplicasWithoutReadingBackups() {
     BucketCatalog catalog = with(CACHE, scope("cache"), 3);
-    Coverage coverage = Coverage.ofUnread(THREE, catalog, backups(THREE, ANN, BOB));
+    BackupCoverage coverage = BackupCoverage.ofUnread(THREE, catalog, backups(THREE, ANN, BOB));
     assertThat(coverage.gaps())
         .containsExactly(
             new Gap(Cause.UNCHECKED, 3, List.of("bucket cache"), THREE.partitionsOf(CAT)));
     assertThat(coverage.sentences()).noneMatch(each -> each.contains("cover all"));
-    assertThat(Coverage.ofUnread(THREE, catalog, backups(THREE, ANN, BOB, CAT)).isComplete())
+    assertThat(BackupCoverage.ofUnread(THREE, catalog, backups(THREE, ANN, BOB, CAT)).isComplete())
         .isTrue();
   }
 
@@ -163,13 +163,13 @@ class CoverageTest {
     BucketHistory history = history(change(scope("cache"), 10, 1));
     assertThat(coverage(history, withCatAt(998_000)).sentences())
         .containsExactly("The backups cover all 16 partitions of every bucket.");
-    Coverage older = coverage(history, withCatAt(970_000));
+    BackupCoverage older = coverage(history, withCatAt(970_000));
     assertThat(older.isComplete()).isTrue();
     assertThat(older.sentences())
         .contains("The backup of cat (ring epoch 1) is 30 s older than the newest.")
         .anyMatch(each -> each.matches("Only older backups cover .* of bucket cache .*"))
         .noneMatch(each -> each.contains("cover all"));
-    Coverage muchOlder = coverage(history, withCatAt(700_000));
+    BackupCoverage muchOlder = coverage(history, withCatAt(700_000));
     assertThat(muchOlder.isComplete()).isFalse();
     assertThat(muchOlder.gaps())
         .containsExactly(
@@ -183,7 +183,7 @@ class CoverageTest {
             change(scope("cache"), 10, 1),
             change(scope("young"), 999_000, 1),
             change(Scope.ofType("logs"), 999_000, 1));
-    Coverage coverage = coverage(history, withCatAt(998_000));
+    BackupCoverage coverage = coverage(history, withCatAt(998_000));
     assertThat(coverage.isComplete()).isFalse();
     assertThat(coverage.gaps()).flatMap(Gap::buckets).containsExactly("bucket young", "type logs");
   }
@@ -227,12 +227,12 @@ class CoverageTest {
         List.of(new BackupManifest.Entry("db/1.sst", bytes, "0".repeat(64))));
   }
 
-  private static Coverage coverage(Ring ring, BucketCatalog catalog, List<Source> sources) {
-    return Coverage.of(ring, catalog, sources, scope -> BucketPast.UNCHANGED);
+  private static BackupCoverage coverage(Ring ring, BucketCatalog catalog, List<Source> sources) {
+    return BackupCoverage.of(ring, catalog, sources, scope -> BucketPast.UNCHANGED);
   }
 
-  private static Coverage coverage(BucketHistory history, List<Source> sources) {
-    return Coverage.of(THREE, history.catalog(), sources, history::of);
+  private static BackupCoverage coverage(BucketHistory history, List<Source> sources) {
+    return BackupCoverage.of(THREE, history.catalog(), sources, history::of);
   }
 
   private static BucketHistory history(PlacedEntry... changes) {

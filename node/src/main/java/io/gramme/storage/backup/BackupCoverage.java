@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * @param missingByScope the number of those not covered for each type, and for each bucket with
  *     properties
  */
-public record Coverage(
+public record BackupCoverage(
     int partitions,
     List<NodeId> membersWithoutBackup,
     List<NodeId> formerMembers,
@@ -48,8 +48,8 @@ public record Coverage(
     Map<Scope, Integer> missingByScope) {
 
   /** The coverage of backups whose nodes had no ring. */
-  static final Coverage NO_RING =
-      new Coverage(0, List.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
+  static final BackupCoverage NO_RING =
+      new BackupCoverage(0, List.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
 
   /** The maximum number of buckets that a sentence names. It counts the others. */
   private static final int MAX_NAMED = 20;
@@ -111,7 +111,7 @@ public record Coverage(
     }
   }
 
-  public Coverage {
+  public BackupCoverage {
     membersWithoutBackup = List.copyOf(membersWithoutBackup);
     formerMembers = List.copyOf(formerMembers);
     unrepaired = List.copyOf(unrepaired);
@@ -124,7 +124,7 @@ public record Coverage(
    * Computes the coverage without reading the backups. Each {@code n_val} that a client has set may
    * be a raised one.
    */
-  public static Coverage ofUnread(Ring ring, BucketCatalog catalog, List<Source> sources) {
+  public static BackupCoverage ofUnread(Ring ring, BucketCatalog catalog, List<Source> sources) {
     return of(
         ring,
         catalog,
@@ -146,7 +146,7 @@ public record Coverage(
    *
    * @param ring the newest ring
    */
-  static Coverage of(
+  static BackupCoverage of(
       Ring ring, BucketCatalog catalog, List<Source> sources, Function<Scope, BucketPast> pasts) {
     Map<Boolean, List<Source>> isInRing =
         sources.stream()
@@ -155,7 +155,7 @@ public record Coverage(
     GapSearch search = new GapSearch(ring, catalog, counted, pasts);
     SortedSet<NodeId> without = new TreeSet<>(ring.participants());
     counted.forEach(each -> without.remove(each.node()));
-    return new Coverage(
+    return new BackupCoverage(
         ring.partitions(),
         List.copyOf(without),
         nodes(isInRing.get(false).stream()),
@@ -240,7 +240,7 @@ public record Coverage(
     tree.put("complete", isComplete());
     tree.put("partitions", partitions);
     tree.put("members_without_backup", membersWithoutBackup.stream().map(NodeId::value).toList());
-    tree.put("gaps", gaps.stream().map(Coverage::tree).toList());
+    tree.put("gaps", gaps.stream().map(BackupCoverage::tree).toList());
     tree.put("sentences", sentences());
     return tree;
   }
