@@ -27,7 +27,7 @@ final class Completion {
 
   /** Creates the command. It sends no request. */
   static Action action(Gramme program) {
-    return Action.of(
+    return Action.printing(
             "completion",
             "Prints the completion script for bash, or zsh with bashcompinit.",
             "completion",
@@ -36,8 +36,7 @@ final class Completion {
               session.console().out().print(script(program.commandLine()));
               session.console().out().flush();
               return NodeResponse.printed();
-            },
-            tree -> List.of())
+            })
         .withExample("completion > /etc/bash_completion.d/gramme");
   }
 

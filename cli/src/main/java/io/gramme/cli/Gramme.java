@@ -20,7 +20,6 @@ import io.gramme.cli.session.ConnectionOptions;
 import io.gramme.cli.session.HttpNodeClient;
 import io.gramme.cli.session.LocalNode;
 import io.gramme.cli.session.NodeClient;
-import io.gramme.cli.session.NodeCommand;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
@@ -134,9 +133,7 @@ public record Gramme(
 
   /** Returns the parser with all commands. */
   public CommandLine commandLine() {
-    List<NodeCommand> others =
-        List.of(new BackupCommand(client, defaultNode), new RestoreCommand(client));
-    return commandLine(actions().toList(), others);
+    return commandLine(actions().toList());
   }
 
   /**
@@ -147,11 +144,11 @@ public record Gramme(
     return actions()
         .filter(action -> arguments.length > 0 && action.name().equals(arguments[0]))
         .findFirst()
-        .map(action -> commandLine(List.of(action), List.of()))
+        .map(action -> commandLine(List.of(action)))
         .orElseGet(this::commandLine);
   }
 
-  private CommandLine commandLine(List<Action> actions, List<NodeCommand> others) {
+  private CommandLine commandLine(List<Action> actions) {
     CommandSpec top = CommandSpec.create().name(Program.NAME);
     top.versionProvider(() -> new String[] {"Gramme " + BuildVersion.OURS});
     top.usageMessage()
@@ -161,14 +158,13 @@ public record Gramme(
             "start, stop and status without --node run one node here: " + Program.NAME + " --help",
             "Exit codes: 0 done, 1 refused or not found, 2 usage error, 3 no answer from a node.");
     addShared(top);
-    // Commands inherit these, also those that define their other options themselves.
+    // All commands inherit these.
     ConnectionOptions.ALL.forEach(
         each ->
             top.addOption(
                 option(each).toBuilder().scopeType(CommandLine.ScopeType.INHERIT).build()));
     CommandLine line = new CommandLine(top);
     for (Action action : actions) line.addSubcommand(action.name(), spec(action));
-    others.forEach(line::addSubcommand);
     // An argument @FILE is a value in a file. The parser would read more arguments from the file.
     line.setExpandAtFiles(false);
     line.setExecutionStrategy(this::execute);
@@ -204,7 +200,8 @@ public record Gramme(
             AccessCommands::all,
             () -> List.of(CertificateCommand.action()),
             () -> List.of(DoctorCommand.action(), ConvertCommand.action(), ReloadCommand.action()),
-            () -> List.of(Completion.action(this)))
+            () -> List.of(Completion.action(this)),
+            () -> List.of(BackupCommand.action(), RestoreCommand.action()))
         .flatMap(actions -> actions.get().stream());
   }
 
@@ -234,6 +231,7 @@ public record Gramme(
         .type(option.isFlag() ? boolean.class : option.isList() ? List.class : String.class)
         .auxiliaryTypes(option.isFlag() ? boolean.class : String.class)
         .arity(option.isFlag() ? "0" : option.isList() ? "1..*" : "1")
+        .required(option.kind() == Action.Option.Kind.REQUIRED_LIST)
         .description(verbatim(option.summary()))
         .build();
   }
@@ -244,7 +242,7 @@ public record Gramme(
   }
 
   private CommandSpec spec(Action action) {
-    CommandSpec spec = CommandSpec.create();
+    CommandSpec spec = CommandSpec.wrapWithoutInspection(action);
     addShared(spec);
     Optional.ofNullable(DEPRECATED_NAMES.get(action.name())).ifPresent(name -> spec.aliases(name));
     action.options().forEach(option -> spec.addOption(option(option)));
@@ -263,6 +261,7 @@ public record Gramme(
               .build());
       index++;
     }
+    action.subcommands().forEach(each -> spec.addSubcommand(each.name(), spec(each)));
     List<String> footer = new ArrayList<>(List.of(""));
     action.examples().forEach(each -> footer.add("Example: " + Program.NAME + " " + each));
     spec.usageMessage().description(action.summary()).footer(footer.toArray(String[]::new));
@@ -277,64 +276,44 @@ public record Gramme(
       line.usage(line.getErr());
       return NodeResponse.Exit.USAGE.code();
     }
-    ParseResult command = parsed.subcommand();
-    Console console = console(line);
-    Map<String, String> options = new HashMap<>(defaults);
-    options.putAll(optionsOf(parsed));
-    options.putAll(optionsOf(command));
-    Optional<String> objection = new TypedInput(parsed, defaults).objection();
-    if (objection.isPresent())
-      return fail(new IllegalArgumentException(objection.get()), console, options);
-    if (command.commandSpec().userObject() instanceof NodeCommand nodeCommand)
-      return call(nodeCommand, parsed, console, options);
+    List<CommandLine> levels = parsed.asCommandLineList();
+    Action action = (Action) levels.get(levels.size() - 1).getCommandSpec().userObject();
+    return perform(action, console(line), argumentsOf(levels), new TypedInput(parsed, defaults));
+  }
+
+  /** An option after the name of a command overrides the same one before it. */
+  private Action.ParsedArguments argumentsOf(List<CommandLine> levels) {
     List<String> arguments = new ArrayList<>();
-    // The list of matches repeats a parameter whose values stand on both sides of an option.
-    command.matchedPositionalsSet().forEach(each -> arguments.addAll(each.stringValues()));
-    Action action = named(command.commandSpec().name());
-    return perform(action, console, new Action.ParsedArguments(arguments, options));
-  }
-
-  /** Runs a command that prints its result itself. */
-  private int call(
-      NodeCommand command, ParseResult parsed, Console console, Map<String, String> options) {
-    Exception failure;
-    try {
-      NodeUrl url =
-          options.containsKey(RestoreCommand.INTO)
-              ? NodeUrl.parse(RestoreCommand.INTO, options.get(RestoreCommand.INTO))
-              : NodeUrl.parse(NODE, options.getOrDefault(NODE, defaultNode));
-      command.connect(client.with(ConnectionOptions.of(url, options)));
-      return new CommandLine.RunLast().execute(parsed);
-    } catch (IllegalArgumentException e) {
-      failure = e;
-    } catch (CommandLine.ExecutionException e) {
-      if (!(e.getCause() instanceof Exception cause)) throw e;
-      failure = cause;
+    Map<String, List<String>> values = new HashMap<>();
+    defaults.forEach((name, value) -> values.put(name, List.of(value)));
+    for (CommandLine level : levels) {
+      ParseResult given = level.getParseResult();
+      for (OptionSpec each : given.matchedOptions())
+        values.put(each.longestName(), each.arity().max() == 0 ? List.of() : each.stringValues());
+      // The list of matches repeats a parameter whose values stand on both sides of an option.
+      given.matchedPositionalsSet().forEach(each -> arguments.addAll(each.stringValues()));
     }
-    return fail(failure, console, options);
+    return new Action.ParsedArguments(arguments, values);
   }
 
-  private static int fail(Exception failure, Console console, Map<String, String> options) {
-    NodeResponse response = NodeResponse.failed(failure);
-    show(response, tree -> List.of(), console, options.containsKey(Program.JSON));
-    return response.exit().code();
+  private NodeUrl nodeOf(Action action, Action.ParsedArguments parsed) {
+    String name =
+        action.options().stream()
+            .filter(each -> each.kind() == Action.Option.Kind.NODE && parsed.has(each.name()))
+            .map(Action.Option::name)
+            .findFirst()
+            .orElse(NODE);
+    return NodeUrl.parse(name, parsed.option(name).orElse(defaultNode));
   }
 
-  /** Returns the values of the given options by name. The value of a flag is empty. */
-  private static Map<String, String> optionsOf(ParseResult parsed) {
-    Map<String, String> options = new HashMap<>();
-    for (OptionSpec each : parsed.matchedOptions()) {
-      boolean isFlag = each.arity().max() == 0;
-      options.put(each.longestName(), isFlag ? "" : String.join(",", each.stringValues()));
-    }
-    return options;
-  }
-
-  private int perform(Action action, Console console, Action.ParsedArguments parsed) {
+  private int perform(
+      Action action, Console console, Action.ParsedArguments parsed, TypedInput input) {
     NodeResponse response;
     try {
-      NodeUrl url = NodeUrl.parse(NODE, parsed.option(NODE).orElse(defaultNode));
-      NodeClient connected = client.with(ConnectionOptions.of(url, parsed.options()));
+      Optional<String> objection = input.objection();
+      if (objection.isPresent()) throw new IllegalArgumentException(objection.get());
+      NodeUrl url = nodeOf(action, parsed);
+      NodeClient connected = client.with(ConnectionOptions.of(url, parsed));
       response = run(action, new NodeSession(connected, url.address(), console), parsed);
       show(response, action.formatter(), console, parsed.has(Program.JSON));
     } catch (NodeUnreachableException | IllegalArgumentException | UncheckedIOException e) {
@@ -369,9 +348,5 @@ public record Gramme(
           .value(tree)
           .ifPresentOrElse(console::value, () -> formatter.lines(tree).forEach(console::line));
     }
-  }
-
-  private Action named(String name) {
-    return actions().filter(action -> action.name().equals(name)).findFirst().orElseThrow();
   }
 }

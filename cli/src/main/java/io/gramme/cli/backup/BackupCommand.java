@@ -1,45 +1,33 @@
 package io.gramme.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.session.Action;
+import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.session.AdminFields;
-import io.gramme.cli.session.NodeClient;
-import io.gramme.cli.session.NodeCommand;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
-import io.gramme.cli.session.NodeUrl;
-import io.gramme.cli.terminal.CommandOutput;
+import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.Program;
+import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.cli.terminal.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * Backs up one node, or all members one after the other, and waits for the results. A member that
  * fails does not affect the backups of the others.
  */
-@Command(
-    name = "backup",
-    mixinStandardHelpOptions = true,
-    description =
-        "Backs up a running node, or all members one after the other. With --all, the exit code is"
-            + " 0 only if every member has a backup.",
-    subcommands = VerifyCommand.class,
-    footer = {
-      "",
-      "Example: ${sys:gramme.launcher.program:-scripts/gramme} backup --all --keep 7",
-      "Example: ${sys:gramme.launcher.program:-scripts/gramme} backup verify /var/backups/gramme"
-    })
-public final class BackupCommand implements NodeCommand {
+public final class BackupCommand {
+
+  static final Option ALL = Option.flag("--all", "All members of the ring, one after the other.");
+  static final Option KEEP =
+      new Option(
+          "--keep", "N", "Remove all but the newest N backups of each node (default: keep all).");
 
   private static final int UNAVAILABLE = 503;
 
@@ -51,74 +39,70 @@ public final class BackupCommand implements NodeCommand {
     }
   }
 
-  private final String defaultNode;
-  private NodeClient client;
+  private final NodeSession first;
+  private final Console console;
+  private final ProgressMeter meter;
+  private final boolean isJson;
+  private final int keep;
+  private final ObjectNode result = NodeSession.document();
 
-  @Spec private CommandSpec spec;
-
-  @Option(names = "--node", paramLabel = "HOST:PORT", description = "The node to ask.")
-  private String node = "";
-
-  @Option(names = "--json", description = "Print the result as JSON.")
-  private boolean json;
-
-  @Option(names = "--all", description = "All members of the ring, one after the other.")
-  private boolean all;
-
-  @Option(
-      names = "--keep",
-      paramLabel = "N",
-      description = "Remove all but the newest N backups of each node (default: keep all).")
-  private int keep;
-
-  /**
-   * @param client the client for all nodes
-   * @param defaultNode the node that is used without {@code --node}
-   */
-  public BackupCommand(NodeClient client, String defaultNode) {
-    this.client = client;
-    this.defaultNode = defaultNode;
+  private BackupCommand(NodeSession first, Action.ParsedArguments parsed) {
+    this.first = first;
+    this.console = first.console();
+    this.meter = console.meter();
+    this.isJson = parsed.has(Program.JSON);
+    this.keep = parsed.option(KEEP.name()).map(BackupCommand::count).orElse(0);
   }
 
-  @Override
-  public void connect(NodeClient connected) {
-    client = connected;
+  public static Action action() {
+    return Action.printing(
+            "backup",
+            "Backs up a running node, or all members one after the other. With --all, the exit code"
+                + " is 0 only if every member has a backup.",
+            "backup --all --keep 7",
+            List.of(),
+            (session, parsed) -> new BackupCommand(session, parsed).run(parsed.has(ALL.name())))
+        .with(ALL, KEEP)
+        .withExample(VerifyCommand.EXAMPLE)
+        .withSubcommands(VerifyCommand.action());
   }
 
-  @Override
-  public Integer call() {
-    CommandOutput output = new CommandOutput(spec);
-    NodeSession first =
-        new NodeSession(client, NodeUrl.parse("--node", output.node(node, defaultNode)).address());
-    ObjectNode result = NodeSession.document();
-    result.putArray("nodes");
-    NodeResponse.Exit exit;
-    if (all) {
-      exit = backUpAll(first, output, result);
-    } else {
-      MemberBackup alone = new MemberBackup("", first);
-      exit = report(new Outcome(alone, alone.run(keep, output)), output, result).response().exit();
+  private static int count(String text) {
+    try {
+      return Integer.parseInt(text);
+    } catch (NumberFormatException e) {
+      throw new IllegalArgumentException(KEEP.name() + " needs a number, not " + text, e);
     }
-    if (output.isJson(json)) output.document(result);
-    return exit.code();
   }
 
-  private NodeResponse.Exit backUpAll(NodeSession first, CommandOutput output, ObjectNode result) {
-    NodeResponse members = members(first);
+  private NodeResponse run(boolean isForAll) {
+    result.putArray("nodes");
+    NodeResponse.Exit exit = isForAll ? backUpAll() : backUpOne();
+    if (isJson) console.document(result);
+    return NodeResponse.printed(exit);
+  }
+
+  private NodeResponse.Exit backUpOne() {
+    MemberBackup alone = new MemberBackup("", first);
+    return report(new Outcome(alone, alone.run(keep, meter))).response().exit();
+  }
+
+  private NodeResponse.Exit backUpAll() {
+    NodeResponse members = members();
     if (!members.isDone()) {
-      members.reasons().forEach(output.err()::println);
+      members.reasons().forEach(console::errorLine);
       result.put("error", String.join("; ", members.reasons()));
       return members.exit();
     }
-    ArrayNode warnings = result.putArray("warnings");
+    result.putArray("warnings");
     List<Outcome> outcomes = new ArrayList<>();
-    warnOfTransfers(first, output, warnings);
+    warnOfTransfers();
     for (JsonNode each : members.tree()) {
       MemberBackup member = MemberBackup.of(each, first);
-      NodeResponse response = backUp(member, output, warnings);
-      outcomes.add(report(new Outcome(member, response), output, result));
+      NodeResponse response = backUp(member);
+      outcomes.add(report(new Outcome(member, response)));
     }
-    reportCoverage(outcomes, output, result);
+    reportCoverage(outcomes);
     return outcomes.stream()
         .map(each -> each.response().exit())
         .filter(exit -> exit != NodeResponse.Exit.DONE)
@@ -127,69 +111,66 @@ public final class BackupCommand implements NodeCommand {
   }
 
   /** Reads first, because a paused member would begin the backup whenever it continues. */
-  private NodeResponse backUp(MemberBackup member, CommandOutput output, ArrayNode warnings) {
+  private NodeResponse backUp(MemberBackup member) {
     try {
-      warnOfHints(member, member.read("/stats").tree(), output, warnings);
-      return member.run(keep, output);
+      warnOfHints(member, member.read("/stats").tree());
+      return member.run(keep, meter);
     } catch (NodeUnreachableException e) {
       return NodeResponse.failed(e);
     }
   }
 
-  private static NodeResponse members(NodeSession first) {
+  private NodeResponse members() {
     NodeResponse members = new MemberBackup("", first).ask("/admin/members");
     return members.isDone() && members.tree().isEmpty()
         ? NodeResponse.text(UNAVAILABLE, "The node at " + first.node() + " has no ring")
         : members;
   }
 
-  private static void warnOfTransfers(NodeSession first, CommandOutput output, ArrayNode warnings) {
+  private void warnOfTransfers() {
     if (!new MemberBackup("", first).ask("/admin/ring").tree().path("settled").asBoolean(true))
-      warn("partitions are in transfer", output, warnings);
+      warn("partitions are in transfer");
   }
 
-  private static void warnOfHints(
-      MemberBackup member, JsonNode stats, CommandOutput output, ArrayNode warnings) {
+  private void warnOfHints(MemberBackup member, JsonNode stats) {
     long hints = stats.path("gramme_hints").asLong();
     if (hints == 0) return;
     String text = " stores " + hints + " hints that can be delivered during the backup";
-    warn(member.session().node() + text, output, warnings);
+    warn(member.session().node() + text);
   }
 
   /** Records that move can be in no backup, because each backup has another time. */
-  private static void warn(String warning, CommandOutput output, ArrayNode warnings) {
-    warnings.add(warning);
-    output
-        .err()
-        .println(
-            "Warning: "
-                + warning
-                + "; records that move between nodes during the backups can be missing in all of"
-                + " them. Back up again afterwards.");
+  private void warn(String warning) {
+    result.withArray("warnings").add(warning);
+    console.errorLine(
+        "Warning: "
+            + warning
+            + "; records that move between nodes during the backups can be missing in all of"
+            + " them. Back up again afterwards.");
   }
 
-  private Outcome report(Outcome outcome, CommandOutput output, ObjectNode result) {
-    output.endProgress();
+  private Outcome report(Outcome outcome) {
+    meter.end();
     String address = outcome.member().session().node();
     NodeResponse response = outcome.response();
     ObjectNode entry = result.withArray("nodes").addObject().put("node", address);
     if (!outcome.member().id().isEmpty()) entry.put("id", outcome.member().id());
     if (response.isDone()) {
       entry.set("answer", response.tree());
-      if (!output.isJson(json)) print(outcome, output);
+      if (!isJson) print(outcome);
       return outcome;
     }
     String reasons = String.join("; ", response.reasons());
     entry.put("error", reasons);
     if (!result.has("error")) result.put("error", address + ": " + reasons);
-    response.reasons().forEach(reason -> output.err().println(outcome.member() + ": " + reason));
+    response.reasons().forEach(reason -> console.errorLine(outcome.member() + ": " + reason));
     return outcome;
   }
 
-  private static void print(Outcome outcome, CommandOutput output) {
+  private void print(Outcome outcome) {
     String address = outcome.member().session().node();
     JsonNode tree = outcome.response().tree();
-    output
+    console
         .out()
         .printf(
             "%s: %s/%s.backup, %s, of it %s new; writes were held up for %d ms%n",
@@ -200,25 +181,23 @@ public final class BackupCommand implements NodeCommand {
             new Quantity(tree.path("bytes_written").asLong()).bytes(),
             AdminFields.read(tree, "writes_paused_micros").asLong() / 1_000);
     if (outcome.isUnrepaired())
-      output
-          .err()
-          .println(
-              "Warning: "
-                  + address
-                  + " has lost data and is not repaired yet. Its backup lacks the same data.");
+      console.errorLine(
+          "Warning: "
+              + address
+              + " has lost data and is not repaired yet. Its backup lacks the same data.");
   }
 
-  private void reportCoverage(List<Outcome> outcomes, CommandOutput output, ObjectNode result) {
+  private void reportCoverage(List<Outcome> outcomes) {
     List<Outcome> done = outcomes.stream().filter(each -> each.response().isDone()).toList();
     Optional<JsonNode> coverage = coverage(done);
     coverage.ifPresent(tree -> result.set("coverage", tree));
-    if (output.isJson(json)) return;
-    output.out().printf("%d of %d members have a backup.%n", done.size(), outcomes.size());
+    if (isJson) return;
+    console.out().printf("%d of %d members have a backup.%n", done.size(), outcomes.size());
     if (coverage.isPresent())
-      coverage.get().path("sentences").forEach(each -> output.out().println(each.asText()));
-    else if (done.isEmpty()) output.out().println("No partition is covered.");
+      coverage.get().path("sentences").forEach(each -> console.line(each.asText()));
+    else if (done.isEmpty()) console.line("No partition is covered.");
     else
-      output
+      console
           .out()
           .printf(
               "No member reports which partitions these backups cover. Check them: %s backup"

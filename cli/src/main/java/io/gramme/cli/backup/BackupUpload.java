@@ -1,6 +1,6 @@
 package io.gramme.cli.backup;
 
-import io.gramme.cli.terminal.CommandOutput;
+import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.model.Bucket;
 import io.gramme.service.backup.RecordBatch;
 import io.gramme.storage.backup.BackupSet;
@@ -32,7 +32,7 @@ final class BackupUpload {
   private final BackupSet backups;
   private final PropertyRestore properties;
   private final RecordSender sender;
-  private final CommandOutput output;
+  private final ProgressMeter meter;
   private final long nowMillis = System.currentTimeMillis();
   private final KeyCounts sent = new KeyCounts(nowMillis);
   private final SortedSet<Integer> unsent = new TreeSet<>();
@@ -42,11 +42,11 @@ final class BackupUpload {
   private KeyCounts inBackups = new KeyCounts(nowMillis);
 
   BackupUpload(
-      BackupSet backups, PropertyRestore properties, RecordSender sender, CommandOutput output) {
+      BackupSet backups, PropertyRestore properties, RecordSender sender, ProgressMeter meter) {
     this.backups = backups;
     this.properties = properties;
     this.sender = sender;
-    this.output = output;
+    this.meter = meter;
   }
 
   /**
@@ -57,7 +57,7 @@ final class BackupUpload {
   UploadReport run() {
     PropertyRestore.Result changes = properties.run(this::scan);
     Optional<RestoreStoppedException> stop = sendAll();
-    output.endProgress();
+    meter.end();
     return new UploadReport(
         backups.coverage(),
         backups.leftOutSentences(),
@@ -78,7 +78,7 @@ final class BackupUpload {
             if (known.size() == MAX_KNOWN_BUCKETS) known.clear();
             return true;
           });
-      output.progress("reading", partition + 1, backups.partitions(), PARTITIONS);
+      meter.show("reading", partition + 1, backups.partitions(), PARTITIONS);
     }
   }
 
@@ -90,7 +90,7 @@ final class BackupUpload {
         for (int rest = partition; rest < backups.partitions(); rest++) unsent.add(rest);
         return Optional.of(stop);
       }
-      output.progress("sending", partition + 1, backups.partitions(), PARTITIONS);
+      meter.show("sending", partition + 1, backups.partitions(), PARTITIONS);
     }
     sender.end(backups.partitions());
     return Optional.empty();

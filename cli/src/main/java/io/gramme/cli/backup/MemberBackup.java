@@ -6,8 +6,8 @@ import io.gramme.cli.session.AdminFields;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
-import io.gramme.cli.terminal.CommandOutput;
 import io.gramme.cli.terminal.ProgressBar;
+import io.gramme.cli.terminal.ProgressMeter;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
@@ -59,20 +59,20 @@ record MemberBackup(String id, NodeSession session, Duration stallLimit) {
    * @param keep the number of backups that stay; 0 for all
    * @return the final state of a complete backup, or the failure
    */
-  NodeResponse run(int keep, CommandOutput output) {
+  NodeResponse run(int keep, ProgressMeter meter) {
     ObjectNode options = NodeSession.document();
     if (keep != 0) options.put("keep", keep);
     try {
       NodeResponse started = session.post(PATH, options);
       if (!started.isDone()) return started;
-      NodeResponse state = awaitEnd(output);
+      NodeResponse state = awaitEnd(meter);
       return state.isDone() ? result(state) : state;
     } catch (NodeUnreachableException e) {
       return NodeResponse.failed(e);
     }
   }
 
-  private NodeResponse awaitEnd(CommandOutput output) throws NodeUnreachableException {
+  private NodeResponse awaitEnd(ProgressMeter meter) throws NodeUnreachableException {
     long bytes = -1;
     long progressNanos = System.nanoTime();
     while (true) {
@@ -83,7 +83,7 @@ record MemberBackup(String id, NodeSession session, Duration stallLimit) {
       else if (System.nanoTime() - progressNanos > stallLimit.toNanos()) return state;
       bytes = tree.path("bytes").asLong();
       long total = AdminFields.read(tree, "bytes_total").asLong();
-      output.progress(session.node(), bytes, total, ProgressBar.BYTES);
+      meter.show(session.node(), bytes, total, ProgressBar.BYTES);
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }

@@ -2,15 +2,15 @@ package io.gramme.cli.backup;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gramme.cli.session.InterruptNotice;
-import io.gramme.cli.session.NodeClient;
-import io.gramme.cli.session.NodeCommand;
+import io.gramme.cli.session.Action;
+import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
-import io.gramme.cli.session.NodeUrl;
-import io.gramme.cli.terminal.CommandOutput;
+import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cli.terminal.ProgressBar;
+import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.storage.backup.BackupCheck;
 import io.gramme.storage.backup.BackupManifest;
 import io.gramme.storage.backup.BackupRestore;
@@ -22,268 +22,226 @@ import io.gramme.storage.files.StorageFailedException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.Spec;
 
 /**
  * Restores a data directory on this host from a backup, sends the records of backups into a running
  * ring, or checks backups.
  */
-@Command(
-    name = "restore",
-    mixinStandardHelpOptions = true,
-    description =
-        "Restores the data directory of a stopped node from its backup, sends the records of"
-            + " backups into another running ring, or checks backups.",
-    footer = {
-      "",
-      "Example: ${sys:gramme.launcher.program:-scripts/gramme} restore --from"
-          + " /var/backups/gramme/n2 --data data",
-      "Example: ${sys:gramme.launcher.program:-scripts/gramme} restore --from"
-          + " /var/backups/gramme --into h7:8098",
-      "Example: ${sys:gramme.launcher.program:-scripts/gramme} restore --from"
-          + " /var/backups/gramme/n2 --check"
-    })
-public final class RestoreCommand implements NodeCommand {
+public final class RestoreCommand {
 
-  public static final String INTO = "--into";
-
-  private static final String DATA = "--data";
+  private static final Option FROM =
+      new Option(
+          "--from",
+          "BACKUP",
+          "A .backup file, or the backup folder of a node or ring for the newest.",
+          Option.Kind.REQUIRED_LIST);
+  private static final Option DATA =
+      new Option(
+          "--data", "DIR", "The new data directory: empty or missing. Its node must not run.");
+  private static final Option INTO =
+      new Option(
+          "--into",
+          "HOST:PORT",
+          "Any node of the ring that receives the records.",
+          Option.Kind.NODE);
+  private static final Option CHECK =
+      Option.flag("--check", "Only compare all files of the backups with their checksums.");
+  private static final Option WORK =
+      new Option(
+          "--work",
+          "DIR",
+          "With --into: folder for temporary files (default: that of the system).");
+  private static final Option KEEP_PROPERTIES =
+      Option.flag(
+          PropertyRestore.KEEP_OPTION,
+          "With --into: keep bucket properties of the ring that differ from the backups.");
+  private static final Option WHOLE_CLUSTER =
+      Option.flag(
+          "--whole-cluster",
+          "With --data: no node of the ring runs; all are restored from backups.");
+  private static final Option FORCE =
+      Option.flag("--force", "With --data: restore although deleted keys can return.");
 
   /** The result of {@code --into}, with its document if that is printed. */
   private record Upload(UploadReport report, Optional<ObjectNode> document) {}
 
-  private final SecureRandom random = new SecureRandom();
-  private NodeClient client;
+  private final NodeSession session;
+  private final Action.ParsedArguments parsed;
+  private final Console console;
+  private final ProgressMeter meter;
+  private final boolean isJson;
 
-  @Spec private CommandSpec spec;
-
-  @Option(
-      names = "--from",
-      paramLabel = "BACKUP",
-      required = true,
-      arity = "1..*",
-      description = "A .backup file, or the backup folder of a node or ring for the newest.")
-  private List<Path> from = new ArrayList<>();
-
-  @Option(
-      names = DATA,
-      paramLabel = "DIR",
-      description = "The new data directory: empty or missing. Its node must not run.")
-  private Optional<Path> data = Optional.empty();
-
-  @Option(
-      names = INTO,
-      paramLabel = "HOST:PORT",
-      description = "Any node of the ring that receives the records.")
-  private Optional<String> into = Optional.empty();
-
-  @Option(
-      names = "--check",
-      description = "Only compare all files of the backups with their checksums.")
-  private boolean check;
-
-  @Option(
-      names = "--work",
-      paramLabel = "DIR",
-      description = "With --into: folder for temporary files (default: that of the system).")
-  private Optional<Path> work = Optional.empty();
-
-  @Option(
-      names = PropertyRestore.KEEP_OPTION,
-      description = "With --into: keep bucket properties of the ring that differ from the backups.")
-  private boolean keepProperties;
-
-  @Option(
-      names = "--whole-cluster",
-      description = "With --data: no node of the ring runs; all are restored from backups.")
-  private boolean wholeCluster;
-
-  @Option(names = "--force", description = "With --data: restore although deleted keys can return.")
-  private boolean force;
-
-  @Option(names = "--json", description = "Print the result as JSON.")
-  private boolean json;
-
-  /**
-   * @param client the client for all nodes
-   */
-  public RestoreCommand(NodeClient client) {
-    this.client = client;
+  private RestoreCommand(NodeSession session, Action.ParsedArguments parsed) {
+    this.session = session;
+    this.parsed = parsed;
+    this.console = session.console();
+    this.meter = console.meter();
+    this.isJson = parsed.has(Program.JSON);
   }
 
-  @Override
-  public void connect(NodeClient connected) {
-    client = connected;
+  public static Action action() {
+    return Action.printing(
+            "restore",
+            "Restores the data directory of a stopped node from its backup, sends the records of"
+                + " backups into another running ring, or checks backups.",
+            "restore --from /var/backups/gramme/n2 --data data",
+            List.of(),
+            (session, parsed) -> new RestoreCommand(session, parsed).run())
+        .with(FROM, DATA, INTO, CHECK, WORK, KEEP_PROPERTIES, WHOLE_CLUSTER, FORCE)
+        .withExample("restore --from /var/backups/gramme --into h7:8098")
+        .withExample("restore --from /var/backups/gramme/n2 --check");
   }
 
-  @Override
-  public Integer call() {
-    CommandOutput output = new CommandOutput(spec);
-    if (Stream.of(data.isPresent(), into.isPresent(), check).filter(each -> each).count() != 1)
+  private NodeResponse run() {
+    if (Stream.of(DATA, INTO, CHECK).filter(this::has).count() != 1)
       throw new IllegalArgumentException(
           "restore needs one of --data DIR, --into HOST:PORT and --check");
-    warnWithout(INTO, List.of("--work", PropertyRestore.KEEP_OPTION), output);
-    warnWithout(DATA, List.of("--whole-cluster", "--force"), output);
+    warnWithout(INTO, WORK, KEEP_PROPERTIES);
+    warnWithout(DATA, WHOLE_CLUSTER, FORCE);
+    return NodeResponse.printed(runMode());
+  }
+
+  private Exit runMode() {
     try {
-      BackupSelection selection = BackupSelection.of(from);
-      if (check) return check(selection.manifests(), output);
-      return data.isPresent()
-          ? restore(selection.manifests(), data.get(), output)
-          : upload(selection, NodeUrl.parse(INTO, into.get()).address(), output);
+      BackupSelection selection = BackupSelection.of(parsed.paths(FROM));
+      if (has(INTO)) return upload(selection);
+      if (has(CHECK)) return check(selection.manifests());
+      return restore(selection.manifests(), parsed.path(DATA).orElseThrow());
     } catch (DirectoryRefusedException | StorageFailedException | StoreDamagedException e) {
-      return refused(e.getMessage(), output);
+      return failed(Exit.REFUSED, e.getMessage());
     } catch (RestoreStoppedException e) {
-      return failed(e.exit(), e.getMessage(), output);
+      return failed(e.exit(), e.getMessage());
     }
   }
 
-  private void warnWithout(String mode, List<String> options, CommandOutput output) {
-    ParseResult given = spec.commandLine().getParseResult();
-    if (given.hasMatchedOption(mode)) return;
-    for (String option : options)
-      if (given.hasMatchedOption(option))
-        output.err().printf("Warning: %s has no effect without %s.%n", option, mode);
+  private boolean has(Option option) {
+    return parsed.has(option.name());
   }
 
-  private int refused(String reason, CommandOutput output) {
-    return failed(NodeResponse.Exit.REFUSED, reason, output);
+  private void warnWithout(Option mode, Option... options) {
+    for (Option option : options)
+      if (has(option) && !has(mode))
+        console.errorLine(
+            "Warning: %s has no effect without %s.".formatted(option.name(), mode.name()));
   }
 
-  private int failed(NodeResponse.Exit exit, String reason, CommandOutput output) {
-    output.endProgress();
-    output.err().println(reason);
+  private Exit failed(Exit exit, String reason) {
+    meter.end();
+    console.errorLine(reason);
     ObjectNode tree = NodeSession.document("error", reason);
-    if (exit == NodeResponse.Exit.REFUSED) tree.put("refused", reason);
-    if (output.isJson(json)) output.document(tree);
-    return exit.code();
+    if (exit == Exit.REFUSED) tree.put("refused", reason);
+    if (isJson) console.document(tree);
+    return exit;
   }
 
-  private int restore(List<Path> manifests, Path directory, CommandOutput output) {
-    if (manifests.size() != 1) return refused("--data needs exactly one backup", output);
+  private Exit restore(List<Path> manifests, Path directory) {
+    if (manifests.size() != 1) return failed(Exit.REFUSED, "--data needs exactly one backup");
     BackupManifest backup = BackupManifest.read(manifests.get(0));
     Optional<String> objection = backup.problem(System.currentTimeMillis());
-    if (objection.isPresent() && !wholeCluster && !force)
-      return refused(
+    if (objection.isPresent() && !has(WHOLE_CLUSTER) && !has(FORCE))
+      return failed(
+          Exit.REFUSED,
           objection.get()
               + ". Start the node with an empty data directory instead: its peers send its data."
-              + " Or use --whole-cluster if no member runs, or --force if deleted keys can return.",
-          output);
-    AtomicLong done = new AtomicLong();
+              + " Or use --whole-cluster if no member runs, or --force if deleted keys can return.");
     BackupRestore restore = new BackupRestore(manifests.get(0), directory);
-    restore.restore(
-        random::nextLong,
-        Instant.now(),
-        bytes ->
-            output.progress(
-                backup.origin().node().value(),
-                done.addAndGet(bytes),
-                backup.bytes(),
-                ProgressBar.BYTES));
-    if (wholeCluster) restore.trustJournal();
-    output.endProgress();
+    restore.restore(new SecureRandom()::nextLong, Instant.now(), progressOf(backup));
+    if (has(WHOLE_CLUSTER)) restore.trustJournal();
+    meter.end();
     ObjectNode tree = NodeSession.document("backup", backup.name());
     tree.put("node", backup.origin().node().value()).put("data", directory.toString());
     tree.put("bytes", backup.bytes());
-    if (output.isJson(json)) output.document(tree);
+    if (isJson) console.document(tree);
     else
-      output
+      console
           .out()
           .printf(
               "%s is the store of %s as of %s, a new incarnation. Start it: %s start"
                   + " --data %s%n",
               directory, backup.origin().node(), backup.name(), Program.NAME, directory);
-    return NodeResponse.Exit.DONE.code();
+    return Exit.DONE;
   }
 
-  private int check(List<Path> manifests, CommandOutput output) {
+  private Exit check(List<Path> manifests) {
     ObjectNode tree = NodeSession.document();
     ArrayNode all = tree.putArray("backups");
     boolean isIntact = true;
     for (Path each : manifests) {
-      BackupManifest backup = BackupManifest.read(each);
-      AtomicLong done = new AtomicLong();
-      BackupCheck.Result result =
-          new BackupCheck(each)
-              .run(
-                  bytes ->
-                      output.progress(
-                          backup.origin().node().value(),
-                          done.addAndGet(bytes),
-                          backup.bytes(),
-                          ProgressBar.BYTES));
-      output.endProgress();
+      BackupCheck.Result result = new BackupCheck(each).run(progressOf(BackupManifest.read(each)));
+      meter.end();
       isIntact &= result.problems().isEmpty();
       ObjectNode one = all.addObject().put("backup", each.toString());
       result.problems().forEach(one.putArray("problems")::add);
       ArrayNode strangers = one.putArray("unknown_files");
       for (Path file : result.unknownFiles()) strangers.add(file.toString());
-      if (!output.isJson(json)) print(each, result, output);
+      if (!isJson) print(each, result);
     }
     if (!isIntact) tree.put("error", "files of a backup are missing or damaged");
-    if (output.isJson(json)) output.document(tree);
-    return (isIntact ? NodeResponse.Exit.DONE : NodeResponse.Exit.REFUSED).code();
+    if (isJson) console.document(tree);
+    return isIntact ? Exit.DONE : Exit.REFUSED;
   }
 
-  private static void print(Path manifest, BackupCheck.Result result, CommandOutput output) {
+  private void print(Path manifest, BackupCheck.Result result) {
     for (Path each : result.unknownFiles())
-      output.err().printf("%s: no backup uses %s%n", manifest, each);
-    for (String each : result.problems()) output.err().printf("%s: %s%n", manifest, each);
+      console.err().printf("%s: no backup uses %s%n", manifest, each);
+    for (String each : result.problems()) console.err().printf("%s: %s%n", manifest, each);
     if (result.problems().isEmpty())
-      output
+      console
           .out()
           .printf("%s: all %d files are whole.%n", manifest, result.backup().files().size());
   }
 
-  private int upload(BackupSelection selection, String node, CommandOutput output) {
+  private LongConsumer progressOf(BackupManifest backup) {
+    return progressOf(backup.origin().node().value(), backup.bytes());
+  }
+
+  private LongConsumer progressOf(String operation, long totalBytes) {
+    AtomicLong done = new AtomicLong();
+    return bytes -> meter.show(operation, done.addAndGet(bytes), totalBytes, ProgressBar.BYTES);
+  }
+
+  private Exit upload(BackupSelection selection) {
     Upload upload =
         InterruptNotice.during(
-            () -> send(selection, node, output),
+            () -> send(selection),
             "The restore was interrupted, and the ring can lack keys. Repeat the command: it sends"
                 + " all keys again.",
-            output,
-            output.isJson(json));
+            console,
+            isJson);
     UploadReport report = upload.report();
     upload
         .document()
-        .ifPresentOrElse(output::document, () -> report.lines().forEach(output.out()::println));
-    report.problems().forEach(output.err()::println);
-    return report.exit().code();
+        .ifPresentOrElse(console::document, () -> report.lines().forEach(console::line));
+    report.problems().forEach(console::errorLine);
+    return report.exit();
   }
 
-  private Upload send(BackupSelection selection, String node, CommandOutput output) {
-    RingProperties ring = new RingProperties(new NodeSession(client, node));
-    RecordSender sender = new RecordSender(node, client);
+  private Upload send(BackupSelection selection) {
+    RecordSender sender = new RecordSender(session.node(), session.client());
     sender.begin();
-    try (BackupSet backups = open(selection, output)) {
-      PropertyRestore properties = new PropertyRestore(backups.catalog(), ring, keepProperties);
-      UploadReport report = new BackupUpload(backups, properties, sender, output).run();
-      return new Upload(
-          report,
-          output.isJson(json) ? Optional.of(document(report, backups, node)) : Optional.empty());
+    RingProperties ring = new RingProperties(session);
+    try (BackupSet backups = open(selection)) {
+      PropertyRestore properties =
+          new PropertyRestore(backups.catalog(), ring, has(KEEP_PROPERTIES));
+      UploadReport report = new BackupUpload(backups, properties, sender, meter).run();
+      return new Upload(report, isJson ? Optional.of(document(report, backups)) : Optional.empty());
     }
   }
 
-  private BackupSet open(BackupSelection selection, CommandOutput output) {
+  private BackupSet open(BackupSelection selection) {
     long bytes =
         selection.manifests().stream().mapToLong(each -> BackupManifest.read(each).bytes()).sum();
-    AtomicLong done = new AtomicLong();
-    return BackupSet.open(
-        selection,
-        work.orElse(Path.of(System.getProperty("java.io.tmpdir"))),
-        read -> output.progress("checksums", done.addAndGet(read), bytes, ProgressBar.BYTES));
+    Path work = parsed.path(WORK).orElse(Path.of(System.getProperty("java.io.tmpdir")));
+    return BackupSet.open(selection, work, progressOf("checksums", bytes));
   }
 
-  private static ObjectNode document(UploadReport report, BackupSet backups, String node) {
-    ObjectNode tree = NodeSession.document("into", node);
+  private ObjectNode document(UploadReport report, BackupSet backups) {
+    ObjectNode tree = NodeSession.document("into", session.node());
     ArrayNode all = tree.putArray("backups");
     for (Path each : backups.backups().keySet())
       all.addObject().put("backup", each.toString()).put("records", backups.records(each));

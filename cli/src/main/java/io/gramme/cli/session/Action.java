@@ -1,6 +1,7 @@
 package io.gramme.cli.session;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param handler sends the requests
  * @param formatter formats the result
  * @param loop repeats the command with {@code --watch}; empty if the command has no such option
+ * @param subcommands the commands whose names can follow this one
  */
 public record Action(
     String name,
@@ -26,7 +28,8 @@ public record Action(
     List<Option> options,
     Handler handler,
     Formatter formatter,
-    Optional<WatchLoop> loop) {
+    Optional<WatchLoop> loop,
+    List<Action> subcommands) {
 
   private static final Option FORCE = Option.flag("--force", "Ignore the risks that plan lists.");
   private static final Option WATCH =
@@ -36,6 +39,7 @@ public record Action(
     examples = List.copyOf(examples);
     arguments = List.copyOf(arguments);
     options = List.copyOf(options);
+    subcommands = List.copyOf(subcommands);
   }
 
   /**
@@ -56,6 +60,10 @@ public record Action(
       return new Argument(label, summary, 0, 1);
     }
 
+    public static Argument many(String label, String summary) {
+      return new Argument(label, summary, 1, Integer.MAX_VALUE);
+    }
+
     public static Argument any(String label, String summary) {
       return new Argument(label, summary, 0, Integer.MAX_VALUE);
     }
@@ -67,12 +75,23 @@ public record Action(
    * @param name the name with its dashes
    * @param label the name of its value in the help; empty for a flag
    * @param summary one sentence for the help
-   * @param isList whether several values can follow
    */
-  public record Option(String name, String label, String summary, boolean isList) {
+  public record Option(String name, String label, String summary, Kind kind) {
+
+    /** What follows the name of an option. */
+    public enum Kind {
+      /** One value, or none for a flag. */
+      SINGLE,
+      /** One or more values. */
+      LIST,
+      /** The same, and the command needs the option. */
+      REQUIRED_LIST,
+      /** The node of the command, in place of {@code --node}. */
+      NODE
+    }
 
     public Option(String name, String label, String summary) {
-      this(name, label, summary, false);
+      this(name, label, summary, Kind.SINGLE);
     }
 
     public static Option flag(String name, String summary) {
@@ -80,7 +99,11 @@ public record Action(
     }
 
     public static Option list(String name, String label, String summary) {
-      return new Option(name, label, summary, true);
+      return new Option(name, label, summary, Kind.LIST);
+    }
+
+    public boolean isList() {
+      return kind == Kind.LIST || kind == Kind.REQUIRED_LIST;
     }
 
     public boolean isFlag() {
@@ -92,14 +115,13 @@ public record Action(
    * The arguments and options of one call.
    *
    * @param arguments the positional arguments, in order
-   * @param options the values by option name, with its dashes; the value of a flag is empty, and a
-   *     comma separates the values of a list
+   * @param values the values by option name, with its dashes; a flag has none
    */
-  public record ParsedArguments(List<String> arguments, Map<String, String> options) {
+  public record ParsedArguments(List<String> arguments, Map<String, List<String>> values) {
 
     public ParsedArguments {
       arguments = List.copyOf(arguments);
-      options = Map.copyOf(options);
+      values = Map.copyOf(values);
     }
 
     public String first() {
@@ -119,16 +141,26 @@ public record Action(
     }
 
     public boolean has(String option) {
-      return options.containsKey(option);
+      return values.containsKey(option);
     }
 
+    /** Returns the value of an option. That of a flag is empty, and a list has commas. */
     public Optional<String> option(String name) {
-      return Optional.ofNullable(options.get(name));
+      return Optional.ofNullable(values.get(name)).map(all -> String.join(",", all));
     }
 
-    /** Returns the values of an option that is a list. */
+    /** Returns the values of an option as paths, which can contain commas. */
+    public List<Path> paths(Option option) {
+      return values.getOrDefault(option.name(), List.of()).stream().map(Path::of).toList();
+    }
+
+    public Optional<Path> path(Option option) {
+      return paths(option).stream().findFirst();
+    }
+
+    /** Returns the values of an option that is a list. Commas also separate them. */
     public List<String> list(Option option) {
-      return option(option.name()).map(values -> List.of(values.split(","))).orElse(List.of());
+      return option(option.name()).map(text -> List.of(text.split(","))).orElse(List.of());
     }
   }
 
@@ -168,7 +200,14 @@ public record Action(
         List.of(),
         handler,
         formatter,
-        Optional.empty());
+        Optional.empty(),
+        List.of());
+  }
+
+  /** Creates a command whose handler prints the result, see {@link NodeResponse#printed()}. */
+  public static Action printing(
+      String name, String summary, String example, List<Argument> arguments, Handler handler) {
+    return of(name, summary, example, arguments, handler, tree -> List.of());
   }
 
   /** Returns a copy with the option {@code --force}. */
@@ -180,14 +219,16 @@ public record Action(
   public Action with(Option... more) {
     List<Option> all = new ArrayList<>(options);
     all.addAll(List.of(more));
-    return new Action(name, summary, examples, arguments, all, handler, formatter, loop);
+    return new Action(
+        name, summary, examples, arguments, all, handler, formatter, loop, subcommands);
   }
 
   /** Returns a copy with one more example. */
   public Action withExample(String example) {
     List<String> all = new ArrayList<>(examples);
     all.add(example);
-    return new Action(name, summary, all, arguments, options, handler, formatter, loop);
+    return new Action(
+        name, summary, all, arguments, options, handler, formatter, loop, subcommands);
   }
 
   /** Returns a copy with the option {@code --watch}. */
@@ -201,7 +242,14 @@ public record Action(
         with.options(),
         handler,
         formatter,
-        Optional.of(watchLoop));
+        Optional.of(watchLoop),
+        subcommands);
+  }
+
+  /** Returns a copy with commands whose names can follow its own. */
+  public Action withSubcommands(Action... all) {
+    return new Action(
+        name, summary, examples, arguments, options, handler, formatter, loop, List.of(all));
   }
 
   /** Returns the sentence in which a node confirms a change. */

@@ -51,19 +51,18 @@ public record ConnectionOptions(
    * Reads the options.
    *
    * @param url the node of the command
-   * @param options the values by option name
    * @throws IllegalArgumentException if they contradict each other
    */
-  public static ConnectionOptions of(NodeUrl url, Map<String, String> options) {
-    Optional<String> user = Optional.ofNullable(options.get(USER.name()));
-    Optional<String> authorities = Optional.ofNullable(options.get(AUTHORITIES.name()));
+  public static ConnectionOptions of(NodeUrl url, Action.ParsedArguments parsed) {
+    Optional<String> user = parsed.option(USER.name());
+    Optional<String> authorities = parsed.option(AUTHORITIES.name());
     Optional<String> implied = user.or(() -> authorities).map(each -> NodeUrl.HTTPS);
     ConnectionOptions all =
         new ConnectionOptions(
             url.scheme().or(() -> implied),
             authorities.map(Path::of),
             user,
-            Optional.ofNullable(options.get(SECRET_FILE.name())));
+            parsed.option(SECRET_FILE.name()));
     if (user.isPresent() && !all.isEncrypted(false))
       throw new IllegalArgumentException(
           "--user needs https, because http would reveal the secret");

@@ -75,6 +75,16 @@ public record NodeResponse(int status, JsonNode tree, String text) {
     return text(OK, "");
   }
 
+  /** Returns the end of a command that has printed its result, and the reasons of a failure. */
+  public static NodeResponse printed(Exit exit) {
+    return switch (exit) {
+      case DONE -> printed();
+      case REFUSED -> printed(CONFLICT, "");
+      case USAGE -> printed(BAD_REQUEST, "");
+      case UNREACHABLE -> printed(UNAVAILABLE, "");
+    };
+  }
+
   /** Returns the failure of a command that has printed a partial result, but not the reason. */
   public static NodeResponse printed(int status, String reason) {
     return new NodeResponse(status, NullNode.getInstance(), reason);
@@ -129,6 +139,7 @@ public record NodeResponse(int status, JsonNode tree, String text) {
 
   /** Returns the reasons of a failure, one per line. */
   public List<String> reasons() {
+    if (tree.isNull() && text.isEmpty()) return List.of();
     List<String> reasons = new ArrayList<>();
     tree.path("refused").forEach(each -> reasons.add(each.asText()));
     if (reasons.isEmpty() && tree.path("error").isTextual())

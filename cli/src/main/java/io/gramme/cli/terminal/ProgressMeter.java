@@ -54,6 +54,11 @@ public final class ProgressMeter {
     }
   }
 
+  /** The same for work whose total is an estimate, or 0 while it is unknown. */
+  public void show(String operation, long done, long total, String unit) {
+    if (total > 0) show(operation, new ProgressBar(Math.min(done, total), total, unit));
+  }
+
   private void begin(String operation, ProgressBar bar, long now) {
     name = operation;
     isShowing = true;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.cli.Gramme;
 import io.gramme.cli.RecordedNodes;
 import io.gramme.cli.session.NodeSession;
-import io.gramme.cli.terminal.CommandOutput;
+import io.gramme.cli.terminal.Console;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -77,8 +77,7 @@ class BackupAllTest {
   void stopsWaitingForBackupWithoutProgress() {
     endsWith(1, "{\"state\":\"running\",\"bytes\":5,\"folder\":\"/b/n1\"}");
     MemberBackup member = new MemberBackup("n1", new NodeSession(nodes, "h1:1"), Duration.ZERO);
-    assertThat(member.run(0, new CommandOutput(line().getCommandSpec())).text())
-        .contains("no progress", "/b/n1");
+    assertThat(member.run(0, Console.silent().meter()).text()).contains("no progress", "/b/n1");
   }
 
   private void endsWith(int member, String state) {

@@ -124,6 +124,27 @@ class BackupCommandTest {
   }
 
   @Test
+  void acceptsPathsWithCommas() throws IOException {
+    Path folder = Path.of(backUp(Duration.ZERO, Duration.ZERO));
+    String moved = Files.move(folder, scratch.resolve("monday,tuesday")).toString();
+    assertThat(run("restore", "--check", "--from", moved, moved)).as("%s", err).isZero();
+  }
+
+  @Test
+  void connectsToNodeOfIntoWithItsScheme() {
+    String folder = backUp(Duration.ZERO, Duration.ZERO);
+    assertThat(run("restore", "--from", folder, "--into", "https://h7:1")).isEqualTo(3);
+    assertThat(nodes.options().scheme()).contains("https");
+    assertThat(nodes.requests()).singleElement().asString().startsWith("POST h7:1/");
+  }
+
+  @Test
+  void rejectsKeepThatIsNoNumber() {
+    assertThat(run("backup", "--keep", "all")).isEqualTo(2);
+    assertThat(nodes.requests()).isEmpty();
+  }
+
+  @Test
   void warnsOfOptionsWithoutEffect() {
     String folder = backUp(Duration.ZERO, Duration.ofDays(1));
     String data = scratch.resolve("restored").toString();

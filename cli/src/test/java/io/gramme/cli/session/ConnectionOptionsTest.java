@@ -3,7 +3,7 @@ package io.gramme.cli.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.CommandRunner;
-import java.util.Map;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,9 +43,11 @@ class ConnectionOptionsTest {
   void readsUserAndFiles() {
     assertThat(run("ring --ca ca.pem --user shop --secret-file s"))
         .isEqualTo(
-            ConnectionOptions.of(
-                new NodeUrl(Optional.empty(), "h1:8098"),
-                Map.of("--ca", "ca.pem", "--user", "shop", "--secret-file", "s")));
+            new ConnectionOptions(
+                Optional.of("https"),
+                Optional.of(Path.of("ca.pem")),
+                Optional.of("shop"),
+                Optional.of("s")));
   }
 
   @ParameterizedTest

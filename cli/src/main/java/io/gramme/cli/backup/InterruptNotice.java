@@ -1,6 +1,7 @@
-package io.gramme.cli.session;
+package io.gramme.cli.backup;
 
-import io.gramme.cli.terminal.CommandOutput;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.terminal.Console;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -8,7 +9,7 @@ import java.util.function.Supplier;
  * Tells the operator that a signal has ended work on backups. The signal also deletes the work
  * folder, and the failures that follow look like a damaged backup.
  */
-public final class InterruptNotice {
+final class InterruptNotice {
 
   private InterruptNotice() {}
 
@@ -17,9 +18,8 @@ public final class InterruptNotice {
    *
    * @param isJson whether to print the sentence also as a document
    */
-  public static <T> T during(
-      Supplier<T> work, String sentence, CommandOutput output, boolean isJson) {
-    Thread notice = new Thread(() -> print(sentence, output, isJson), "interrupt-notice");
+  static <T> T during(Supplier<T> work, String sentence, Console console, boolean isJson) {
+    Thread notice = new Thread(() -> print(sentence, console, isJson), "interrupt-notice");
     Runtime.getRuntime().addShutdownHook(notice);
     try {
       return work.get();
@@ -28,10 +28,10 @@ public final class InterruptNotice {
     }
   }
 
-  private static void print(String sentence, CommandOutput output, boolean isJson) {
-    output.endProgress();
-    output.err().println(sentence);
-    if (isJson) output.document(NodeSession.document("error", sentence));
+  private static void print(String sentence, Console console, boolean isJson) {
+    console.endProgress();
+    console.errorLine(sentence);
+    if (isJson) console.document(NodeSession.document("error", sentence));
   }
 
   private static void removeOrAwaitExit(Thread notice) {
