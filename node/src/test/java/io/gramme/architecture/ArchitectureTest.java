@@ -151,6 +151,7 @@ class ArchitectureTest {
           "AccessKeeper",
           "BucketKeeper",
           "CatalogRules",
+          "CommandFormats",
           "ReplicaRouter",
           "Transport",
           "ActorTransport",
