@@ -1,5 +1,9 @@
 package io.gramme.wire;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import org.apache.pekko.actor.typed.ActorRefResolver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -154,10 +158,8 @@ class WireProtocolTest {
       List.of(
           new RecordCopy(CART, TWO, new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS)),
           new RecordCopy(Key.of("b", "k"), Siblings.NONE, ReplicationPolicy.NONE));
-  private static final ActorRef<VnodeProtocol.Reply> REPLIES =
-      KIT.<VnodeProtocol.Reply>createTestProbe().getRef();
-  private static final ActorRef<WriteAnswered> ANSWERS =
-      KIT.<WriteAnswered>createTestProbe().getRef();
+  private static final ActorRef<VnodeProtocol.Reply> REPLIES = refOfPeer("replies#7");
+  private static final ActorRef<WriteAnswered> ANSWERS = refOfPeer("answers#-8");
 
   /** Replies that a vnode sends only inside its own node. */
   private static final List<WireMessage> LOCAL =
@@ -271,12 +273,27 @@ class WireProtocolTest {
     return all;
   }
 
+  /** Released nodes send these without their last field. */
+  private static List<WireMessage> messagesWithOptionalField() {
+    return List.of(
+        new Get(1, 63, 5, CART, 16 << 10, 2, REPLIES),
+        new DigestRead(3, ANN, -7, 1 << 20),
+        new HintProtocol.GetHints(1, 63, CART, 1 << 14, 2, REPLIES));
+  }
+
+  /** A ref with the same text in each run. No test sends to it. */
+  private static <M> ActorRef<M> refOfPeer(String path) {
+    return ActorRefResolver.get(KIT.system())
+        .resolveActorRef("pekko://gramme@127.0.0.1:1/user/" + path);
+  }
+
   private static List<Refusal> refusals() {
     return List.of(
         new Refusal.Unsatisfied(Requirement.PW, 1, 2),
         new Refusal.Unsatisfied(Requirement.R, 1, 2, List.of(ANN)),
         new Refusal.TimedOut(),
         new Refusal.Overloaded("busy"),
+        new Refusal.DiskError(Refusal.DiskError.Kind.FULL),
         new Refusal.QuorumExceedsReplicas(3),
         new Refusal.TooManySiblings(100),
         new Refusal.ObjectTooLarge(1L << 40),
@@ -346,7 +363,6 @@ class WireProtocolTest {
     assertThat(buffer.hasRemaining()).isFalse();
   }
 
-  /** A released node sends these messages without their last field. */
   @ParameterizedTest
   @CsvSource({
     "FULL, the replica's disk is full",
@@ -364,10 +380,7 @@ class WireProtocolTest {
 
   @Test
   void readsMessagesWithoutFieldsUnknownToReleasedNodes() {
-    for (WireMessage message :
-        List.of(
-            new DigestRead(3, ANN, -7, 1 << 20),
-            new HintProtocol.GetHints(1, 63, CART, 1 << 14, 2, REPLIES))) {
+    for (WireMessage message : messagesWithOptionalField()) {
       BinarySerializer<WireMessage> wire = serializerOf(message);
       assertThat(wire.fromBinary(wire.toBinary(message), wire.manifest(message)))
           .isEqualTo(message);
@@ -469,6 +482,31 @@ class WireProtocolTest {
     LOCAL.forEach(local -> listed.add(local.getClass().getName()));
     listed.add(CommandBatch.class.getName());
     assertThat(Implementations.of(WireMessage.class)).isEqualTo(listed);
+  }
+
+  @Test
+  void listsEveryRefusal() {
+    assertThat(refusals().stream().<Class<?>>map(Object::getClass))
+        .containsOnly(Refusal.class.getPermittedSubclasses());
+  }
+
+  /** A line of the file has serializer, letter and bytes. Lines are added, and never changed. */
+  @Test
+  void everyMessageHasGoldenBytes() throws IOException {
+    List<String> written =
+        Stream.concat(messages().stream(), messagesWithOptionalField().stream())
+            .map(WireProtocolTest::goldenLine)
+            .toList();
+    try (InputStream in = getClass().getResourceAsStream("/golden/wire-messages.txt")) {
+      String golden = new String(in.readAllBytes(), StandardCharsets.US_ASCII);
+      assertThat(written).containsExactlyInAnyOrderElementsOf(golden.lines().toList());
+    }
+  }
+
+  private static String goldenLine(WireMessage message) {
+    var wire = serializerOf(message);
+    String hex = HexFormat.of().formatHex(wire.toBinary(message));
+    return wire.identifier() + " " + wire.manifest(message) + " " + hex;
   }
 
   /**
