@@ -1,9 +1,15 @@
 package io.gramme.codec;
 
 import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
+import io.gramme.model.Key;
+import io.gramme.model.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * Reads what {@link ByteWriter} wrote. Each method returns a value or throws {@link
@@ -69,6 +75,14 @@ public final class ByteReader {
     throw new MalformedBytesException("number of more than ten bytes");
   }
 
+  /** Reads an {@code int} of at least 0 that {@link ByteWriter#writeVarLong} wrote. */
+  public int readVarInt() {
+    long number = readVarLong();
+    if (number < 0 || number > Integer.MAX_VALUE)
+      throw new MalformedBytesException("invalid number " + number);
+    return (int) number;
+  }
+
   /**
    * Reads the number of elements that follow.
    *
@@ -93,6 +107,38 @@ public final class ByteReader {
     byte[] bytes = new byte[readCount(1)];
     in.get(bytes);
     return new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  public <E extends Enum<E>> E readEnum(E[] constants) {
+    int ordinal = readByte();
+    if (ordinal >= constants.length)
+      throw new MalformedBytesException(
+          "unknown constant %d of %d; a later version may have written it"
+              .formatted(ordinal, constants.length));
+    return constants[ordinal];
+  }
+
+  public NodeId readNode() {
+    try {
+      return new NodeId(readText());
+    } catch (IllegalArgumentException e) {
+      throw new MalformedBytesException(e.getMessage());
+    }
+  }
+
+  public Key readKey() {
+    try {
+      return new Key(new Bucket(readText(), readBlob()), readBlob());
+    } catch (IllegalArgumentException e) {
+      throw new MalformedBytesException(e.getMessage());
+    }
+  }
+
+  /** The list grows with the elements that were read, so a damaged count allocates no memory. */
+  public <T> List<T> readList(Function<ByteReader, T> element) {
+    List<T> elements = new ArrayList<>();
+    for (int left = readCount(1); left > 0; left--) elements.add(element.apply(this));
+    return elements;
   }
 
   /** Reads all remaining bytes. */

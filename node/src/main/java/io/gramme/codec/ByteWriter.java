@@ -1,13 +1,17 @@
 package io.gramme.codec;
 
 import io.gramme.model.Blob;
+import io.gramme.model.Key;
+import io.gramme.model.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.function.Consumer;
 
 /**
- * Writes numbers, texts and blobs into a buffer, in big-endian order whatever the buffer's own
- * order is.
+ * Writes numbers, texts, keys and lists into a buffer, in big-endian order whatever the buffer's
+ * own order is.
  *
  * <p>It grows its own buffer, or fills a given one and throws {@link
  * java.nio.BufferOverflowException} at its end. Not thread-safe.
@@ -103,6 +107,31 @@ public final class ByteWriter {
   public ByteWriter writeText(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return writeVarLong(bytes.length).writeRaw(bytes);
+  }
+
+  /** Writes the ordinal in one byte, so the order of the constants must not change. */
+  public ByteWriter writeEnum(Enum<?> constant) {
+    return writeByte(constant.ordinal());
+  }
+
+  public ByteWriter writeNode(NodeId node) {
+    return writeText(node.value());
+  }
+
+  /** Writes bucket type, bucket and name. */
+  public ByteWriter writeKey(Key key) {
+    return writeText(key.bucket().type()).writeBlob(key.bucket().name()).writeBlob(key.name());
+  }
+
+  /**
+   * Writes the number of elements, and then each.
+   *
+   * @param element writes one element to this writer, in at least one byte
+   */
+  public <T> ByteWriter writeList(Collection<T> elements, Consumer<T> element) {
+    writeVarLong(elements.size());
+    elements.forEach(element);
+    return this;
   }
 
   /** The number of bytes written to a growing writer. */

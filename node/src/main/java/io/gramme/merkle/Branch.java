@@ -1,5 +1,7 @@
 package io.gramme.merkle;
 
+import io.gramme.codec.ByteReader;
+import io.gramme.codec.ByteWriter;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -29,5 +31,16 @@ public record Branch(TreeNode node, List<Long> childHashes) {
         .filter(n -> !childHashes.get(n).equals(theirs.childHashes.get(n)))
         .mapToObj(n -> node.child(n, shape))
         .toList();
+  }
+
+  /** Writes the bytes that replicas exchange. */
+  public void writeTo(ByteWriter out) {
+    node.writeTo(out);
+    out.writeList(childHashes, out::writeLong);
+  }
+
+  /** Reads what {@link #writeTo} wrote. */
+  public static Branch readFrom(ByteReader in) {
+    return new Branch(TreeNode.readFrom(in), in.readList(ByteReader::readLong));
   }
 }

@@ -1,5 +1,7 @@
 package io.gramme.merkle;
 
+import io.gramme.codec.ByteReader;
+import io.gramme.codec.ByteWriter;
 import io.gramme.model.Key;
 
 /**
@@ -7,4 +9,15 @@ import io.gramme.model.Key;
  *
  * @param digest the {@link EntryDigest#digest} of the key
  */
-public record LeafEntry(Key key, long digest) {}
+public record LeafEntry(Key key, long digest) {
+
+  /** Writes the bytes that replicas exchange. */
+  public void writeTo(ByteWriter out) {
+    out.writeKey(key).writeLong(digest);
+  }
+
+  /** Reads what {@link #writeTo} wrote. */
+  public static LeafEntry readFrom(ByteReader in) {
+    return new LeafEntry(in.readKey(), in.readLong());
+  }
+}

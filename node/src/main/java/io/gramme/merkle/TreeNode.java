@@ -1,5 +1,8 @@
 package io.gramme.merkle;
 
+import io.gramme.codec.ByteReader;
+import io.gramme.codec.ByteWriter;
+
 /**
  * The position of a node in a tree.
  *
@@ -17,5 +20,15 @@ public record TreeNode(int level, int index) {
   /** The n-th child, in a tree of the given shape. */
   public TreeNode child(int n, TreeShape shape) {
     return new TreeNode(level + 1, index * shape.width() + n);
+  }
+
+  /** Writes the bytes that replicas exchange. */
+  public void writeTo(ByteWriter out) {
+    out.writeVarLong(level).writeVarLong(index);
+  }
+
+  /** Reads what {@link #writeTo} wrote. */
+  public static TreeNode readFrom(ByteReader in) {
+    return new TreeNode(in.readVarInt(), in.readVarInt());
   }
 }

@@ -67,9 +67,7 @@ final class RecordPageReader implements Store.RecordVisitor {
 
   /** The position after a key. */
   static Blob position(Key key) {
-    ByteWriter out = ByteWriter.growing(64);
-    VnodeSerializer.writeKey(key, out);
-    return Blob.wrap(out.toByteArray());
+    return Blob.wrap(ByteWriter.growing(64).writeKey(key).toByteArray());
   }
 
   /**
@@ -79,14 +77,14 @@ final class RecordPageReader implements Store.RecordVisitor {
    */
   static Key key(Blob position) {
     ByteReader in = ByteReader.of(position.bytes());
-    Key key = VnodeSerializer.readKey(in);
+    Key key = in.readKey();
     in.expectEnd();
     return key;
   }
 
   private static long bytes(Key key, LocalRecord record) {
     ByteWriter out = ByteWriter.growing(256 + (int) record.siblings().dataBytes());
-    VnodeSerializer.writeCopy(new RecordCopy(key, record.siblings(), record.policy()), out);
+    new RecordCopy(key, record.siblings(), record.policy()).writeTo(out);
     return out.size();
   }
 }

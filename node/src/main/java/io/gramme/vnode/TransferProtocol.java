@@ -2,6 +2,8 @@ package io.gramme.vnode;
 
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
+import io.gramme.codec.ByteReader;
+import io.gramme.codec.ByteWriter;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.Blob;
 import io.gramme.model.Key;
@@ -136,7 +138,20 @@ public interface TransferProtocol {
   }
 
   /** A record without its dot sequence, which never leaves its replica. */
-  record RecordCopy(Key key, Siblings siblings, ReplicationPolicy policy) {}
+  record RecordCopy(Key key, Siblings siblings, ReplicationPolicy policy) {
+
+    void writeTo(ByteWriter out) {
+      out.writeKey(key);
+      policy.writeTo(out);
+      siblings.writeTo(out);
+    }
+
+    static RecordCopy readFrom(ByteReader in) {
+      Key key = in.readKey();
+      ReplicationPolicy policy = ReplicationPolicy.readFrom(in);
+      return new RecordCopy(key, Siblings.readFrom(in), policy);
+    }
+  }
 
   /** The entries that match the replica's records exactly. */
   record MatchingFound(long request, NodeId from, List<LeafEntry> entries) implements Reply {

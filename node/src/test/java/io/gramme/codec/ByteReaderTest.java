@@ -3,6 +3,7 @@ package io.gramme.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gramme.model.Durability;
 import java.nio.ByteBuffer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,30 @@ class ByteReaderTest {
   void rejectsTooLargeLengthBeforeAllocation() {
     refused(reading(0xFF, 0xFF, 0xFF, 0xFF, 0x07)::readBlob);
     refused(reading(0xFF, 0xFF, 0xFF, 0xFF, 0x07)::readText);
+  }
+
+  @Test
+  void readsOnlyIntsFromZeroToMaximum() {
+    assertThat(reading(0xFF, 0xFF, 0xFF, 0xFF, 0x07).readVarInt()).isEqualTo(Integer.MAX_VALUE);
+    refused(reading(0x80, 0x80, 0x80, 0x80, 0x08)::readVarInt);
+    refused(ByteReader.of(ByteWriter.growing(16).writeVarLong(-1).toByteArray())::readVarInt);
+  }
+
+  @Test
+  void rejectsUnknownConstant() {
+    refused(() -> reading(Durability.values().length).readEnum(Durability.values()));
+  }
+
+  @Test
+  void rejectsInvalidNodeAndKey() {
+    refused(reading(1, '/')::readNode);
+    refused(reading(1, 't', 1, 'b', 0)::readKey);
+  }
+
+  @Test
+  void rejectsListWithTooFewElements() {
+    refused(() -> reading(0xFF, 0xFF, 0xFF, 0xFF, 0x07).readList(ByteReader::readByte));
+    refused(() -> reading(2, 0, 0, 0, 7).readList(ByteReader::readInt));
   }
 
   @Test

@@ -1,9 +1,5 @@
 package io.gramme.wire;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import org.apache.pekko.actor.typed.ActorRefResolver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +12,7 @@ import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
 import io.gramme.causality.WriteIdentity;
+import io.gramme.codec.ByteWriter;
 import io.gramme.coordination.CoordinationProtocol.ForwardedWrite;
 import io.gramme.coordination.CoordinationProtocol.WriteAnswered;
 import io.gramme.coordination.CoordinationSerializer;
@@ -80,8 +77,11 @@ import io.gramme.vnode.VnodeProtocol.Refused;
 import io.gramme.vnode.VnodeProtocol.Stored;
 import io.gramme.vnode.VnodeProtocol.VersionCreated;
 import io.gramme.vnode.VnodeSerializer;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -95,6 +95,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.serialization.Serializer;
@@ -342,14 +343,14 @@ class WireProtocolTest {
   @ParameterizedTest
   @MethodSource("messages")
   void readsBackEqualMessageFromArray(WireMessage message) {
-    BinarySerializer<WireMessage> wire = serializerOf(message);
+    BinarySerializer wire = serializerOf(message);
     assertThat(wire.fromBinary(wire.toBinary(message), wire.manifest(message))).isEqualTo(message);
   }
 
   @ParameterizedTest
   @MethodSource("messages")
   void readsBackEqualMessageFromTransportBuffer(WireMessage message) {
-    BinarySerializer<WireMessage> wire = serializerOf(message);
+    BinarySerializer wire = serializerOf(message);
     ByteBuffer buffer = ByteBuffer.allocateDirect(4_096).order(ByteOrder.LITTLE_ENDIAN);
     buffer.putInt(17);
     wire.toBinary(message, buffer);
@@ -373,7 +374,7 @@ class WireProtocolTest {
     var error = new WriteAnswered(1, ANN, new WriteOutcome.Refused(new Refusal.DiskError(kind)));
     var overload =
         new WriteAnswered(1, ANN, new WriteOutcome.Refused(new Refusal.Overloaded(released)));
-    BinarySerializer<WireMessage> wire = serializerOf(error);
+    BinarySerializer wire = serializerOf(error);
     assertThat(wire.toBinary(error)).isEqualTo(wire.toBinary(overload));
     assertThat(wire.fromBinary(wire.toBinary(overload), wire.manifest(error))).isEqualTo(error);
   }
@@ -381,7 +382,7 @@ class WireProtocolTest {
   @Test
   void readsMessagesWithoutFieldsUnknownToReleasedNodes() {
     for (WireMessage message : messagesWithOptionalField()) {
-      BinarySerializer<WireMessage> wire = serializerOf(message);
+      BinarySerializer wire = serializerOf(message);
       assertThat(wire.fromBinary(wire.toBinary(message), wire.manifest(message)))
           .isEqualTo(message);
     }
@@ -390,7 +391,7 @@ class WireProtocolTest {
   @ParameterizedTest
   @MethodSource("messages")
   void rejectsTruncatedMessage(WireMessage message) {
-    BinarySerializer<WireMessage> wire = serializerOf(message);
+    BinarySerializer wire = serializerOf(message);
     byte[] all = wire.toBinary(message);
     for (int length = 0; length < all.length; length++) {
       byte[] some = Arrays.copyOf(all, length);
@@ -404,7 +405,7 @@ class WireProtocolTest {
   @ParameterizedTest
   @MethodSource("messages")
   void readsOrRejectsRandomBytes(WireMessage message) {
-    BinarySerializer<WireMessage> wire = serializerOf(message);
+    BinarySerializer wire = serializerOf(message);
     Random random = new Random(42);
     for (int i = 0; i < 100; i++) {
       byte[] junk = wire.toBinary(message);
@@ -454,7 +455,9 @@ class WireProtocolTest {
 
   @Test
   void rejectsBatchWithOtherMessagesThanThoseOfClients() {
-    byte[] roots = VNODE.toBinary(new CommandBatch(List.of(new GetRoots(1, 63, 2, REPLIES))));
+    byte[] alone = VNODE.toBinary(new GetRoots(1, 63, 2, REPLIES));
+    ByteWriter batch = ByteWriter.growing(64).writeVarLong(1).writeText("R");
+    byte[] roots = batch.writeInt(alone.length).writeRaw(alone).toByteArray();
     assertThatThrownBy(() -> VNODE.fromBinary(roots, "Q")).hasMessageContaining("'R'");
     assertThatThrownBy(() -> VNODE.fromBinary(roots, "q")).hasMessageContaining("'R'");
   }
@@ -462,11 +465,19 @@ class WireProtocolTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "?", "z", "get"})
   void errorNamesUnknownLetter(String letter) {
-    for (BinarySerializer<WireMessage> wire : List.of(VNODE, COORDINATION, HINTS)) {
+    for (BinarySerializer wire : List.of(VNODE, COORDINATION, HINTS)) {
       assertThatThrownBy(() -> wire.fromBinary(new byte[64], letter))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("'" + letter + "'");
     }
+  }
+
+  @Test
+  void rejectsTwoFormatsWithOneLetter() {
+    var stored = Format.readOnly("s", Stored.class, in -> new Stored(1, ANN));
+    var fenced = Format.readOnly("s", Fenced.class, in -> new Fenced(1, ANN));
+    assertThatThrownBy(() -> new FormatTable<String, WireMessage>("reply", List.of(stored, fenced)))
+        .hasMessage("reply 's' has two formats");
   }
 
   @Test
@@ -475,6 +486,7 @@ class WireProtocolTest {
       assertThatThrownBy(() -> VNODE.manifest(local)).isInstanceOf(IllegalArgumentException.class);
   }
 
+  /** The other tests write and read each listed message, so each needs a format. */
   @Test
   void listsEveryWireMessage() throws Exception {
     Set<String> listed =
@@ -615,7 +627,7 @@ class WireProtocolTest {
   @ParameterizedTest
   @MethodSource("golden")
   void bytesAreStableAcrossReleases(WireMessage message, String letter, String hex) {
-    BinarySerializer<WireMessage> wire = serializerOf(message);
+    BinarySerializer wire = serializerOf(message);
     assertThat(wire.manifest(message)).isEqualTo(letter);
     assertThat(HexFormat.of().formatHex(wire.toBinary(message))).isEqualTo(hex);
     assertThat(wire.fromBinary(HexFormat.of().parseHex(hex), letter)).isEqualTo(message);
@@ -636,9 +648,8 @@ class WireProtocolTest {
   }
 
   /** The serializer that the configuration binds to the message. */
-  @SuppressWarnings("unchecked")
-  private static BinarySerializer<WireMessage> serializerOf(WireMessage message) {
+  private static BinarySerializer serializerOf(WireMessage message) {
     Serializer configured = SerializationExtension.get(SYSTEM).findSerializerFor(message);
-    return (BinarySerializer<WireMessage>) configured;
+    return (BinarySerializer) configured;
   }
 }

@@ -1,0 +1,144 @@
+package io.gramme.coordination;
+
+import static io.gramme.wire.Format.format;
+
+import io.gramme.causality.Context;
+import io.gramme.causality.HybridTime;
+import io.gramme.causality.Siblings;
+import io.gramme.causality.VersionVector;
+import io.gramme.codec.ByteReader;
+import io.gramme.codec.ByteWriter;
+import io.gramme.coordination.Refusal.ContextOutdated;
+import io.gramme.coordination.Refusal.DiskError;
+import io.gramme.coordination.Refusal.NotReady;
+import io.gramme.coordination.Refusal.ObjectTooLarge;
+import io.gramme.coordination.Refusal.OutcomeUnknown;
+import io.gramme.coordination.Refusal.Overloaded;
+import io.gramme.coordination.Refusal.QuorumExceedsReplicas;
+import io.gramme.coordination.Refusal.RingChanged;
+import io.gramme.coordination.Refusal.StateTooLarge;
+import io.gramme.coordination.Refusal.TimedOut;
+import io.gramme.coordination.Refusal.TooManySiblings;
+import io.gramme.coordination.Refusal.Unsatisfied;
+import io.gramme.coordination.Refusal.WrongDataType;
+import io.gramme.coordination.Refusal.WrongTime;
+import io.gramme.coordination.WriteOutcome.NothingToDelete;
+import io.gramme.coordination.WriteOutcome.Refused;
+import io.gramme.coordination.WriteOutcome.Written;
+import io.gramme.quorum.Requirement;
+import io.gramme.wire.Format;
+import io.gramme.wire.FormatTable;
+import java.util.List;
+
+/** The bytes of a {@link WriteOutcome} and of its {@link Refusal}: a number, then the fields. */
+final class OutcomeFormats {
+
+  private static final FormatTable<Integer, WriteOutcome> OUTCOMES =
+      new FormatTable<>("write outcome", outcomes());
+  private static final FormatTable<Integer, Refusal> REFUSALS =
+      new FormatTable<>("refusal", refusals());
+
+  private OutcomeFormats() {}
+
+  static void write(WriteOutcome outcome, ByteWriter out) {
+    OUTCOMES.write(outcome, out.writeByte(OUTCOMES.tagOf(outcome)));
+  }
+
+  static WriteOutcome read(ByteReader in) {
+    return OUTCOMES.read(in.readByte(), in);
+  }
+
+  private static List<Format<Integer, ? extends WriteOutcome>> outcomes() {
+    return List.of(
+        format(
+            0,
+            Written.class,
+            (it, out) -> {
+              it.siblings().writeTo(out);
+              out.writeText(it.context().fastest());
+              it.context().seen().writeTo(out);
+            },
+            in -> {
+              Siblings siblings = Siblings.readFrom(in);
+              String fastest = in.readText();
+              return new Written(siblings, new Context(VersionVector.readFrom(in), fastest));
+            }),
+        format(
+            1,
+            Refused.class,
+            (it, out) -> writeRefusal(it.why(), out),
+            in -> new Refused(readRefusal(in))),
+        format(2, NothingToDelete.class, (it, out) -> {}, in -> new NothingToDelete()));
+  }
+
+  /** A disk error travels as the overload that released nodes send for it. */
+  private static void writeRefusal(Refusal refusal, ByteWriter out) {
+    Refusal sent = refusal instanceof DiskError it ? new Overloaded(it.kind().wireText()) : refusal;
+    REFUSALS.write(sent, out.writeByte(REFUSALS.tagOf(sent)));
+  }
+
+  private static Refusal readRefusal(ByteReader in) {
+    Refusal sent = REFUSALS.read(in.readByte(), in);
+    for (DiskError.Kind kind : DiskError.Kind.values()) {
+      if (sent.equals(new Overloaded(kind.wireText()))) return new DiskError(kind);
+    }
+    return sent;
+  }
+
+  private static List<Format<Integer, ? extends Refusal>> refusals() {
+    return List.of(
+        format(
+            0,
+            Unsatisfied.class,
+            (it, out) -> {
+              out.writeEnum(it.requirement()).writeVarLong(it.got()).writeVarLong(it.required());
+              out.writeList(it.unverified(), out::writeNode);
+            },
+            in ->
+                new Unsatisfied(
+                    in.readEnum(Requirement.values()),
+                    in.readVarInt(),
+                    in.readVarInt(),
+                    in.readList(ByteReader::readNode))),
+        format(1, TimedOut.class, (it, out) -> {}, in -> new TimedOut()),
+        format(
+            2,
+            Overloaded.class,
+            (it, out) -> out.writeText(it.what()),
+            in -> new Overloaded(in.readText())),
+        format(
+            3,
+            QuorumExceedsReplicas.class,
+            (it, out) -> out.writeVarLong(it.replicas()),
+            in -> new QuorumExceedsReplicas(in.readVarInt())),
+        format(
+            4,
+            TooManySiblings.class,
+            (it, out) -> out.writeVarLong(it.limit()),
+            in -> new TooManySiblings(in.readVarInt())),
+        format(
+            5,
+            ObjectTooLarge.class,
+            (it, out) -> out.writeVarLong(it.limitBytes()),
+            in -> new ObjectTooLarge(in.readVarLong())),
+        format(
+            6,
+            NotReady.class,
+            (it, out) -> out.writeText(it.why()),
+            in -> new NotReady(in.readText())),
+        format(7, RingChanged.class, (it, out) -> {}, in -> new RingChanged()),
+        format(8, WrongDataType.class, (it, out) -> {}, in -> new WrongDataType()),
+        format(
+            9,
+            StateTooLarge.class,
+            (it, out) -> out.writeVarLong(it.limitBytes()),
+            in -> new StateTooLarge(in.readVarLong())),
+        format(10, OutcomeUnknown.class, (it, out) -> {}, in -> new OutcomeUnknown()),
+        format(
+            11,
+            WrongTime.class,
+            (it, out) -> out.writeLong(it.required().packed()),
+            in -> new WrongTime(new HybridTime(in.readLong()))),
+        format(12, ContextOutdated.class, (it, out) -> {}, in -> new ContextOutdated()));
+  }
+}

@@ -1,0 +1,214 @@
+package io.gramme.vnode;
+
+import io.gramme.causality.ReplicationPolicy;
+import io.gramme.causality.Siblings;
+import io.gramme.codec.ByteReader;
+import io.gramme.codec.ByteWriter;
+import io.gramme.merkle.LeafEntry;
+import io.gramme.merkle.TreeNode;
+import io.gramme.model.Durability;
+import io.gramme.model.Key;
+import io.gramme.vnode.MaintenanceProtocol.ReapTombstones;
+import io.gramme.vnode.MaintenanceProtocol.SyncMatching;
+import io.gramme.vnode.TransferProtocol.Fence;
+import io.gramme.vnode.TransferProtocol.FetchRecords;
+import io.gramme.vnode.TransferProtocol.FindMatching;
+import io.gramme.vnode.TreeProtocol.GetBranches;
+import io.gramme.vnode.TreeProtocol.GetLeaves;
+import io.gramme.vnode.TreeProtocol.GetRoots;
+import io.gramme.vnode.VnodeProtocol.Command;
+import io.gramme.vnode.VnodeProtocol.Get;
+import io.gramme.vnode.VnodeProtocol.ListNames;
+import io.gramme.vnode.VnodeProtocol.Merge;
+import io.gramme.vnode.VnodeProtocol.MergeCause;
+import io.gramme.vnode.VnodeProtocol.Reply;
+import io.gramme.wire.Format;
+import io.gramme.wire.RefSerializer;
+import io.gramme.wire.WireMessage;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The bytes of the commands of a vnode. Each begins with request, partition, deadline and ref. */
+final class CommandFormats {
+
+  /** Reads the fields that follow those of all commands. */
+  private interface Reader<C> {
+    C read(long request, int partition, long deadline, ActorRef<Reply> replyTo, ByteReader in);
+  }
+
+  private final RefSerializer refs;
+
+  CommandFormats(RefSerializer refs) {
+    this.refs = refs;
+  }
+
+  /** The commands of reads and writes. */
+  List<Format<String, ? extends WireMessage>> ofKeys() {
+    return List.of(get(), merge());
+  }
+
+  /** The commands of listings, anti-entropy, reaping and transfers. */
+  List<Format<String, ? extends WireMessage>> ofPartitions() {
+    return List.of(
+        format(
+            "K",
+            ListNames.class,
+            (it, out) -> {
+              out.writeText(it.type()).writeBlob(it.bucket()).writeBlob(it.after());
+              out.writeVarLong(it.limit());
+            },
+            (request, partition, deadline, replyTo, in) ->
+                new ListNames(
+                    request,
+                    partition,
+                    in.readText(),
+                    in.readBlob(),
+                    in.readBlob(),
+                    in.readVarInt(),
+                    deadline,
+                    replyTo)),
+        format(
+            "R",
+            GetRoots.class,
+            (it, out) -> {},
+            (request, partition, deadline, replyTo, in) ->
+                new GetRoots(request, partition, deadline, replyTo)),
+        format(
+            "B",
+            GetBranches.class,
+            (it, out) ->
+                out.writeVarLong(it.replicas()).writeList(it.nodes(), node -> node.writeTo(out)),
+            (request, partition, deadline, replyTo, in) ->
+                new GetBranches(
+                    request,
+                    partition,
+                    in.readVarInt(),
+                    in.readList(TreeNode::readFrom),
+                    deadline,
+                    replyTo)),
+        format(
+            "L",
+            GetLeaves.class,
+            (it, out) -> {
+              out.writeVarLong(it.replicas())
+                  .writeList(it.leaves(), leaf -> out.writeVarLong(leaf));
+              out.writeVarLong(it.part()).writeVarLong(it.parts());
+            },
+            (request, partition, deadline, replyTo, in) ->
+                new GetLeaves(
+                    request,
+                    partition,
+                    in.readVarInt(),
+                    in.readList(ByteReader::readVarInt),
+                    in.readVarInt(),
+                    in.readVarInt(),
+                    deadline,
+                    replyTo)),
+        format(
+            "C",
+            SyncMatching.class,
+            (it, out) -> out.writeList(it.entries(), entry -> entry.writeTo(out)),
+            (request, partition, deadline, replyTo, in) ->
+                new SyncMatching(
+                    request, partition, in.readList(LeafEntry::readFrom), deadline, replyTo)),
+        format(
+            "F",
+            ReapTombstones.class,
+            (it, out) -> out.writeList(it.entries(), entry -> entry.writeTo(out)),
+            (request, partition, deadline, replyTo, in) ->
+                new ReapTombstones(
+                    request, partition, in.readList(LeafEntry::readFrom), deadline, replyTo)),
+        format(
+            "E",
+            Fence.class,
+            (it, out) -> out.writeLong(it.minStamp()),
+            (request, partition, deadline, replyTo, in) ->
+                new Fence(request, partition, in.readLong(), deadline, replyTo)),
+        format(
+            "S",
+            FetchRecords.class,
+            (it, out) -> {
+              out.writeBlob(it.after()).writeVarLong(it.bytesLimit());
+              out.writeVarLong(it.minReplicas()).writeVarLong(it.maxReplicas());
+            },
+            (request, partition, deadline, replyTo, in) ->
+                new FetchRecords(
+                    request,
+                    partition,
+                    in.readBlob(),
+                    in.readVarLong(),
+                    in.readVarInt(),
+                    in.readVarInt(),
+                    deadline,
+                    replyTo)),
+        format(
+            "H",
+            FindMatching.class,
+            (it, out) -> out.writeList(it.entries(), entry -> entry.writeTo(out)),
+            (request, partition, deadline, replyTo, in) ->
+                new FindMatching(
+                    request, partition, in.readList(LeafEntry::readFrom), deadline, replyTo)));
+  }
+
+  /** The size limit is an optional last field: the first release neither sends nor reads it. */
+  private Format<String, Get> get() {
+    return format(
+        "g",
+        Get.class,
+        (it, out) -> {
+          out.writeLong(it.stamp()).writeKey(it.key());
+          if (it.digestAboveBytes() != Get.NO_DIGEST) out.writeVarLong(it.digestAboveBytes());
+        },
+        (request, partition, deadline, replyTo, in) -> {
+          long stamp = in.readLong();
+          Key key = in.readKey();
+          long digestAboveBytes = in.isAtEnd() ? Get.NO_DIGEST : in.readVarLong();
+          return new Get(request, partition, stamp, key, digestAboveBytes, deadline, replyTo);
+        });
+  }
+
+  private Format<String, Merge> merge() {
+    return format(
+        "m",
+        Merge.class,
+        (it, out) -> {
+          out.writeLong(it.stamp()).writeKey(it.key());
+          it.policy().writeTo(out);
+          out.writeEnum(it.cause()).writeEnum(it.durability());
+          it.siblings().writeTo(out);
+        },
+        (request, partition, deadline, replyTo, in) -> {
+          long stamp = in.readLong();
+          Key key = in.readKey();
+          ReplicationPolicy policy = ReplicationPolicy.readFrom(in);
+          MergeCause cause = in.readEnum(MergeCause.values());
+          Durability durability = in.readEnum(Durability.values());
+          Siblings siblings = Siblings.readFrom(in);
+          return new Merge(
+              request,
+              partition,
+              stamp,
+              key,
+              siblings,
+              policy,
+              cause,
+              durability,
+              deadline,
+              replyTo);
+        });
+  }
+
+  private <C extends Command> Format<String, C> format(
+      String letter, Class<C> type, BiConsumer<C, ByteWriter> writer, Reader<C> reader) {
+    return Format.format(
+        letter,
+        type,
+        (it, out) -> {
+          out.writeLong(it.request()).writeVarLong(it.partition()).writeLong(it.deadlineMillis());
+          refs.write(it.replyTo(), out);
+          writer.accept(it, out);
+        },
+        in -> reader.read(in.readLong(), in.readVarInt(), in.readLong(), refs.read(in), in));
+  }
+}
