@@ -1,5 +1,6 @@
 package io.gramme.reactor;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.AbstractExecutorService;
@@ -20,6 +21,10 @@ import java.util.concurrent.locks.LockSupport;
  * <p>One thread at a time holds the {@link SocketPoller}. The thread blocks in it while there are
  * no tasks. While there are tasks, it polls without blocking. Tasks start in the order of their
  * arrival and must not block, except in {@link #runReplaceably}.
+ *
+ * <p>A thread wakes no other for a task that it submits, or for the poller that it returns, because
+ * it usually takes them itself within microseconds. If it stays busy, an idle thread takes them
+ * after {@link #HELP_EVERY}.
  */
 public final class Reactor extends AbstractExecutorService {
 
@@ -39,6 +44,9 @@ public final class Reactor extends AbstractExecutorService {
   /** The number of tasks that a thread runs before it polls the sockets. */
   private static final int MAX_TASKS_PER_TURN = 64;
 
+  /** The longest time for which a task or the poller waits while a thread is idle. */
+  private static final Duration HELP_EVERY = Duration.ofMillis(3);
+
   private static final ThreadLocal<Worker> CURRENT = new ThreadLocal<>();
 
   private final ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -52,6 +60,7 @@ public final class Reactor extends AbstractExecutorService {
 
   private final ThreadFactory threads;
   private final CountDownLatch running;
+  private final BusyTimer timer;
   private volatile boolean isShutDown;
 
   /**
@@ -63,7 +72,10 @@ public final class Reactor extends AbstractExecutorService {
     if (size < 1) throw new IllegalArgumentException(size + " threads");
     running = new CountDownLatch(size);
     this.threads = threads;
+    timer = new BusyTimer(HELP_EVERY, size, this::helpBusyThreads, threads);
     for (int i = 0; i < size; i++) startWorker();
+    // A single thread has no other that could help.
+    if (size > 1) timer.start();
   }
 
   private void startWorker() {
@@ -83,6 +95,7 @@ public final class Reactor extends AbstractExecutorService {
     if (isShutDown) throw new RejectedExecutionException("this reactor was shut down");
     tasks.add(task);
     // A thread of this reactor runs the task next, or wakes another thread when it takes a task.
+    // If it stays busy, the timer wakes one.
     if (!isOwnThread()) wakeOne();
   }
 
@@ -128,6 +141,11 @@ public final class Reactor extends AbstractExecutorService {
     }
   }
 
+  /** One thread is enough: it wakes the next if it leaves a task in the queue. */
+  private void helpBusyThreads() {
+    if (!tasks.isEmpty() || poller.get() != null) wakeOne();
+  }
+
   private void wakeOne() {
     Worker sleeper = asleep.poll();
     if (sleeper != null) sleeper.wake();
@@ -137,6 +155,7 @@ public final class Reactor extends AbstractExecutorService {
   @Override
   public void shutdown() {
     isShutDown = true;
+    timer.stop();
     while (!asleep.isEmpty()) wakeOne();
   }
 
@@ -187,7 +206,7 @@ public final class Reactor extends AbstractExecutorService {
       CURRENT.set(this);
       while (!isShutDown || !tasks.isEmpty()) {
         work();
-        // The new thread counts in place of this one.
+        // The new thread counts in place of this one, also as a busy thread.
         if (use.get() == Use.REPLACED) return;
         SocketPoller current = poller.getAndSet(null);
         if (current != null) poll(current);
@@ -242,7 +261,9 @@ public final class Reactor extends AbstractExecutorService {
       // other.
       boolean hasWork = (!tasks.isEmpty() || isShutDown) && asleep.remove(this);
       if (hasWork) thread.interrupt();
+      else timer.onIdle();
       perform(blocking);
+      if (!hasWork) timer.onBusy();
       if (!hasWork && !asleep.remove(this)) {
         // Another thread is waking this one. Wait for its second interrupt, so that it hits no
         // task.

@@ -11,12 +11,15 @@ import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.Pipe;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.time.Duration;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,13 +28,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReactorTest {
 
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
   private final Queue<Throwable> thrown = new ConcurrentLinkedQueue<>();
+  private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
+  private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
   private Reactor reactor;
 
   @AfterEach
   void end() throws InterruptedException {
+    testEnded.complete(null);
     reactor.shutdown();
     assertThat(reactor.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+    await().pollDelay(Duration.ZERO).until(() -> threads.stream().noneMatch(Thread::isAlive));
   }
 
   /**
@@ -80,9 +89,7 @@ class ReactorTest {
   void pollsSocketsWhenIdleAndWhenBusy(int size) throws Exception {
     reactor = reactor(size);
     var poller = new CountingPoller(reactor, false);
-    Pipe pipe = Pipe.open();
-    pipe.source().configureBlocking(false);
-    pipe.source().register(poller.selector, SelectionKey.OP_READ);
+    Pipe pipe = poller.newPipe();
     reactor.execute(() -> reactor.watch(poller));
 
     pipe.sink().write(ByteBuffer.wrap(new byte[] {1}));
@@ -100,6 +107,60 @@ class ReactorTest {
     await().until(() -> poller.bytes.get() == 2);
     isOver.set(1);
     poller.selector.close();
+  }
+
+  /** The pauses vary, so that the reactor also becomes busy while its timer begins to wait. */
+  @ParameterizedTest
+  @CsvSource({"2, false", "2, true", "32, true"})
+  void runsTaskWhileItsSubmitterIsBusy(int size, boolean hasSockets) throws Exception {
+    reactor = reactor(size);
+    var poller = new CountingPoller(reactor, false);
+    if (hasSockets) reactor.watch(poller);
+    for (int round = 0; round < 50; round++) {
+      LockSupport.parkNanos(round * 100_000L);
+      var helped = new CompletableFuture<Void>();
+      reactor.execute(
+          () -> {
+            reactor.execute(() -> helped.complete(null));
+            CompletableFuture.anyOf(helped, testEnded).join();
+          });
+      assertThat(helped).succeedsWithin(TIMEOUT);
+    }
+    assertThat(thrown).isEmpty();
+    poller.selector.close();
+  }
+
+  @Test
+  void pollsSocketsWhileLastPollingThreadIsBusy() throws Exception {
+    reactor = reactor(2);
+    var poller = new CountingPoller(reactor, false);
+    Pipe pipe = poller.newPipe();
+    awaitIdle();
+    reactor.execute(
+        () -> {
+          reactor.watch(poller);
+          testEnded.join();
+        });
+    pipe.sink().write(ByteBuffer.wrap(new byte[] {1}));
+    await().atMost(TIMEOUT).until(() -> poller.bytes.get() == 1);
+    poller.selector.close();
+  }
+
+  @Test
+  void waitsWithoutTimeoutWhenIdleAgain() {
+    reactor = reactor(3);
+    awaitIdle();
+    var done = new CompletableFuture<Void>();
+    reactor.execute(() -> reactor.execute(() -> done.complete(null)));
+    assertThat(done).succeedsWithin(TIMEOUT);
+    awaitIdle();
+  }
+
+  /** Without sockets, all threads of an idle reactor are parked, and none has a timeout. */
+  private void awaitIdle() {
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> threads.stream().allMatch(it -> it.getState() == Thread.State.WAITING));
   }
 
   @Test
@@ -133,6 +194,7 @@ class ReactorTest {
         task -> {
           Thread thread = new Thread(task, "reactor");
           thread.setUncaughtExceptionHandler((where, what) -> thrown.add(what));
+          threads.add(thread);
           return thread;
         });
   }
@@ -149,6 +211,13 @@ class ReactorTest {
       this.reactor = reactor;
       this.isAlwaysReady = isAlwaysReady;
       this.selector = Selector.open();
+    }
+
+    Pipe newPipe() throws IOException {
+      Pipe pipe = Pipe.open();
+      pipe.source().configureBlocking(false);
+      pipe.source().register(selector, SelectionKey.OP_READ);
+      return pipe;
     }
 
     @Override
