@@ -12,16 +12,17 @@ import java.util.function.Consumer;
 /** Reads the whole configuration of a node. */
 public final class Configuration {
 
-  private static final String NODE = "gramme-node.conf";
+  /** The defaults of this project on this machine. */
+  private static final Config NODE =
+      ConfigFactory.parseResources("gramme-node.conf")
+          .withFallback(new InboundLanes(Runtime.getRuntime().availableProcessors()).asDefault());
 
   /** Java's names of exceptions help no operator. */
   private static final String EXCEPTION = "(.*: )?java\\.[A-Za-z.]+: ";
 
   /** The defaults of this project and of its libraries, without the options of the command line. */
   private static final Config DEFAULTS =
-      ConfigFactory.parseResources(NODE)
-          .withFallback(ConfigFactory.defaultReferenceUnresolved())
-          .resolve();
+      NODE.withFallback(ConfigFactory.defaultReferenceUnresolved()).resolve();
 
   private Configuration() {}
 
@@ -37,7 +38,7 @@ public final class Configuration {
       Config config =
           ConfigFactory.defaultOverrides()
               .withFallback(application(warning -> {}))
-              .withFallback(ConfigFactory.parseResources(NODE))
+              .withFallback(NODE)
               .withFallback(ConfigFactory.defaultReference())
               .resolve();
       return new DeprecatedSettings(config).copied();

@@ -120,6 +120,17 @@ class ConfigurationTest {
   }
 
   @Test
+  void derivesLanesFromCoresUnlessOperatorSetsThem() throws IOException {
+    Config standard = loaded(TEXT, UTF_8);
+    assertThat(standard.getInt(InboundLanes.SETTING))
+        .isEqualTo(new InboundLanes(Runtime.getRuntime().availableProcessors()).count());
+    assertThat(Configuration.ownPlatformSettings(standard)).noneMatch(it -> it.contains("lanes"));
+    Config own = loaded(InboundLanes.SETTING + " = 11", UTF_8);
+    assertThat(own.getInt(InboundLanes.SETTING)).isEqualTo(11);
+    assertThat(Configuration.ownPlatformSettings(own)).anyMatch(it -> it.contains("lanes = 11"));
+  }
+
+  @Test
   void acceptsAnotherEncodingInAComment() throws IOException {
     assertThat(loaded("# Zénobe\n" + TEXT, ISO_8859_1).getString("gramme.node.id"))
         .isEqualTo("ann");
