@@ -62,7 +62,7 @@ public record Layout(List<Member> members, List<NodeId> owners) {
     Map<NodeId, Integer> numbers = new HashMap<>();
     for (Member member : members) {
       numbers.put(member.id(), numbers.size());
-      out.writeText(member.id().value()).writeVarLong(member.capacity()).writeText(member.zone());
+      out.writeNode(member.id()).writeVarLong(member.capacity()).writeText(member.zone());
     }
     out.writeVarLong(owners.size());
     for (NodeId owner : owners) out.writeVarLong(numbers.get(owner));
@@ -82,8 +82,8 @@ public record Layout(List<Member> members, List<NodeId> owners) {
     int count = in.readCount(MIN_MEMBER_BYTES);
     List<Member> members = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
-      NodeId id = new NodeId(in.readText());
-      members.add(new Member(id, readSmall(in), in.readText()));
+      NodeId id = in.readNode();
+      members.add(new Member(id, in.readVarInt(), in.readText()));
       if (i > 0 && members.get(i - 1).id().compareTo(id) >= 0)
         throw new IllegalArgumentException("members out of order at " + id);
     }
@@ -94,19 +94,12 @@ public record Layout(List<Member> members, List<NodeId> owners) {
     int count = in.readCount(1);
     List<NodeId> owners = new ArrayList<>(count);
     for (int p = 0; p < count; p++) {
-      int number = readSmall(in);
+      int number = in.readVarInt();
       if (number >= members.size())
         throw new IllegalArgumentException(
             "partition " + p + " is owned by member " + number + " of " + members.size());
       owners.add(members.get(number).id());
     }
     return owners;
-  }
-
-  static int readSmall(ByteReader in) {
-    long value = in.readVarLong();
-    if (value < 0 || value > Integer.MAX_VALUE)
-      throw new IllegalArgumentException("number " + value + " is out of range");
-    return (int) value;
   }
 }

@@ -116,7 +116,7 @@ public record PreviousLayouts(List<Layout> layouts, List<Integer> at) {
     List<Layout> layouts = new ArrayList<>(count);
     for (int i = 0; i < count; i++) layouts.add(Layout.readFrom(in));
     List<Integer> at = new ArrayList<>(partitions);
-    for (int p = 0; p < partitions; p++) at.add(Layout.readSmall(in));
+    for (int p = 0; p < partitions; p++) at.add(in.readVarInt());
     return new PreviousLayouts(layouts, at);
   }
 }

@@ -209,12 +209,11 @@ public record RingVersion(
   public void writeTo(ByteWriter out) {
     boolean isStill = previousLayouts.isEmpty() && removed.isEmpty();
     out.writeByte(isStill ? STILL : MOVING).writeVarLong(epoch).writeRaw(parent.bytes());
-    out.writeText(author.value()).writeLong(time).writeVarLong(replicas);
+    out.writeNode(author).writeLong(time).writeVarLong(replicas);
     layout().writeTo(out);
     if (isStill) return;
     previousLayouts.writeTo(out);
-    out.writeVarLong(removed.size());
-    for (NodeId node : removed) out.writeText(node.value());
+    out.writeList(removed, out::writeNode);
   }
 
   /**
@@ -230,9 +229,9 @@ public record RingVersion(
     try {
       long epoch = in.readVarLong();
       RingId parent = RingId.readFrom(in);
-      NodeId author = new NodeId(in.readText());
+      NodeId author = in.readNode();
       long time = in.readLong();
-      int replicas = Layout.readSmall(in);
+      int replicas = in.readVarInt();
       Layout layout = Layout.readFrom(in);
       PreviousLayouts previousLayouts = PreviousLayouts.none(layout.partitions());
       SortedSet<NodeId> removed = new TreeSet<>();
@@ -261,7 +260,7 @@ public record RingVersion(
     SortedSet<NodeId> removed = new TreeSet<>();
     int count = in.readCount(2);
     for (int i = 0; i < count; i++) {
-      NodeId node = new NodeId(in.readText());
+      NodeId node = in.readNode();
       if (!removed.isEmpty() && node.compareTo(removed.last()) <= 0)
         throw new IllegalArgumentException("removed nodes are not sorted at " + node);
       removed.add(node);

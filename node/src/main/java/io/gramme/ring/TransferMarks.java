@@ -101,7 +101,7 @@ public record TransferMarks(RingId of, SortedMap<Integer, SortedMap<NodeId, Tran
     marks.forEach(
         (partition, set) -> {
           out.writeVarLong(partition).writeVarLong(set.size());
-          set.forEach((node, mark) -> out.writeText(node.value()).writeByte(mark.ordinal()));
+          set.forEach((node, mark) -> out.writeNode(node).writeEnum(mark));
         });
   }
 
@@ -120,7 +120,7 @@ public record TransferMarks(RingId of, SortedMap<Integer, SortedMap<NodeId, Tran
       SortedMap<Integer, SortedMap<NodeId, TransferMark>> marks = new TreeMap<>();
       int count = in.readCount(MIN_PARTITION_BYTES);
       for (int i = 0; i < count; i++) {
-        int partition = Layout.readSmall(in);
+        int partition = in.readVarInt();
         if (!marks.isEmpty() && partition <= marks.lastKey())
           throw new IllegalArgumentException("marks are not sorted at partition " + partition);
         marks.put(partition, readMarks(in));
@@ -136,13 +136,10 @@ public record TransferMarks(RingId of, SortedMap<Integer, SortedMap<NodeId, Tran
     int count = in.readCount(MIN_MARK_BYTES);
     if (count == 0) throw new IllegalArgumentException("a partition has no marks");
     for (int i = 0; i < count; i++) {
-      NodeId node = new NodeId(in.readText());
+      NodeId node = in.readNode();
       if (!set.isEmpty() && node.compareTo(set.lastKey()) <= 0)
         throw new IllegalArgumentException("marks are not sorted at " + node);
-      int ordinal = in.readByte();
-      if (ordinal >= TransferMark.values().length)
-        throw new IllegalArgumentException("unknown transfer mark " + ordinal);
-      set.put(node, TransferMark.values()[ordinal]);
+      set.put(node, in.readEnum(TransferMark.values()));
     }
     return set;
   }

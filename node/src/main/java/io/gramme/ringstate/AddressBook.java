@@ -158,7 +158,7 @@ public record AddressBook(SortedMap<NodeId, NodeAddress> entries) {
     out.writeVarLong(entries.size());
     entries.forEach(
         (id, address) -> {
-          out.writeText(id.value()).writeVarLong(address.startCount());
+          out.writeNode(id).writeVarLong(address.startCount());
           out.writeText(address.directoryId()).writeText(address.http());
         });
   }
@@ -167,13 +167,13 @@ public record AddressBook(SortedMap<NodeId, NodeAddress> entries) {
    * Reads what {@link #writeTo} wrote.
    *
    * @throws io.gramme.codec.MalformedBytesException if the bytes are damaged
-   * @throws IllegalArgumentException if an id or address is invalid
+   * @throws IllegalArgumentException if an address is invalid
    */
   public static AddressBook readFrom(ByteReader in) {
     int count = in.readCount(MIN_ENTRY_BYTES);
     SortedMap<NodeId, NodeAddress> entries = new TreeMap<>();
     for (int i = 0; i < count; i++) {
-      NodeId id = new NodeId(in.readText());
+      NodeId id = in.readNode();
       entries.put(id, new NodeAddress(in.readVarLong(), in.readText(), in.readText()));
     }
     return new AddressBook(entries);

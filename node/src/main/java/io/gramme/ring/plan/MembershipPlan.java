@@ -145,7 +145,7 @@ public record MembershipPlan(
     ByteWriter out = ByteWriter.growing(1024);
     out.writeRaw(current.id().bytes());
     target.layout().writeTo(out);
-    for (NodeId node : target.removed()) out.writeText(node.value());
+    for (NodeId node : target.removed()) out.writeNode(node);
     return RingId.ofContent(out.toByteArray());
   }
 
