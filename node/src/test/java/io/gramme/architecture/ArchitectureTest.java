@@ -155,6 +155,7 @@ class ArchitectureTest {
           "ReplicaRouter",
           "Transport",
           "ActorTransport",
+          "NodeRefs",
           "ReadCoordinator",
           "WriteCoordinator",
           "HintDelivery",
