@@ -4,7 +4,7 @@ import io.gramme.admission.Admission;
 import io.gramme.antientropy.SessionOutcome.Ending;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.RaisedReplicas;
-import io.gramme.config.NodeSettings;
+import io.gramme.config.NodeSettings.AntiEntropySettings;
 import io.gramme.hints.HintProtocol;
 import io.gramme.liveness.PeerMonitor;
 import io.gramme.liveness.Peers;
@@ -17,14 +17,11 @@ import io.gramme.stats.NodeStats;
 import io.gramme.vnode.VerifiedReplicas;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
@@ -48,8 +45,6 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
 
   /** The range of request numbers of one session. */
   private static final long QUESTIONS_PER_SESSION = 1L << 32;
-
-  private static final Duration SCRUB_TIMEOUT = Duration.ofMinutes(1);
 
   public sealed interface Command {}
 
@@ -80,10 +75,6 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
 
   private record SessionEnded(long number, SessionOutcome outcome) implements Command {}
 
-  private record TombstonesCounted(AntiEntropyView.Tombstones tombstones) implements Command {}
-
-  private record ScrubProgressed(AntiEntropyView.Scrub scrub) implements Command {}
-
   private record TickDue() implements Command {}
 
   /**
@@ -98,27 +89,19 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
    * The collaborators of anti-entropy.
    *
    * @param vnodes ref of this node's vnodes
-   * @param hints ref of this node's hint buffers
-   * @param marks ref of the actor that stores this node's reap mark
-   * @param storesMarks whether the version of a peer stores reap marks
    * @param verified the verified partitions, which the vnodes read
    * @param wallMillis the wall clock
-   * @param isClockUncertain whether the wall clock may be wrong
    * @param view receives each new view
    */
   public record Dependencies(
       NodeId self,
       ActorRef<VnodeProtocol.Command> vnodes,
-      ActorRef<HintProtocol.Command> hints,
-      ActorRef<ReapMarks.Command> marks,
-      Predicate<NodeId> storesMarks,
       ActorRef<Admission.Command> admission,
       VerifiedReplicas verified,
       RepairLog repairLog,
       RaisedReplicasFile raisedFile,
-      NodeSettings.Repair settings,
+      AntiEntropySettings settings,
       LongSupplier wallMillis,
-      BooleanSupplier isClockUncertain,
       RandomGenerator random,
       NodeStats stats,
       Consumer<AntiEntropyView> view) {}
@@ -126,16 +109,10 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   private final Dependencies dependencies;
   private final ActorRef<VnodeProtocol.Reply> replies;
   private final RunningSessions<ActorRef<Session.Command>> sessions;
-  private final ActorRef<TombstoneReaper.Command> reaper;
-  private final ActorRef<PartitionScanner.Command> scrubber;
-  private final ActorRef<PartitionScanner.Command> expirer;
-  private AntiEntropyView.Tombstones tombstones = AntiEntropyView.Tombstones.NONE;
-  private AntiEntropyView.Scrub scrub = AntiEntropyView.Scrub.NONE;
   private AntiEntropyView.Totals totals = AntiEntropyView.Totals.NONE;
   private Peers peers = Peers.NONE;
   private Optional<Ring> ring = Optional.empty();
   private Optional<BucketCatalog> catalog = Optional.empty();
-  private boolean changed;
 
   /** Of any type, since {@link HintProtocol.RepairRange} is another package's message. */
   public static Behavior<Object> create(Dependencies dependencies) {
@@ -164,49 +141,13 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
         new RunningSessions<>(
             new RunningSessions.Dependencies(
                 dependencies.self(),
-                dependencies.settings().antiEntropy(),
+                dependencies.settings(),
                 dependencies.verified(),
                 dependencies.repairLog(),
                 dependencies.wallMillis(),
                 dependencies.random()),
             this);
     sessions.onRaised(dependencies.raisedFile().read());
-    ActorRef<Command> self = context.getSelf();
-    this.reaper =
-        context.spawn(
-            TombstoneReaper.create(
-                new TombstoneReaper.Dependencies(
-                    dependencies.self(),
-                    dependencies.vnodes(),
-                    dependencies.hints(),
-                    self,
-                    dependencies.marks(),
-                    dependencies.storesMarks(),
-                    dependencies.admission(),
-                    dependencies.settings().tombstones(),
-                    dependencies.settings().antiEntropy().timeout(),
-                    dependencies.wallMillis(),
-                    view -> self.tell(new TombstonesCounted(view)))),
-            "reaper");
-    ScrubPlan scrubPlan =
-        new ScrubPlan(
-            dependencies.settings().scrub(),
-            dependencies.verified(),
-            dependencies.random(),
-            view -> self.tell(new ScrubProgressed(view)));
-    this.scrubber = context.spawn(scanner(scrubPlan, SCRUB_TIMEOUT), "scrubber");
-    ExpiryPlan expiryPlan =
-        new ExpiryPlan(dependencies.settings().expiry(), dependencies.isClockUncertain());
-    this.expirer =
-        context.spawn(
-            scanner(expiryPlan, dependencies.settings().antiEntropy().timeout()), "expirer");
-  }
-
-  private Behavior<PartitionScanner.Command> scanner(ScanPlan plan, Duration timeout) {
-    return PartitionScanner.create(
-        plan,
-        new PartitionScanner.Dependencies(
-            dependencies.vnodes(), dependencies.admission(), timeout, dependencies.wallMillis()));
   }
 
   @Override
@@ -219,8 +160,6 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
         .onMessage(PeersChanged.class, this::onPeersChanged)
         .onMessage(RingChanged.class, this::onRingChanged)
         .onMessage(BucketsChanged.class, this::onBucketsChanged)
-        .onMessage(TombstonesCounted.class, this::onTombstonesCounted)
-        .onMessage(ScrubProgressed.class, this::onScrubProgressed)
         .onMessage(TickDue.class, this::onTickDue)
         .build();
   }
@@ -272,16 +211,12 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
 
   private Behavior<Command> onPeersChanged(PeersChanged message) {
     peers = message.peers();
-    reaper.tell(new TombstoneReaper.PeersChanged(peers));
     sessions.onPeers(peers.reachable());
     return this;
   }
 
   private Behavior<Command> onRingChanged(RingChanged message) {
     ring = Optional.of(message.ring());
-    reaper.tell(new TombstoneReaper.RingChanged(message.ring()));
-    scrubber.tell(new PartitionScanner.PartitionsChanged(message.ring().partitions()));
-    expirer.tell(new PartitionScanner.PartitionsChanged(message.ring().partitions()));
     sessions.onRing(message.ring());
     return this;
   }
@@ -301,22 +236,8 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
     return ring.filter(known -> known.participants().contains(dependencies.self())).isPresent();
   }
 
-  private Behavior<Command> onTombstonesCounted(TombstonesCounted message) {
-    changed |= !tombstones.equals(message.tombstones());
-    tombstones = message.tombstones();
-    return this;
-  }
-
-  private Behavior<Command> onScrubProgressed(ScrubProgressed message) {
-    changed |= !scrub.equals(message.scrub());
-    scrub = message.scrub();
-    return this;
-  }
-
   private Behavior<Command> onTickDue(TickDue message) {
-    changed |= sessions.onTick();
-    if (changed) dependencies.view().accept(sessions.view(totals, tombstones, scrub));
-    changed = false;
+    if (sessions.onTick()) dependencies.view().accept(sessions.view(totals));
     dependencies.raisedFile().store(sessions.raised());
     return this;
   }
@@ -337,7 +258,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
                         ref(pair.peer()),
                         replies,
                         dependencies.admission(),
-                        dependencies.settings().antiEntropy().timeout(),
+                        dependencies.settings().timeout(),
                         dependencies.wallMillis(),
                         outcome -> self.tell(new SessionEnded(number, outcome)))));
     getContext().watchWith(session, new SessionEnded(number, failed()));

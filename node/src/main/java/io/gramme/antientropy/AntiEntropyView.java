@@ -16,8 +16,6 @@ import java.util.TreeSet;
  * @param unverified partitions of this node whose "not found" does not count toward a quorum
  * @param raised the buckets whose new replicas may lack keys
  * @param totals of all sessions since the node started
- * @param tombstones of this node
- * @param scrub of this node
  */
 public record AntiEntropyView(
     List<PairView> pairs,
@@ -25,21 +23,12 @@ public record AntiEntropyView(
     List<Integer> pendingRepairs,
     SortedSet<Integer> unverified,
     RaisedReplicas raised,
-    Totals totals,
-    Tombstones tombstones,
-    Scrub scrub) {
+    Totals totals) {
 
   /** The view before the first comparison. */
   public static final AntiEntropyView NONE =
       new AntiEntropyView(
-          List.of(),
-          0,
-          List.of(),
-          new TreeSet<>(),
-          RaisedReplicas.NONE,
-          Totals.NONE,
-          Tombstones.NONE,
-          Scrub.NONE);
+          List.of(), 0, List.of(), new TreeSet<>(), RaisedReplicas.NONE, Totals.NONE);
 
   public AntiEntropyView {
     pairs = List.copyOf(pairs);
@@ -86,30 +75,5 @@ public record AntiEntropyView(
           bytesSent + outcome.bytesSent(),
           bytesReceived + outcome.bytesReceived());
     }
-  }
-
-  /**
-   * The tombstones in the partitions that this node owns, at the last scan.
-   *
-   * @param count number of tombstones in these partitions
-   * @param oldestMillis time at which the oldest was written; {@link Long#MAX_VALUE} if there is
-   *     none
-   * @param blockedRounds reap rounds since the node started that did not confirm the tombstones on
-   *     all replicas
-   * @param lastBlockReason reason of the last of these rounds; empty if there is none
-   */
-  public record Tombstones(
-      long count, long oldestMillis, long blockedRounds, String lastBlockReason) {
-    static final Tombstones NONE = new Tombstones(0, Long.MAX_VALUE, 0, "");
-  }
-
-  /**
-   * The progress of scrubbing.
-   *
-   * @param partitions number of complete scrubs of a partition since the node started
-   * @param removed number of damaged records that were removed
-   */
-  public record Scrub(long partitions, long removed) {
-    static final Scrub NONE = new Scrub(0, 0);
   }
 }

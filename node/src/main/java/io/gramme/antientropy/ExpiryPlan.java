@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
  * Replaces expired values by tombstones, one partition after the other. A scan costs one index
  * lookup. Only a partition with expired values needs a slice.
  */
-final class ExpiryPlan implements ScanPlan {
+public final class ExpiryPlan implements ScanPlan {
 
   private final ExpirySettings settings;
   private final BooleanSupplier isClockUncertain;
@@ -22,7 +22,7 @@ final class ExpiryPlan implements ScanPlan {
   /**
    * @param isClockUncertain whether the wall clock may be wrong; then no value expires
    */
-  ExpiryPlan(ExpirySettings settings, BooleanSupplier isClockUncertain) {
+  public ExpiryPlan(ExpirySettings settings, BooleanSupplier isClockUncertain) {
     this.settings = settings;
     this.isClockUncertain = isClockUncertain;
   }

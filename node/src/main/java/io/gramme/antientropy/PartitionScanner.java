@@ -21,15 +21,15 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * The actor that scans the partitions of this node, one at a time. A {@link ScanPlan} decides which
  * partition is next and what the vnode does there.
  */
-final class PartitionScanner extends AbstractBehavior<PartitionScanner.Command> {
+public final class PartitionScanner extends AbstractBehavior<PartitionScanner.Command> {
 
   private static final Duration TICK = Duration.ofSeconds(1);
   private static final Duration SLICE_TIMEOUT = Duration.ofMinutes(1);
 
-  sealed interface Command {}
+  public sealed interface Command {}
 
   /** The number of partitions in the ring. */
-  record PartitionsChanged(int count) implements Command {}
+  public record PartitionsChanged(int count) implements Command {}
 
   private record SliceAnswered(Admission.Answer answer) implements Command {}
 
@@ -46,7 +46,7 @@ final class PartitionScanner extends AbstractBehavior<PartitionScanner.Command> 
    * @param timeout for replies of the vnodes
    * @param wallMillis the wall clock
    */
-  record Dependencies(
+  public record Dependencies(
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<Admission.Command> admission,
       Duration timeout,
@@ -60,7 +60,7 @@ final class PartitionScanner extends AbstractBehavior<PartitionScanner.Command> 
   private ScanPlan.Next current = new Wait();
   private long lastRequest;
 
-  static Behavior<Command> create(ScanPlan plan, Dependencies dependencies) {
+  public static Behavior<Command> create(ScanPlan plan, Dependencies dependencies) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(

@@ -165,10 +165,7 @@ public final class RunningSessions<S> {
     return Optional.ofNullable(sessions.get(number)).map(Running::session);
   }
 
-  AntiEntropyView view(
-      AntiEntropyView.Totals totals,
-      AntiEntropyView.Tombstones tombstones,
-      AntiEntropyView.Scrub scrub) {
+  AntiEntropyView view(AntiEntropyView.Totals totals) {
     List<PairView> pairs = new ArrayList<>();
     for (PairState each : scheduler.states()) {
       pairs.add(
@@ -186,9 +183,7 @@ public final class RunningSessions<S> {
         verification.pendingRepairs(),
         verification.unverified(),
         raised,
-        totals,
-        tombstones,
-        scrub);
+        totals);
   }
 
   private void beginDue() {

@@ -6,7 +6,7 @@ import io.gramme.vnode.VnodeProtocol;
 import java.time.Duration;
 
 /** Decides what a {@link PartitionScanner} does next. Time is an argument. Not thread-safe. */
-interface ScanPlan {
+public interface ScanPlan {
 
   /** The next action of the scanner. */
   sealed interface Next {}

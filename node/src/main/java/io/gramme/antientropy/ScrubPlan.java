@@ -9,7 +9,6 @@ import io.gramme.vnode.VnodeProtocol;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -17,7 +16,7 @@ import java.util.random.RandomGenerator;
  * the load is even. A restart chooses new times, so that frequent restarts do not exclude a
  * partition.
  */
-final class ScrubPlan implements ScanPlan {
+public final class ScrubPlan implements ScanPlan {
 
   /** After a failure, a partition waits for this fraction of the regular time. */
   private static final int RETRY_FRACTION = 100;
@@ -25,26 +24,17 @@ final class ScrubPlan implements ScanPlan {
   private final ScrubSettings settings;
   private final VerifiedReplicas verified;
   private final RandomGenerator random;
-  private final Consumer<AntiEntropyView.Scrub> view;
   private final Map<Integer, Long> dueMillis = new TreeMap<>();
   private int partition;
   private Blob last = Blob.EMPTY;
-  private long scrubbed;
-  private long removed;
 
   /**
    * @param verified reports the damaged partitions, which come first
-   * @param view receives the progress after each partition
    */
-  ScrubPlan(
-      ScrubSettings settings,
-      VerifiedReplicas verified,
-      RandomGenerator random,
-      Consumer<AntiEntropyView.Scrub> view) {
+  public ScrubPlan(ScrubSettings settings, VerifiedReplicas verified, RandomGenerator random) {
     this.settings = settings;
     this.verified = verified;
     this.random = random;
-    this.view = view;
   }
 
   @Override
@@ -81,10 +71,8 @@ final class ScrubPlan implements ScanPlan {
   @Override
   public Next onReply(VnodeProtocol.Reply reply, long nowMillis) {
     if (!(reply instanceof EntriesScrubbed entries)) return onFailure(nowMillis);
-    removed += entries.removed();
     last = entries.last();
     if (last.size() > 0) return new RequestSlice();
-    scrubbed++;
     return end(nowMillis + settings.every().toMillis());
   }
 
@@ -95,7 +83,6 @@ final class ScrubPlan implements ScanPlan {
 
   private Next end(long nextMillis) {
     dueMillis.put(partition, nextMillis);
-    view.accept(new AntiEntropyView.Scrub(scrubbed, removed));
     return new Wait();
   }
 }

@@ -33,15 +33,15 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * The actor that reaps the tombstones of all partitions that this node owns. It runs the {@link
  * PartitionReaper}s of a {@link ReapSchedule} and forwards replies to them.
  */
-final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
+public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
 
-  sealed interface Command {}
+  public sealed interface Command {}
 
   /** The reachable peers or their addresses have changed. */
-  record PeersChanged(Peers peers) implements Command {}
+  public record PeersChanged(Peers peers) implements Command {}
 
   /** The ring was read from disk, or has changed. */
-  record RingChanged(Ring ring) implements Command {}
+  public record RingChanged(Ring ring) implements Command {}
 
   private record ReplicaReplied(VnodeProtocol.Reply reply) implements Command {}
 
@@ -72,8 +72,9 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
    * @param marks ref of the actor that stores this node's reap mark
    * @param storesMarks whether the version of a peer stores reap marks
    * @param timeout for replies of other nodes
+   * @param view receives the view at each tick
    */
-  record Dependencies(
+  public record Dependencies(
       NodeId self,
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<HintProtocol.Command> hints,
@@ -84,7 +85,7 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
       TombstoneSettings settings,
       Duration timeout,
       LongSupplier wallMillis,
-      Consumer<AntiEntropyView.Tombstones> view) {}
+      Consumer<TombstonesView> view) {}
 
   /** Receives the tombstone counts and the result of a round. */
   interface Listener {
@@ -135,7 +136,7 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
   private long blockedRounds;
   private String lastBlockReason = "";
 
-  static Behavior<Command> create(Dependencies dependencies) {
+  public static Behavior<Command> create(Dependencies dependencies) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
@@ -307,13 +308,13 @@ final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Command> {
     return new NodeRefs(vnodes, hints, marks, replies, counts, comparisons, marked);
   }
 
-  private AntiEntropyView.Tombstones view() {
+  private TombstonesView view() {
     long count = counted.values().stream().mapToLong(TombstonesCounted::total).sum();
     long oldest =
         counted.values().stream()
             .mapToLong(TombstonesCounted::oldestMillis)
             .min()
             .orElse(Long.MAX_VALUE);
-    return new AntiEntropyView.Tombstones(count, oldest, blockedRounds, lastBlockReason);
+    return new TombstonesView(count, oldest, blockedRounds, lastBlockReason);
   }
 }

@@ -3,7 +3,7 @@ package io.gramme.metrics;
 import io.gramme.admission.AdmissionView;
 import io.gramme.antientropy.AntiEntropyView;
 import io.gramme.antientropy.AntiEntropyView.PairView;
-import io.gramme.antientropy.AntiEntropyView.Tombstones;
+import io.gramme.antientropy.TombstonesView;
 import io.gramme.hints.HintsView;
 import io.gramme.service.NodeView;
 import io.gramme.stats.Metric;
@@ -64,7 +64,7 @@ record BackgroundMetrics(NodeView view, long nowMillis, Duration uptime) {
     addPairs(all, now.pairs());
     all.add(MetricSample.of(Metric.PARTITIONS_UNVERIFIED, now.unverified().size()));
     all.add(MetricSample.of(Metric.FULL_REPAIRS_PENDING, now.pendingRepairs().size()));
-    Tombstones tombstones = now.tombstones();
+    TombstonesView tombstones = view.tombstones();
     double age = tombstones.count() == 0 ? 0 : secondsSince(tombstones.oldestMillis());
     all.add(MetricSample.of(Metric.TOMBSTONES, tombstones.count()));
     all.add(MetricSample.of(Metric.TOMBSTONE_OLDEST_SECONDS, age));

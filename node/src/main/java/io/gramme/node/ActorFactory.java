@@ -6,11 +6,16 @@ import io.gramme.admission.Admission;
 import io.gramme.admission.SlicePlan;
 import io.gramme.antientropy.AntiEntropy;
 import io.gramme.antientropy.Compactor;
+import io.gramme.antientropy.ExpiryPlan;
+import io.gramme.antientropy.PartitionScanner;
 import io.gramme.antientropy.RaisedReplicasFile;
 import io.gramme.antientropy.ReapMarks;
+import io.gramme.antientropy.ScrubPlan;
+import io.gramme.antientropy.TombstoneReaper;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
 import io.gramme.causality.HybridClock;
+import io.gramme.causality.SteadyClock;
 import io.gramme.config.NodeSettings;
 import io.gramme.coordination.Coordinators;
 import io.gramme.coordination.WriteIdentities;
@@ -57,6 +62,7 @@ import org.apache.pekko.actor.typed.Behavior;
 final class ActorFactory {
 
   private static final Duration COMPACTION_PAUSE = Duration.ofSeconds(5);
+  private static final Duration SCRUB_TIMEOUT = Duration.ofMinutes(1);
 
   private final NodeGuardian.Dependencies dependencies;
   private final NetworkFaults faults;
@@ -305,28 +311,62 @@ final class ActorFactory {
   }
 
   Behavior<Object> antiEntropy(
-      ActorRef<VnodeProtocol.Command> vnodes,
-      ActorRef<HintProtocol.Command> hints,
-      ActorRef<ReapMarks.Command> reapMarks,
-      ActorRef<Admission.Command> admission) {
+      ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
     DataDirectory directory = dependencies.directory();
     return AntiEntropy.create(
         new AntiEntropy.Dependencies(
             directory.nodeId(),
             vnodes,
-            hints,
-            reapMarks,
-            dependencies.view()::storesReapMarks,
             admission,
             verified,
             new AntiEntropy.RepairLog(directory::pendingRepairs, directory::completeRepair),
             new RaisedReplicasFile(dependencies.settings().dataDirectory()),
-            dependencies.settings().repair(),
+            dependencies.settings().repair().antiEntropy(),
             dependencies.peerClients().clock(),
-            dependencies.peerClients().clock()::isUncertain,
             new SplittableRandom(dependencies.randomness().getAsLong()),
             dependencies.stats(),
             dependencies.view()::publishAntiEntropy));
+  }
+
+  Behavior<TombstoneReaper.Command> reaper(
+      ActorRef<VnodeProtocol.Command> vnodes,
+      ActorRef<HintProtocol.Command> hints,
+      ActorRef<AntiEntropy.Command> antiEntropy,
+      ActorRef<ReapMarks.Command> marks,
+      ActorRef<Admission.Command> admission) {
+    NodeSettings.Repair settings = dependencies.settings().repair();
+    return TombstoneReaper.create(
+        new TombstoneReaper.Dependencies(
+            dependencies.directory().nodeId(),
+            vnodes,
+            hints,
+            antiEntropy,
+            marks,
+            dependencies.view()::storesReapMarks,
+            admission,
+            settings.tombstones(),
+            settings.antiEntropy().timeout(),
+            dependencies.peerClients().clock(),
+            dependencies.view()::publishTombstones));
+  }
+
+  Behavior<PartitionScanner.Command> scrubber(
+      ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
+    SplittableRandom random = new SplittableRandom(dependencies.randomness().getAsLong());
+    return PartitionScanner.create(
+        new ScrubPlan(dependencies.settings().repair().scrub(), verified, random),
+        new PartitionScanner.Dependencies(
+            vnodes, admission, SCRUB_TIMEOUT, dependencies.peerClients().clock()));
+  }
+
+  Behavior<PartitionScanner.Command> expirer(
+      ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
+    NodeSettings.Repair settings = dependencies.settings().repair();
+    SteadyClock time = dependencies.peerClients().clock();
+    return PartitionScanner.create(
+        new ExpiryPlan(settings.expiry(), time::isUncertain),
+        new PartitionScanner.Dependencies(
+            vnodes, admission, settings.antiEntropy().timeout(), time));
   }
 
   Behavior<Transfers.Command> transfers(

@@ -3,7 +3,9 @@ package io.gramme.node;
 import io.gramme.access.AccessKeeper;
 import io.gramme.admission.Admission;
 import io.gramme.antientropy.AntiEntropy;
+import io.gramme.antientropy.PartitionScanner;
 import io.gramme.antientropy.ReapMarks;
+import io.gramme.antientropy.TombstoneReaper;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
@@ -128,6 +130,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private final ActorRef<CatalogKeeper.Command> access;
   private final ActorRef<Object> hintBuffers;
   private final ActorRef<Object> antiEntropy;
+  private final ActorRef<TombstoneReaper.Command> reaper;
+  private final List<ActorRef<PartitionScanner.Command>> scanners;
   private final ActorRef<Transfers.Command> transfers;
   private final ActorRef<RingProtocol.Command> ring;
   private final ActorRef<RingGossip.Command> ringGossip;
@@ -182,11 +186,16 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             dependencies.restart());
     ringGossip = start(actors.ringGossip(ring, disk), RingGossip.PATH);
     membership = start(actors.peerMonitor(disk, ringGossip), "membership");
+    antiEntropy = start(actors.antiEntropy(vnodes, admission), AntiEntropy.PATH);
+    ActorRef<AntiEntropy.Command> comparisons = antiEntropy.unsafeUpcast();
     var reapMarks = startBlocking(ReapMarks.create(self, disk::store), ReapMarks.PATH);
-    antiEntropy = start(actors.antiEntropy(vnodes, hints, reapMarks, admission), AntiEntropy.PATH);
+    reaper = start(actors.reaper(vnodes, hints, comparisons, reapMarks, admission), "reaper");
+    scanners =
+        List.of(
+            start(actors.scrubber(vnodes, admission), "scrubber"),
+            start(actors.expirer(vnodes, admission), "expirer"));
     transfers =
-        startBlocking(
-            actors.transfers(vnodes, antiEntropy.unsafeUpcast(), ring, admission), Transfers.PATH);
+        startBlocking(actors.transfers(vnodes, comparisons, ring, admission), Transfers.PATH);
     startBlocking(DamageWatch.create(damageWatch(dependencies)), "damage-watch");
     dependencies
         .started()
@@ -260,8 +269,12 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     others.remove(dependencies.self().id());
     tellCatalogs(new CatalogKeeper.RingKnown(Set.copyOf(others)));
     hintBuffers.tell(new HintBuffers.RingChanged(message.ring()));
+    // Anti-entropy comes first: it ignores the comparisons that others request for a newer ring.
     antiEntropy.tell(new AntiEntropy.RingChanged(message.ring()));
+    reaper.tell(new TombstoneReaper.RingChanged(message.ring()));
     transfers.tell(new Transfers.RingChanged(message.ring()));
+    var partitions = new PartitionScanner.PartitionsChanged(message.ring().partitions());
+    scanners.forEach(scanner -> scanner.tell(partitions));
     return this;
   }
 
@@ -271,6 +284,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     coordinators.tell(new Coordinators.PeersChanged(message.peers()));
     hintBuffers.tell(new HintBuffers.PeersChanged(message.peers()));
     antiEntropy.tell(new AntiEntropy.PeersChanged(message.peers()));
+    reaper.tell(new TombstoneReaper.PeersChanged(message.peers()));
     transfers.tell(new Transfers.PeersChanged(message.peers()));
     tellCatalogs(new CatalogKeeper.PeersChanged(message.peers()));
     ring.tell(new RingKeeper.PeersChanged(message.peers()));

@@ -3,6 +3,7 @@ package io.gramme.service;
 import io.gramme.access.AccessCatalog;
 import io.gramme.admission.AdmissionView;
 import io.gramme.antientropy.AntiEntropyView;
+import io.gramme.antientropy.TombstonesView;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.causality.HybridClock;
 import io.gramme.causality.SteadyClock;
@@ -49,6 +50,7 @@ public final class NodeView {
   private volatile boolean isRestarting;
   private volatile boolean isNewRing;
   private volatile AntiEntropyView antiEntropy = AntiEntropyView.NONE;
+  private volatile TombstonesView tombstones = TombstonesView.NONE;
   private volatile AdmissionView admission;
   private volatile HintsView hints = HintsView.NONE;
   private volatile TransfersView transfers = TransfersView.NONE;
@@ -224,6 +226,15 @@ public final class NodeView {
 
   public void publishAntiEntropy(AntiEntropyView now) {
     antiEntropy = now;
+  }
+
+  public void publishTombstones(TombstonesView now) {
+    tombstones = now;
+  }
+
+  /** The tombstones that wait for reaping. */
+  public TombstonesView tombstones() {
+    return tombstones;
   }
 
   public void publishTransfers(TransfersView now) {

@@ -11,9 +11,7 @@ import io.gramme.model.NodeId;
 import io.gramme.vnode.MaintenanceProtocol.EntriesScrubbed;
 import io.gramme.vnode.VerifiedReplicas;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,10 +26,8 @@ class ScrubPlanTest {
   private static final Blob MIDDLE = Blob.utf8("middle");
 
   private final VerifiedReplicas verified = VerifiedReplicas.allVerified();
-  private final List<AntiEntropyView.Scrub> views = new ArrayList<>();
   private final ScrubPlan plan =
-      new ScrubPlan(
-          new ScrubSettings(Duration.ofMillis(PERIOD), 64), verified, new Random(1), views::add);
+      new ScrubPlan(new ScrubSettings(Duration.ofMillis(PERIOD), 64), verified, new Random(1));
 
   @BeforeEach
   void start() {
@@ -67,8 +63,7 @@ class ScrubPlanTest {
     assertThat(check().after()).isEqualTo(Blob.EMPTY);
     assertThat(plan.onReply(scrubbed(MIDDLE, 2), PERIOD)).isEqualTo(REQUEST_SLICE);
     assertThat(check().after()).isEqualTo(MIDDLE);
-    plan.onReply(scrubbed(Blob.EMPTY, 1), PERIOD);
-    assertThat(views).containsExactly(new AntiEntropyView.Scrub(1, 3));
+    assertThat(plan.onReply(scrubbed(Blob.EMPTY, 1), PERIOD)).isEqualTo(WAIT);
   }
 
   @Test

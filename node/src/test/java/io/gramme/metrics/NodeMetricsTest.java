@@ -3,6 +3,7 @@ package io.gramme.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.antientropy.AntiEntropyView;
+import io.gramme.antientropy.TombstonesView;
 import io.gramme.causality.HybridClock;
 import io.gramme.causality.HybridTime;
 import io.gramme.hints.HintsView;
@@ -149,9 +150,8 @@ class NodeMetricsTest {
             List.of(4),
             new TreeSet<>(Set.of(1, 2, 3)),
             AntiEntropyView.NONE.raised(),
-            AntiEntropyView.NONE.totals(),
-            new AntiEntropyView.Tombstones(7, now - 20_000, 2, ""),
-            AntiEntropyView.NONE.scrub()));
+            AntiEntropyView.NONE.totals()));
+    view.publishTombstones(new TombstonesView(7, now - 20_000, 2, ""));
     assertThat(value(Metric.ANTI_ENTROPY_PAIRS, "agreed")).isEqualTo(2);
     assertThat(value(Metric.ANTI_ENTROPY_PAIRS, "not_yet")).isEqualTo(1);
     assertThat(value(Metric.ANTI_ENTROPY_AGREEMENT_AGE_SECONDS, "oldest"))

@@ -318,27 +318,18 @@ class TransfersTest {
 
   private Behavior<Object> antiEntropy() {
     var settings =
-        new NodeSettings.Repair(
-            new NodeSettings.AntiEntropySettings(
-                Duration.ofMinutes(10), 4, 64, 1 << 18, Duration.ofSeconds(1)),
-            new NodeSettings.TombstoneSettings(
-                Duration.ofMinutes(20), Duration.ofMillis(1), Duration.ofMinutes(5), 16, 8),
-            new NodeSettings.ScrubSettings(Duration.ofDays(7), 64),
-            new NodeSettings.ExpirySettings(Duration.ofSeconds(1), Duration.ZERO, 16));
+        new NodeSettings.AntiEntropySettings(
+            Duration.ofMinutes(10), 4, 64, 1 << 18, Duration.ofSeconds(1));
     return AntiEntropy.create(
         new AntiEntropy.Dependencies(
             ANN,
             ann,
-            kit.system().ignoreRef(),
-            kit.system().ignoreRef(),
-            peer -> false,
             kit.spawn(FreeAdmission.create()),
             verified,
             new AntiEntropy.RepairLog(annsDisk::pendingRepairs, annsDisk::completeRepair),
             new RaisedReplicasFile(root),
             settings,
             System::currentTimeMillis,
-            () -> false,
             new Random(1),
             new NodeStats(0),
             seen -> {}));

@@ -4,7 +4,7 @@ import io.gramme.admission.AdmissionView;
 import io.gramme.admission.WorkKind;
 import io.gramme.antientropy.AntiEntropyView;
 import io.gramme.antientropy.AntiEntropyView.PairView;
-import io.gramme.antientropy.AntiEntropyView.Tombstones;
+import io.gramme.antientropy.TombstonesView;
 import io.gramme.hints.HintsView;
 import io.gramme.service.NodeView;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ record BackgroundReport(NodeView view) {
     tree.put("pending_repair_starts", now.pendingRepairs());
     tree.put("partitions_unverified", List.copyOf(now.unverified()));
     tree.put("totals", totals(now.totals()));
-    tree.put("tombstones", tombstones(now.tombstones()));
+    tree.put("tombstones", tombstones(view.tombstones()));
     tree.put("pairs", pairs(now.pairs()));
     view.admission().ifPresent(admission -> tree.put("admission", admission(admission)));
     return tree;
@@ -72,7 +72,7 @@ record BackgroundReport(NodeView view) {
     return tree;
   }
 
-  private static SortedMap<String, Object> tombstones(Tombstones tombstones) {
+  private static SortedMap<String, Object> tombstones(TombstonesView tombstones) {
     SortedMap<String, Object> tree = new TreeMap<>();
     tree.put("count", tombstones.count());
     if (tombstones.count() > 0) tree.put("oldest_millis", tombstones.oldestMillis());

@@ -171,7 +171,7 @@ public final class NodeAdmin implements Admin {
     all.put("gramme_hints", view.hints().hints());
     all.put("gramme_hint_bytes", view.hints().bytes());
     put(all, Metric.RANGES_PENDING_REPAIR, view.hints().pendingRanges());
-    all.put("gramme_tombstones", view.antiEntropy().tombstones().count());
+    all.put("gramme_tombstones", view.tombstones().count());
     all.put(
         "ring_members",
         view.ring().map(ring -> RingReport.ids(ring.version())).orElseGet(List::of));
