@@ -275,7 +275,7 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
   }
 
   @Override
-  public void report(ReapRound.Ending ending, int reapedCount) {
+  public void report(ReapEnding ending, int reapedCount) {
     request.listener().ended(request.partition(), ending, reapedCount);
   }
 

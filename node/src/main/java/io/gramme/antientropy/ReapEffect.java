@@ -1,6 +1,5 @@
 package io.gramme.antientropy;
 
-import io.gramme.antientropy.ReapRound.Ending;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
@@ -78,7 +77,7 @@ public sealed interface ReapEffect {
    *
    * @param reapedCount number of reaped tombstones
    */
-  record Report(Ending ending, int reapedCount) implements ReapEffect {
+  record Report(ReapEnding ending, int reapedCount) implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
       shell.report(ending, reapedCount);
@@ -108,6 +107,6 @@ public sealed interface ReapEffect {
 
     void awaitDrained();
 
-    void report(Ending ending, int reapedCount);
+    void report(ReapEnding ending, int reapedCount);
   }
 }

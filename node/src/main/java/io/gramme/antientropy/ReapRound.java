@@ -100,33 +100,15 @@ public sealed interface ReapRound {
     return Step.to(this);
   }
 
-  /** The reason for the end of a round. */
-  enum Ending {
-    /** The proven tombstones are reaped. A later round covers nodes that did not respond. */
-    REAPED,
-    /** There were no old tombstones. */
-    NOTHING_TO_DO,
-    /** A member of the ring is unreachable. */
-    MEMBER_UNREACHABLE,
-    /** A member stores hints for the partition. */
-    HINTS_OUTSTANDING,
-    /** An old replica has not finished its cleanup. */
-    OLD_COPIES_LEFT,
-    /** A member did not reply. */
-    NO_ANSWER,
-    /** No tombstone is stored by all its primaries yet. */
-    NOT_HELD_BY_ALL
-  }
-
   /**
    * Starts with the hints and records of all members, if all are reachable.
    *
    * @param reachable the reachable nodes, including this one
    */
   static Step<ReapRound, ReapEffect> begin(ReapPlan plan, Set<NodeId> reachable) {
-    if (plan.tombstones().isEmpty()) return end(Ending.NOTHING_TO_DO, 0);
+    if (plan.tombstones().isEmpty()) return end(ReapEnding.NOTHING_TO_DO, 0);
     List<NodeId> all = plan.participants();
-    if (!reachable.containsAll(all)) return end(Ending.MEMBER_UNREACHABLE, 0);
+    if (!reachable.containsAll(all)) return end(ReapEnding.MEMBER_UNREACHABLE, 0);
     List<ReapEffect> effects = new ArrayList<>();
     for (NodeId member : all) effects.add(new CountHints(member));
     for (NodeId member : all) effects.add(new ReadRoots(member));
@@ -149,7 +131,7 @@ public sealed interface ReapRound {
     @Override
     public Step<ReapRound, ReapEffect> onHints(NodeId from, long count) {
       if (!outstanding.contains(from)) return Step.to(this);
-      if (count > 0) return end(Ending.HINTS_OUTSTANDING, 0);
+      if (count > 0) return end(ReapEnding.HINTS_OUTSTANDING, 0);
       return new Counting(plan, without(outstanding, from), withoutRoots, holders).evaluate();
     }
 
@@ -157,7 +139,7 @@ public sealed interface ReapRound {
     public Step<ReapRound, ReapEffect> onRoots(NodeId from, Set<Integer> replicas) {
       if (!withoutRoots.contains(from)) return Step.to(this);
       if (replicas.stream().anyMatch(each -> plan.isLeftOver(from, each)))
-        return end(Ending.OLD_COPIES_LEFT, 0);
+        return end(ReapEnding.OLD_COPIES_LEFT, 0);
       Set<NodeId> more = new HashSet<>(holders);
       if (!replicas.isEmpty()) more.add(from);
       return new Counting(plan, outstanding, without(withoutRoots, from), Set.copyOf(more))
@@ -173,12 +155,12 @@ public sealed interface ReapRound {
 
     @Override
     public Step<ReapRound, ReapEffect> onFailure(NodeId from) {
-      return end(Ending.NO_ANSWER, 0);
+      return end(ReapEnding.NO_ANSWER, 0);
     }
 
     @Override
     public Step<ReapRound, ReapEffect> onDeadline() {
-      return end(Ending.NO_ANSWER, 0);
+      return end(ReapEnding.NO_ANSWER, 0);
     }
   }
 
@@ -189,13 +171,13 @@ public sealed interface ReapRound {
     public Step<ReapRound, ReapEffect> onCompared(List<DeletedKey> now) {
       ReapPlan updated = plan.updated(now);
       return updated.tombstones().isEmpty()
-          ? end(Ending.NOTHING_TO_DO, 0)
+          ? end(ReapEnding.NOTHING_TO_DO, 0)
           : Confirming.begin(updated);
     }
 
     @Override
     public Step<ReapRound, ReapEffect> onDeadline() {
-      return end(Ending.NO_ANSWER, 0);
+      return end(ReapEnding.NO_ANSWER, 0);
     }
   }
 
@@ -242,7 +224,7 @@ public sealed interface ReapRound {
     private Step<ReapRound, ReapEffect> evaluate() {
       if (!outstanding.isEmpty()) return Step.to(this);
       List<DeletedKey> proven = plan.tombstones().stream().filter(this::isStoredByAll).toList();
-      if (proven.isEmpty()) return end(Ending.NOT_HELD_BY_ALL, 0);
+      if (proven.isEmpty()) return end(ReapEnding.NOT_HELD_BY_ALL, 0);
       return plan.storeMarks() ? Marking.begin(plan, proven) : Draining.begin(plan, proven);
     }
 
@@ -292,12 +274,12 @@ public sealed interface ReapRound {
 
     @Override
     public Step<ReapRound, ReapEffect> onFailure(NodeId from) {
-      return end(Ending.NO_ANSWER, 0);
+      return end(ReapEnding.NO_ANSWER, 0);
     }
 
     @Override
     public Step<ReapRound, ReapEffect> onDeadline() {
-      return end(Ending.NO_ANSWER, 0);
+      return end(ReapEnding.NO_ANSWER, 0);
     }
   }
 
@@ -335,7 +317,7 @@ public sealed interface ReapRound {
     @Override
     public Step<ReapRound, ReapEffect> onReaped(NodeId from) {
       Set<NodeId> left = without(outstanding, from);
-      return left.isEmpty() ? end(Ending.REAPED, proven) : Step.to(new Reaping(proven, left));
+      return left.isEmpty() ? end(ReapEnding.REAPED, proven) : Step.to(new Reaping(proven, left));
     }
 
     @Override
@@ -345,14 +327,14 @@ public sealed interface ReapRound {
 
     @Override
     public Step<ReapRound, ReapEffect> onDeadline() {
-      return end(Ending.REAPED, proven);
+      return end(ReapEnding.REAPED, proven);
     }
   }
 
   /** Nothing more can happen; stragglers are ignored. */
   record Finished() implements ReapRound {}
 
-  private static Step<ReapRound, ReapEffect> end(Ending ending, int reapedCount) {
+  private static Step<ReapRound, ReapEffect> end(ReapEnding ending, int reapedCount) {
     return Step.to(new Finished(), new Report(ending, reapedCount));
   }
 

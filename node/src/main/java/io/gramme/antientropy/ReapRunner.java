@@ -44,7 +44,7 @@ public final class ReapRunner {
     void reportProven(ReapSchedule.Proof proof);
 
     /** Reports the end of a round that has begun. */
-    void report(ReapRound.Ending ending, int reapedCount);
+    void report(ReapEnding ending, int reapedCount);
   }
 
   private enum Phase {
@@ -180,7 +180,7 @@ public final class ReapRunner {
     }
 
     @Override
-    public void report(ReapRound.Ending ending, int reapedCount) {
+    public void report(ReapEnding ending, int reapedCount) {
       phase = Phase.FINISHED;
       host.report(ending, reapedCount);
     }

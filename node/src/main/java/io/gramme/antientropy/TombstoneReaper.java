@@ -54,8 +54,7 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
   private record TombstonesCounted(int partition, long total, long oldestMillis)
       implements Command {}
 
-  private record RoundEnded(int partition, ReapRound.Ending ending, int reapedCount)
-      implements Command {}
+  private record RoundEnded(int partition, ReapEnding ending, int reapedCount) implements Command {}
 
   private record RoundProven(Page page, Proof proof) implements Command {}
 
@@ -93,7 +92,7 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
 
     void proven(Page page, Proof proof);
 
-    void ended(int partition, ReapRound.Ending ending, int reapedCount);
+    void ended(int partition, ReapEnding ending, int reapedCount);
   }
 
   /** The refs of the actors on all nodes with a known address, including this one. */
@@ -210,7 +209,7 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
   }
 
   private Behavior<Command> onRoundEnded(RoundEnded message) {
-    if (message.ending() == ReapRound.Ending.REAPED) {
+    if (message.ending() == ReapEnding.REAPED) {
       schedule.onReaped(message.partition(), message.reapedCount());
     } else {
       blockedRounds++;
@@ -262,7 +261,7 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
           }
 
           @Override
-          public void ended(int partition, ReapRound.Ending ending, int reapedCount) {
+          public void ended(int partition, ReapEnding ending, int reapedCount) {
             self.tell(new RoundEnded(partition, ending, reapedCount));
           }
         };

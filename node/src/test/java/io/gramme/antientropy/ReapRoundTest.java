@@ -11,7 +11,6 @@ import io.gramme.antientropy.ReapEffect.ReadRoots;
 import io.gramme.antientropy.ReapEffect.Reap;
 import io.gramme.antientropy.ReapEffect.Report;
 import io.gramme.antientropy.ReapEffect.StoreMark;
-import io.gramme.antientropy.ReapRound.Ending;
 import io.gramme.machine.Step;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.Key;
@@ -78,7 +77,7 @@ class ReapRoundTest {
             new AwaitAnswers());
     effects.clear();
     for (NodeId node : List.of(ANN, BOB, CAT)) apply(round.onReaped(node));
-    assertThat(effects).containsExactly(new Report(Ending.REAPED, 2));
+    assertThat(effects).containsExactly(new Report(ReapEnding.REAPED, 2));
   }
 
   /** The tombstone of BOX records two replicas. CAT, the third, can store an old copy. */
@@ -98,7 +97,7 @@ class ReapRoundTest {
     countNothing();
     effects.clear();
     apply(round.onCompared(List.of(new DeletedKey(new LeafEntry(CART.key(), 99), 3))));
-    assertThat(effects).containsExactly(new Report(Ending.NOTHING_TO_DO, 0));
+    assertThat(effects).containsExactly(new Report(ReapEnding.NOTHING_TO_DO, 0));
   }
 
   @Test
@@ -107,13 +106,13 @@ class ReapRoundTest {
     countNothing();
     effects.clear();
     apply(round.onDeadline());
-    assertThat(effects).containsExactly(new Report(Ending.NO_ANSWER, 0));
+    assertThat(effects).containsExactly(new Report(ReapEnding.NO_ANSWER, 0));
   }
 
   @Test
   void reapsNothingWhenMemberIsUnreachable() {
     apply(ReapRound.begin(PLAN, Set.of(ANN, BOB, CAT)));
-    assertThat(effects).containsExactly(new Report(Ending.MEMBER_UNREACHABLE, 0));
+    assertThat(effects).containsExactly(new Report(ReapEnding.MEMBER_UNREACHABLE, 0));
   }
 
   @Test
@@ -122,7 +121,7 @@ class ReapRoundTest {
     effects.clear();
     apply(round.onHints(ANN, 0));
     apply(round.onHints(DAN, 1));
-    assertThat(effects).containsExactly(new Report(Ending.HINTS_OUTSTANDING, 0));
+    assertThat(effects).containsExactly(new Report(ReapEnding.HINTS_OUTSTANDING, 0));
   }
 
   @Test
@@ -133,7 +132,7 @@ class ReapRoundTest {
     apply(round.onHints(CAT, 0));
     assertThat(effects).isEmpty();
     apply(round.onDeadline());
-    assertThat(effects).containsExactly(new Report(Ending.NO_ANSWER, 0));
+    assertThat(effects).containsExactly(new Report(ReapEnding.NO_ANSWER, 0));
   }
 
   /** The old copy can lack the tombstone, and its cleanup would send the value to the primaries. */
@@ -143,7 +142,7 @@ class ReapRoundTest {
     effects.clear();
     apply(round.onRoots(CAT, Set.of(3)));
     apply(round.onRoots(DAN, Set.of(3)));
-    assertThat(effects).containsExactly(new Report(Ending.OLD_COPIES_LEFT, 0));
+    assertThat(effects).containsExactly(new Report(ReapEnding.OLD_COPIES_LEFT, 0));
   }
 
   @Test
@@ -151,11 +150,11 @@ class ReapRoundTest {
     ReapPlan plan =
         new ReapPlan(List.of(ANN), List.of(DAN), List.of(new DeletedKey(CART, 1)), false);
     apply(ReapRound.begin(plan, Set.of(ANN)));
-    assertThat(effects).containsExactly(new Report(Ending.MEMBER_UNREACHABLE, 0));
+    assertThat(effects).containsExactly(new Report(ReapEnding.MEMBER_UNREACHABLE, 0));
     effects.clear();
     apply(ReapRound.begin(plan, Set.of(ANN, DAN)));
     apply(round.onRoots(DAN, Set.of(5)));
-    assertThat(effects).contains(new Report(Ending.OLD_COPIES_LEFT, 0));
+    assertThat(effects).contains(new Report(ReapEnding.OLD_COPIES_LEFT, 0));
   }
 
   @Test
@@ -166,7 +165,7 @@ class ReapRoundTest {
     for (NodeId node : List.of(ANN, BOB, CAT)) apply(round.onRoots(node, Set.of(3)));
     assertThat(effects).isEmpty();
     apply(round.onDeadline());
-    assertThat(effects).containsExactly(new Report(Ending.NO_ANSWER, 0));
+    assertThat(effects).containsExactly(new Report(ReapEnding.NO_ANSWER, 0));
   }
 
   @Test
@@ -192,7 +191,7 @@ class ReapRoundTest {
     apply(round.onFailure(BOB));
     apply(round.onConfirmed(BOB, List.of(CART, BOX)));
     apply(round.onDeadline());
-    assertThat(effects).containsExactly(new Report(Ending.NOT_HELD_BY_ALL, 0));
+    assertThat(effects).containsExactly(new Report(ReapEnding.NOT_HELD_BY_ALL, 0));
   }
 
   /** An older disk has a lower mark than the one that all members have stored. */
@@ -228,7 +227,7 @@ class ReapRoundTest {
     effects.clear();
     apply(round.onMarked(ANN, new ReapMark(7, 6)));
     apply(round.onDeadline());
-    assertThat(effects).containsExactly(new Report(Ending.NO_ANSWER, 0));
+    assertThat(effects).containsExactly(new Report(ReapEnding.NO_ANSWER, 0));
   }
 
   private void confirmWithMarks() {

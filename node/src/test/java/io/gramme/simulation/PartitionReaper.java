@@ -1,7 +1,7 @@
 package io.gramme.simulation;
 
+import io.gramme.antientropy.ReapEnding;
 import io.gramme.antientropy.ReapPlan;
-import io.gramme.antientropy.ReapRound;
 import io.gramme.antientropy.ReapRunner;
 import io.gramme.antientropy.ReapSchedule;
 import io.gramme.causality.LocalRecord;
@@ -190,7 +190,7 @@ final class PartitionReaper implements ReapRunner.Host {
   }
 
   @Override
-  public void report(ReapRound.Ending ending, int reapedCount) {
+  public void report(ReapEnding ending, int reapedCount) {
     reaper.onEnded(partition, ending, reapedCount);
   }
 

@@ -1,6 +1,6 @@
 package io.gramme.simulation;
 
-import io.gramme.antientropy.ReapRound;
+import io.gramme.antientropy.ReapEnding;
 import io.gramme.antientropy.ReapRunner;
 import io.gramme.antientropy.ReapSchedule;
 import io.gramme.causality.LocalRecord;
@@ -64,7 +64,7 @@ final class Reaper {
     schedule.onProven(page, proof, process.machine().wallMillis()).forEach(this::start);
   }
 
-  void onEnded(int partition, ReapRound.Ending ending, int reapedCount) {
+  void onEnded(int partition, ReapEnding ending, int reapedCount) {
     process.noteEverywhere("has reaped partition", partition, ending.name());
     schedule.onReaped(partition, reapedCount);
   }
