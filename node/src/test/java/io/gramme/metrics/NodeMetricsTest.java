@@ -3,12 +3,12 @@ package io.gramme.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.antientropy.AntiEntropyView;
-import io.gramme.antientropy.TombstonesView;
 import io.gramme.causality.HybridClock;
 import io.gramme.causality.HybridTime;
 import io.gramme.hints.HintsView;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
+import io.gramme.reaping.TombstonesView;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import io.gramme.service.NodeView;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.access.AccessEntry;
 import io.gramme.access.AccessKeeper;
-import io.gramme.antientropy.ReapMarks.MarkStored;
-import io.gramme.antientropy.ReapMarks.StoreMark;
 import io.gramme.buckets.BucketKeeper.Adopted;
 import io.gramme.buckets.BucketKeeper.Compare;
 import io.gramme.buckets.BucketKeeper.Entries;
 import io.gramme.buckets.BucketKeeper.EntriesStored;
 import io.gramme.buckets.PlacedEntry;
 import io.gramme.model.NodeId;
+import io.gramme.reaping.ReapMarks.MarkStored;
+import io.gramme.reaping.ReapMarks.StoreMark;
 import io.gramme.ringstate.RingGossip.GetPlanInputs;
 import io.gramme.ringstate.RingGossip.Gossip;
 import io.gramme.ringstate.RingGossip.PlanInputsReply;

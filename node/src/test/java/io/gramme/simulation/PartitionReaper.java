@@ -1,14 +1,14 @@
 package io.gramme.simulation;
 
-import io.gramme.antientropy.ReapEnding;
-import io.gramme.antientropy.ReapPlan;
-import io.gramme.antientropy.ReapRunner;
-import io.gramme.antientropy.ReapSchedule;
 import io.gramme.causality.LocalRecord;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.Blob;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
+import io.gramme.reaping.ReapEnding;
+import io.gramme.reaping.ReapPlan;
+import io.gramme.reaping.ReapRunner;
+import io.gramme.reaping.ReapSchedule;
 import io.gramme.vnode.MaintenanceProtocol.DeletedKey;
 import io.gramme.vnode.MaintenanceProtocol.MatchingSynced;
 import io.gramme.vnode.MaintenanceProtocol.TombstonesFound;

@@ -1,8 +1,5 @@
 package io.gramme.simulation;
 
-import io.gramme.antientropy.ReapEnding;
-import io.gramme.antientropy.ReapRunner;
-import io.gramme.antientropy.ReapSchedule;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.Siblings;
 import io.gramme.config.NodeSettings.TombstoneSettings;
@@ -10,6 +7,9 @@ import io.gramme.merkle.EntryDigest;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.Blob;
 import io.gramme.model.Key;
+import io.gramme.reaping.ReapEnding;
+import io.gramme.reaping.ReapRunner;
+import io.gramme.reaping.ReapSchedule;
 import io.gramme.vnode.MaintenanceProtocol.DeletedKey;
 import java.time.Duration;
 import java.util.ArrayList;

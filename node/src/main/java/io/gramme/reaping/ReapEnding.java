@@ -1,4 +1,4 @@
-package io.gramme.antientropy;
+package io.gramme.reaping;
 
 /** The reason for the end of a reap round. */
 public enum ReapEnding {

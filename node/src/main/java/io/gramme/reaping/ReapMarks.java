@@ -1,4 +1,4 @@
-package io.gramme.antientropy;
+package io.gramme.reaping;
 
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;

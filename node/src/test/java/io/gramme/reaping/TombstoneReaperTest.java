@@ -1,8 +1,10 @@
-package io.gramme.antientropy;
+package io.gramme.reaping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.admission.FreeAdmission;
+import io.gramme.antientropy.ExpiryPlan;
+import io.gramme.antientropy.TwoReplicasFixture;
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.Reconciliation;

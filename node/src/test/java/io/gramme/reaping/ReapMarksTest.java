@@ -1,10 +1,10 @@
-package io.gramme.antientropy;
+package io.gramme.reaping;
 
 import com.typesafe.config.ConfigFactory;
-import io.gramme.antientropy.ReapMarks.MarkStored;
-import io.gramme.antientropy.ReapMarks.StoreMark;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
+import io.gramme.reaping.ReapMarks.MarkStored;
+import io.gramme.reaping.ReapMarks.StoreMark;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;

@@ -1,4 +1,4 @@
-package io.gramme.antientropy;
+package io.gramme.reaping;
 
 import io.gramme.codec.ByteReader;
 import io.gramme.codec.ByteWriter;

@@ -1,14 +1,15 @@
-package io.gramme.antientropy;
+package io.gramme.reaping;
 
 import io.gramme.admission.Admission;
-import io.gramme.antientropy.ReapSchedule.Page;
-import io.gramme.antientropy.ReapSchedule.Proof;
+import io.gramme.antientropy.AntiEntropy;
 import io.gramme.config.NodeSettings.TombstoneSettings;
 import io.gramme.hints.HintBuffers;
 import io.gramme.hints.HintProtocol;
 import io.gramme.liveness.PeerMonitor;
 import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
+import io.gramme.reaping.ReapSchedule.Page;
+import io.gramme.reaping.ReapSchedule.Proof;
 import io.gramme.ring.Ring;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;

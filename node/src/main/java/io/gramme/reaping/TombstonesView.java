@@ -1,4 +1,4 @@
-package io.gramme.antientropy;
+package io.gramme.reaping;
 
 /**
  * The tombstones in the partitions that this node owns, at the last scan.

@@ -1,4 +1,4 @@
-package io.gramme.antientropy;
+package io.gramme.reaping;
 
 import io.gramme.config.NodeSettings.TombstoneSettings;
 import io.gramme.model.Blob;

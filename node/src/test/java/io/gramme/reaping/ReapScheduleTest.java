@@ -1,12 +1,15 @@
-package io.gramme.antientropy;
+package io.gramme.reaping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.antientropy.ReapSchedule.Page;
-import io.gramme.antientropy.ReapSchedule.Proof;
 import io.gramme.config.NodeSettings.TombstoneSettings;
 import io.gramme.model.Blob;
+import io.gramme.model.Member;
 import io.gramme.model.NodeId;
+import io.gramme.reaping.ReapSchedule.Page;
+import io.gramme.reaping.ReapSchedule.Proof;
+import io.gramme.ring.Ring;
+import io.gramme.ring.RingVersion;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -67,7 +70,7 @@ class ReapScheduleTest {
     ReapSchedule schedule =
         new ReapSchedule(
             new NodeId("ann"), new TombstoneSettings(MINUTE, MINUTE, MINUTE, 256, roundsLimit));
-    schedule.onRing(SessionSchedulerTest.ring(1, "ann"));
+    schedule.onRing(Ring.of(RingVersion.first(List.of(Member.of(new NodeId("ann"))), 8, 1)));
     return schedule;
   }
 }

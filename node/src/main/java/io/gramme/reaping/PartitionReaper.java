@@ -1,7 +1,8 @@
-package io.gramme.antientropy;
+package io.gramme.reaping;
 
 import io.gramme.admission.Admission;
 import io.gramme.admission.WorkKind;
+import io.gramme.antientropy.AntiEntropy;
 import io.gramme.hints.HintProtocol;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.Blob;

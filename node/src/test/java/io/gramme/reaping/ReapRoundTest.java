@@ -1,21 +1,21 @@
-package io.gramme.antientropy;
+package io.gramme.reaping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.antientropy.ReapEffect.AwaitAnswers;
-import io.gramme.antientropy.ReapEffect.AwaitDrained;
-import io.gramme.antientropy.ReapEffect.Compare;
-import io.gramme.antientropy.ReapEffect.Confirm;
-import io.gramme.antientropy.ReapEffect.CountHints;
-import io.gramme.antientropy.ReapEffect.ReadRoots;
-import io.gramme.antientropy.ReapEffect.Reap;
-import io.gramme.antientropy.ReapEffect.Report;
-import io.gramme.antientropy.ReapEffect.StoreMark;
 import io.gramme.machine.Step;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
+import io.gramme.reaping.ReapEffect.AwaitAnswers;
+import io.gramme.reaping.ReapEffect.AwaitDrained;
+import io.gramme.reaping.ReapEffect.Compare;
+import io.gramme.reaping.ReapEffect.Confirm;
+import io.gramme.reaping.ReapEffect.CountHints;
+import io.gramme.reaping.ReapEffect.ReadRoots;
+import io.gramme.reaping.ReapEffect.Reap;
+import io.gramme.reaping.ReapEffect.Report;
+import io.gramme.reaping.ReapEffect.StoreMark;
 import io.gramme.vnode.MaintenanceProtocol.DeletedKey;
 import java.util.ArrayList;
 import java.util.List;

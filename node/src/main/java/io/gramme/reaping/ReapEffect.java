@@ -1,4 +1,4 @@
-package io.gramme.antientropy;
+package io.gramme.reaping;
 
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.NodeId;
