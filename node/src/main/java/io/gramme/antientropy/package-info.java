@@ -1,6 +1,6 @@
 /**
- * Background repair of replicas. It compares replicas by their hash trees (Dynamo §4.7), deletes
- * expired values, and checks all stored records from time to time.
+ * Background repair of replicas. It compares replicas by their hash trees (Dynamo §4.7), and
+ * compacts the ranges of deleted entries.
  *
  * <p>Main types: {@link io.gramme.antientropy.AntiEntropy} (the actor), {@link
  * io.gramme.antientropy.SessionScheduler} (which pair of replicas to compare next) and {@link

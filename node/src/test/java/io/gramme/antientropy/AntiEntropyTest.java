@@ -12,6 +12,7 @@ import io.gramme.causality.Siblings;
 import io.gramme.config.NodeSettings.ScrubSettings;
 import io.gramme.hints.HintProtocol;
 import io.gramme.model.Key;
+import io.gramme.scanning.ScrubPlan;
 import io.gramme.stats.Metric;
 import io.gramme.vnode.MemoryVnodes;
 import io.gramme.vnode.VerifiedReplicas;

@@ -18,6 +18,8 @@ import io.gramme.model.NodeId;
 import io.gramme.model.Payload;
 import io.gramme.model.Value;
 import io.gramme.ring.Ring;
+import io.gramme.scanning.PartitionScanner;
+import io.gramme.scanning.ScanPlan;
 import io.gramme.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
 import io.gramme.vnode.Fences;

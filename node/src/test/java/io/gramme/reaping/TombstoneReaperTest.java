@@ -3,7 +3,6 @@ package io.gramme.reaping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.admission.FreeAdmission;
-import io.gramme.antientropy.ExpiryPlan;
 import io.gramme.antientropy.TwoReplicasFixture;
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
@@ -19,6 +18,7 @@ import io.gramme.model.Expiry;
 import io.gramme.model.NodeId;
 import io.gramme.model.Tombstone;
 import io.gramme.model.Value;
+import io.gramme.scanning.ExpiryPlan;
 import io.gramme.vnode.MaintenanceProtocol;
 import io.gramme.vnode.VnodeProtocol;
 import java.time.Duration;

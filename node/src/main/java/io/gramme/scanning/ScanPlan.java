@@ -1,4 +1,4 @@
-package io.gramme.antientropy;
+package io.gramme.scanning;
 
 import io.gramme.admission.WorkKind;
 import io.gramme.model.Blob;

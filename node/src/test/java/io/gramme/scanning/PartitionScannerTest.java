@@ -1,4 +1,4 @@
-package io.gramme.antientropy;
+package io.gramme.scanning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

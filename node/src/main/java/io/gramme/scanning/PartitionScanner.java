@@ -1,10 +1,10 @@
-package io.gramme.antientropy;
+package io.gramme.scanning;
 
 import io.gramme.admission.Admission;
-import io.gramme.antientropy.ScanPlan.CheckRecords;
-import io.gramme.antientropy.ScanPlan.ExpireValues;
-import io.gramme.antientropy.ScanPlan.RequestSlice;
-import io.gramme.antientropy.ScanPlan.Wait;
+import io.gramme.scanning.ScanPlan.CheckRecords;
+import io.gramme.scanning.ScanPlan.ExpireValues;
+import io.gramme.scanning.ScanPlan.RequestSlice;
+import io.gramme.scanning.ScanPlan.Wait;
 import io.gramme.vnode.MaintenanceProtocol;
 import io.gramme.vnode.VnodeProtocol;
 import java.time.Duration;

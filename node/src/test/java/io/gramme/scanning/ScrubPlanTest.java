@@ -1,13 +1,13 @@
-package io.gramme.antientropy;
+package io.gramme.scanning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.antientropy.ScanPlan.CheckRecords;
-import io.gramme.antientropy.ScanPlan.RequestSlice;
-import io.gramme.antientropy.ScanPlan.Wait;
 import io.gramme.config.NodeSettings.ScrubSettings;
 import io.gramme.model.Blob;
 import io.gramme.model.NodeId;
+import io.gramme.scanning.ScanPlan.CheckRecords;
+import io.gramme.scanning.ScanPlan.RequestSlice;
+import io.gramme.scanning.ScanPlan.Wait;
 import io.gramme.vnode.MaintenanceProtocol.EntriesScrubbed;
 import io.gramme.vnode.VerifiedReplicas;
 import java.time.Duration;
