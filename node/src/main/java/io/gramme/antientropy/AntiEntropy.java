@@ -13,18 +13,17 @@ import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingId;
 import io.gramme.stats.Metric;
-import io.gramme.stats.NodeStats;
+import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.VerifiedReplicas;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
-import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -90,23 +89,20 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
    *
    * @param vnodes ref of this node's vnodes
    * @param verified the verified partitions, which the vnodes read
-   * @param wallMillis the wall clock
    * @param view receives each new view
    */
   public record Dependencies(
-      NodeId self,
+      ThisNode node,
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<Admission.Command> admission,
       VerifiedReplicas verified,
       RepairLog repairLog,
       RaisedReplicasFile raisedFile,
       AntiEntropySettings settings,
-      LongSupplier wallMillis,
-      RandomGenerator random,
-      NodeStats stats,
       Consumer<AntiEntropyView> view) {}
 
   private final Dependencies dependencies;
+  private final ThisNode node;
   private final ActorRef<VnodeProtocol.Reply> replies;
   private final RunningSessions<ActorRef<Session.Command>> sessions;
   private AntiEntropyView.Totals totals = AntiEntropyView.Totals.NONE;
@@ -136,16 +132,17 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   private AntiEntropy(ActorContext<Command> context, Dependencies dependencies) {
     super(context);
     this.dependencies = dependencies;
+    this.node = dependencies.node();
     this.replies = context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new);
     this.sessions =
         new RunningSessions<>(
             new RunningSessions.Dependencies(
-                dependencies.self(),
+                node.id(),
                 dependencies.settings(),
                 dependencies.verified(),
                 dependencies.repairLog(),
-                dependencies.wallMillis(),
-                dependencies.random()),
+                node.wallMillis(),
+                new SplittableRandom(node.randomness().getAsLong())),
             this);
     sessions.onRaised(dependencies.raisedFile().read());
   }
@@ -179,12 +176,9 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
 
   private void count(SessionOutcome outcome) {
     totals = totals.plus(outcome);
-    dependencies.stats().count(Metric.ANTI_ENTROPY_KEYS_COMPARED, outcome.keysCompared());
-    dependencies
-        .stats()
-        .count(Metric.ANTI_ENTROPY_KEYS_SENT, outcome.keysSent() + outcome.keysReceived());
-    dependencies
-        .stats()
+    node.stats().count(Metric.ANTI_ENTROPY_KEYS_COMPARED, outcome.keysCompared());
+    node.stats().count(Metric.ANTI_ENTROPY_KEYS_SENT, outcome.keysSent() + outcome.keysReceived());
+    node.stats()
         .count(Metric.ANTI_ENTROPY_BYTES_SENT, outcome.bytesSent() + outcome.bytesReceived());
   }
 
@@ -194,7 +188,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
     sessions.repair(
         partition,
         requester,
-        () -> requester.tell(new HintProtocol.RangeRepaired(dependencies.self(), partition)));
+        () -> requester.tell(new HintProtocol.RangeRepaired(node.id(), partition)));
     return this;
   }
 
@@ -233,7 +227,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   }
 
   private boolean isInRing() {
-    return ring.filter(known -> known.participants().contains(dependencies.self())).isPresent();
+    return ring.filter(known -> known.participants().contains(node.id())).isPresent();
   }
 
   private Behavior<Command> onTickDue(TickDue message) {
@@ -259,10 +253,10 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
                         replies,
                         dependencies.admission(),
                         dependencies.settings().timeout(),
-                        dependencies.wallMillis(),
+                        node.wallMillis(),
                         outcome -> self.tell(new SessionEnded(number, outcome)))));
     getContext().watchWith(session, new SessionEnded(number, failed()));
-    dependencies.stats().count(Metric.ANTI_ENTROPY_SESSIONS);
+    node.stats().count(Metric.ANTI_ENTROPY_SESSIONS);
     return session;
   }
 

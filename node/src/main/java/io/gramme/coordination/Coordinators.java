@@ -1,14 +1,15 @@
 package io.gramme.coordination;
 
+import io.gramme.config.NodeSettings;
 import io.gramme.hints.HintBuffers;
 import io.gramme.hints.HintProtocol;
 import io.gramme.liveness.PeerMonitor;
 import io.gramme.liveness.Peers;
 import io.gramme.liveness.Suspicions;
 import io.gramme.model.NodeId;
-import io.gramme.stats.NodeStats;
 import io.gramme.vnode.BatchProtocol;
 import io.gramme.vnode.RecordRules;
+import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
 import java.time.Duration;
@@ -16,8 +17,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -104,7 +105,13 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
   /** The reachable peers or their addresses changed. */
   public record PeersChanged(Peers peers) implements Command {}
 
-  /** An operator changes the limits of all requests, as in {@link Dependencies}. */
+  /**
+   * An operator changes the limits of all requests.
+   *
+   * @param requestsInFlightLimit maximum number of requests whose clients wait; as many more may
+   *     wait for late replicas after the reply
+   * @param bytesInFlightLimit maximum number of bytes of large values that all requests hold
+   */
   public record ChangeLimits(int requestsInFlightLimit, long bytesInFlightLimit)
       implements Command {}
 
@@ -125,33 +132,17 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
    * @param vnodes the local vnodes
    * @param hints the local hint buffers
    * @param rules limits of the local replicas
-   * @param requestsInFlightLimit maximum number of requests whose clients wait; as many more may
-   *     wait for late replicas after the reply
-   * @param bytesInFlightLimit maximum number of bytes of large values that all requests hold
-   * @param bytesToPeersLimit maximum number of bytes of large values that peers have not
-   *     acknowledged
-   * @param timeout shortest time after which a coordinator asks the next node
-   * @param digestAboveBytes size above which all replicas but one may return a digest of a value
-   * @param readRepairTimeout time for which a read waits for late answers after its reply
-   * @param wallMillis the wall clock, for deadlines
-   * @param identities gives each write its time
+   * @param settings the timeouts, and the limits until an operator changes them
    */
   public record Dependencies(
-      NodeId self,
+      ThisNode node,
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<HintProtocol.Command> hints,
       RecordRules rules,
-      int requestsInFlightLimit,
-      long bytesInFlightLimit,
-      long bytesToPeersLimit,
-      Duration timeout,
-      long digestAboveBytes,
-      Duration readRepairTimeout,
-      LongSupplier wallMillis,
-      WriteIdentities identities,
-      NodeStats stats) {}
+      NodeSettings.Requests settings) {}
 
   private final Dependencies dependencies;
+  private final ThisNode node;
   private final ActorRef<VnodeProtocol.Reply> replies;
   private final ActorRef<CoordinationProtocol.WriteAnswered> forwardAnswers;
   private final RunningRequests<ActorRef<RequestEvent>> requests;
@@ -164,29 +155,36 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
   private Coordinators(ActorContext<Command> context, Dependencies dependencies) {
     super(context);
     this.dependencies = dependencies;
+    node = dependencies.node();
     replies = context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new);
     // All adapters of an actor have the same ref, so batches for "replies" arrive here.
     context.messageAdapter(BatchProtocol.ReplyBatch.class, ReplicasReplied::new);
     forwardAnswers =
         context.messageAdapter(CoordinationProtocol.WriteAnswered.class, ForwardAnswered::new);
+    NodeSettings.Requests settings = dependencies.settings();
     requests =
         new RunningRequests<>(
             new CoordinationSettings(
-                dependencies.self(),
+                node.id(),
                 dependencies.rules(),
-                dependencies.bytesToPeersLimit(),
-                dependencies.digestAboveBytes(),
-                dependencies.timeout(),
-                dependencies.readRepairTimeout(),
+                settings.bytesToPeersLimit(),
+                settings.digestAboveBytes(),
+                settings.timeout(),
+                settings.readRepairTimeout(),
                 Suspicions.TIMEOUT,
                 HINT_GRACE),
-            new ChangeLimits(
-                dependencies.requestsInFlightLimit(), dependencies.bytesInFlightLimit()),
-            new RunningRequests.Clocks(
-                dependencies.wallMillis(), System::nanoTime, dependencies.identities()),
+            new ChangeLimits(settings.inFlightLimit(), settings.bytesInFlightLimit()),
+            new RunningRequests.Clocks(node.wallMillis(), System::nanoTime, identities(node)),
             new Children(),
             transport(),
-            dependencies.stats());
+            node.stats());
+  }
+
+  /** A nonce need not be secret, so the node's secure source supplies only the seed. */
+  private static WriteIdentities identities(ThisNode node) {
+    SplittableRandom random = new SplittableRandom(node.randomness().getAsLong());
+    return new WriteIdentities(
+        node.clock(), node.wallMillis(), node.clockToleranceMillis(), random::nextLong);
   }
 
   @Override
@@ -252,7 +250,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
     }
     peers = message.peers();
     Set<NodeId> reachable = new HashSet<>(peers.reachable());
-    reachable.add(dependencies.self());
+    reachable.add(node.id());
     requests.onPeersChanged(new Reach(reachable, peers.suspected()), transport());
     return this;
   }
@@ -276,8 +274,8 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
       coordinators.put(peer.id(), PeerMonitor.ref(peer, PATH, system));
       if (!peer.acceptsIdentities()) withoutIdentities.add(peer.id());
     }
-    vnodes.put(dependencies.self(), dependencies.vnodes());
-    hints.put(dependencies.self(), dependencies.hints());
+    vnodes.put(node.id(), dependencies.vnodes());
+    hints.put(node.id(), dependencies.hints());
     return new ActorTransport(
         vnodes,
         hints,

@@ -79,7 +79,7 @@ final class BufferPorts implements HintDelivery.Ports {
   @Override
   public void send(NodeId to, VnodeProtocol.Merge merge) {
     ActorRef<VnodeProtocol.Command> vnodes =
-        to.equals(dependencies.self())
+        to.equals(dependencies.node().id())
             ? dependencies.vnodes()
             : PeerMonitor.ref(peers, to, Vnodes.PATH, refs.system());
     vnodes.tell(merge);
@@ -97,7 +97,7 @@ final class BufferPorts implements HintDelivery.Ports {
 
   @Override
   public long wallMillis() {
-    return dependencies.wallMillis().getAsLong();
+    return dependencies.node().nowMillis();
   }
 
   @Override

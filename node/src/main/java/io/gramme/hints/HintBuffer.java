@@ -9,6 +9,7 @@ import io.gramme.model.NodeId;
 import io.gramme.stats.Metric;
 import io.gramme.storage.records.DamagedHint;
 import io.gramme.vnode.RecordRules.VersionSource;
+import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.Stored;
 import io.gramme.vnode.VnodeProtocol.VersionCreated;
@@ -70,6 +71,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
       ActorRef<HintBuffers.Command> ref) {}
 
   private final HintBuffers.Dependencies dependencies;
+  private final ThisNode node;
   private final NodeId target;
   private final HintBudget budget;
   private final HintUsage usage;
@@ -87,6 +89,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
   private HintBuffer(ActorContext<Command> context, Dependencies given) {
     super(context);
     dependencies = given.dependencies();
+    node = dependencies.node();
     target = given.target();
     budget = given.budget();
     usage = given.usage();
@@ -146,7 +149,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
     TargetHints.Requester asker =
         new TargetHints.Requester(
             storeHint.request(), storeHint.deadlineMillis(), storeHint.replyTo());
-    dependencies.clock().observe(storeHint.siblings().latestTime());
+    node.clock().observe(storeHint.siblings().latestTime());
     try {
       targetHints
           .change(
@@ -156,8 +159,8 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
               before ->
                   dependencies
                       .rules()
-                      .merge(before, storeHint.siblings(), storeHint.policy(), now()),
-              stored -> new Stored(storeHint.request(), dependencies.self()))
+                      .merge(before, storeHint.siblings(), storeHint.policy(), node.nowMillis()),
+              stored -> new Stored(storeHint.request(), node.id()))
           .ifPresent(hint -> delivery.onHintStored(hint.sinceMillis()));
     } finally {
       budget.removeHint(position.partition());
@@ -167,7 +170,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
 
   private Behavior<Command> onCreateRequested(CreateRequested message) {
     CreateHintedVersion create = message.message();
-    dependencies.clock().observe(create.identity().time());
+    node.clock().observe(create.identity().time());
     HintPosition position = new HintPosition(create.partition(), create.key());
     TargetHints.Requester asker =
         new TargetHints.Requester(create.request(), create.deadlineMillis(), create.replyTo());
@@ -181,17 +184,15 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
                 var source =
                     new VersionSource(
                         create.identity(),
-                        now(),
+                        node.nowMillis(),
                         dependencies.incarnation().getAsLong(),
-                        dependencies.writerIds());
+                        node.randomness());
                 return dependencies
                     .rules()
                     .createVersion(
                         before, create.seen(), create.payload(), create.policy(), source);
               },
-              stored ->
-                  new VersionCreated(
-                      create.request(), dependencies.self(), stored.record().siblings()))
+              stored -> new VersionCreated(create.request(), node.id(), stored.record().siblings()))
           .ifPresent(hint -> delivery.onHintStored(hint.sinceMillis()));
     } finally {
       budget.removeHint(position.partition());
@@ -203,7 +204,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
     usage.end(message.position(), message.isStored());
     if (message.isRemoval() && message.isStored()) {
       delivered++;
-      dependencies.stats().count(Metric.HINTS_DELIVERED);
+      node.stats().count(Metric.HINTS_DELIVERED);
     }
     return this;
   }
@@ -230,7 +231,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
 
   private Behavior<Command> onDamageRemoved(DamageRemoved message) {
     targetHints.damaged().onRemoved(message.hint(), message.isStored());
-    if (message.isStored()) dependencies.stats().count(Metric.HINTS_DROPPED);
+    if (message.isStored()) node.stats().count(Metric.HINTS_DROPPED);
     return this;
   }
 
@@ -254,9 +255,5 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
     if (!view.equals(published)) ref.tell(new HintBuffers.TargetChanged(target, view));
     published = view;
     return this;
-  }
-
-  private long now() {
-    return dependencies.wallMillis().getAsLong();
   }
 }

@@ -1,7 +1,6 @@
 package io.gramme.hints;
 
 import io.gramme.admission.Admission;
-import io.gramme.causality.HybridClock;
 import io.gramme.causality.LocalRecord;
 import io.gramme.hints.HintProtocol.CountHints;
 import io.gramme.hints.HintProtocol.CreateHintedVersion;
@@ -15,13 +14,13 @@ import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.stats.Metric;
-import io.gramme.stats.NodeStats;
 import io.gramme.storage.engine.StorageClosedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.DamagedHint;
 import io.gramme.storage.records.HintStore;
 import io.gramme.vnode.RecordRules.Change;
+import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.KeyRead;
 import io.gramme.vnode.VnodeProtocol.MergeCause;
@@ -104,27 +103,19 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
    * @param incarnation supplies the current incarnation of the hint database, which changes after a
    *     failed write
    * @param vnodes the vnodes of this node
-   * @param writerIds supplies random 64-bit writer ids
-   * @param wallMillis the wall clock, for deadlines and ages
-   * @param clockToleranceMillis the permitted difference between the clocks of two nodes, for
-   *     deadlines
    * @param view receives each change of the state that operators see
    */
   public record Dependencies(
-      NodeId self,
+      ThisNode node,
       HintStore store,
       LongSupplier incarnation,
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<Admission.Command> admission,
       HintRules rules,
-      HybridClock clock,
-      LongSupplier writerIds,
-      LongSupplier wallMillis,
-      long clockToleranceMillis,
-      NodeStats stats,
       Consumer<HintsView> view) {}
 
   private final Dependencies dependencies;
+  private final ThisNode node;
   private final HintBudget budget;
   private final RangeRepairEffects repairEffects;
   private final RangeRepairs rangeRepairs;
@@ -161,6 +152,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   private HintBuffers(ActorContext<Command> context, Dependencies dependencies) {
     super(context);
     this.dependencies = dependencies;
+    this.node = dependencies.node();
     this.budget = new HintBudget(dependencies.rules().settings().bytesLimit());
     ActorRef<Command> self = context.getSelf();
     this.repairEffects =
@@ -174,7 +166,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
             repairEffects.stored(),
             repairEffects,
             dependencies.rules().settings().scanEvery(),
-            dependencies.stats());
+            node.stats());
     try {
       uncounted.addAll(dependencies.store().targets());
       uncounted.forEach(this::buffer);
@@ -244,16 +236,14 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   }
 
   private void refuse(long request, ActorRef<VnodeProtocol.Reply> replyTo, Reason reason) {
-    dependencies.stats().count(Metric.HINTS_REFUSED);
-    replyTo.tell(new Refused(request, dependencies.self(), reason));
+    node.stats().count(Metric.HINTS_REFUSED);
+    replyTo.tell(new Refused(request, node.id(), reason));
   }
 
   private void onGetHints(GetHints getHints) {
-    if (isStale(getHints.deadlineMillis())) {
-      dependencies.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
-      getHints
-          .replyTo()
-          .tell(new Refused(getHints.request(), dependencies.self(), Reason.DEADLINE_PASSED));
+    if (node.isPast(getHints.deadlineMillis())) {
+      node.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
+      getHints.replyTo().tell(new Refused(getHints.request(), node.id(), Reason.DEADLINE_PASSED));
       return;
     }
     try {
@@ -267,21 +257,13 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
           .replyTo()
           .tell(
               merged.siblings().dataBytes() > getHints.bytesLimit()
-                  ? new Refused(getHints.request(), dependencies.self(), Reason.ANSWER_TOO_LARGE)
+                  ? new Refused(getHints.request(), node.id(), Reason.ANSWER_TOO_LARGE)
                   : new KeyRead(
-                      getHints.request(),
-                      dependencies.self(),
-                      merged.siblings(),
-                      merged.policy(),
-                      false));
+                      getHints.request(), node.id(), merged.siblings(), merged.policy(), false));
     } catch (StoreDamagedException e) {
-      getHints
-          .replyTo()
-          .tell(new Refused(getHints.request(), dependencies.self(), Reason.RECORD_DAMAGED));
+      getHints.replyTo().tell(new Refused(getHints.request(), node.id(), Reason.RECORD_DAMAGED));
     } catch (StorageFailedException | StorageClosedException e) {
-      getHints
-          .replyTo()
-          .tell(new Refused(getHints.request(), dependencies.self(), Reason.STORE_FAILED));
+      getHints.replyTo().tell(new Refused(getHints.request(), node.id(), Reason.STORE_FAILED));
     }
   }
 
@@ -299,13 +281,13 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
    * low.
    */
   private void onCountHints(CountHints count) {
-    if (isStale(count.deadlineMillis())) {
-      dependencies.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
+    if (node.isPast(count.deadlineMillis())) {
+      node.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
       return;
     }
     if (!isCounted()) return;
     long hints = budget.hintsIn(count.partition());
-    count.replyTo().tell(new HintsCounted(count.request(), dependencies.self(), hints));
+    count.replyTo().tell(new HintsCounted(count.request(), node.id(), hints));
   }
 
   private boolean isCounted() {
@@ -398,7 +380,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
 
   private Optional<ClusterView> view() {
     Set<NodeId> reachable = new HashSet<>(peers.reachable());
-    reachable.add(dependencies.self());
+    reachable.add(node.id());
     return ring.map(known -> new ClusterView(known, reachable));
   }
 
@@ -417,10 +399,5 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
                 DispatcherSelector.fromConfig("gramme.vnode-dispatcher"));
     buffers.put(target, buffer);
     return buffer;
-  }
-
-  private boolean isStale(long deadlineMillis) {
-    return dependencies.wallMillis().getAsLong()
-        > deadlineMillis + dependencies.clockToleranceMillis();
   }
 }

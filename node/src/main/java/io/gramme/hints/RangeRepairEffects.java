@@ -130,7 +130,7 @@ final class RangeRepairEffects implements RangeRepairPlan.Shell {
   }
 
   private List<String> address(NodeId target) {
-    if (target.equals(dependencies.self()))
+    if (target.equals(dependencies.node().id()))
       return List.of(context.getSystem().address().toString());
     return peers.peer(target).map(peer -> List.of(peer.address())).orElse(List.of());
   }

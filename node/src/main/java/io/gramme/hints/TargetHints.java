@@ -11,6 +11,7 @@ import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.DamagedHint;
 import io.gramme.storage.records.HintStore.Hint;
+import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import io.gramme.vnode.VnodeProtocol.Refused;
@@ -37,6 +38,7 @@ final class TargetHints {
   record Requester(long request, long deadlineMillis, ActorRef<VnodeProtocol.Reply> replyTo) {}
 
   private final HintBuffers.Dependencies dependencies;
+  private final ThisNode node;
   private final NodeId target;
   private final HintUsage usage;
   private final DamagedHints damaged;
@@ -54,6 +56,7 @@ final class TargetHints {
       Consumer<DamagedHint> repairRecorder,
       ActorRef<HintBuffer.Command> buffer) {
     this.dependencies = dependencies;
+    this.node = dependencies.node();
     this.target = target;
     this.usage = usage;
     this.buffer = buffer;
@@ -70,7 +73,7 @@ final class TargetHints {
    * @return the time of the oldest hint, by the wall clock; empty if some hints could not be read
    */
   OptionalLong count() {
-    HintCounter counter = new HintCounter(now());
+    HintCounter counter = new HintCounter(node.nowMillis());
     boolean isComplete = true;
     try {
       damaged.onSkipped(dependencies.store().forEach(target, counter));
@@ -96,8 +99,8 @@ final class TargetHints {
       Durability durability,
       Function<Hint, Decision> decide,
       Function<Hint, VnodeProtocol.Reply> reply) {
-    if (now() > requester.deadlineMillis() + dependencies.clockToleranceMillis()) {
-      dependencies.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
+    if (node.isPast(requester.deadlineMillis())) {
+      node.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
       return refused(requester, Reason.DEADLINE_PASSED);
     }
     if (usage.isBlocked()) return refused(requester, Reason.STORE_FAILED);
@@ -110,21 +113,20 @@ final class TargetHints {
       LOG.warn("Cannot read a hint: {}", e.getMessage());
       return refused(requester, Reason.STORE_FAILED);
     }
-    Decision decision = decide.apply(found.orElseGet(() -> HintRules.empty(now())));
+    Decision decision = decide.apply(found.orElseGet(() -> HintRules.empty(node.nowMillis())));
     if (decision instanceof Decision.Refuse refused) return refused(requester, refused.reason());
     if (decision instanceof Decision.AskForLaterTime later) {
       requester
           .replyTo()
           .tell(
-              new VnodeProtocol.LaterVersionFound(
-                  requester.request(), dependencies.self(), later.stored()));
+              new VnodeProtocol.LaterVersionFound(requester.request(), node.id(), later.stored()));
       return Optional.empty();
     }
     Decision.Store stored = (Decision.Store) decision;
     Hint after = stored.hint();
     if (!usage.begin(position, bytes(position, found), HintRules.bytesOf(position.key(), after)))
       return refused(requester, Reason.HINTS_FULL);
-    stored.change().count(dependencies.stats());
+    stored.change().count(node.stats());
     put(position, after, durability, new StoreListener(position, requester, reply.apply(after)));
     return Optional.of(after);
   }
@@ -221,7 +223,7 @@ final class TargetHints {
     @Override
     public void stored() {
       accounting.stored();
-      dependencies.stats().count(Metric.HINTS_KEPT);
+      node.stats().count(Metric.HINTS_KEPT);
       requester.replyTo().tell(reply);
     }
 
@@ -275,9 +277,9 @@ final class TargetHints {
   }
 
   private Optional<Hint> refused(Requester requester, Reason reason) {
-    dependencies.stats().count(Metric.HINTS_REFUSED);
-    if (reason == Reason.TOO_MANY_SIBLINGS) dependencies.stats().count(Metric.SIBLING_CAP_REFUSALS);
-    requester.replyTo().tell(new Refused(requester.request(), dependencies.self(), reason));
+    node.stats().count(Metric.HINTS_REFUSED);
+    if (reason == Reason.TOO_MANY_SIBLINGS) node.stats().count(Metric.SIBLING_CAP_REFUSALS);
+    requester.replyTo().tell(new Refused(requester.request(), node.id(), reason));
     return Optional.empty();
   }
 
@@ -291,9 +293,5 @@ final class TargetHints {
 
   private static long bytes(HintPosition position, Optional<Hint> hint) {
     return hint.map(present -> HintRules.bytesOf(position.key(), present)).orElse(0L);
-  }
-
-  private long now() {
-    return dependencies.wallMillis().getAsLong();
   }
 }

@@ -13,7 +13,6 @@ import io.gramme.causality.HybridClock;
 import io.gramme.causality.SteadyClock;
 import io.gramme.config.NodeSettings;
 import io.gramme.coordination.Coordinators;
-import io.gramme.coordination.WriteIdentities;
 import io.gramme.hints.HintBuffers;
 import io.gramme.hints.HintProtocol;
 import io.gramme.hints.HintRules;
@@ -42,6 +41,7 @@ import io.gramme.transfer.Transfers;
 import io.gramme.vnode.Fences;
 import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.StateLimits;
+import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.VerifiedReplicas;
 import io.gramme.vnode.Vnode;
 import io.gramme.vnode.VnodeProtocol;
@@ -66,7 +66,7 @@ final class ActorFactory {
 
   private final NodeGuardian.Dependencies dependencies;
   private final NetworkFaults faults;
-  private final HybridClock clock;
+  private final ThisNode node;
   private final Executor blocking;
   private final ActorRef<NodeGuardian.Command> guardian;
   private final RecordRules rules;
@@ -85,10 +85,17 @@ final class ActorFactory {
       ActorRef<NodeGuardian.Command> guardian) {
     this.dependencies = dependencies;
     this.faults = faults;
-    this.clock = clock;
     this.blocking = blocking;
     this.guardian = guardian;
     NodeSettings settings = dependencies.settings();
+    node =
+        new ThisNode(
+            dependencies.directory().nodeId(),
+            clock,
+            dependencies.peerClients().clock(),
+            settings.requests().clockTolerance().toMillis(),
+            dependencies.randomness(),
+            dependencies.stats());
     rules =
         new RecordRules(
             settings.limits().vectorEntries(),
@@ -106,16 +113,7 @@ final class ActorFactory {
     return Vnodes.create(
         dependencies.directory()::store,
         new Vnode.Dependencies(
-            dependencies.directory().nodeId(),
-            rules,
-            clock,
-            dependencies.directory()::incarnation,
-            dependencies.randomness(),
-            dependencies.peerClients().clock(),
-            dependencies.settings().requests().clockTolerance().toMillis(),
-            dependencies.stats(),
-            verified,
-            fences));
+            node, rules, dependencies.directory()::incarnation, verified, fences));
   }
 
   Behavior<Admission.Command> admission() {
@@ -124,7 +122,7 @@ final class ActorFactory {
         new Admission.Dependencies(
             bounds(settings),
             settings.queueLimit(),
-            dependencies.stats(),
+            node.stats(),
             this::writerWaitMicros,
             System::nanoTime,
             dependencies.view()::publishAdmission));
@@ -161,49 +159,27 @@ final class ActorFactory {
       ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
     return HintBuffers.create(
         new HintBuffers.Dependencies(
-            dependencies.directory().nodeId(),
+            node,
             dependencies.hints().hints(),
             dependencies.hints()::incarnation,
             vnodes,
             admission,
             new HintRules(dependencies.settings().hints(), rules),
-            clock,
-            dependencies.randomness(),
-            dependencies.peerClients().clock(),
-            dependencies.settings().requests().clockTolerance().toMillis(),
-            dependencies.stats(),
             dependencies.view()::publishHints));
   }
 
   Behavior<Coordinators.Command> coordinators(
       ActorRef<VnodeProtocol.Command> vnodes, ActorRef<HintProtocol.Command> hints) {
-    NodeSettings.Requests requests = dependencies.settings().requests();
     return Coordinators.create(
         new Coordinators.Dependencies(
-            dependencies.directory().nodeId(),
-            vnodes,
-            hints,
-            rules,
-            requests.inFlightLimit(),
-            requests.bytesInFlightLimit(),
-            requests.bytesToPeersLimit(),
-            requests.timeout(),
-            requests.digestAboveBytes(),
-            requests.readRepairTimeout(),
-            dependencies.peerClients().clock(),
-            new WriteIdentities(
-                clock,
-                dependencies.peerClients().clock(),
-                requests.clockTolerance().toMillis(),
-                new SplittableRandom(dependencies.randomness().getAsLong())::nextLong),
-            dependencies.stats()));
+            node, vnodes, hints, rules, dependencies.settings().requests()));
   }
 
   Behavior<CatalogKeeper.Command> bucketKeeper(CatalogProgress progress) {
     return BucketKeeper.create(
         new BucketKeeper.Dependencies(
-            dependencies.directory().nodeId(),
-            clock,
+            node.id(),
+            node.clock(),
             this::isJournalFull,
             dependencies.isJournalWhole(),
             catalog -> {
@@ -223,9 +199,9 @@ final class ActorFactory {
   Behavior<CatalogKeeper.Command> accessKeeper(CatalogProgress progress) {
     return AccessKeeper.create(
         new AccessKeeper.Dependencies(
-            dependencies.directory().nodeId(),
-            clock,
-            dependencies.randomness(),
+            node.id(),
+            node.clock(),
+            node.randomness(),
             dependencies.view()::formats,
             isInUse -> dependencies.view().membersLacking(Feature.USERS, isInUse),
             this::isJournalFull,
@@ -243,7 +219,7 @@ final class ActorFactory {
             dependencies.self(),
             faults.over(dependencies.peerClients().probe()),
             this::report,
-            dependencies.peerClients().clock(),
+            node.wallMillis(),
             this::isJournalFull,
             now -> guardian.tell(new NodeGuardian.RingPublished(now)),
             state -> guardian.tell(new NodeGuardian.RingStatePublished(state)),
@@ -251,7 +227,7 @@ final class ActorFactory {
   }
 
   Behavior<RingGossip.Command> ringGossip(ActorRef<RingProtocol.Command> ring, ComparedDisk disk) {
-    SplittableRandom random = new SplittableRandom(dependencies.randomness().getAsLong());
+    SplittableRandom random = new SplittableRandom(node.randomness().getAsLong());
     return RingGossip.create(
         new RingGossip.Dependencies(
             dependencies.self(),
@@ -288,7 +264,7 @@ final class ActorFactory {
     return PeerMonitor.create(
         new PeerMonitor.Dependencies(
             new Bootstrap.Self(
-                dependencies.directory().nodeId(),
+                node.id(),
                 settings.bootstrap().majorityTimeout(),
                 settings.bootstrap().joinTimeout(),
                 UUID.randomUUID().toString()),
@@ -315,16 +291,13 @@ final class ActorFactory {
     DataDirectory directory = dependencies.directory();
     return AntiEntropy.create(
         new AntiEntropy.Dependencies(
-            directory.nodeId(),
+            node,
             vnodes,
             admission,
             verified,
             new AntiEntropy.RepairLog(directory::pendingRepairs, directory::completeRepair),
             new RaisedReplicasFile(dependencies.settings().dataDirectory()),
             dependencies.settings().repair().antiEntropy(),
-            dependencies.peerClients().clock(),
-            new SplittableRandom(dependencies.randomness().getAsLong()),
-            dependencies.stats(),
             dependencies.view()::publishAntiEntropy));
   }
 
@@ -337,7 +310,7 @@ final class ActorFactory {
     NodeSettings.Repair settings = dependencies.settings().repair();
     return TombstoneReaper.create(
         new TombstoneReaper.Dependencies(
-            dependencies.directory().nodeId(),
+            node,
             vnodes,
             hints,
             antiEntropy,
@@ -346,17 +319,15 @@ final class ActorFactory {
             admission,
             settings.tombstones(),
             settings.antiEntropy().timeout(),
-            dependencies.peerClients().clock(),
             dependencies.view()::publishTombstones));
   }
 
   Behavior<PartitionScanner.Command> scrubber(
       ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
-    SplittableRandom random = new SplittableRandom(dependencies.randomness().getAsLong());
+    SplittableRandom random = new SplittableRandom(node.randomness().getAsLong());
     return PartitionScanner.create(
         new ScrubPlan(dependencies.settings().repair().scrub(), verified, random),
-        new PartitionScanner.Dependencies(
-            vnodes, admission, SCRUB_TIMEOUT, dependencies.peerClients().clock()));
+        new PartitionScanner.Dependencies(vnodes, admission, SCRUB_TIMEOUT, node.wallMillis()));
   }
 
   Behavior<PartitionScanner.Command> expirer(
@@ -376,14 +347,13 @@ final class ActorFactory {
       ActorRef<Admission.Command> admission) {
     return Transfers.create(
         new Transfers.Dependencies(
-            dependencies.directory().nodeId(),
+            node,
             vnodes,
             antiEntropy,
             admission,
             new Checkpoints(dependencies.settings().dataDirectory().resolve("transfers")),
             dependencies.settings().transfers(),
             (of, partition, mark) -> ring.tell(new RingProtocol.PublishMark(of, partition, mark)),
-            dependencies.peerClients().clock(),
             dependencies.view()::publishTransfers));
   }
 }

@@ -174,7 +174,7 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
 
   @Override
   public void findTombstones(Blob after, Duration minAge, int limit) {
-    long before = request.dependencies().wallMillis().getAsLong() - minAge.toMillis();
+    long before = request.dependencies().node().nowMillis() - minAge.toMillis();
     request
         .dependencies()
         .vnodes()
@@ -281,7 +281,6 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
   }
 
   private long deadline() {
-    return request.dependencies().wallMillis().getAsLong()
-        + request.dependencies().timeout().toMillis();
+    return request.dependencies().node().nowMillis() + request.dependencies().timeout().toMillis();
   }
 }

@@ -11,6 +11,7 @@ import io.gramme.model.NodeId;
 import io.gramme.reaping.ReapSchedule.Page;
 import io.gramme.reaping.ReapSchedule.Proof;
 import io.gramme.ring.Ring;
+import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
 import java.time.Duration;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -75,7 +75,7 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
    * @param view receives the view at each tick
    */
   public record Dependencies(
-      NodeId self,
+      ThisNode node,
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<HintProtocol.Command> hints,
       ActorRef<AntiEntropy.Command> antiEntropy,
@@ -84,7 +84,6 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
       ActorRef<Admission.Command> admission,
       TombstoneSettings settings,
       Duration timeout,
-      LongSupplier wallMillis,
       Consumer<TombstonesView> view) {}
 
   /** Receives the tombstone counts and the result of a round. */
@@ -149,7 +148,7 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
   private TombstoneReaper(ActorContext<Command> context, Dependencies dependencies) {
     super(context);
     this.dependencies = dependencies;
-    this.schedule = new ReapSchedule(dependencies.self(), dependencies.settings());
+    this.schedule = new ReapSchedule(dependencies.node().id(), dependencies.settings());
     this.replies = context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new);
     this.counts = context.messageAdapter(HintProtocol.HintsCounted.class, HintsReplied::new);
     this.comparisons = context.messageAdapter(AntiEntropy.Compared.class, PartitionCompared::new);
@@ -204,7 +203,7 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
   }
 
   private Behavior<Command> onRoundProven(RoundProven message) {
-    long now = dependencies.wallMillis().getAsLong();
+    long now = dependencies.node().nowMillis();
     schedule.onProven(message.page(), message.proof(), now).forEach(this::begin);
     return this;
   }
@@ -242,7 +241,7 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
   }
 
   private Behavior<Command> onTickDue(TickDue message) {
-    schedule.onTick(dependencies.wallMillis().getAsLong()).forEach(this::begin);
+    schedule.onTick(dependencies.node().nowMillis()).forEach(this::begin);
     dependencies.view().accept(view());
     return this;
   }
@@ -283,12 +282,12 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
   }
 
   private boolean storesMarks(NodeId node) {
-    return node.equals(dependencies.self()) || dependencies.storesMarks().test(node);
+    return node.equals(dependencies.node().id()) || dependencies.storesMarks().test(node);
   }
 
   private Set<NodeId> reachable() {
     Set<NodeId> reachable = new HashSet<>(peers.reachable());
-    reachable.add(dependencies.self());
+    reachable.add(dependencies.node().id());
     return reachable;
   }
 
@@ -302,9 +301,9 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
       hints.put(peer.id(), PeerMonitor.ref(peer, HintBuffers.PATH, system));
       marks.put(peer.id(), PeerMonitor.ref(peer, ReapMarks.PATH, system));
     }
-    vnodes.put(dependencies.self(), dependencies.vnodes());
-    hints.put(dependencies.self(), dependencies.hints());
-    marks.put(dependencies.self(), dependencies.marks());
+    vnodes.put(dependencies.node().id(), dependencies.vnodes());
+    hints.put(dependencies.node().id(), dependencies.hints());
+    marks.put(dependencies.node().id(), dependencies.marks());
     return new NodeRefs(vnodes, hints, marks, replies, counts, comparisons, marked);
   }
 

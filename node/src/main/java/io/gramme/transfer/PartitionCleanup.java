@@ -124,7 +124,7 @@ final class PartitionCleanup extends AbstractBehavior<PartitionCleanup.Command>
   private Behavior<Command> onRingChanged(RingChanged message) {
     boolean isSame = ring.filter(before -> before.id().equals(message.ring().id())).isPresent();
     ring = Optional.of(message.ring());
-    plan.onRing(message.ring(), dependencies.self());
+    plan.onRing(message.ring(), dependencies.node().id());
     if (!isSame) stopRound();
     view.accept(plan.view(cleanedUp));
     return checkNext();
@@ -160,7 +160,8 @@ final class PartitionCleanup extends AbstractBehavior<PartitionCleanup.Command>
     check++;
     current =
         Optional.of(
-            new Current(partition, ring.get().rank(partition, dependencies.self()), ring.get()));
+            new Current(
+                partition, ring.get().rank(partition, dependencies.node().id()), ring.get()));
     askSlice();
     return this;
   }
@@ -200,7 +201,7 @@ final class PartitionCleanup extends AbstractBehavior<PartitionCleanup.Command>
     Current checked = current.orElseThrow();
     boolean isEmpty = roots.roots().keySet().stream().noneMatch(each -> each <= checked.rank());
     if (isEmpty) return end(0, "");
-    boolean isParticipant = checked.ring().participants().contains(dependencies.self());
+    boolean isParticipant = checked.ring().participants().contains(dependencies.node().id());
     return apply(
         CleanupRound.begin(
             new CleanupRound.Plan(
@@ -330,6 +331,6 @@ final class PartitionCleanup extends AbstractBehavior<PartitionCleanup.Command>
   }
 
   private long now() {
-    return dependencies.wallMillis().getAsLong();
+    return dependencies.node().nowMillis();
   }
 }

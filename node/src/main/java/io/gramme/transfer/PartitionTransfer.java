@@ -15,6 +15,7 @@ import io.gramme.transfer.TransferRound.Plan;
 import io.gramme.transfer.TransferRound.RingView;
 import io.gramme.transfer.TransfersView.Incoming;
 import io.gramme.transfer.TransfersView.Phase;
+import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.TransferProtocol;
 import io.gramme.vnode.TransferProtocol.Fenced;
 import io.gramme.vnode.VnodeProtocol;
@@ -74,7 +75,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
       Listener listener) {
 
     ReplicaCountRange range() {
-      return ring.range(partition, dependencies.self()).orElseThrow();
+      return ring.range(partition, dependencies.node().id()).orElseThrow();
     }
 
     RingId of() {
@@ -100,6 +101,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   }
 
   private final Request request;
+  private final ThisNode node;
   private final TimerScheduler<Command> timers;
   private final ActorRef<AntiEntropy.Compared> comparisons;
   private final ActorRef<VnodeProtocol.Reply> replies;
@@ -122,6 +124,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
       ActorContext<Command> context, Request request, TimerScheduler<Command> timers) {
     super(context);
     this.request = request;
+    this.node = request.dependencies().node();
     this.timers = timers;
     this.peers = request.peers();
     this.comparisons = context.messageAdapter(AntiEntropy.Compared.class, ComparisonDone::new);
@@ -133,9 +136,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   private Behavior<Command> begin() {
     Checkpoint checkpoint =
         request.dependencies().checkpoints().read(request.partition(), request.of());
-    Plan plan =
-        new Plan(
-            request.dependencies().self(), request.holders(), request.dependencies().settings());
+    Plan plan = new Plan(node.id(), request.holders(), request.dependencies().settings());
     return apply(TransferRound.begin(plan, checkpoint, view(request.ring()), peers.reachable()));
   }
 
@@ -162,8 +163,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   private RingView view(Ring ring) {
     Optional<TransferMark> mark = Optional.empty();
     for (TransferMark each : TransferMark.values()) {
-      if (ring.marks().has(request.partition(), request.dependencies().self(), each))
-        mark = Optional.of(each);
+      if (ring.marks().has(request.partition(), node.id(), each)) mark = Optional.of(each);
     }
     return new RingView(ring.stage(request.partition()), mark);
   }
@@ -227,7 +227,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
 
   @Override
   public void fetch(long number, NodeId source, Blob after) {
-    fetchingSince = request.dependencies().wallMillis().getAsLong();
+    fetchingSince = node.nowMillis();
     bytesAtStart = round.progress().checkpoint().bytes();
     ActorRef<Command> self = getContext().getSelf();
     RecordStream recordStream =
@@ -239,7 +239,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
             ref(source),
             request.dependencies().admission(),
             request.dependencies().settings(),
-            request.dependencies().wallMillis());
+            node.wallMillis());
     stream =
         Optional.of(
             recordStream.run(
@@ -293,9 +293,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   @Override
   public void fence(NodeId holder) {
     long minStamp = ring.stamp(request.partition());
-    long deadline =
-        request.dependencies().wallMillis().getAsLong()
-            + request.dependencies().settings().timeout().toMillis();
+    long deadline = node.nowMillis() + request.dependencies().settings().timeout().toMillis();
     ref(holder)
         .tell(new TransferProtocol.Fence(0, request.partition(), minStamp, deadline, replies));
   }
@@ -311,7 +309,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
 
   private Incoming view() {
     Checkpoint checkpoint = round.progress().checkpoint();
-    long millis = request.dependencies().wallMillis().getAsLong() - fetchingSince;
+    long millis = node.nowMillis() - fetchingSince;
     Optional<NodeId> source =
         round instanceof TransferRound.Fetching fetching
             ? Optional.of(fetching.source())
@@ -321,7 +319,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     return new Incoming(
         request.partition(),
         source.map(List::of).orElseGet(request::holders),
-        request.dependencies().self(),
+        node.id(),
         phase(),
         checkpoint.keys(),
         checkpoint.bytes(),

@@ -11,6 +11,7 @@ import io.gramme.ring.RingId;
 import io.gramme.ring.TransferMark;
 import io.gramme.transfer.TransfersView.Incoming;
 import io.gramme.transfer.TransfersView.Outgoing;
+import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
 import java.io.UncheckedIOException;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -86,22 +86,20 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
    * @param antiEntropy compares partitions on request
    * @param checkpoints in a folder of the data directory
    * @param marks publishes the transfer marks of this node
-   * @param wallMillis the wall clock
    * @param view receives each new view
    */
   public record Dependencies(
-      NodeId self,
+      ThisNode node,
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<AntiEntropy.Command> antiEntropy,
       ActorRef<Admission.Command> admission,
       Checkpoints checkpoints,
       TransferSettings settings,
       MarkPublisher marks,
-      LongSupplier wallMillis,
       Consumer<TransfersView> view) {
 
     ActorRef<VnodeProtocol.Command> ref(ActorSystem<?> system, Peers peers, NodeId node) {
-      if (node.equals(self)) return vnodes;
+      if (node.equals(this.node.id())) return vnodes;
       return PeerMonitor.ref(peers, node, Vnodes.PATH, system);
     }
   }
@@ -232,8 +230,8 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
     if (isPaused || ring.isEmpty()) return this;
     Ring now = ring.get();
     for (int partition = 0; partition < now.partitions(); partition++) {
-      if (!running.containsKey(partition) && now.range(partition, dependencies.self()).isPresent())
-        start(partition, now);
+      if (!running.containsKey(partition)
+          && now.range(partition, dependencies.node().id()).isPresent()) start(partition, now);
     }
     return this;
   }

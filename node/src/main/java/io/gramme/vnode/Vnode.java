@@ -1,14 +1,11 @@
 package io.gramme.vnode;
 
-import io.gramme.causality.HybridClock;
 import io.gramme.causality.LocalRecord;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.Blob;
 import io.gramme.model.Durability;
 import io.gramme.model.Key;
-import io.gramme.model.NodeId;
 import io.gramme.stats.Metric;
-import io.gramme.stats.NodeStats;
 import io.gramme.stats.Wait;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
@@ -75,27 +72,19 @@ public final class Vnode extends AbstractBehavior<Command> {
    *
    * @param rules decides about records
    * @param incarnation current incarnation of the store; read for each write
-   * @param writerIds source of random writer ids
-   * @param wallMillis wall clock, for deadlines
-   * @param clockToleranceMillis largest difference between the clocks of two nodes at which a
-   *     deadline is still valid
    * @param verified replicas whose "not found" is reliable
    * @param fences lowest ring stamps that the replicas accept
    */
   public record Dependencies(
-      NodeId self,
+      ThisNode node,
       RecordRules rules,
-      HybridClock clock,
       LongSupplier incarnation,
-      LongSupplier writerIds,
-      LongSupplier wallMillis,
-      long clockToleranceMillis,
-      NodeStats stats,
       VerifiedReplicas verified,
       Fences fences) {}
 
   private final Store store;
   private final Dependencies dependencies;
+  private final ThisNode node;
   private final PartitionReader reader;
 
   public static Behavior<Command> create(Store store, Dependencies dependencies) {
@@ -106,7 +95,8 @@ public final class Vnode extends AbstractBehavior<Command> {
     super(context);
     this.store = store;
     this.dependencies = dependencies;
-    this.reader = new PartitionReader(store, dependencies.self());
+    this.node = dependencies.node();
+    this.reader = new PartitionReader(store, node.id());
   }
 
   @Override
@@ -132,7 +122,7 @@ public final class Vnode extends AbstractBehavior<Command> {
   }
 
   private Behavior<Command> onGet(Get get) {
-    dependencies.stats().count(Metric.VNODE_READS);
+    node.stats().count(Metric.VNODE_READS);
     withRecord(
         get,
         get.key(),
@@ -148,7 +138,7 @@ public final class Vnode extends AbstractBehavior<Command> {
   private KeyRead read(Get get, LocalRecord record) {
     return new KeyRead(
         get.request(),
-        dependencies.self(),
+        node.id(),
         record.siblings(),
         record.policy(),
         dependencies.verified().isVerified(get.partition()));
@@ -157,13 +147,13 @@ public final class Vnode extends AbstractBehavior<Command> {
   private DigestRead digestRead(Get get, LocalRecord record) {
     return new DigestRead(
         get.request(),
-        dependencies.self(),
+        node.id(),
         DigestRead.of(get.key(), record.siblings()),
         record.siblings().dataBytes());
   }
 
   private Behavior<Command> onCreateVersion(CreateVersion create) {
-    dependencies.clock().observe(create.identity().time());
+    node.clock().observe(create.identity().time());
     withRecord(
         create,
         create.key(),
@@ -171,9 +161,9 @@ public final class Vnode extends AbstractBehavior<Command> {
           var source =
               new VersionSource(
                   create.identity(),
-                  dependencies.wallMillis().getAsLong(),
+                  node.nowMillis(),
                   dependencies.incarnation().getAsLong(),
-                  dependencies.writerIds());
+                  node.randomness());
           Change change =
               dependencies
                   .rules()
@@ -184,14 +174,13 @@ public final class Vnode extends AbstractBehavior<Command> {
               record,
               change,
               create.durability(),
-              stored ->
-                  new VersionCreated(create.request(), dependencies.self(), stored.siblings()));
+              stored -> new VersionCreated(create.request(), node.id(), stored.siblings()));
         });
     return this;
   }
 
   private Behavior<Command> onMerge(Merge merge) {
-    dependencies.clock().observe(merge.siblings().latestTime());
+    node.clock().observe(merge.siblings().latestTime());
     withRecord(
         merge,
         merge.key(),
@@ -202,7 +191,7 @@ public final class Vnode extends AbstractBehavior<Command> {
                 record,
                 dependencies.rules().merge(record, merge.siblings(), merge.policy(), merge.cause()),
                 merge.durability(),
-                stored -> new Stored(merge.request(), dependencies.self())));
+                stored -> new Stored(merge.request(), node.id())));
     return this;
   }
 
@@ -214,9 +203,7 @@ public final class Vnode extends AbstractBehavior<Command> {
     var group =
         new WriteGroup(
             synced ->
-                confirm
-                    .replyTo()
-                    .tell(new MatchingSynced(confirm.request(), dependencies.self(), synced)));
+                confirm.replyTo().tell(new MatchingSynced(confirm.request(), node.id(), synced)));
     return forEachMatching(
         confirm,
         confirm.entries(),
@@ -231,9 +218,8 @@ public final class Vnode extends AbstractBehavior<Command> {
     var group =
         new WriteGroup(
             deleted -> {
-              dependencies.stats().count(Metric.TOMBSTONES_REAPED, deleted.size());
-              reap.replyTo()
-                  .tell(new TombstonesReaped(reap.request(), dependencies.self(), deleted.size()));
+              node.stats().count(Metric.TOMBSTONES_REAPED, deleted.size());
+              reap.replyTo().tell(new TombstonesReaped(reap.request(), node.id(), deleted.size()));
             });
     return forEachMatching(
         reap,
@@ -274,9 +260,7 @@ public final class Vnode extends AbstractBehavior<Command> {
                   expired ->
                       expire
                           .replyTo()
-                          .tell(
-                              new Expired(
-                                  expire.request(), dependencies.self(), expired.size(), hasMore)));
+                          .tell(new Expired(expire.request(), node.id(), expired.size(), hasMore)));
           for (Key key : due.subList(0, Math.min(due.size(), expire.limit())))
             expire(key, expire.beforeMillis(), group);
           group.close();
@@ -289,7 +273,7 @@ public final class Vnode extends AbstractBehavior<Command> {
     LocalRecord after = dependencies.rules().expire(record, beforeMillis).record();
     if (after == record) return;
     long expired = record.siblings().values().count() - after.siblings().values().count();
-    dependencies.stats().count(Metric.VERSIONS_EXPIRED, expired);
+    node.stats().count(Metric.VERSIONS_EXPIRED, expired);
     store.put(key, record, after, Durability.OS, group.addWrite(PartitionReader.entry(key, after)));
   }
 
@@ -300,14 +284,11 @@ public final class Vnode extends AbstractBehavior<Command> {
           Optional<Blob> after = Optional.of(scrub.after()).filter(place -> place.size() > 0);
           ScrubResult slice = store.scrub(after, scrub.limit());
           if (!slice.removed().isEmpty()) dependencies.verified().markUnverified(scrub.partition());
-          dependencies.stats().count(Metric.SCRUB_RECORDS, slice.entries());
-          dependencies.stats().count(Metric.SCRUB_TREES_REPAIRED, slice.repaired());
-          dependencies.stats().count(Metric.SCRUB_DAMAGED, slice.removed().size());
+          node.stats().count(Metric.SCRUB_RECORDS, slice.entries());
+          node.stats().count(Metric.SCRUB_TREES_REPAIRED, slice.repaired());
+          node.stats().count(Metric.SCRUB_DAMAGED, slice.removed().size());
           return new EntriesScrubbed(
-              scrub.request(),
-              dependencies.self(),
-              slice.last().orElse(Blob.EMPTY),
-              slice.removed().size());
+              scrub.request(), node.id(), slice.last().orElse(Blob.EMPTY), slice.removed().size());
         });
   }
 
@@ -317,8 +298,8 @@ public final class Vnode extends AbstractBehavior<Command> {
         fence,
         () ->
             dependencies.fences().raise(fence.partition(), fence.minStamp())
-                ? new Fenced(fence.request(), dependencies.self())
-                : new Refused(fence.request(), dependencies.self(), Reason.RING_BEHIND));
+                ? new Fenced(fence.request(), node.id())
+                : new Refused(fence.request(), node.id(), Reason.RING_BEHIND));
   }
 
   /** A later ring may have made this node a replica again, so the stamp must be the current one. */
@@ -332,9 +313,7 @@ public final class Vnode extends AbstractBehavior<Command> {
             deleted ->
                 cleanUp
                     .replyTo()
-                    .tell(
-                        new RecordsCleanedUp(
-                            cleanUp.request(), dependencies.self(), deleted.size())));
+                    .tell(new RecordsCleanedUp(cleanUp.request(), node.id(), deleted.size())));
     return forEachMatching(
         cleanUp,
         cleanUp.entries(),
@@ -346,11 +325,8 @@ public final class Vnode extends AbstractBehavior<Command> {
     return reply(
         listNames,
         () ->
-            new NamePageReader(listNames, dependencies.wallMillis().getAsLong())
-                .read(
-                    store,
-                    dependencies.self(),
-                    dependencies.verified().isVerified(listNames.partition())));
+            new NamePageReader(listNames, node.nowMillis())
+                .read(store, node.id(), dependencies.verified().isVerified(listNames.partition())));
   }
 
   /** Responds with the result of a read, or with the reason why it failed. */
@@ -374,8 +350,8 @@ public final class Vnode extends AbstractBehavior<Command> {
    * is below the fence, or the read fails.
    */
   private void ifCurrent(Command command, Runnable work) {
-    if (isExpired(command)) {
-      dependencies.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
+    if (node.isPast(command.deadlineMillis())) {
+      node.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
       refuse(command, Reason.DEADLINE_PASSED);
       return;
     }
@@ -408,7 +384,7 @@ public final class Vnode extends AbstractBehavior<Command> {
   }
 
   private void delayedSince(long startNanos) {
-    dependencies.stats().slow().delays().record(Wait.DISK, startNanos, System.nanoTime());
+    node.stats().slow().delays().record(Wait.DISK, startNanos, System.nanoTime());
   }
 
   private void applyChange(
@@ -423,14 +399,12 @@ public final class Vnode extends AbstractBehavior<Command> {
       return;
     }
     if (change instanceof Change.AskForLaterTime later) {
-      command
-          .replyTo()
-          .tell(new LaterVersionFound(command.request(), dependencies.self(), later.stored()));
+      command.replyTo().tell(new LaterVersionFound(command.request(), node.id(), later.stored()));
       return;
     }
     var stored = (Change.Store) change;
-    dependencies.stats().count(Metric.VNODE_WRITES);
-    stored.count(dependencies.stats());
+    node.stats().count(Metric.VNODE_WRITES);
+    stored.count(node.stats());
     store.put(key, before, stored.record(), durability, new Acknowledgement(command, stored, done));
   }
 
@@ -460,15 +434,10 @@ public final class Vnode extends AbstractBehavior<Command> {
     }
   }
 
-  private boolean isExpired(Command command) {
-    return dependencies.wallMillis().getAsLong()
-        > command.deadlineMillis() + dependencies.clockToleranceMillis();
-  }
-
   private void refuse(Command command, Reason why) {
-    dependencies.stats().count(Metric.VNODE_REFUSALS);
-    if (why == Reason.TOO_MANY_SIBLINGS) dependencies.stats().count(Metric.SIBLING_CAP_REFUSALS);
-    command.replyTo().tell(new Refused(command.request(), dependencies.self(), why));
+    node.stats().count(Metric.VNODE_REFUSALS);
+    if (why == Reason.TOO_MANY_SIBLINGS) node.stats().count(Metric.SIBLING_CAP_REFUSALS);
+    command.replyTo().tell(new Refused(command.request(), node.id(), why));
   }
 
   private static Reason reason(WriteFailure why) {

@@ -65,7 +65,7 @@ public final class Vnodes extends AbstractBehavior<Input> {
     if (partition < 0 || partition >= MAX_PARTITIONS) {
       command
           .replyTo()
-          .tell(new Refused(command.request(), dependencies.self(), Reason.NO_SUCH_PARTITION));
+          .tell(new Refused(command.request(), dependencies.node().id(), Reason.NO_SUCH_PARTITION));
     } else {
       vnodes.computeIfAbsent(partition, this::open).tell(command);
     }

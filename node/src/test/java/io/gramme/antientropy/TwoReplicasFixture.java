@@ -24,6 +24,7 @@ import io.gramme.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
 import io.gramme.vnode.Fences;
 import io.gramme.vnode.MemoryVnodes;
+import io.gramme.vnode.TestNodes;
 import io.gramme.vnode.VerifiedReplicas;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.CreateVersion;
@@ -34,7 +35,6 @@ import io.gramme.vnode.Vnodes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -86,7 +86,7 @@ public abstract class TwoReplicasFixture {
     bobsDisk = MemoryVnodes.open(root.resolve("bob"), BOB);
     var ofAnn =
         MemoryVnodes.dependencies(annsDisk, System::currentTimeMillis, verified, new Fences());
-    annsStats = ofAnn.stats();
+    annsStats = ofAnn.node().stats();
     ann = kit.spawn(Vnodes.create(annsDisk::store, ofAnn), "vnodes-of-ann");
     bob = kit.spawn(vnodes(bobsDisk, VerifiedReplicas.allVerified()), Vnodes.PATH);
   }
@@ -103,7 +103,7 @@ public abstract class TwoReplicasFixture {
         kit.spawn(
             AntiEntropy.create(
                 new AntiEntropy.Dependencies(
-                    ANN,
+                    TestNodes.of(ANN),
                     ann,
                     kit.spawn(FreeAdmission.create()),
                     verified,
@@ -111,9 +111,6 @@ public abstract class TwoReplicasFixture {
                     new RaisedReplicasFile(root),
                     new NodeSettings.AntiEntropySettings(
                         Duration.ofMinutes(10), 4, 64, 1 << 18, TIMEOUT),
-                    System::currentTimeMillis,
-                    new Random(1),
-                    new NodeStats(0),
                     view::set)),
             AntiEntropy.PATH);
     antiEntropy.tell(new AntiEntropy.RingChanged(ring()));

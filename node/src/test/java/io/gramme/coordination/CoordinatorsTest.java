@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.gramme.causality.Dot;
-import io.gramme.causality.HybridClock;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
+import io.gramme.config.NodeSettings;
 import io.gramme.coordination.CoordinationProtocol.ForwardedWrite;
 import io.gramme.coordination.CoordinationProtocol.WriteAnswered;
 import io.gramme.hints.HintProtocol;
@@ -29,6 +29,7 @@ import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import io.gramme.vnode.BatchProtocol;
 import io.gramme.vnode.RecordRules;
+import io.gramme.vnode.TestNodes;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.CreateVersion;
 import io.gramme.vnode.VnodeProtocol.Get;
@@ -60,6 +61,17 @@ class CoordinatorsTest {
   private static final long MAX_BYTES_TO_PEERS = 200_000;
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Duration TIMEOUT = Duration.ofMillis(20);
+  private static final Duration TOLERANCE = Duration.ofSeconds(2);
+  private static final NodeSettings.Requests SETTINGS =
+      new NodeSettings.Requests(
+          2,
+          MAX_BYTES,
+          MAX_BYTES_TO_PEERS,
+          TIMEOUT,
+          16 << 10,
+          Duration.ofMillis(1),
+          TOLERANCE,
+          LONG);
   private static final Siblings MILK =
       Siblings.of(
           new Version(
@@ -80,20 +92,11 @@ class CoordinatorsTest {
     return kit.spawn(
         Coordinators.create(
             new Coordinators.Dependencies(
-                ANN,
+                TestNodes.of(ANN, () -> 1_000, TOLERANCE.toMillis(), stats),
                 vnodes.getRef(),
                 hints.getRef(),
                 new RecordRules(20, 5, 1_000),
-                2,
-                MAX_BYTES,
-                MAX_BYTES_TO_PEERS,
-                TIMEOUT,
-                16 << 10,
-                Duration.ofMillis(1),
-                () -> 1_000,
-                new WriteIdentities(
-                    new HybridClock(() -> 1_000, 10_000), () -> 1_000, 2_000, () -> 7),
-                stats)));
+                SETTINGS)));
   }
 
   @Test

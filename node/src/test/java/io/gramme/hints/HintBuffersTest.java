@@ -7,7 +7,6 @@ import io.gramme.FastTicks;
 import io.gramme.admission.Admission;
 import io.gramme.admission.FreeAdmission;
 import io.gramme.causality.Dot;
-import io.gramme.causality.HybridClock;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
@@ -40,6 +39,7 @@ import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.records.BrokenDisk;
 import io.gramme.vnode.RecordRules;
+import io.gramme.vnode.TestNodes;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.KeyRead;
 import io.gramme.vnode.VnodeProtocol.Merge;
@@ -130,7 +130,6 @@ class HintBuffersTest {
   }
 
   private void start(long bytesLimit) {
-    Random random = new Random(2);
     ActorRef<Admission.Command> admission = kit.spawn(FreeAdmission.create());
     var settings =
         new HintSettings(bytesLimit, Duration.ofHours(3), Duration.ofMillis(100), 4, 1 << 20, LONG);
@@ -138,17 +137,12 @@ class HintBuffersTest {
         kit.spawn(
             HintBuffers.create(
                 new HintBuffers.Dependencies(
-                    ANN,
+                    TestNodes.of(ANN, System::currentTimeMillis, 1_000, stats),
                     directory.hints(),
                     directory::incarnation,
                     target.getRef(),
                     admission,
                     new HintRules(settings, new RecordRules(20, 10, 1_000)),
-                    new HybridClock(System::currentTimeMillis, 10_000),
-                    random::nextLong,
-                    System::currentTimeMillis,
-                    1_000,
-                    stats,
                     view::set)),
             HintBuffers.PATH);
     hints.tell(new HintBuffers.RingChanged(RING));

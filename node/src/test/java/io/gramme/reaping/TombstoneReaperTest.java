@@ -20,6 +20,7 @@ import io.gramme.model.Tombstone;
 import io.gramme.model.Value;
 import io.gramme.scanning.ExpiryPlan;
 import io.gramme.vnode.MaintenanceProtocol;
+import io.gramme.vnode.TestNodes;
 import io.gramme.vnode.VnodeProtocol;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
@@ -87,7 +88,7 @@ class TombstoneReaperTest extends TwoReplicasFixture {
         kit.spawn(
             TombstoneReaper.create(
                 new TombstoneReaper.Dependencies(
-                    ANN,
+                    TestNodes.of(ANN),
                     ann,
                     kit.spawn(hints(ANN, 0)),
                     antiEntropy.narrow(),
@@ -97,7 +98,6 @@ class TombstoneReaperTest extends TwoReplicasFixture {
                     new NodeSettings.TombstoneSettings(
                         Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofMillis(500), 16, 8),
                     TIMEOUT,
-                    System::currentTimeMillis,
                     tombstones::set)));
     reaper.tell(new TombstoneReaper.RingChanged(ring()));
     reaper.tell(new TombstoneReaper.PeersChanged(peers(true)));

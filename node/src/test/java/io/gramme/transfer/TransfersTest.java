@@ -23,11 +23,11 @@ import io.gramme.ring.RingVersion;
 import io.gramme.ring.Stage;
 import io.gramme.ring.TransferMark;
 import io.gramme.ring.TransferMarks;
-import io.gramme.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
 import io.gramme.transfer.TransfersView.Phase;
 import io.gramme.vnode.Fences;
 import io.gramme.vnode.MemoryVnodes;
+import io.gramme.vnode.TestNodes;
 import io.gramme.vnode.VerifiedReplicas;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.CreateVersion;
@@ -42,7 +42,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -280,14 +279,13 @@ class TransfersTest {
         kit.spawn(
             Transfers.create(
                 new Transfers.Dependencies(
-                    ANN,
+                    TestNodes.of(ANN),
                     kit.spawn(rejecting()),
                     antiEntropy.narrow(),
                     kit.spawn(FreeAdmission.create()),
                     checkpoints,
                     SETTINGS,
                     (of, partition, mark) -> marks.put(partition, mark),
-                    System::currentTimeMillis,
                     view::set)),
             DispatcherSelector.fromConfig("gramme.vnode-dispatcher"));
     transfers.tell(new Transfers.PeersChanged(peers(true)));
@@ -322,16 +320,13 @@ class TransfersTest {
             Duration.ofMinutes(10), 4, 64, 1 << 18, Duration.ofSeconds(1));
     return AntiEntropy.create(
         new AntiEntropy.Dependencies(
-            ANN,
+            TestNodes.of(ANN),
             ann,
             kit.spawn(FreeAdmission.create()),
             verified,
             new AntiEntropy.RepairLog(annsDisk::pendingRepairs, annsDisk::completeRepair),
             new RaisedReplicasFile(root),
             settings,
-            System::currentTimeMillis,
-            new Random(1),
-            new NodeStats(0),
             seen -> {}));
   }
 

@@ -1,6 +1,5 @@
 package io.gramme.vnode;
 
-import io.gramme.causality.HybridClock;
 import io.gramme.codec.ByteWriter;
 import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
@@ -36,14 +35,9 @@ public final class MemoryVnodes {
   public static Vnode.Dependencies dependencies(
       DataDirectory directory, LongSupplier wallMillis, VerifiedReplicas verified, Fences fences) {
     return new Vnode.Dependencies(
-        directory.nodeId(),
+        TestNodes.of(directory.nodeId(), wallMillis, 0, new NodeStats(0)),
         new RecordRules(20, 100, 8 << 20),
-        new HybridClock(wallMillis, 10_000),
         directory::incarnation,
-        new Random(directory.nodeId().hashCode())::nextLong,
-        wallMillis,
-        0,
-        new NodeStats(0),
         verified,
         fences);
   }

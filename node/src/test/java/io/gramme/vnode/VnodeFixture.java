@@ -3,7 +3,6 @@ package io.gramme.vnode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.causality.Dot;
-import io.gramme.causality.HybridClock;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
@@ -25,7 +24,6 @@ import io.gramme.vnode.VnodeProtocol.Reason;
 import io.gramme.vnode.VnodeProtocol.Refused;
 import io.gramme.vnode.VnodeProtocol.Reply;
 import java.nio.file.Path;
-import java.util.Random;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.awaitility.Awaitility;
@@ -59,14 +57,9 @@ abstract class VnodeFixture {
             Vnode.create(
                 directory.store(7),
                 new Vnode.Dependencies(
-                    ANN,
+                    TestNodes.of(ANN, () -> NOW, TOLERANCE, stats),
                     new RecordRules(20, 2, 10),
-                    new HybridClock(() -> NOW, 10_000),
                     directory::incarnation,
-                    new Random(1)::nextLong,
-                    () -> NOW,
-                    TOLERANCE,
-                    stats,
                     verified,
                     new Fences())));
   }
