@@ -6,10 +6,9 @@ import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.RaisedReplicas;
 import io.gramme.config.NodeSettings.AntiEntropySettings;
 import io.gramme.hints.HintProtocol;
-import io.gramme.liveness.PeerMonitor;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
 import io.gramme.model.Bucket;
-import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingId;
 import io.gramme.stats.Metric;
@@ -103,6 +102,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
 
   private final Dependencies dependencies;
   private final ThisNode node;
+  private final NodeRefs<VnodeProtocol.Command> peerVnodes;
   private final ActorRef<VnodeProtocol.Reply> replies;
   private final RunningSessions<ActorRef<Session.Command>> sessions;
   private AntiEntropyView.Totals totals = AntiEntropyView.Totals.NONE;
@@ -133,6 +133,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
     super(context);
     this.dependencies = dependencies;
     this.node = dependencies.node();
+    this.peerVnodes = NodeRefs.ofPeers(Vnodes.PATH, context.getSystem());
     this.replies = context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new);
     this.sessions =
         new RunningSessions<>(
@@ -249,7 +250,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
                         pair.partition(),
                         bounds,
                         dependencies.vnodes(),
-                        ref(pair.peer()),
+                        peerVnodes.on(pair.peer(), peers),
                         replies,
                         dependencies.admission(),
                         dependencies.settings().timeout(),
@@ -273,9 +274,5 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   /** The outcome of a session whose actor stopped without a report. */
   private static SessionOutcome failed() {
     return SessionStats.EMPTY.outcome(Ending.REFUSED, 0);
-  }
-
-  private ActorRef<VnodeProtocol.Command> ref(NodeId peer) {
-    return PeerMonitor.ref(peers, peer, Vnodes.PATH, getContext().getSystem());
   }
 }

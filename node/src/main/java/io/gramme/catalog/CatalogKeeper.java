@@ -1,6 +1,6 @@
 package io.gramme.catalog;
 
-import io.gramme.liveness.PeerMonitor;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
 import io.gramme.model.JournalError;
 import io.gramme.model.NodeId;
@@ -157,6 +157,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   /** The client whose change is being written; the journal writes one event at a time. */
   private Optional<ActorRef<Outcome>> writing = Optional.empty();
 
+  private final NodeRefs<Command> keepers;
   private Peers peers = Peers.NONE;
   private final PeerTurn turn;
 
@@ -187,6 +188,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
     this.timers = timers;
     this.rules = rules;
     this.dependencies = dependencies;
+    this.keepers = NodeRefs.ofPeers(rules.path(), context.getSystem());
     this.turn = new PeerTurn(dependencies.self());
     this.transfers = new CatalogTransfers<>(rules::bytesOf);
     this.completeness = Completeness.atStart(dependencies.isJournalWhole());
@@ -483,6 +485,6 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   }
 
   private ActorRef<Command> ref(NodeId peer) {
-    return PeerMonitor.ref(peers, peer, rules.path(), context.getSystem());
+    return keepers.on(peer, peers);
   }
 }

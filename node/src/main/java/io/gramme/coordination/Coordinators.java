@@ -3,7 +3,7 @@ package io.gramme.coordination;
 import io.gramme.config.NodeSettings;
 import io.gramme.hints.HintBuffers;
 import io.gramme.hints.HintProtocol;
-import io.gramme.liveness.PeerMonitor;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
 import io.gramme.liveness.Suspicions;
 import io.gramme.model.NodeId;
@@ -13,9 +13,7 @@ import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -260,26 +258,20 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
     return this;
   }
 
+  /** Finds all refs once per change of the peers, so that a request only reads maps. */
   private Transport transport() {
-    Map<NodeId, ActorRef<VnodeProtocol.Command>> vnodes = new HashMap<>();
-    Map<NodeId, ActorRef<HintProtocol.Command>> hints = new HashMap<>();
-    Map<NodeId, ActorRef<CoordinationProtocol.ForwardedWrite>> coordinators = new HashMap<>();
-    Set<NodeId> withoutIdentities = new HashSet<>();
     ActorSystem<?> system = getContext().getSystem();
+    var vnodes = NodeRefs.of(Vnodes.PATH, system, node.id(), dependencies.vnodes()).all(peers);
+    Set<NodeId> withoutIdentities = new HashSet<>();
     for (Peers.Peer peer : peers.byId().values()) {
-      ActorRef<VnodeProtocol.Command> ref = PeerMonitor.ref(peer, Vnodes.PATH, system);
-      vnodes.put(
-          peer.id(), peer.acceptsBatches() ? BatchProtocol.batchingCommands(ref, system) : ref);
-      hints.put(peer.id(), PeerMonitor.ref(peer, HintBuffers.PATH, system));
-      coordinators.put(peer.id(), PeerMonitor.ref(peer, PATH, system));
+      if (peer.acceptsBatches())
+        vnodes.put(peer.id(), BatchProtocol.batchingCommands(vnodes.get(peer.id()), system));
       if (!peer.acceptsIdentities()) withoutIdentities.add(peer.id());
     }
-    vnodes.put(node.id(), dependencies.vnodes());
-    hints.put(node.id(), dependencies.hints());
     return new ActorTransport(
         vnodes,
-        hints,
-        coordinators,
+        NodeRefs.of(HintBuffers.PATH, system, node.id(), dependencies.hints()).all(peers),
+        NodeRefs.<CoordinationProtocol.ForwardedWrite>ofPeers(PATH, system).all(peers),
         withoutIdentities,
         replies,
         system.ignoreRef(),

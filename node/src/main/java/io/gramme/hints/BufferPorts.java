@@ -2,7 +2,7 @@ package io.gramme.hints;
 
 import io.gramme.admission.Admission;
 import io.gramme.admission.WorkKind;
-import io.gramme.liveness.PeerMonitor;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
 import io.gramme.storage.records.HintStore.Hint;
@@ -36,6 +36,7 @@ final class BufferPorts implements HintDelivery.Ports {
   private final NodeId target;
   private final TargetHints hints;
   private final Refs refs;
+  private final NodeRefs<VnodeProtocol.Command> vnodes;
   private Peers peers = Peers.NONE;
 
   BufferPorts(HintBuffers.Dependencies dependencies, NodeId target, TargetHints hints, Refs refs) {
@@ -43,6 +44,8 @@ final class BufferPorts implements HintDelivery.Ports {
     this.target = target;
     this.hints = hints;
     this.refs = refs;
+    this.vnodes =
+        NodeRefs.of(Vnodes.PATH, refs.system(), dependencies.node().id(), dependencies.vnodes());
   }
 
   void onPeers(Peers current) {
@@ -78,11 +81,7 @@ final class BufferPorts implements HintDelivery.Ports {
 
   @Override
   public void send(NodeId to, VnodeProtocol.Merge merge) {
-    ActorRef<VnodeProtocol.Command> vnodes =
-        to.equals(dependencies.node().id())
-            ? dependencies.vnodes()
-            : PeerMonitor.ref(peers, to, Vnodes.PATH, refs.system());
-    vnodes.tell(merge);
+    vnodes.on(to, peers).tell(merge);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.gramme.hints;
 
 import io.gramme.hints.RangeRepairPlan.Range;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
 import io.gramme.storage.commit.WriteFailure;
@@ -9,11 +10,9 @@ import io.gramme.storage.engine.StorageClosedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.ObjLongConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -26,8 +25,8 @@ import org.slf4j.LoggerFactory;
  */
 final class RangeRepairEffects implements RangeRepairPlan.Shell {
 
-  /** The path of a peer's anti-entropy actor. */
-  private static final String ANTI_ENTROPY_PATH = "/user/anti-entropy";
+  /** The name of the anti-entropy actor, whose package is above this one. */
+  private static final String ANTI_ENTROPY = "anti-entropy";
 
   private static final Logger LOG = LoggerFactory.getLogger(RangeRepairEffects.class);
 
@@ -39,6 +38,7 @@ final class RangeRepairEffects implements RangeRepairPlan.Shell {
 
   private final ActorContext<?> context;
   private final HintBuffers.Dependencies dependencies;
+  private final NodeRefs<HintProtocol.RepairRange> antiEntropy;
   private final Written written;
   private final ObjLongConsumer<Range> repaired;
   private final Map<Long, ActorRef<HintProtocol.RangeRepaired>> requests = new HashMap<>();
@@ -55,6 +55,7 @@ final class RangeRepairEffects implements RangeRepairPlan.Shell {
       ObjLongConsumer<Range> repaired) {
     this.context = context;
     this.dependencies = dependencies;
+    this.antiEntropy = NodeRefs.ofPeers(ANTI_ENTROPY, context.getSystem());
     this.written = written;
     this.repaired = repaired;
   }
@@ -112,12 +113,7 @@ final class RangeRepairEffects implements RangeRepairPlan.Shell {
     ActorRef<HintProtocol.RangeRepaired> replyTo =
         requests.computeIfAbsent(
             number, any -> context.spawnAnonymous(responseActor(range, number)));
-    address(range.target())
-        .forEach(
-            address ->
-                ActorRefResolver.get(context.getSystem())
-                    .<HintProtocol.RepairRange>resolveActorRef(address + ANTI_ENTROPY_PATH)
-                    .tell(new HintProtocol.RepairRange(range.partition(), replyTo)));
+    antiEntropyOf(range.target()).tell(new HintProtocol.RepairRange(range.partition(), replyTo));
   }
 
   private Behavior<HintProtocol.RangeRepaired> responseActor(Range range, long number) {
@@ -129,10 +125,11 @@ final class RangeRepairEffects implements RangeRepairPlan.Shell {
         });
   }
 
-  private List<String> address(NodeId target) {
-    if (target.equals(dependencies.node().id()))
-      return List.of(context.getSystem().address().toString());
-    return peers.peer(target).map(peer -> List.of(peer.address())).orElse(List.of());
+  /** The actor of this node starts after the hints, so it is found by its address too. */
+  private ActorRef<HintProtocol.RepairRange> antiEntropyOf(NodeId target) {
+    return target.equals(dependencies.node().id())
+        ? antiEntropy.at(context.getSystem().address().toString())
+        : antiEntropy.on(target, peers);
   }
 
   @Override

@@ -23,8 +23,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorRefResolver;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
@@ -176,21 +174,6 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     context.getSelf().tell(new ProbesDue());
     publishedAnswer = answer();
     dependencies.self().accept(publishedAnswer);
-  }
-
-  /** An actor of a peer, at the peer's current address. */
-  public static <T> ActorRef<T> ref(Peers.Peer peer, String path, ActorSystem<?> system) {
-    return ActorRefResolver.get(system).resolveActorRef(peer.address() + "/user/" + path);
-  }
-
-  /**
-   * An actor of a peer by the peer's id. Messages to a peer without a known address are dropped.
-   */
-  public static <T> ActorRef<T> ref(Peers peers, NodeId id, String path, ActorSystem<?> system) {
-    return peers
-        .peer(id)
-        .map(peer -> PeerMonitor.<T>ref(peer, path, system))
-        .orElseGet(system::ignoreRef);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.gramme.access.OperatorSecret;
 import io.gramme.access.Secret;
 import io.gramme.config.BackupSettings;
 import io.gramme.config.NodeSettings;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.metrics.MetricSample;
 import io.gramme.metrics.MetricSource;
 import io.gramme.metrics.NodeMetrics;
@@ -35,6 +36,7 @@ import io.gramme.service.status.NodeAdmin;
 import io.gramme.service.status.ReplicaView;
 import io.gramme.stats.Metric;
 import io.gramme.storage.DataDirectory;
+import io.gramme.vnode.Vnodes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -86,12 +88,11 @@ public final class NodeServices {
     Node.PeerClients peerClients = node.peerClients();
     Scheduler scheduler = system.scheduler();
     var blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+    var vnodes = NodeRefs.of(Vnodes.PATH, system, directory.nodeId(), actors.vnodes());
     keyValue =
         new CoordinatedKeyValue(
             view, actors.coordinators(), system, node.stats(), peerClients.clock());
-    listing =
-        new CoveringListing(
-            view, actors.vnodes(), actors.admission(), system, node.stats().failed());
+    listing = new CoveringListing(view, vnodes, actors.admission(), system, node.stats().failed());
     buckets = new GossipedBuckets(view, actors.buckets(), scheduler);
     access =
         new AccessService(
@@ -120,8 +121,7 @@ public final class NodeServices {
                 backup.bytesPerSecond(),
                 settings.repair().tombstones().grace()),
             view,
-            new RecordImport(view, actors.vnodes(), actors.hints(), actors.admission(), system)
-                ::take);
+            new RecordImport(view, vnodes, actors.hints(), actors.admission(), system)::take);
     ReplicaView replicas = new ReplicaView(view, actors.vnodes(), scheduler);
     admin =
         new NodeAdmin(

@@ -4,6 +4,8 @@ import io.gramme.admission.Admission;
 import io.gramme.admission.WorkKind;
 import io.gramme.antientropy.AntiEntropy;
 import io.gramme.hints.HintProtocol;
+import io.gramme.liveness.NodeRefs;
+import io.gramme.liveness.Peers;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.Blob;
 import io.gramme.model.NodeId;
@@ -52,6 +54,16 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
 
   private record DeadlinePassed() implements Command {}
 
+  /** The actors to which a round sends, and the refs at which its parent receives the replies. */
+  record Refs(
+      NodeRefs<VnodeProtocol.Command> vnodes,
+      NodeRefs<HintProtocol.Command> hints,
+      NodeRefs<ReapMarks.Command> marks,
+      ActorRef<VnodeProtocol.Reply> replies,
+      ActorRef<HintProtocol.HintsCounted> counts,
+      ActorRef<AntiEntropy.Compared> comparisons,
+      ActorRef<ReapMarks.MarkStored> marked) {}
+
   /**
    * The parameters of a round.
    *
@@ -59,15 +71,16 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
    * @param of the ring version
    * @param plan the nodes that take part
    * @param reachable the reachable nodes, including this one
-   * @param refs of the actors on all nodes
+   * @param peers the addresses at the start of the round
    */
   record Request(
       ReapSchedule.Page page,
       RingId of,
       ReapPlan plan,
       Set<NodeId> reachable,
+      Peers peers,
       TombstoneReaper.Dependencies dependencies,
-      TombstoneReaper.NodeRefs refs,
+      Refs refs,
       TombstoneReaper.Listener listener) {
 
     long number() {
@@ -80,6 +93,8 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
   }
 
   private final Request request;
+  private final TombstoneReaper.Dependencies dependencies;
+  private final Refs refs;
   private final TimerScheduler<Command> timers;
   private final ActorRef<Admission.Answer> admissionResponses;
   private final ReapRunner runner;
@@ -95,7 +110,8 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
     super(context);
     this.request = request;
     this.timers = timers;
-    TombstoneReaper.Dependencies dependencies = request.dependencies();
+    this.dependencies = request.dependencies();
+    this.refs = request.refs();
     this.runner =
         new ReapRunner(
             this,
@@ -174,9 +190,8 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
 
   @Override
   public void findTombstones(Blob after, Duration minAge, int limit) {
-    long before = request.dependencies().node().nowMillis() - minAge.toMillis();
-    request
-        .dependencies()
+    long before = dependencies.node().nowMillis() - minAge.toMillis();
+    dependencies
         .vnodes()
         .tell(
             new MaintenanceProtocol.FindTombstones(
@@ -186,83 +201,65 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
                 before,
                 limit,
                 deadline(),
-                request.refs().replies()));
+                refs.replies()));
   }
 
   @Override
   public void askForSlice() {
-    request
-        .dependencies()
-        .admission()
-        .tell(new Admission.Ask(WorkKind.REAPING, admissionResponses));
+    dependencies.admission().tell(new Admission.Ask(WorkKind.REAPING, admissionResponses));
   }
 
   @Override
   public void countHints(NodeId member) {
-    request
-        .refs()
-        .sendToHints(
-            member,
-            new HintProtocol.CountHints(
-                request.number(), request.partition(), deadline(), request.refs().counts()));
+    send(
+        refs.hints(),
+        member,
+        new HintProtocol.CountHints(
+            request.number(), request.partition(), deadline(), refs.counts()));
   }
 
   @Override
   public void readRoots(NodeId member) {
-    request
-        .refs()
-        .sendToVnodes(
-            member,
-            new TreeProtocol.GetRoots(
-                request.number(), request.partition(), deadline(), request.refs().replies()));
+    send(
+        refs.vnodes(),
+        member,
+        new TreeProtocol.GetRoots(
+            request.number(), request.partition(), deadline(), refs.replies()));
   }
 
   @Override
   public void compare() {
-    request
-        .dependencies()
+    dependencies
         .antiEntropy()
         .tell(
             new AntiEntropy.Compare(
-                request.partition(), request.of(), request.number(), request.refs().comparisons()));
+                request.partition(), request.of(), request.number(), refs.comparisons()));
   }
 
   @Override
   public void confirm(NodeId primary, List<LeafEntry> entries) {
-    request
-        .refs()
-        .sendToVnodes(
-            primary,
-            new MaintenanceProtocol.SyncMatching(
-                request.number(),
-                request.partition(),
-                entries,
-                deadline(),
-                request.refs().replies()));
+    send(
+        refs.vnodes(),
+        primary,
+        new MaintenanceProtocol.SyncMatching(
+            request.number(), request.partition(), entries, deadline(), refs.replies()));
   }
 
   @Override
   public void storeMark(NodeId member, ReapMark mark) {
-    request
-        .refs()
-        .sendMarks(
-            member,
-            new ReapMarks.StoreMark(
-                request.number(), mark.stored(), mark.agreed(), request.refs().marked()));
+    send(
+        refs.marks(),
+        member,
+        new ReapMarks.StoreMark(request.number(), mark.stored(), mark.agreed(), refs.marked()));
   }
 
   @Override
   public void reap(NodeId primary, List<LeafEntry> entries) {
-    request
-        .refs()
-        .sendToVnodes(
-            primary,
-            new MaintenanceProtocol.ReapTombstones(
-                request.number(),
-                request.partition(),
-                entries,
-                deadline(),
-                request.refs().replies()));
+    send(
+        refs.vnodes(),
+        primary,
+        new MaintenanceProtocol.ReapTombstones(
+            request.number(), request.partition(), entries, deadline(), refs.replies()));
   }
 
   @Override
@@ -280,7 +277,11 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
     request.listener().ended(request.partition(), ending, reapedCount);
   }
 
+  private <T> void send(NodeRefs<T> actors, NodeId node, T message) {
+    actors.on(node, request.peers()).tell(message);
+  }
+
   private long deadline() {
-    return request.dependencies().node().nowMillis() + request.dependencies().timeout().toMillis();
+    return dependencies.node().nowMillis() + dependencies.timeout().toMillis();
   }
 }

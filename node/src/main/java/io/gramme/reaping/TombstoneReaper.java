@@ -5,7 +5,7 @@ import io.gramme.antientropy.AntiEntropy;
 import io.gramme.config.NodeSettings.TombstoneSettings;
 import io.gramme.hints.HintBuffers;
 import io.gramme.hints.HintProtocol;
-import io.gramme.liveness.PeerMonitor;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
 import io.gramme.reaping.ReapSchedule.Page;
@@ -95,43 +95,13 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
     void ended(int partition, ReapEnding ending, int reapedCount);
   }
 
-  /** The refs of the actors on all nodes with a known address, including this one. */
-  record NodeRefs(
-      Map<NodeId, ActorRef<VnodeProtocol.Command>> vnodes,
-      Map<NodeId, ActorRef<HintProtocol.Command>> hints,
-      Map<NodeId, ActorRef<ReapMarks.Command>> marks,
-      ActorRef<VnodeProtocol.Reply> replies,
-      ActorRef<HintProtocol.HintsCounted> counts,
-      ActorRef<AntiEntropy.Compared> comparisons,
-      ActorRef<ReapMarks.MarkStored> marked) {
-
-    void sendToVnodes(NodeId node, VnodeProtocol.Command command) {
-      ActorRef<VnodeProtocol.Command> ref = vnodes.get(node);
-      if (ref != null) ref.tell(command);
-    }
-
-    void sendToHints(NodeId node, HintProtocol.Command command) {
-      ActorRef<HintProtocol.Command> ref = hints.get(node);
-      if (ref != null) ref.tell(command);
-    }
-
-    void sendMarks(NodeId node, ReapMarks.Command command) {
-      ActorRef<ReapMarks.Command> ref = marks.get(node);
-      if (ref != null) ref.tell(command);
-    }
-  }
-
   private final Dependencies dependencies;
-  private final ActorRef<VnodeProtocol.Reply> replies;
-  private final ActorRef<HintProtocol.HintsCounted> counts;
-  private final ActorRef<AntiEntropy.Compared> comparisons;
-  private final ActorRef<ReapMarks.MarkStored> marked;
+  private final PartitionReaper.Refs refs;
   private final Map<Long, ActorRef<PartitionReaper.Command>> rounds = new HashMap<>();
   private final ReapSchedule schedule;
   private final Map<Integer, TombstonesCounted> counted = new HashMap<>();
   private Peers peers = Peers.NONE;
   private Optional<Ring> ring = Optional.empty();
-  private NodeRefs refs;
   private long blockedRounds;
   private String lastBlockReason = "";
 
@@ -148,12 +118,18 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
   private TombstoneReaper(ActorContext<Command> context, Dependencies dependencies) {
     super(context);
     this.dependencies = dependencies;
-    this.schedule = new ReapSchedule(dependencies.node().id(), dependencies.settings());
-    this.replies = context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new);
-    this.counts = context.messageAdapter(HintProtocol.HintsCounted.class, HintsReplied::new);
-    this.comparisons = context.messageAdapter(AntiEntropy.Compared.class, PartitionCompared::new);
-    this.marked = context.messageAdapter(ReapMarks.MarkStored.class, MarkReplied::new);
-    this.refs = refs();
+    NodeId self = dependencies.node().id();
+    ActorSystem<?> system = context.getSystem();
+    this.schedule = new ReapSchedule(self, dependencies.settings());
+    this.refs =
+        new PartitionReaper.Refs(
+            NodeRefs.of(Vnodes.PATH, system, self, dependencies.vnodes()),
+            NodeRefs.of(HintBuffers.PATH, system, self, dependencies.hints()),
+            NodeRefs.of(ReapMarks.PATH, system, self, dependencies.marks()),
+            context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new),
+            context.messageAdapter(HintProtocol.HintsCounted.class, HintsReplied::new),
+            context.messageAdapter(AntiEntropy.Compared.class, PartitionCompared::new),
+            context.messageAdapter(ReapMarks.MarkStored.class, MarkReplied::new));
   }
 
   @Override
@@ -226,7 +202,6 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
 
   private Behavior<Command> onPeersChanged(PeersChanged message) {
     peers = message.peers();
-    refs = refs();
     var changed = new PartitionReaper.ReachableChanged(reachable());
     for (var round : rounds.values()) round.tell(changed);
     return this;
@@ -274,6 +249,7 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
                         ring.orElseThrow().id(),
                         ReapPlan.of(ring.orElseThrow(), page.partition(), this::storesMarks),
                         reachable(),
+                        peers,
                         dependencies,
                         refs,
                         listener)));
@@ -289,22 +265,6 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
     Set<NodeId> reachable = new HashSet<>(peers.reachable());
     reachable.add(dependencies.node().id());
     return reachable;
-  }
-
-  private NodeRefs refs() {
-    Map<NodeId, ActorRef<VnodeProtocol.Command>> vnodes = new HashMap<>();
-    Map<NodeId, ActorRef<HintProtocol.Command>> hints = new HashMap<>();
-    Map<NodeId, ActorRef<ReapMarks.Command>> marks = new HashMap<>();
-    ActorSystem<?> system = getContext().getSystem();
-    for (Peers.Peer peer : peers.byId().values()) {
-      vnodes.put(peer.id(), PeerMonitor.ref(peer, Vnodes.PATH, system));
-      hints.put(peer.id(), PeerMonitor.ref(peer, HintBuffers.PATH, system));
-      marks.put(peer.id(), PeerMonitor.ref(peer, ReapMarks.PATH, system));
-    }
-    vnodes.put(dependencies.node().id(), dependencies.vnodes());
-    hints.put(dependencies.node().id(), dependencies.hints());
-    marks.put(dependencies.node().id(), dependencies.marks());
-    return new NodeRefs(vnodes, hints, marks, replies, counts, comparisons, marked);
   }
 
   private TombstonesView view() {

@@ -2,8 +2,8 @@ package io.gramme.ringstate;
 
 import io.gramme.codec.MalformedBytesException;
 import io.gramme.liveness.NodeDescriptor;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.PeerEndpoints;
-import io.gramme.liveness.PeerMonitor;
 import io.gramme.liveness.Peers;
 import io.gramme.liveness.ProbeAnswer;
 import io.gramme.model.NodeId;
@@ -22,7 +22,6 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -141,6 +140,8 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
 
   private final Dependencies dependencies;
   private final RingRules rules;
+  private final NodeRefs<Command> gossips;
+  private final NodeRefs<RingProtocol.Command> keepers;
   private final GossipSender gossipSender;
   private final ActorRef<IntroductionReply> introductionReplies;
   private final SeedTasks seedTasks;
@@ -170,14 +171,11 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
             : "there is no ring on this disk: this node asks its seeds for theirs";
     this.rules = new RingRules(dependencies.self());
     this.seedTasks = new SeedTasks(context, dependencies, rules);
+    this.gossips = NodeRefs.ofPeers(PATH, context.getSystem());
+    this.keepers = NodeRefs.ofPeers(RingKeeper.PATH, context.getSystem());
     this.gossipSender = new GossipSender(this, dependencies.random(), PeerAcceptance.NONE);
     this.introductionReplies = context.messageAdapter(IntroductionReply.class, Introduced::new);
     timers.startTimerWithFixedDelay(new GossipDue(), GOSSIP_EVERY);
-  }
-
-  /** The gossip actor of a peer. */
-  static ActorRef<Command> ref(Peers peers, NodeId peer, ActorSystem<?> system) {
-    return PeerMonitor.ref(peers, peer, PATH, system);
   }
 
   @Override
@@ -292,14 +290,13 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
 
   @Override
   public void introduce(NodeId peer) {
-    PeerMonitor.<RingProtocol.Command>ref(peers, peer, RingKeeper.PATH, getContext().getSystem())
-        .tell(new Introduce(dependencies.self(), introductionReplies));
+    keepers.on(peer, peers).tell(new Introduce(dependencies.self(), introductionReplies));
   }
 
   @Override
   public void send(Collection<NodeId> receivers, GossipMessage message) {
     Gossip gossip = gossip(message);
-    for (NodeId peer : receivers) ref(peers, peer, getContext().getSystem()).tell(gossip);
+    for (NodeId peer : receivers) gossips.on(peer, peers).tell(gossip);
   }
 
   private Gossip gossip(GossipMessage message) {

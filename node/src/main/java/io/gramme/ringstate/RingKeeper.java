@@ -1,6 +1,7 @@
 package io.gramme.ringstate;
 
 import io.gramme.liveness.NodeDescriptor;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.PeerProbe;
 import io.gramme.liveness.Peers;
 import io.gramme.liveness.ProbeAnswer;
@@ -126,6 +127,7 @@ public final class RingKeeper
 
   private final ActorContext<RingProtocol.Command> context;
   private final Dependencies dependencies;
+  private final NodeRefs<RingGossip.Command> gossips;
   private final RingRules rules;
 
   /**
@@ -152,6 +154,7 @@ public final class RingKeeper
         SupervisorStrategy.restartWithBackoff(Duration.ofMillis(500), Duration.ofSeconds(30), 0.2));
     this.context = context;
     this.dependencies = dependencies;
+    this.gossips = NodeRefs.ofPeers(RingGossip.PATH, context.getSystem());
     this.rules = new RingRules(dependencies.self());
   }
 
@@ -325,7 +328,7 @@ public final class RingKeeper
     }
     List<ActorRef<RingGossip.Command>> others = new ArrayList<>();
     for (NodeId peer : state.addresses().entries().keySet()) {
-      if (peers.isReachable(peer)) others.add(RingGossip.ref(peers, peer, context.getSystem()));
+      if (peers.isReachable(peer)) others.add(gossips.on(peer, peers));
     }
     var own =
         RingGossip.PlanInputsReply.of(dependencies.self().id(), state, dependencies.report().get());

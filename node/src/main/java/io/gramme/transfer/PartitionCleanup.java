@@ -3,6 +3,7 @@ package io.gramme.transfer;
 import io.gramme.admission.Admission;
 import io.gramme.admission.WorkKind;
 import io.gramme.causality.ReplicationPolicy;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
 import io.gramme.machine.Step;
 import io.gramme.merkle.LeafEntry;
@@ -74,6 +75,7 @@ final class PartitionCleanup extends AbstractBehavior<PartitionCleanup.Command>
   private final TimerScheduler<Command> timers;
   private final ActorRef<VnodeProtocol.Reply> replies;
   private final ActorRef<Admission.Answer> admissionResponses;
+  private final NodeRefs<VnodeProtocol.Command> vnodes;
   private final CleanupPlan plan;
   private Optional<Ring> ring = Optional.empty();
   private Peers peers = Peers.NONE;
@@ -100,6 +102,7 @@ final class PartitionCleanup extends AbstractBehavior<PartitionCleanup.Command>
       Consumer<Outgoing> view) {
     super(context);
     this.dependencies = dependencies;
+    this.vnodes = dependencies.allVnodes(context.getSystem());
     this.view = view;
     this.timers = timers;
     this.plan = new CleanupPlan(dependencies.settings().backoff().toMillis());
@@ -281,8 +284,7 @@ final class PartitionCleanup extends AbstractBehavior<PartitionCleanup.Command>
   }
 
   private void send(NodeId replica, long call, VnodeProtocol.Command command) {
-    if (peers.isReachable(replica))
-      dependencies.ref(getContext().getSystem(), peers, replica).tell(command);
+    if (peers.isReachable(replica)) vnodes.on(replica, peers).tell(command);
     else getContext().getSelf().tell(new CallFailed(check, call));
   }
 

@@ -1,6 +1,7 @@
 package io.gramme.transfer;
 
 import io.gramme.antientropy.AntiEntropy;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
 import io.gramme.machine.Step;
 import io.gramme.model.Blob;
@@ -102,6 +103,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
 
   private final Request request;
   private final ThisNode node;
+  private final NodeRefs<VnodeProtocol.Command> vnodes;
   private final TimerScheduler<Command> timers;
   private final ActorRef<AntiEntropy.Compared> comparisons;
   private final ActorRef<VnodeProtocol.Reply> replies;
@@ -125,6 +127,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     super(context);
     this.request = request;
     this.node = request.dependencies().node();
+    this.vnodes = request.dependencies().allVnodes(context.getSystem());
     this.timers = timers;
     this.peers = request.peers();
     this.comparisons = context.messageAdapter(AntiEntropy.Compared.class, ComparisonDone::new);
@@ -236,7 +239,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
             request.partition(),
             request.range(),
             request.dependencies().vnodes(),
-            ref(source),
+            vnodes.on(source, peers),
             request.dependencies().admission(),
             request.dependencies().settings(),
             node.wallMillis());
@@ -294,17 +297,14 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   public void fence(NodeId holder) {
     long minStamp = ring.stamp(request.partition());
     long deadline = node.nowMillis() + request.dependencies().settings().timeout().toMillis();
-    ref(holder)
+    vnodes
+        .on(holder, peers)
         .tell(new TransferProtocol.Fence(0, request.partition(), minStamp, deadline, replies));
   }
 
   @Override
   public void await(Duration time) {
     timers.startSingleTimer(new TimerDue(), time);
-  }
-
-  private ActorRef<VnodeProtocol.Command> ref(NodeId node) {
-    return request.dependencies().ref(getContext().getSystem(), peers, node);
   }
 
   private Incoming view() {

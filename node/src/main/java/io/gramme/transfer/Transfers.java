@@ -3,9 +3,8 @@ package io.gramme.transfer;
 import io.gramme.admission.Admission;
 import io.gramme.antientropy.AntiEntropy;
 import io.gramme.config.NodeSettings.TransferSettings;
-import io.gramme.liveness.PeerMonitor;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
-import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingId;
 import io.gramme.ring.TransferMark;
@@ -98,9 +97,8 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
       MarkPublisher marks,
       Consumer<TransfersView> view) {
 
-    ActorRef<VnodeProtocol.Command> ref(ActorSystem<?> system, Peers peers, NodeId node) {
-      if (node.equals(this.node.id())) return vnodes;
-      return PeerMonitor.ref(peers, node, Vnodes.PATH, system);
+    NodeRefs<VnodeProtocol.Command> allVnodes(ActorSystem<?> system) {
+      return NodeRefs.of(Vnodes.PATH, system, node.id(), vnodes);
     }
   }
 

@@ -9,7 +9,8 @@ import io.gramme.causality.ReplicationPolicy;
 import io.gramme.coordination.ReplicaSet;
 import io.gramme.hints.HintProtocol;
 import io.gramme.hints.HintProtocol.RequireRepair;
-import io.gramme.liveness.PeerMonitor;
+import io.gramme.liveness.NodeRefs;
+import io.gramme.liveness.Peers;
 import io.gramme.model.Bucket;
 import io.gramme.model.DataType;
 import io.gramme.model.Durability;
@@ -24,7 +25,6 @@ import io.gramme.service.NodeView;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.Merge;
 import io.gramme.vnode.VnodeProtocol.MergeCause;
-import io.gramme.vnode.Vnodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,14 +45,14 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
  * versions, and discards no siblings that it receives.
  *
  * @param view holds the ring, the buckets and the peers
- * @param vnodes ref of this node's vnodes
+ * @param vnodes the vnodes of all nodes
  * @param hints ref of this node's hints, which record range repairs
  * @param admission grants slices for background work
  * @param system the actor system
  */
 public record RecordImport(
     NodeView view,
-    ActorRef<VnodeProtocol.Command> vnodes,
+    NodeRefs<VnodeProtocol.Command> vnodes,
     ActorRef<HintProtocol.Command> hints,
     ActorRef<Admission.Command> admission,
     ActorSystem<?> system) {
@@ -249,8 +249,7 @@ public record RecordImport(
 
   private Optional<ActorRef<VnodeProtocol.Command>> ref(NodeId node) {
     boolean isSelf = view.self().filter(self -> self.id().equals(node)).isPresent();
-    if (isSelf) return Optional.of(vnodes);
-    if (!view.peers().isReachable(node)) return Optional.empty();
-    return view.peers().peer(node).map(peer -> PeerMonitor.ref(peer, Vnodes.PATH, system));
+    Peers peers = view.peers();
+    return isSelf || peers.isReachable(node) ? vnodes.find(node, peers) : Optional.empty();
   }
 }

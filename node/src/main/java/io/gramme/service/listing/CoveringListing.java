@@ -4,7 +4,7 @@ import io.gramme.admission.Admission;
 import io.gramme.admission.WorkKind;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.coordination.Refusal;
-import io.gramme.liveness.PeerMonitor;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.model.Blob;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
@@ -13,7 +13,6 @@ import io.gramme.stats.FailedRequests;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.ListNames;
 import io.gramme.vnode.VnodeProtocol.NamesListed;
-import io.gramme.vnode.Vnodes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +35,7 @@ public final class CoveringListing implements Listing {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final NodeView view;
-  private final ActorRef<VnodeProtocol.Command> vnodes;
+  private final NodeRefs<VnodeProtocol.Command> vnodes;
   private final ActorRef<Admission.Command> admission;
   private final ActorSystem<?> system;
   private final FailedRequests failed;
@@ -44,11 +43,11 @@ public final class CoveringListing implements Listing {
 
   /**
    * @param view holds the ring, the buckets and the peers
-   * @param vnodes ref of this node's vnodes
+   * @param vnodes the vnodes of all nodes
    */
   public CoveringListing(
       NodeView view,
-      ActorRef<VnodeProtocol.Command> vnodes,
+      NodeRefs<VnodeProtocol.Command> vnodes,
       ActorRef<Admission.Command> admission,
       ActorSystem<?> system,
       FailedRequests failed) {
@@ -154,7 +153,7 @@ public final class CoveringListing implements Listing {
 
     private CompletionStage<Optional<VnodeProtocol.Reply>> listNames(
         ListingRound.Ask step, Duration wait) {
-      Optional<ActorRef<VnodeProtocol.Command>> ref = ref(step.node());
+      Optional<ActorRef<VnodeProtocol.Command>> ref = vnodes.find(step.node(), view.peers());
       if (ref.isEmpty()) return CompletableFuture.completedStage(Optional.empty());
       Blob bucket = subject instanceof Keys keys ? keys.bucket().name() : Blob.EMPTY;
       return AskPattern.<VnodeProtocol.Command, VnodeProtocol.Reply>ask(
@@ -173,11 +172,6 @@ public final class CoveringListing implements Listing {
               system.scheduler())
           .handle((reply, failure) -> Optional.ofNullable(reply));
     }
-  }
-
-  private Optional<ActorRef<VnodeProtocol.Command>> ref(NodeId node) {
-    if (isSelf(node)) return Optional.of(vnodes);
-    return view.peers().peer(node).map(peer -> PeerMonitor.ref(peer, Vnodes.PATH, system));
   }
 
   private CompletionStage<Outcome> refused(Refusal why) {

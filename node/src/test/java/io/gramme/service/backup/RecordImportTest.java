@@ -14,6 +14,7 @@ import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
 import io.gramme.hints.HintProtocol;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.ProbeAnswer;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
@@ -28,6 +29,7 @@ import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.Merge;
+import io.gramme.vnode.Vnodes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -54,7 +56,12 @@ class RecordImportTest {
   private final TestProbe<HintProtocol.Command> hints = kit.createTestProbe();
   private final TestProbe<Admission.Command> admission = kit.createTestProbe();
   private final RecordImport recordImport =
-      new RecordImport(view, vnodes.ref(), hints.ref(), admission.ref(), kit.system());
+      new RecordImport(
+          view,
+          NodeRefs.of(Vnodes.PATH, kit.system(), ANN, vnodes.ref()),
+          hints.ref(),
+          admission.ref(),
+          kit.system());
 
   @BeforeAll
   static void startKit() {

@@ -8,6 +8,7 @@ import io.gramme.admission.Admission.Granted;
 import io.gramme.admission.WorkKind;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.coordination.Refusal;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.ProbeAnswer;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
@@ -25,6 +26,7 @@ import io.gramme.stats.FailedRequests;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.ListNames;
 import io.gramme.vnode.VnodeProtocol.NamesListed;
+import io.gramme.vnode.Vnodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +54,12 @@ class CoveringListingTest {
   private final TestProbe<Admission.Command> admission = kit.createTestProbe();
   private final FailedRequests failed = new FailedRequests();
   private final Listing listing =
-      new CoveringListing(view, vnodes.ref(), admission.ref(), kit.system(), failed);
+      new CoveringListing(
+          view,
+          NodeRefs.of(Vnodes.PATH, kit.system(), ANN, vnodes.ref()),
+          admission.ref(),
+          kit.system(),
+          failed);
 
   @BeforeEach
   void start() {
