@@ -1,6 +1,5 @@
 package io.gramme.metrics;
 
-import io.gramme.causality.HybridClock;
 import io.gramme.causality.SteadyClock;
 import io.gramme.model.BuildVersion;
 import io.gramme.model.NodeId;
@@ -82,7 +81,7 @@ public final class NodeMetrics implements MetricSource {
     all.addAll(background.antiEntropy());
     all.addAll(background.transfers());
     all.addAll(ring());
-    view.time().ifPresent(time -> all.addAll(clock(time)));
+    all.addAll(clock(view.time()));
     view.tls().ifPresent(tls -> all.add(expiry(tls.certificates())));
     view.newestBackup().ifPresent(begin -> all.add(backupAge(begin)));
     all.addAll(ProcessMetrics.OWN.now());
@@ -148,7 +147,7 @@ public final class NodeMetrics implements MetricSource {
     int members = view.ring().map(ring -> ring.version().members().size()).orElse(0);
     int owned = view.ring().map(ring -> ring.partitionsOf(self).size()).orElse(0);
     int withoutQuorum = QuorumReach.of(view, self).map(QuorumReach::partitionsWithout).orElse(0);
-    long ignored = view.clock().map(HybridClock::ignoredReadings).orElse(0L);
+    long ignored = view.clock().ignoredReadings();
     return List.of(
         MetricSample.of(Metric.RING_EPOCH, epoch),
         MetricSample.of(Metric.RING_MEMBERS, members),

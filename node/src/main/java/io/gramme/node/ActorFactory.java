@@ -9,7 +9,6 @@ import io.gramme.antientropy.Compactor;
 import io.gramme.antientropy.RaisedReplicasFile;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
-import io.gramme.causality.HybridClock;
 import io.gramme.causality.SteadyClock;
 import io.gramme.config.NodeSettings;
 import io.gramme.coordination.Coordinators;
@@ -80,7 +79,6 @@ final class ActorFactory {
   ActorFactory(
       NodeGuardian.Dependencies dependencies,
       NetworkFaults faults,
-      HybridClock clock,
       Executor blocking,
       ActorRef<NodeGuardian.Command> guardian) {
     this.dependencies = dependencies;
@@ -91,8 +89,8 @@ final class ActorFactory {
     node =
         new ThisNode(
             dependencies.directory().nodeId(),
-            clock,
-            dependencies.peerClients().clock(),
+            dependencies.view().clock(),
+            dependencies.view().time(),
             settings.requests().clockTolerance().toMillis(),
             dependencies.randomness(),
             dependencies.stats());
@@ -333,7 +331,7 @@ final class ActorFactory {
   Behavior<PartitionScanner.Command> expirer(
       ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
     NodeSettings.Repair settings = dependencies.settings().repair();
-    SteadyClock time = dependencies.peerClients().clock();
+    SteadyClock time = dependencies.view().time();
     return PartitionScanner.create(
         new ExpiryPlan(settings.expiry(), time::isUncertain),
         new PartitionScanner.Dependencies(

@@ -2,6 +2,7 @@ package io.gramme.node;
 
 import com.typesafe.config.Config;
 import io.gramme.admission.Admission;
+import io.gramme.causality.HybridClock;
 import io.gramme.causality.PeerClock;
 import io.gramme.causality.SteadyClock;
 import io.gramme.config.BackupSettings;
@@ -81,7 +82,7 @@ public final class Node {
   private final DataDirectory directory;
   private final DataDirectory hints;
   private final ControlJournal journal;
-  private final NodeView view = new NodeView();
+  private final NodeView view;
   private final ActorSystem<NodeGuardian.Command> system;
   private final NodeGuardian.ServiceRefs actors;
   private final NodeServices services;
@@ -96,14 +97,11 @@ public final class Node {
     this.directory = directory;
     this.hints = hints;
     journal = new ControlJournal(settings.dataDirectory(), directory);
-    view.publishTime(peerClients.clock());
-    peerClients
-        .tls()
-        .ifPresent(
-            tls -> {
-              view.publishTls(tls);
-              tls.begin(directory.nodeId(), new KnownMembers(view));
-            });
+    SteadyClock time = peerClients.clock();
+    view =
+        new NodeView(
+            time, new HybridClock(time, settings.maxDrift().toMillis()), peerClients.tls());
+    peerClients.tls().ifPresent(tls -> tls.begin(directory.nodeId(), new KnownMembers(view)));
     SecureRandom random = new SecureRandom();
     CompletableFuture<NodeGuardian.ServiceRefs> started = new CompletableFuture<>();
     NodeGuardian.Dependencies dependencies =

@@ -6,7 +6,6 @@ import io.gramme.antientropy.AntiEntropy;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
-import io.gramme.causality.HybridClock;
 import io.gramme.config.NodeSettings;
 import io.gramme.coordination.Coordinators;
 import io.gramme.hints.HintBuffers;
@@ -155,17 +154,12 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     NodeSettings settings = dependencies.settings();
     faults = new NetworkFaults(dependencies.view());
     NodeId self = dependencies.directory().nodeId();
-    HybridClock clock =
-        new HybridClock(
-            dependencies.peerClients().clock(), dependencies.settings().maxDrift().toMillis());
-    dependencies.view().publishClock(clock);
     dependencies.view().publishFormat(dependencies.directory().format());
     Executor blocking = context.getSystem().dispatchers().lookup(BLOCKING);
     catalogs =
         new CatalogProgress(
             dependencies.view(), new PartialMark(settings.dataDirectory()), blocking);
-    ActorFactory actors =
-        new ActorFactory(dependencies, faults, clock, blocking, context.getSelf());
+    ActorFactory actors = new ActorFactory(dependencies, faults, blocking, context.getSelf());
     var vnodes = start(actors.vnodes(fences), Vnodes.PATH);
     var admission = start(actors.admission(), Admission.PATH);
     start(actors.compactor(dependencies.directory(), admission), "records-compactor");

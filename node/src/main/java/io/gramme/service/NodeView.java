@@ -33,6 +33,9 @@ import java.util.SortedSet;
  */
 public final class NodeView {
 
+  private final SteadyClock time;
+  private final HybridClock clock;
+  private final Optional<NodeTls> tls;
   private volatile Ring ring;
   private volatile RingState state;
   private volatile MembershipStatus membershipStatus = MembershipStatus.UNKNOWN;
@@ -54,10 +57,14 @@ public final class NodeView {
   private volatile AdmissionView admission;
   private volatile HintsView hints = HintsView.NONE;
   private volatile TransfersView transfers = TransfersView.NONE;
-  private volatile HybridClock clock;
-  private volatile SteadyClock time;
-  private volatile NodeTls tls;
   private volatile Optional<Instant> newestBackup = Optional.empty();
+
+  /** The view of a node whose actors have published nothing yet. */
+  public NodeView(SteadyClock time, HybridClock clock, Optional<NodeTls> tls) {
+    this.time = time;
+    this.clock = clock;
+    this.tls = tls;
+  }
 
   public void publishRing(Ring now) {
     ring = now;
@@ -258,36 +265,24 @@ public final class NodeView {
     return newestBackup;
   }
 
-  public void publishTls(NodeTls now) {
-    tls = now;
-  }
-
   /** TLS between nodes; empty without a certificate. */
   public Optional<NodeTls> tls() {
-    return Optional.ofNullable(tls);
+    return tls;
   }
 
-  public void publishTime(SteadyClock now) {
-    time = now;
-  }
-
-  /** The clock of this node; empty until its actors run. */
-  public Optional<SteadyClock> time() {
-    return Optional.ofNullable(time);
+  /** The clock of this node. */
+  public SteadyClock time() {
+    return time;
   }
 
   /** The time of this node, in milliseconds since 1970. */
   public long nowMillis() {
-    return time().map(SteadyClock::getAsLong).orElseGet(System::currentTimeMillis);
+    return time.getAsLong();
   }
 
-  public void publishClock(HybridClock now) {
-    clock = now;
-  }
-
-  /** The clock that orders the writes of this node; empty until its actors run. */
-  public Optional<HybridClock> clock() {
-    return Optional.ofNullable(clock);
+  /** The clock that orders the writes of this node. */
+  public HybridClock clock() {
+    return clock;
   }
 
   public void publishHints(HintsView now) {

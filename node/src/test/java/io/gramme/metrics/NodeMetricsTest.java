@@ -3,7 +3,6 @@ package io.gramme.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.antientropy.AntiEntropyView;
-import io.gramme.causality.HybridClock;
 import io.gramme.causality.HybridTime;
 import io.gramme.hints.HintsView;
 import io.gramme.model.Member;
@@ -12,6 +11,7 @@ import io.gramme.reaping.TombstonesView;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import io.gramme.service.NodeView;
+import io.gramme.service.TestViews;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
@@ -20,6 +20,7 @@ import io.gramme.storage.engine.StorageSettings;
 import io.gramme.transfer.TransfersView;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -41,7 +42,7 @@ class NodeMetricsTest {
   private static final NodeId ANN = new NodeId("ann");
   private static final NodeId BOB = new NodeId("bob");
 
-  private final NodeView view = new NodeView();
+  private final NodeView view = TestViews.create();
   private final NodeStats stats = new NodeStats(System.nanoTime());
   private final List<Runnable> diskTasks = new ArrayList<>();
 
@@ -187,9 +188,7 @@ class NodeMetricsTest {
     assertThat(value(Metric.RING_EPOCH)).isEqualTo(1);
     assertThat(value(Metric.RING_MEMBERS)).isEqualTo(2);
     assertThat(value(Metric.PARTITIONS_OWNED)).isEqualTo(8);
-    HybridClock clock = new HybridClock(() -> 0, 10);
-    clock.observe(HybridTime.ofMillis(1_000));
-    view.publishClock(clock);
+    view.clock().observe(HybridTime.ofMillis(view.nowMillis() + Duration.ofDays(1).toMillis()));
     assertThat(value(Metric.CLOCK_READINGS_IGNORED)).isEqualTo(1);
   }
 

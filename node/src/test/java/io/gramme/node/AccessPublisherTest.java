@@ -8,6 +8,7 @@ import io.gramme.access.ClientLevel;
 import io.gramme.access.LevelFile;
 import io.gramme.access.SecurityLevels;
 import io.gramme.service.NodeView;
+import io.gramme.service.TestViews;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ class AccessPublisherTest {
 
   @TempDir private Path data;
   private LevelFile file;
-  private final NodeView view = new NodeView();
+  private final NodeView view = TestViews.create();
 
   @BeforeEach
   void createFile() {

@@ -16,6 +16,7 @@ import io.gramme.model.ReapMark;
 import io.gramme.ring.RingId;
 import io.gramme.service.Introduction;
 import io.gramme.service.NodeView;
+import io.gramme.service.TestViews;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,7 +61,7 @@ class MemberSupportTest {
   /** Otherwise an operator could not take a right while bob has the earlier version. */
   @Test
   void memberThatStaysOutPreventsOnlyFirstUse() {
-    NodeView view = new NodeView();
+    NodeView view = TestViews.create();
     view.publishState(probed(founded(ANN, BOB), answer(BOB, 1, EARLIER, RingId.NONE)));
     view.publishRing(view.state().ring().orElseThrow());
     view.publishSelf(answer(ANN, 1, FormatVersions.OURS));

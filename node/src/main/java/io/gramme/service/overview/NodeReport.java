@@ -1,6 +1,5 @@
 package io.gramme.service.overview;
 
-import io.gramme.causality.SteadyClock;
 import io.gramme.hints.HintsView;
 import io.gramme.model.BuildVersion;
 import io.gramme.model.NodeId;
@@ -256,8 +255,8 @@ public final class NodeReport {
     tree.put("writes_per_second", RingReport.rounded((double) writes.count() / period));
     tree.put("read_p99_micros", reads.p99());
     tree.put("write_p99_micros", writes.p99());
-    tree.put("clock_skew_millis", sources.view().time().map(SteadyClock::skewMillis).orElse(0L));
-    tree.put("clock_jump_millis", sources.view().time().map(SteadyClock::jumpMillis).orElse(0L));
+    tree.put("clock_skew_millis", sources.view().time().skewMillis());
+    tree.put("clock_jump_millis", sources.view().time().jumpMillis());
     tree.putAll(process.tree());
     tree.put("commit", BuildVersion.OURS.commit());
     tree.put("has_backup_folder", sources.view().newestBackup().isPresent());

@@ -1,6 +1,5 @@
 package io.gramme.service.status;
 
-import io.gramme.causality.SteadyClock;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.liveness.Peers;
 import io.gramme.liveness.ProbeAnswer;
@@ -325,7 +324,7 @@ public final class NodeAdmin implements Admin {
             });
     view.tls().ifPresent(tls -> tree.put(TlsReport.FIELD, tls.report().tree()));
     tree.put("clock_millis", System.currentTimeMillis());
-    tree.put("clock_jump_millis", view.time().map(SteadyClock::jumpMillis).orElse(0L));
+    tree.put("clock_jump_millis", view.time().jumpMillis());
     return tree;
   }
 }

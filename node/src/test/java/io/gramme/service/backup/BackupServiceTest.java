@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
+import io.gramme.service.TestViews;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.backup.BackupManifest;
 import io.gramme.storage.backup.NodeBackup;
@@ -33,7 +34,7 @@ class BackupServiceTest {
   @TempDir private Path scratch;
 
   private final SecureRandom random = new SecureRandom();
-  private final NodeView view = new NodeView();
+  private final NodeView view = TestViews.create();
   private final List<BackupService> services = new ArrayList<>();
 
   @AfterEach

@@ -27,6 +27,7 @@ import io.gramme.ring.RingVersion;
 import io.gramme.ringstate.MembershipStatus;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
+import io.gramme.service.TestViews;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.Merge;
 import io.gramme.vnode.Vnodes;
@@ -51,7 +52,7 @@ class RecordImportTest {
   @AutoClose("shutdownTestKit")
   private static ActorTestKit kit;
 
-  private final NodeView view = new NodeView();
+  private final NodeView view = TestViews.create();
   private final TestProbe<VnodeProtocol.Command> vnodes = kit.createTestProbe();
   private final TestProbe<HintProtocol.Command> hints = kit.createTestProbe();
   private final TestProbe<Admission.Command> admission = kit.createTestProbe();

@@ -26,6 +26,7 @@ import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import io.gramme.ringstate.MembershipStatus;
 import io.gramme.service.NodeView;
+import io.gramme.service.TestViews;
 import io.gramme.stats.FailedRequests;
 import io.gramme.stats.Latency;
 import io.gramme.stats.NodeStats;
@@ -52,7 +53,7 @@ class CoordinatedKeyValueTest {
   private static ActorTestKit kit;
 
   private final NodeStats stats = new NodeStats(System.nanoTime());
-  private final NodeView view = new NodeView();
+  private final NodeView view = TestViews.create();
   private final TestProbe<Coordinators.Command> coordinators = kit.createTestProbe();
   private final KeyValue values =
       new CoordinatedKeyValue(view, coordinators.ref(), kit.system(), stats, () -> NOW);

@@ -18,6 +18,7 @@ import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import io.gramme.ringstate.MembershipStatus;
 import io.gramme.service.NodeView;
+import io.gramme.service.TestViews;
 import io.gramme.service.listing.Listing.Keys;
 import io.gramme.service.listing.Listing.Outcome;
 import io.gramme.service.listing.Listing.Page;
@@ -49,7 +50,7 @@ class CoveringListingTest {
   @AutoClose("shutdownTestKit")
   private static ActorTestKit kit;
 
-  private final NodeView view = new NodeView();
+  private final NodeView view = TestViews.create();
   private final TestProbe<VnodeProtocol.Command> vnodes = kit.createTestProbe();
   private final TestProbe<Admission.Command> admission = kit.createTestProbe();
   private final FailedRequests failed = new FailedRequests();

@@ -21,6 +21,7 @@ import io.gramme.ringstate.StagedChanges;
 import io.gramme.service.AdminResult;
 import io.gramme.service.Introduction;
 import io.gramme.service.NodeView;
+import io.gramme.service.TestViews;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -49,7 +50,7 @@ class RingAdminServiceTest {
   @AutoClose("shutdownTestKit")
   private static ActorTestKit kit;
 
-  private final NodeView view = new NodeView();
+  private final NodeView view = TestViews.create();
   private final TestProbe<RingProtocol.Command> keeper = kit.createTestProbe();
   private final Others others = new Others();
   private final RingAdminService service =

@@ -17,6 +17,7 @@ import io.gramme.model.Network;
 import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
+import io.gramme.service.TestViews;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.List;
@@ -39,7 +40,7 @@ class AccessServiceTest {
   @AutoClose("shutdownTestKit")
   private static ActorTestKit kit;
 
-  private final NodeView view = new NodeView();
+  private final NodeView view = TestViews.create();
   private final TestProbe<AccessKeeper.Change> keeper = kit.createTestProbe();
   private final Access service =
       new AccessService(

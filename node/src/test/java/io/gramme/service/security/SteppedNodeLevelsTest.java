@@ -15,6 +15,7 @@ import io.gramme.ringstate.RingDelta;
 import io.gramme.ringstate.RingState;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
+import io.gramme.service.TestViews;
 import io.gramme.tls.Certificates;
 import io.gramme.tls.NodeTls;
 import io.gramme.tls.RingLevel;
@@ -46,7 +47,7 @@ class SteppedNodeLevelsTest {
   private static Certificates bob;
 
   @TempDir private Path data;
-  private final NodeView view = new NodeView();
+  private final NodeView view = TestViews.create();
   @AutoClose private NodeTls tls;
   private NodeLevels levels;
 

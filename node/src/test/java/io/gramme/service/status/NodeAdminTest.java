@@ -21,6 +21,7 @@ import io.gramme.ringstate.RingDelta;
 import io.gramme.ringstate.RingState;
 import io.gramme.service.Introduction;
 import io.gramme.service.NodeView;
+import io.gramme.service.TestViews;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
@@ -47,7 +48,7 @@ class NodeAdminTest {
   private static final RingVersion FIRST =
       RingVersion.first(List.of(Member.of(ANN), Member.of(BOB)), 16, 3);
 
-  private final NodeView view = new NodeView();
+  private final NodeView view = TestViews.create();
   private final NodeStats stats = new NodeStats(System.nanoTime());
 
   @TempDir private Path data;
