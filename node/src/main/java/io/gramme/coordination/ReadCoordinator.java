@@ -9,10 +9,6 @@ import io.gramme.stats.Metric;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -29,6 +25,7 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
   /** Present if the client requests an explanation. */
   private final Optional<ReadExplanation> explanation;
 
+  private final ReadMemory memory;
   private final RequestWaits waits;
   private final Optional<ReplicaTimes> times;
 
@@ -38,18 +35,6 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
 
   /** Whether too many answered requests wait for late replicas, so that this one must end. */
   private boolean isOverLimit;
-
-  /** Whether memory for a large value was reserved at the start. */
-  private boolean hasRoom;
-
-  /** The bytes reserved for each node's response. */
-  private final Map<NodeId, Long> reserved = new HashMap<>();
-
-  /** The size of the value behind each node's digest. */
-  private final Map<NodeId, Long> digestedBytes = new HashMap<>();
-
-  /** Nodes whose value exceeds the free memory, so that it was not requested. */
-  private final List<NodeId> notRequested = new ArrayList<>();
 
   /**
    * @param callback receives the outcome once
@@ -62,6 +47,7 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
     this.callback = callback;
     this.router = request.router();
     this.transport = router.transport();
+    this.memory = new ReadMemory(request.permit(), router.settings().rules().objectBytesLimit());
     this.waits = new RequestWaits(router.self(), request.startNanos());
     this.times = ReplicaTimes.of(request.number(), plan.primaries());
     this.explanation =
@@ -78,42 +64,36 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
   public void begin() {
     host.startTimer(TIMER, new RequestEvent.TimeoutPassed(), request.timeouts().replicaTimeout());
     explanation.ifPresent(ReadExplanation::begin);
-    hasRoom = request.permit().reserve(maxObjectBytes(), true);
     apply(
-        hasRoom
+        memory.hasRoom()
             ? ReadRound.begin(plan, router.reach(), router.self())
             : ReadRound.beginWithDigests(plan, router.reach()));
-  }
-
-  private long maxObjectBytes() {
-    return router.settings().rules().objectBytesLimit();
   }
 
   @Override
   public void onReplied(VnodeProtocol.Reply reply) {
     waits.awaited(reply.from());
     if (explanation.isPresent()) explanation.get().replied(reply);
-    long room = Optional.ofNullable(reserved.remove(reply.from())).orElse(0L);
     if (reply instanceof VnodeProtocol.KeyRead || reply instanceof VnodeProtocol.DigestRead)
       times.ifPresent(it -> it.responded(reply.from()));
     if (reply instanceof VnodeProtocol.KeyRead read) {
-      RequestLimiter.Permit permit = request.permit();
       apply(
-          permit.received(read.siblings().dataBytes(), room)
+          memory.onValue(read.from(), read.siblings().dataBytes())
               ? round.onAnswer(read.from(), read.siblings(), read.isVerified())
-              : round.onMemoryLimit(read.from(), permit.bytesLimitReached()));
-      return;
-    }
-    request.permit().received(0, room);
-    if (reply instanceof VnodeProtocol.DigestRead digested) {
-      digestedBytes.put(
-          digested.from(), digested.bytes() == 0 ? maxObjectBytes() : digested.bytes());
+              : onMemoryLimit(read.from()));
+    } else if (reply instanceof VnodeProtocol.DigestRead digested) {
+      memory.onDigest(digested.from(), digested.bytes());
       apply(round.onDigest(digested.from(), digested.digest()));
-      return;
+    } else {
+      memory.onNoValue(reply.from());
+      boolean ringChanged =
+          reply instanceof VnodeProtocol.Refused refused && refused.why() == Reason.RING_CHANGED;
+      apply(ringChanged ? round.onRingChanged(reply.from()) : round.onFailure(reply.from()));
     }
-    boolean ringChanged =
-        reply instanceof VnodeProtocol.Refused refused && refused.why() == Reason.RING_CHANGED;
-    apply(ringChanged ? round.onRingChanged(reply.from()) : round.onFailure(reply.from()));
+  }
+
+  private Step<ReadRound, ReadEffect> onMemoryLimit(NodeId node) {
+    return round.onMemoryLimit(node, request.permit().bytesLimitReached());
   }
 
   /** A read is never forwarded. */
@@ -175,8 +155,9 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
     round = step.next();
     if (explanation.isPresent()) explanation.get().explain(step.effects());
     for (ReadEffect effect : step.effects()) effect.performOn(this);
-    if (!notRequested.isEmpty()) {
-      apply(round.onMemoryLimit(notRequested.remove(0), request.permit().bytesLimitReached()));
+    Optional<NodeId> skipped = memory.nextSkipped();
+    if (skipped.isPresent()) {
+      apply(onMemoryLimit(skipped.get()));
     } else if (isFinished()) {
       times.ifPresent(it -> router.stats().replicas().addRead(it.delays()));
       request.permit().release();
@@ -189,17 +170,13 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
   /** Requests the value. The memory was reserved at the start. */
   @Override
   public void ask(NodeId primary) {
-    reserved.put(primary, maxObjectBytes());
+    memory.assignTo(primary);
     ask(primary, VnodeProtocol.Get.NO_DIGEST);
   }
 
   @Override
   public void askForDigest(NodeId primary) {
-    ask(
-        primary,
-        hasRoom
-            ? router.settings().digestAboveBytes()
-            : Math.min(router.settings().digestAboveBytes(), PeerByteBudget.LARGE_BYTES));
+    ask(primary, memory.digestAboveBytes(router.settings().digestAboveBytes()));
   }
 
   /** Its response may be lost although the node is reachable again, so the wait has a limit. */
@@ -214,15 +191,7 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
   @Override
   public void askAgain(NodeId primary) {
     router.stats().count(Metric.DIGEST_READS_RETRIED);
-    if (reserve(primary, digestedBytes.get(primary), false))
-      ask(primary, VnodeProtocol.Get.NO_DIGEST);
-    else notRequested.add(primary);
-  }
-
-  private boolean reserve(NodeId from, long bytes, boolean isOptional) {
-    if (!request.permit().reserve(bytes, isOptional)) return false;
-    reserved.put(from, bytes);
-    return true;
+    if (memory.reserveForValue(primary)) ask(primary, VnodeProtocol.Get.NO_DIGEST);
   }
 
   private void ask(NodeId primary, long digestAboveBytes) {
@@ -247,7 +216,7 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
             request.number(),
             plan.partition(),
             plan.key(),
-            reserve(fallback, maxObjectBytes(), true)
+            memory.reserveForHints(fallback)
                 ? VnodeProtocol.Get.NO_DIGEST
                 : PeerByteBudget.LARGE_BYTES,
             request.deadlineMillis(),
