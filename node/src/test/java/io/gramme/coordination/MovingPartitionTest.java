@@ -3,12 +3,7 @@ package io.gramme.coordination;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.causality.Context;
-import io.gramme.causality.Dot;
-import io.gramme.causality.HybridTime;
-import io.gramme.causality.Reconciliation;
-import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
-import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
 import io.gramme.causality.WriteIdentity;
 import io.gramme.coordination.ReadEffect.Ask;
@@ -20,27 +15,18 @@ import io.gramme.coordination.WriteEffect.SendToLearner;
 import io.gramme.coordination.WriteEffect.StartTimeout;
 import io.gramme.machine.Step;
 import io.gramme.model.Durability;
-import io.gramme.model.Key;
 import io.gramme.model.NodeId;
-import io.gramme.model.Value;
 import io.gramme.quorum.Requirement;
 import io.gramme.quorum.Tally.Group;
 import io.gramme.quorum.Tally.Need;
-import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Reads and writes while a replica moves from ann to dan. bob and cat stay replicas. */
-class MovingPartitionTest {
+class MovingPartitionTest extends WriteRoundFixture {
 
-  private static final Key CART = Key.of("carts", "ann");
-  private static final NodeId ANN = new NodeId("ann");
-  private static final NodeId BOB = new NodeId("bob");
-  private static final NodeId CAT = new NodeId("cat");
-  private static final NodeId DAN = new NodeId("dan");
-  private static final NodeId EVE = new NodeId("eve");
   private static final NodeId FAY = new NodeId("fay");
   private static final Set<NodeId> ALL = Set.of(ANN, BOB, CAT, DAN, EVE, FAY);
   private static final ReplicaSet PENDING =
@@ -51,43 +37,32 @@ class MovingPartitionTest {
           List.of(new Group(List.of(0, 1, 2)), new Group(List.of(3, 1, 2))),
           List.of(),
           5);
-  private static final RecordRules RULES = new RecordRules(20, 5, 1_000);
-  private static final ReplicationPolicy POLICY =
-      new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS);
-  private static final Siblings MILK =
-      Siblings.of(
-          new Version(
-              new Dot(1, 1), HybridTime.ofMillis(1), VersionVector.EMPTY, Value.text("milk")));
-  private static final WriteEffect.Reply WRITTEN =
-      new WriteEffect.Reply(new WriteOutcome.Written(MILK, new Context(MILK.seen(), ANN.value())));
-  private static final WriteEffect.Reply WRITE_MOVED =
-      new WriteEffect.Reply(new WriteOutcome.Refused(new Refusal.RingChanged()));
+  private static final WriteEffect.Reply WRITE_MOVED = refused(new Refusal.RingChanged());
   private static final ReadEffect.Reply READ_MOVED =
       new ReadEffect.Reply(new ReadOutcome.Refused(new Refusal.RingChanged()));
 
-  private Step<WriteRound, WriteEffect> write;
   private Step<ReadRound, ReadEffect> read;
 
   @Test
   void sendsWritesToLearnersWithoutCountingThem() {
     beginWrite(PENDING, 0, new Need(Requirement.W, 2));
-    onCreated(ALL);
-    assertThat(write.effects())
+    created(ALL);
+    assertThat(step.effects())
         .containsExactly(
-            replicate(BOB), replicate(CAT), new SendToLearner(DAN, MILK, Durability.OS));
+            replicate(BOB), replicate(CAT), new SendToLearner(DAN, MADE, Durability.OS));
     stored(DAN);
-    assertThat(write.effects()).isEmpty();
+    assertThat(step.effects()).isEmpty();
     stored(BOB);
-    assertThat(write.effects()).containsExactly(WRITTEN);
+    assertThat(step.effects()).containsExactly(WRITTEN);
     stored(CAT);
-    assertThat(write.next()).isEqualTo(new WriteRound.Finished());
+    assertThat(step.next()).isEqualTo(new WriteRound.Finished());
   }
 
   @Test
   void sendsNoHintForLearner() {
     beginWrite(PENDING, 0, new Need(Requirement.W, 2));
-    onCreated(Set.of(ANN, BOB, CAT, EVE));
-    assertThat(write.effects()).containsExactly(replicate(BOB), replicate(CAT));
+    created(Set.of(ANN, BOB, CAT, EVE));
+    assertThat(step.effects()).containsExactly(replicate(BOB), replicate(CAT));
   }
 
   @Test
@@ -100,12 +75,12 @@ class MovingPartitionTest {
   @Test
   void requiresWriteQuorumInOldAndNewReplicas() {
     beginWrite(JOINT, 0, new Need(Requirement.W, 2));
-    onCreated(ALL);
-    assertThat(write.effects()).containsExactly(replicate(BOB), replicate(CAT), replicate(DAN));
+    created(ALL);
+    assertThat(step.effects()).containsExactly(replicate(BOB), replicate(CAT), replicate(DAN));
     stored(DAN);
-    assertThat(write.effects()).isEmpty();
+    assertThat(step.effects()).isEmpty();
     stored(BOB);
-    assertThat(write.effects()).containsExactly(WRITTEN);
+    assertThat(step.effects()).containsExactly(WRITTEN);
   }
 
   @Test
@@ -116,7 +91,7 @@ class MovingPartitionTest {
     answer(ANN, Siblings.NONE);
     answer(BOB, Siblings.NONE);
     assertThat(read.effects()).isEmpty();
-    answer(DAN, MILK);
+    answer(DAN, MADE);
     assertThat(read.effects()).startsWith(found(ANN));
   }
 
@@ -133,73 +108,72 @@ class MovingPartitionTest {
   @Test
   void syncsOneReplicaOfEachGroup() {
     beginWrite(JOINT, 1, new Need(Requirement.DW, 1));
-    onCreated(ALL);
-    assertThat(write.effects())
-        .containsExactly(new Replicate(BOB, MILK, Durability.SYNC), replicate(CAT), replicate(DAN));
+    created(ALL);
+    assertThat(step.effects())
+        .containsExactly(new Replicate(BOB, MADE, Durability.SYNC), replicate(CAT), replicate(DAN));
     stored(DAN);
     stored(CAT);
-    assertThat(write.effects()).isEmpty();
+    assertThat(step.effects()).isEmpty();
     stored(BOB);
-    assertThat(write.effects()).containsExactly(WRITTEN);
+    assertThat(step.effects()).containsExactly(WRITTEN);
   }
 
   @Test
   void countsFallbackInGroupsOfItsPrimary() {
     beginWrite(JOINT, 0, new Need(Requirement.W, 2));
-    onCreated(Set.of(ANN, BOB, CAT, EVE));
-    assertThat(write.effects())
+    created(Set.of(ANN, BOB, CAT, EVE));
+    assertThat(step.effects())
         .containsExactly(
             replicate(BOB),
             replicate(CAT),
-            new SendHint(EVE, DAN, MILK, Durability.OS),
+            new SendHint(EVE, DAN, MADE, Durability.OS),
             new StartTimeout());
     stored(EVE);
-    assertThat(write.effects()).isEmpty();
+    assertThat(step.effects()).isEmpty();
     stored(CAT);
-    assertThat(write.effects()).containsExactly(WRITTEN);
+    assertThat(step.effects()).containsExactly(WRITTEN);
   }
 
   @Test
   void sendsNoHintForReplicaWithNewerRing() {
     beginWrite(PENDING, 0, new Need(Requirement.W, 2));
-    onCreated(ALL);
-    refused(BOB, Reason.RING_CHANGED);
-    assertThat(write.effects()).containsExactly(new RequireRepair(BOB));
-    refused(BOB, Reason.RING_CHANGED);
-    assertThat(write.effects()).isEmpty();
-    refused(CAT, Reason.RING_CHANGED);
-    assertThat(write.effects()).containsExactly(new RequireRepair(CAT), WRITE_MOVED);
-    assertThat(write.next()).isEqualTo(new WriteRound.Finished());
+    created(ALL);
+    refusedBy(BOB, Reason.RING_CHANGED);
+    assertThat(step.effects()).containsExactly(new RequireRepair(BOB));
+    refusedBy(BOB, Reason.RING_CHANGED);
+    assertThat(step.effects()).isEmpty();
+    refusedBy(CAT, Reason.RING_CHANGED);
+    assertThat(step.effects()).containsExactly(new RequireRepair(CAT), WRITE_MOVED);
+    assertThat(step.next()).isEqualTo(new WriteRound.Finished());
   }
 
   @Test
   void returnsWrittenWhenEnoughOtherReplicasStore() {
     beginWrite(PENDING, 0, new Need(Requirement.W, 2));
-    onCreated(ALL);
-    refused(BOB, Reason.RING_CHANGED);
+    created(ALL);
+    refusedBy(BOB, Reason.RING_CHANGED);
     stored(CAT);
-    assertThat(write.effects()).containsExactly(WRITTEN);
-    assertThat(write.next()).isEqualTo(new WriteRound.Finished());
+    assertThat(step.effects()).containsExactly(WRITTEN);
+    assertThat(step.next()).isEqualTo(new WriteRound.Finished());
   }
 
   @Test
   void returnsRingChangedWhenWriteTimesOutDuringChange() {
     beginWrite(PENDING, 0, new Need(Requirement.W, 2));
-    onCreated(ALL);
-    refused(BOB, Reason.RING_CHANGED);
-    write = write.next().onDeadline();
-    assertThat(write.effects()).startsWith(WRITE_MOVED);
+    created(ALL);
+    refusedBy(BOB, Reason.RING_CHANGED);
+    step = step.next().onDeadline();
+    assertThat(step.effects()).startsWith(WRITE_MOVED);
   }
 
   @Test
   void forwardsToNoFallbackWhenCandidateRejectsWrite() {
-    write = WriteRound.begin(plan(PENDING, 0), ANN, RULES, List.of(ANN, BOB, EVE));
-    refused(ANN, Reason.RING_CHANGED);
-    assertThat(write.effects()).containsExactly(WRITE_MOVED);
-    write = WriteRound.begin(plan(PENDING, 0), FAY, RULES, List.of(BOB, EVE));
-    write =
-        write.next().onForwardAnswered(BOB, new WriteOutcome.Refused(new Refusal.RingChanged()));
-    assertThat(write.effects()).containsExactly(WRITE_MOVED);
+    step = WriteRound.begin(plan(PENDING, 0), ANN, RULES, List.of(ANN, BOB, EVE));
+    refusedBy(ANN, Reason.RING_CHANGED);
+    assertThat(step.effects()).containsExactly(WRITE_MOVED);
+    step = WriteRound.begin(plan(PENDING, 0), FAY, RULES, List.of(BOB, EVE));
+    step = step.next().onForwardAnswered(BOB, new WriteOutcome.Refused(new Refusal.RingChanged()));
+    assertThat(step.effects()).containsExactly(WRITE_MOVED);
   }
 
   @Test
@@ -225,14 +199,14 @@ class MovingPartitionTest {
   void returnsValueWhenEnoughOtherReplicasAnswer() {
     beginRead(PENDING, 2, true, false);
     moved(ANN);
-    answer(BOB, MILK);
-    answer(CAT, MILK);
+    answer(BOB, MADE);
+    answer(CAT, MADE);
     assertThat(read.effects()).containsExactly(found(BOB));
     assertThat(read.next()).isEqualTo(new ReadRound.Finished());
   }
 
   private void beginWrite(ReplicaSet replicas, int synced, Need need) {
-    write = WriteRound.begin(plan(replicas, synced, need), ANN, RULES, List.of(ANN));
+    step = WriteRound.begin(plan(replicas, synced, need), ANN, RULES, List.of(ANN));
   }
 
   private void beginRead(
@@ -252,18 +226,6 @@ class MovingPartitionTest {
     read = ReadRound.begin(plan, ALL);
   }
 
-  private void onCreated(Set<NodeId> reachable) {
-    write = write.next().onVersionCreated(MILK, Reach.of(reachable));
-  }
-
-  private void stored(NodeId from) {
-    write = write.next().onStored(from);
-  }
-
-  private void refused(NodeId from, Reason why) {
-    write = write.next().onRefused(from, why);
-  }
-
   private void answer(NodeId from, Siblings found) {
     read = read.next().onAnswer(from, found, true);
   }
@@ -272,13 +234,9 @@ class MovingPartitionTest {
     read = read.next().onRingChanged(from);
   }
 
-  private static Replicate replicate(NodeId to) {
-    return new Replicate(to, MILK, Durability.OS);
-  }
-
   private static ReadEffect.Reply found(NodeId fastest) {
     return new ReadEffect.Reply(
-        new ReadOutcome.Found(MILK, new Context(MILK.seen(), fastest.value())));
+        new ReadOutcome.Found(MADE, new Context(MADE.seen(), fastest.value())));
   }
 
   private static WritePlan plan(ReplicaSet replicas, int synced, Need... needs) {
@@ -288,7 +246,7 @@ class MovingPartitionTest {
         replicas,
         List.of(EVE, FAY),
         VersionVector.EMPTY,
-        Value.text("milk"),
+        MILK,
         WriteIdentity.NONE,
         List.of(needs),
         POLICY,

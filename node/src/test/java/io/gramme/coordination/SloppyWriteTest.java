@@ -2,14 +2,6 @@ package io.gramme.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.causality.Context;
-import io.gramme.causality.Dot;
-import io.gramme.causality.HybridTime;
-import io.gramme.causality.Reconciliation;
-import io.gramme.causality.ReplicationPolicy;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.Version;
-import io.gramme.causality.VersionVector;
 import io.gramme.coordination.WriteEffect.CreateHintedVersion;
 import io.gramme.coordination.WriteEffect.CreateVersion;
 import io.gramme.coordination.WriteEffect.Forward;
@@ -17,33 +9,22 @@ import io.gramme.coordination.WriteEffect.Replicate;
 import io.gramme.coordination.WriteEffect.Reply;
 import io.gramme.coordination.WriteEffect.RequireRepair;
 import io.gramme.coordination.WriteEffect.SendHint;
-import io.gramme.coordination.WriteEffect.StartTimeout;
-import io.gramme.coordination.WriteEffect.StoreLocalHint;
 import io.gramme.coordination.WriteRound.Completing;
 import io.gramme.coordination.WriteRound.Finished;
 import io.gramme.machine.Step;
 import io.gramme.model.Durability;
-import io.gramme.model.Key;
 import io.gramme.model.NodeId;
-import io.gramme.model.Value;
 import io.gramme.quorum.Requirement;
 import io.gramme.quorum.Tally.Need;
-import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Writes with unreachable, slow or failing primaries and their fallbacks. */
-class SloppyWriteTest {
+class SloppyWriteTest extends WriteRoundFixture {
 
-  private static final Key CART = Key.of("carts", "ann");
-  private static final NodeId ANN = new NodeId("ann");
-  private static final NodeId BOB = new NodeId("bob");
-  private static final NodeId CAT = new NodeId("cat");
-  private static final NodeId DAN = new NodeId("dan");
-  private static final NodeId EVE = new NodeId("eve");
-  private static final List<NodeId> PRIMARIES = List.of(ANN, BOB, CAT);
   private static final List<NodeId> FALLBACKS = List.of(DAN, EVE);
   private static final Set<NodeId> ALL = Set.of(ANN, BOB, CAT, DAN, EVE);
   private static final Set<NodeId> PRIMARIES_ALONE = Set.copyOf(PRIMARIES);
@@ -51,13 +32,10 @@ class SloppyWriteTest {
   /** The number of timeouts after which an answered write stores its hints. */
   private static final int LATE = 10;
 
-  private static final Value MILK = Value.text("milk");
-  private static final Siblings MADE =
-      Siblings.of(new Version(new Dot(1, 1), HybridTime.ofMillis(1), VersionVector.EMPTY, MILK));
-  private static final StartTimeout WAIT = new StartTimeout();
-  private static final Reply WRITTEN = written(ANN);
-
-  private Step<WriteRound, WriteEffect> step = begin(plan(2), ANN);
+  @BeforeEach
+  void beginWrite() {
+    step = begin(plan(2), ANN);
+  }
 
   @Test
   void sendsHintToNextFallbackForEachUnreachablePrimary() {
@@ -266,55 +244,17 @@ class SloppyWriteTest {
     assertThat(step.effects()).containsExactly(new Forward(EVE), WAIT);
   }
 
-  private static final RecordRules RULES = new RecordRules(20, 5, 1_000);
-
-  private void created(Set<NodeId> reachable) {
-    step = step.next().onVersionCreated(MADE, Reach.of(reachable));
-  }
-
-  private void stored(NodeId from) {
-    step = step.next().onStored(from);
-  }
-
-  private void refusedBy(NodeId from, Reason why) {
-    step = step.next().onRefused(from, why);
-  }
-
-  private void lost(NodeId node) {
-    step = step.next().onLost(node);
-  }
-
-  private void timeoutEnds() {
-    step = step.next().onTimeout();
-  }
-
   /** Enough timeouts for an answered write. */
   private void muchTimePasses() {
     for (int i = 0; i <= LATE; i++) timeoutEnds();
-  }
-
-  private void deadline() {
-    step = step.next().onDeadline();
-  }
-
-  private static Replicate replicate(NodeId to) {
-    return new Replicate(to, MADE, Durability.OS);
   }
 
   private static SendHint sendHint(NodeId fallback, NodeId primary) {
     return new SendHint(fallback, primary, MADE, Durability.OS);
   }
 
-  private static StoreLocalHint storeLocalHint(NodeId primary) {
-    return new StoreLocalHint(primary, MADE, Durability.OS);
-  }
-
-  private static Reply written(NodeId coordinator) {
-    return new Reply(new WriteOutcome.Written(MADE, new Context(MADE.seen(), coordinator.value())));
-  }
-
   private static Reply refused(Requirement requirement, int got, int required) {
-    return new Reply(new WriteOutcome.Refused(new Refusal.Unsatisfied(requirement, got, required)));
+    return refused(new Refusal.Unsatisfied(requirement, got, required));
   }
 
   private static Step<WriteRound, WriteEffect> begin(WritePlan plan, NodeId self) {
@@ -331,16 +271,6 @@ class SloppyWriteTest {
   }
 
   private static WritePlan plan(Durability durability, int synced, Need... needs) {
-    return new WritePlan(
-        CART,
-        7,
-        PRIMARIES,
-        FALLBACKS,
-        VersionVector.EMPTY,
-        MILK,
-        List.of(needs),
-        new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS),
-        durability,
-        synced);
+    return plan(FALLBACKS, durability, synced, needs);
   }
 }

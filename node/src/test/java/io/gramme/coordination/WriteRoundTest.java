@@ -2,54 +2,32 @@ package io.gramme.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.causality.Context;
-import io.gramme.causality.Dot;
-import io.gramme.causality.HybridTime;
-import io.gramme.causality.Reconciliation;
-import io.gramme.causality.ReplicationPolicy;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.Version;
-import io.gramme.causality.VersionVector;
 import io.gramme.coordination.WriteEffect.CreateVersion;
 import io.gramme.coordination.WriteEffect.Forward;
 import io.gramme.coordination.WriteEffect.Replicate;
-import io.gramme.coordination.WriteEffect.Reply;
-import io.gramme.coordination.WriteEffect.StartTimeout;
-import io.gramme.coordination.WriteEffect.StoreLocalHint;
 import io.gramme.coordination.WriteRound.Completing;
 import io.gramme.coordination.WriteRound.Finished;
 import io.gramme.machine.Step;
 import io.gramme.model.Durability;
-import io.gramme.model.Key;
 import io.gramme.model.NodeId;
-import io.gramme.model.Value;
 import io.gramme.quorum.Requirement;
 import io.gramme.quorum.Tally.Need;
-import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class WriteRoundTest {
+class WriteRoundTest extends WriteRoundFixture {
 
-  private static final Key CART = Key.of("carts", "ann");
-  private static final NodeId ANN = new NodeId("ann");
-  private static final NodeId BOB = new NodeId("bob");
-  private static final NodeId CAT = new NodeId("cat");
-  private static final List<NodeId> REPLICAS = List.of(ANN, BOB, CAT);
-  private static final Set<NodeId> ALL = Set.copyOf(REPLICAS);
-  private static final RecordRules RULES = new RecordRules(20, 5, 1_000);
-  private static final Value MILK = Value.text("milk");
-  private static final Siblings MADE =
-      Siblings.of(new Version(new Dot(1, 1), HybridTime.ofMillis(1), VersionVector.EMPTY, MILK));
-  private static final StartTimeout WAIT = new StartTimeout();
-  private static final Reply WRITTEN =
-      new Reply(new WriteOutcome.Written(MADE, new Context(MADE.seen(), "ann")));
+  private static final Set<NodeId> ALL = Set.copyOf(PRIMARIES);
 
-  private Step<WriteRound, WriteEffect> step = begin(plan(2), ANN);
+  @BeforeEach
+  void beginWrite() {
+    step = begin(plan(2), ANN);
+  }
 
   @Test
   void createsVersionLocallyAndReplicatesIt() {
@@ -96,9 +74,9 @@ class WriteRoundTest {
     created(Set.of(ANN));
     assertThat(step.effects())
         .containsExactly(
-            localHintStored(BOB), WAIT, refused(new Refusal.Unsatisfied(Requirement.W, 1, 2)));
+            storeLocalHint(BOB), WAIT, refused(new Refusal.Unsatisfied(Requirement.W, 1, 2)));
     stored(ANN);
-    assertThat(step.effects()).containsExactly(localHintStored(CAT), WAIT);
+    assertThat(step.effects()).containsExactly(storeLocalHint(CAT), WAIT);
     stored(ANN);
     assertThat(step.next()).isEqualTo(new Finished());
   }
@@ -107,7 +85,7 @@ class WriteRoundTest {
   void reportsQuorumOutOfReachAfterFailures() {
     created(ALL);
     refusedBy(BOB, Reason.DISK_FULL);
-    assertThat(step.effects()).containsExactly(localHintStored(BOB), WAIT);
+    assertThat(step.effects()).containsExactly(storeLocalHint(BOB), WAIT);
     lost(CAT);
     assertThat(step.effects())
         .containsExactly(refused(new Refusal.Unsatisfied(Requirement.W, 1, 2)));
@@ -118,7 +96,7 @@ class WriteRoundTest {
   @Test
   void doesNotCountLocalHint() {
     created(Set.of(ANN, CAT));
-    assertThat(step.effects()).endsWith(localHintStored(BOB), WAIT);
+    assertThat(step.effects()).endsWith(storeLocalHint(BOB), WAIT);
     stored(ANN);
     assertThat(step.effects()).isEmpty();
     stored(CAT);
@@ -132,7 +110,7 @@ class WriteRoundTest {
     deadline();
     assertThat(step.effects())
         .containsExactly(
-            refused(new Refusal.Unsatisfied(Requirement.W, 1, 2)), localHintStored(BOB), WAIT);
+            refused(new Refusal.Unsatisfied(Requirement.W, 1, 2)), storeLocalHint(BOB), WAIT);
     stored(CAT);
     stored(ANN);
     assertThat(step.next()).isEqualTo(new Finished());
@@ -192,7 +170,7 @@ class WriteRoundTest {
     step = step.next().onForwardAnswered(BOB, WRITTEN.outcome());
     assertThat(step.effects()).containsExactly(WRITTEN);
     refusedBy(CAT, Reason.OVERLOADED);
-    assertThat(step.effects()).containsExactly(localHintStored(CAT), WAIT);
+    assertThat(step.effects()).containsExactly(storeLocalHint(CAT), WAIT);
     deadline();
     assertThat(step.effects()).isEmpty();
     assertThat(step.next()).isInstanceOf(Completing.class);
@@ -312,7 +290,7 @@ class WriteRoundTest {
     step = begin(plan(Durability.OS, 2, new Need(Requirement.DW, 2)), ANN);
     created(Set.of(ANN, CAT));
     assertThat(step.effects())
-        .containsExactly(new Replicate(CAT, MADE, Durability.SYNC), localHintStored(BOB), WAIT);
+        .containsExactly(new Replicate(CAT, MADE, Durability.SYNC), storeLocalHint(BOB), WAIT);
     stored(CAT);
     assertThat(step.effects()).containsExactly(WRITTEN);
   }
@@ -338,45 +316,13 @@ class WriteRoundTest {
         .containsExactly(refused(new Refusal.Unsatisfied(Requirement.DW, 0, 1)));
   }
 
-  private void created(Set<NodeId> reachable) {
-    step = step.next().onVersionCreated(MADE, Reach.of(reachable));
-  }
-
-  private void stored(NodeId from) {
-    step = step.next().onStored(from);
-  }
-
-  private void refusedBy(NodeId from, Reason why) {
-    step = step.next().onRefused(from, why);
-  }
-
   private void answered(NodeId from, Refusal why) {
     step = step.next().onForwardAnswered(from, new WriteOutcome.Refused(why));
   }
 
-  private void lost(NodeId node) {
-    step = step.next().onLost(node);
-  }
-
-  private void timeoutEnds() {
-    step = step.next().onTimeout();
-  }
-
-  private static Replicate replicate(NodeId to) {
-    return new Replicate(to, MADE, Durability.OS);
-  }
-
-  private static StoreLocalHint localHintStored(NodeId primary) {
-    return new StoreLocalHint(primary, MADE, Durability.OS);
-  }
-
-  private void deadline() {
-    step = step.next().onDeadline();
-  }
-
   /** Starts a write on ann, with the replicas from {@code first} as candidates. */
   private static Step<WriteRound, WriteEffect> begin(WritePlan plan, NodeId first) {
-    List<NodeId> candidates = REPLICAS.subList(REPLICAS.indexOf(first), REPLICAS.size());
+    List<NodeId> candidates = PRIMARIES.subList(PRIMARIES.indexOf(first), PRIMARIES.size());
     return WriteRound.begin(plan, ANN, RULES, candidates);
   }
 
@@ -385,20 +331,6 @@ class WriteRoundTest {
   }
 
   private static WritePlan plan(Durability durability, int synced, Need... needs) {
-    return new WritePlan(
-        CART,
-        7,
-        REPLICAS,
-        List.of(),
-        VersionVector.EMPTY,
-        MILK,
-        List.of(needs),
-        new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS),
-        durability,
-        synced);
-  }
-
-  private static Reply refused(Refusal why) {
-    return new Reply(new WriteOutcome.Refused(why));
+    return plan(List.of(), durability, synced, needs);
   }
 }
