@@ -2,16 +2,16 @@ package io.gramme.http;
 
 import io.gramme.http.access.AccessCheck;
 import io.gramme.http.access.AuditLog;
-import io.gramme.http.access.SecurityCounts;
+import io.gramme.http.admin.SecurityCounts;
 import io.gramme.http.connection.Binding;
 import io.gramme.http.connection.Listener;
 import io.gramme.http.connection.PlainRequests;
 import io.gramme.http.connection.ServerTls;
 import io.gramme.http.exchange.MemoryBudget;
+import io.gramme.http.route.CurrentResources;
 import io.gramme.http.route.HostNames;
-import io.gramme.http.route.PortRoutes;
+import io.gramme.http.route.Resources;
 import io.gramme.http.route.Router;
-import io.gramme.http.route.RouterOfLimits;
 import io.gramme.http.route.Services;
 import io.gramme.metrics.MetricSample;
 import io.gramme.model.Host;
@@ -72,12 +72,13 @@ public record HttpServer(
     OperatorPort operators = settings.operators();
     MemoryBudget memory = MemoryBudget.of(settings.bytesInFlightLimit());
     SecurityCounts counts = new SecurityCounts(audit, plain);
-    RouterOfLimits router =
-        new RouterOfLimits(
+    CurrentResources resources =
+        new CurrentResources(
             services.reload()::limits,
             limits ->
-                new Router(services, counts, operators.port(), settings.hasPage(), limits, memory));
-    PortRoutes forClients = new PortRoutes(router, names(settings.host()), !operators.isOpen());
+                Resources.of(
+                    services, counts, operators.port(), settings.hasPage(), limits, memory));
+    Router forClients = new Router(resources, audit, names(settings.host()), !operators.isOpen());
     ResponseWriter responses =
         new ResponseWriter(
             new RingHeader(admin::ringEpoch),
@@ -101,7 +102,7 @@ public record HttpServer(
     Optional<ServerTls> tls = certificates.map(ServerTls::new);
     CompletionStage<Binding> clients = bind(settings.host(), settings.port(), handler, tls, plain);
     if (!operators.isOpen()) return clients;
-    PortRoutes forOperators = new PortRoutes(router, names(operators.host()), true);
+    Router forOperators = new Router(resources, audit, names(operators.host()), true);
     return clients.thenCompose(
         binding ->
             bind(operators.host(), operators.port(), handler.with(forOperators), tls, plain)

@@ -8,9 +8,8 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.MemoryBudget;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.http.exchange.Segment;
-import io.gramme.http.route.PortRoutes;
 import io.gramme.http.route.Router;
+import io.gramme.http.route.Trait;
 import io.gramme.metrics.MetricSample;
 import io.gramme.model.Blob;
 import io.gramme.service.backup.RecordBatch;
@@ -37,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Translates between the HTTP library and the {@link PortRoutes}. It checks each head before it
+ * Translates between the HTTP library and the {@link Router}. It checks each head before it
  * reads the body, and decides how much of the body it reads. Thread-safe.
  */
 final class RequestHandler implements Responder {
@@ -46,7 +45,7 @@ final class RequestHandler implements Responder {
   private static final int UNAVAILABLE = 503;
   private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
 
-  private final PortRoutes routes;
+  private final Router router;
   private final AccessCheck access;
   private final AuditLog audit;
   private final HttpSettings settings;
@@ -57,14 +56,14 @@ final class RequestHandler implements Responder {
   private final LongAdder rejectedConnections;
 
   RequestHandler(
-      PortRoutes routes,
+      Router router,
       AccessCheck access,
       AuditLog audit,
       HttpSettings settings,
       MemoryBudget memory,
       ResponseWriter responses,
       ActorSystem<?> system) {
-    this.routes = routes;
+    this.router = router;
     this.access = access;
     this.audit = audit;
     this.settings = settings;
@@ -75,8 +74,8 @@ final class RequestHandler implements Responder {
     this.rejectedConnections = new LongAdder();
   }
 
-  private RequestHandler(PortRoutes routes, RequestHandler other) {
-    this.routes = routes;
+  private RequestHandler(Router router, RequestHandler other) {
+    this.router = router;
     this.access = other.access;
     this.audit = other.audit;
     this.settings = other.settings;
@@ -88,8 +87,8 @@ final class RequestHandler implements Responder {
   }
 
   /** This handler for another port. The ports share the limits and the count of requests. */
-  RequestHandler with(PortRoutes others) {
-    return new RequestHandler(others, this);
+  RequestHandler with(Router other) {
+    return new RequestHandler(other, this);
   }
 
   @Override
@@ -115,7 +114,7 @@ final class RequestHandler implements Responder {
   }
 
   private Optional<Response> misdirected(Request head) {
-    Optional<Response> refusal = routes.refusal(head);
+    Optional<Response> refusal = router.refusal(head);
     if (refusal.isPresent()) audit.misdirected(head, refusal.get());
     return refusal;
   }
@@ -145,7 +144,7 @@ final class RequestHandler implements Responder {
 
   @Override
   public boolean isHealthCheck(Request head) {
-    return Router.isHealthCheck(head.target());
+    return Trait.HEALTH_CHECK.appliesTo(head);
   }
 
   @Override
@@ -238,14 +237,9 @@ final class RequestHandler implements Responder {
     return response;
   }
 
-  /** A record of a backup has all siblings of its key, so it can be larger than a value. */
   private int maxBodyBytes(Request head) {
-    List<Segment> path = head.target().segments();
-    boolean isImport =
-        path.size() == 2
-            && path.get(0).text().equals("internal")
-            && path.get(1).text().equals("records");
-    return Math.max(settings.limits().maxValueBytes(), isImport ? RecordBatch.ACCEPTED_BYTES : 0);
+    int importBytes = Trait.IMPORT.appliesTo(head) ? RecordBatch.ACCEPTED_BYTES : 0;
+    return Math.max(settings.limits().maxValueBytes(), importBytes);
   }
 
   private Response tooLarge() {
@@ -284,7 +278,7 @@ final class RequestHandler implements Responder {
 
   private CompletionStage<HttpResponse> respondTo(Request request) {
     try {
-      return complete(request, routes.deferred(request));
+      return complete(request, router.deferred(request));
     } catch (RuntimeException failure) {
       return done(failed(request, failure));
     }

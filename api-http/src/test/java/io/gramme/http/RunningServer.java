@@ -7,15 +7,11 @@ import io.gramme.access.ClientLevel;
 import io.gramme.access.GrantScope;
 import io.gramme.access.NodeLevel;
 import io.gramme.access.Permission;
-import io.gramme.http.access.AuditLog;
 import io.gramme.http.access.FixedAccess;
-import io.gramme.http.access.SecurityCounts;
 import io.gramme.http.admin.SecurityServices;
 import io.gramme.http.connection.Binding;
-import io.gramme.http.connection.PlainRequests;
-import io.gramme.http.exchange.MemoryBudget;
 import io.gramme.http.metrics.Metrics;
-import io.gramme.http.route.Router;
+import io.gramme.http.route.RouteTable;
 import io.gramme.http.route.Services;
 import io.gramme.metrics.MetricSource;
 import io.gramme.service.security.NodeLevels;
@@ -129,18 +125,11 @@ final class RunningServer implements AutoCloseable {
     return new RunningServer(overrides, ports);
   }
 
-  /** All paths in the table of routes. */
+  /** All paths in the table of routes, except that of the resource index. */
   SortedSet<String> paths() {
-    HttpSettings settings = HttpSettings.from(ConfigFactory.load());
-    return new Router(
-            services(settings),
-            new SecurityCounts(
-                new AuditLog("ann", store::nowMillis), new PlainRequests(System.nanoTime())),
-            0,
-            true,
-            settings.limits(),
-            MemoryBudget.of(1 << 20))
-        .paths();
+    SortedSet<String> paths = RouteTable.paths();
+    paths.remove("/");
+    return paths;
   }
 
   RawConnection connect() {

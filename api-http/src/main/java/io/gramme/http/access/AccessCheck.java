@@ -8,11 +8,13 @@ import io.gramme.access.NodeLevel;
 import io.gramme.access.Permission;
 import io.gramme.access.SecurityLevels;
 import io.gramme.access.User;
-import io.gramme.http.access.Requirement.Sender;
 import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.Peer;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.route.Requirement;
+import io.gramme.http.route.Requirement.Sender;
+import io.gramme.http.route.RouteTable;
 import io.gramme.service.security.Access;
 import io.gramme.tls.CertificateKind;
 import java.util.Optional;
@@ -100,7 +102,7 @@ public final class AccessCheck {
     Access.Status status = access.status();
     AccessCatalog catalog = access.catalog();
     SecurityLevels levels = catalog.levels();
-    Optional<Requirement> entry = RoutePermissions.of(head);
+    Optional<Requirement> entry = RouteTable.needs(head);
     Requirement needs = entry.orElse(Requirement.ANY_USER);
     if (needs.sender() == Sender.ANYONE) return allowed(head);
     if (new ClosedNode(status, nodes.get()).requiresProof(head, needs))
@@ -150,14 +152,6 @@ public final class AccessCheck {
   private static boolean mayObserve(AccessCatalog catalog, Caller caller) {
     return caller instanceof Caller.Known known
         && catalog.allows(known.user(), Permission.OBSERVE, GrantScope.ANY);
-  }
-
-  /**
-   * Whether the sender of a request may read the statistics of a node. Every client may, unless
-   * permissions are enforced.
-   */
-  public static boolean isObserver(Client client) {
-    return !(client instanceof Caller.Identified identified) || identified.isObserver();
   }
 
   private static CompletionStage<Result> allowed(Request head) {

@@ -1,11 +1,15 @@
 package io.gramme.http.access;
 
 import io.gramme.http.access.AuditEntry.Outcome;
+import io.gramme.http.admin.RefusalCounts;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Peer;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.route.ChangeLog;
+import io.gramme.http.route.Requirement;
+import io.gramme.http.route.RouteTable;
 import io.gramme.model.Excerpt;
 import io.gramme.model.PrintableText;
 import java.time.Instant;
@@ -24,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * properties. Each line is a JSON object. Equal entries between two calls of {@link #write} become
  * one line. No entry contains a key, a value, a secret or a query. Thread-safe.
  */
-public final class AuditLog {
+public final class AuditLog implements ChangeLog, RefusalCounts {
 
   /** The number of different entries between two calls of {@link #write}. */
   static final int MAX_ENTRIES = 1_000;
@@ -124,28 +128,22 @@ public final class AuditLog {
     if (isComplete != countedSinceMillis > 0) countedSinceMillis = isComplete ? now() : 0;
   }
 
-  /** The start of the time in which this node has counted all refusals; empty if it does not. */
-  Optional<Instant> countedSince() {
+  @Override
+  public Optional<Instant> countedSince() {
     long since = countedSinceMillis;
     return since == 0
         ? Optional.empty()
         : Optional.of(Instant.ofEpochMilli(since).truncatedTo(ChronoUnit.SECONDS));
   }
 
-  /** The requests of the last hour that the access check has rejected, or would have. */
+  @Override
   public long refusalsInLastHour() {
     return refusals.total(now());
   }
 
-  /**
-   * Adds a request that changes the ring or its settings, when its response is complete. Requests
-   * that read are ignored, and those that changed nothing.
-   *
-   * @param path of an administrative request; empty for properties
-   * @return the same response
-   */
+  @Override
   public DeferredResponse changed(Request request, String path, DeferredResponse deferred) {
-    if (request.isRead() || request.method().equals("OPTIONS")) return deferred;
+    if (!request.isChange()) return deferred;
     if (deferred instanceof DeferredResponse.Now now) {
       add(request, path, now.response().status());
       return deferred;
@@ -174,7 +172,7 @@ public final class AuditLog {
             request,
             request.client().peer(),
             Caller.of(request.client()),
-            RoutePermissions.of(request).orElse(Requirement.ANY_USER),
+            RouteTable.needs(request).orElse(Requirement.ANY_USER),
             path,
             path.isEmpty() ? "" : content(request),
             Outcome.ALLOWED,

@@ -2,8 +2,9 @@ package io.gramme.http.access;
 
 import io.gramme.access.NodeLevel;
 import io.gramme.http.exchange.Request;
+import io.gramme.http.route.Requirement;
+import io.gramme.http.route.Trait;
 import io.gramme.service.security.Access;
-import java.util.Set;
 
 /**
  * Decides which requests need a proof while a node does not have the levels and users of a ring.
@@ -13,10 +14,6 @@ import java.util.Set;
  * @param nodes the level of the nodes; {@code OFF} without a certificate
  */
 record ClosedNode(Access.Status status, NodeLevel nodes) {
-
-  /** The commands that give a node its ring. A node with a ring rejects them itself. */
-  private static final Set<String> FIRST_COMMANDS =
-      Set.of("/admin/ring/create", "/admin/ring/found", "/admin/ring/join");
 
   boolean requiresProof(Request head, Requirement needs) {
     return switch (status) {
@@ -32,14 +29,12 @@ record ClosedNode(Access.Status status, NodeLevel nodes) {
   }
 
   private static boolean isChange(Request head) {
-    return !RoutePermissions.isRead(head) && !FIRST_COMMANDS.contains(RoutePermissions.name(head));
+    return head.isChange() && !Trait.FIRST_COMMAND.appliesTo(head);
   }
 
   /** Whether a peer can have no proof. At {@code accept}, this node needs only its probes. */
   private boolean mayLackCertificate(Request head) {
     return nodes == NodeLevel.OFF
-        || nodes == NodeLevel.ACCEPT
-            && head.isRead()
-            && RoutePermissions.name(head).equals("/internal/self");
+        || nodes == NodeLevel.ACCEPT && head.isRead() && Trait.PROBE.appliesTo(head);
   }
 }

@@ -1,8 +1,8 @@
 /**
  * Access control over HTTP: who may send a request, and the audit log.
  *
- * <p>Main types: {@link io.gramme.http.access.AccessCheck}, {@link
- * io.gramme.http.access.RoutePermissions}. Rule: a request that no row of the table allows is
- * rejected, before its body is read and before anything is looked up.
+ * <p>Main types: {@link io.gramme.http.access.AccessCheck}, {@link io.gramme.http.access.AuditLog}.
+ * Rule: a request without what its route needs is rejected, before its body is read and before
+ * anything is looked up.
  */
 package io.gramme.http.access;

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  */
 public final class BackupResource {
 
-  private static final String POST = "POST";
   private static final String BYTES = "application/octet-stream";
   private static final int MAX_KEPT = 10_000;
 
@@ -34,19 +33,17 @@ public final class BackupResource {
     this.requests = new OperatorRequests(limits);
   }
 
-  /** {@code /admin/backups}: GET returns their state; {@code POST {"keep": 3}} starts one. */
-  public DeferredResponse backups(Request request) {
-    return switch (request.method()) {
-      case "GET", "HEAD" -> state(request);
-      case POST ->
-          requests.posted(
-              request, document -> CompletableFuture.completedStage(backups.begin(kept(document))));
-      default -> DeferredResponse.now(Response.notAllowed(request, "GET, HEAD, POST"));
-    };
+  /** {@code POST /admin/backups {"keep": 3}}: starts a backup. */
+  public DeferredResponse begin(Request request) {
+    return requests.posted(
+        request, document -> CompletableFuture.completedStage(backups.begin(kept(document))));
   }
 
-  /** With {@code ?of=n1,n2&unrepaired=n2}, also what backups of these members cover. */
-  private DeferredResponse state(Request request) {
+  /**
+   * {@code GET /admin/backups}: their state. With {@code ?of=n1,n2&unrepaired=n2}, also what
+   * backups of these members cover.
+   */
+  public DeferredResponse state(Request request) {
     SortedMap<String, Object> tree = new TreeMap<>(backups.tree());
     if (request.query().first("of").isPresent())
       backups
@@ -72,8 +69,6 @@ public final class BackupResource {
    * of the backup are complete.
    */
   public DeferredResponse records(Request request) {
-    if (!request.method().equals(POST))
-      return DeferredResponse.now(Response.notAllowed(request, POST));
     // HTML forms of other sites cannot send this type.
     if (!request.header("Content-Type").orElse("").equals(BYTES))
       return DeferredResponse.now(Response.text(415, "the Content-Type must be " + BYTES + "\n"));

@@ -40,7 +40,6 @@ public final class ConnectBackResource {
 
   /** Connects to the ports of the sender. */
   public DeferredResponse reached(Request request) {
-    if (!request.isRead()) return DeferredResponse.now(Response.notAllowed(request, "GET, HEAD"));
     List<String> ports = List.of(request.query().first("ports").orElse("").split(","));
     String token = request.query().first("token").orElse("");
     if (ports.size() > MAX_PORTS

@@ -24,7 +24,6 @@ import java.util.function.Function;
  */
 record OperatorRequests(Limits limits) {
 
-  private static final String POST = "POST";
   private static final String NOT_AN_OBJECT = "the body must be a JSON object\n";
 
   /**
@@ -34,8 +33,6 @@ record OperatorRequests(Limits limits) {
    */
   DeferredResponse posted(
       Request request, Function<Document, CompletionStage<AdminResult>> action) {
-    if (!request.method().equals(POST))
-      return DeferredResponse.now(Response.notAllowed(request, POST));
     if (!request.isJson())
       return DeferredResponse.now(
           Response.text(415, "the Content-Type must be application/json\n"));

@@ -9,9 +9,6 @@ import io.gramme.service.ring.RingAdmin;
 /** Ring changes by operators, and the exchange of ring state between nodes. Thread-safe. */
 public final class RingResource {
 
-  private static final String READ = "GET, HEAD";
-  private static final String POST = "POST";
-
   private final RingAdmin ring;
   private final OperatorRequests requests;
 
@@ -30,25 +27,27 @@ public final class RingResource {
     return requests.posted(request, document -> ring.join(document.endpoint("seed")));
   }
 
+  /** {@code GET /admin/ring/changes}: the staged changes. */
+  public DeferredResponse staged(Request request) {
+    return OperatorRequests.answered(ring.staged());
+  }
+
   /**
-   * {@code /admin/ring/changes}: GET returns the staged changes, DELETE drops them, and POST stages
-   * {@code {"change": "leave", "node": "n2"}} or another change with {@code by}, {@code capacity}
-   * or {@code zone}.
+   * {@code POST /admin/ring/changes {"change": "leave", "node": "n2"}}, or another change with
+   * {@code by}, {@code capacity} or {@code zone}.
    */
-  public DeferredResponse changes(Request request) {
-    return switch (request.method()) {
-      case "GET", "HEAD" -> OperatorRequests.answered(ring.staged());
-      case "DELETE" -> OperatorRequests.answered(ring.clear());
-      case POST -> requests.posted(request, document -> ring.stage(document.request()));
-      default -> DeferredResponse.now(Response.notAllowed(request, "GET, HEAD, POST, DELETE"));
-    };
+  public DeferredResponse stage(Request request) {
+    return requests.posted(request, document -> ring.stage(document.request()));
+  }
+
+  /** {@code DELETE /admin/ring/changes}: drops the staged changes. */
+  public DeferredResponse clear(Request request) {
+    return OperatorRequests.answered(ring.clear());
   }
 
   /** {@code GET /admin/plan}. */
   public DeferredResponse plan(Request request) {
-    return request.isRead()
-        ? OperatorRequests.answered(ring.plan())
-        : DeferredResponse.now(Response.notAllowed(request, READ));
+    return OperatorRequests.answered(ring.plan());
   }
 
   /** {@code POST /admin/ring/commit {"plan": "id", "force": false}}. */
@@ -59,10 +58,7 @@ public final class RingResource {
 
   /** {@code GET /admin/transfers}. */
   public DeferredResponse transfers(Request request) {
-    return DeferredResponse.now(
-        request.isRead()
-            ? Response.json(200, DeprecatedFields.added(ring.transfers()))
-            : Response.notAllowed(request, READ));
+    return DeferredResponse.now(Response.json(200, DeprecatedFields.added(ring.transfers())));
   }
 
   /** {@code POST /admin/transfers/pause}. */
@@ -75,12 +71,13 @@ public final class RingResource {
     return requests.posted(request, document -> ring.resume());
   }
 
-  /** {@code /internal/ring}: GET returns the ring state, POST merges that of another node. */
-  public DeferredResponse shared(Request request) {
-    return switch (request.method()) {
-      case "GET", "HEAD" -> OperatorRequests.answered(ring.ringSnapshot());
-      case POST -> requests.posted(request, document -> ring.accept(document.fields()));
-      default -> DeferredResponse.now(Response.notAllowed(request, "GET, HEAD, POST"));
-    };
+  /** {@code GET /internal/ring}: the ring state. */
+  public DeferredResponse snapshot(Request request) {
+    return OperatorRequests.answered(ring.ringSnapshot());
+  }
+
+  /** {@code POST /internal/ring}: merges the ring state of another node. */
+  public DeferredResponse accept(Request request) {
+    return requests.posted(request, document -> ring.accept(document.fields()));
   }
 }

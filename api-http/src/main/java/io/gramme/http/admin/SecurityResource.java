@@ -4,12 +4,10 @@ import io.gramme.access.AccessLevel;
 import io.gramme.access.ClientLevel;
 import io.gramme.access.NodeLevel;
 import io.gramme.access.SecurityLevels;
-import io.gramme.http.access.SecurityCounts;
 import io.gramme.http.admin.SecurityState.MemberState;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
-import io.gramme.http.exchange.Response;
 import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
 import io.gramme.service.status.Admin;
@@ -42,17 +40,17 @@ public final class SecurityResource {
     this.requests = new OperatorRequests(limits);
   }
 
+  /** {@code GET /admin/security}: the levels, the members, and what prevents the next levels. */
+  public DeferredResponse levels(Request request) {
+    return OperatorRequests.answered(shown());
+  }
+
   /**
-   * {@code /admin/security}: GET returns the levels, the members, and what prevents the next
-   * levels. POST changes one level: {@code {"nodes": "speak"}}, {@code {"clients": "require"}} or
-   * {@code {"access": "enforce", "force": false}}.
+   * {@code POST /admin/security} with one level: {@code {"nodes": "speak"}}, {@code {"clients":
+   * "require"}} or {@code {"access": "enforce", "force": false}}.
    */
-  public DeferredResponse security(Request request) {
-    return switch (request.method()) {
-      case "GET", "HEAD" -> OperatorRequests.answered(shown());
-      case "POST" -> requests.posted(request, this::change);
-      default -> DeferredResponse.now(Response.notAllowed(request, "GET, HEAD, POST"));
-    };
+  public DeferredResponse changeLevel(Request request) {
+    return requests.posted(request, this::change);
   }
 
   private CompletionStage<AdminResult> change(Document document) {

@@ -19,25 +19,24 @@ public final class UserResource {
     this.requests = new OperatorRequests(limits);
   }
 
+  /** {@code GET /admin/users}: all users with their grants. */
+  public DeferredResponse all(Request request) {
+    return DeferredResponse.now(Response.json(200, access.users()));
+  }
+
   /**
-   * {@code /admin/users}: GET returns all users with their grants. POST adds {@code {"name":
-   * "shop", "from": ["10.1.0.0/16"], "secret": "..."}}, or with a {@code password} instead; without
-   * both, the response contains a new secret.
+   * {@code POST /admin/users {"name": "shop", "from": ["10.1.0.0/16"], "secret": "..."}}, or with a
+   * {@code password} instead. Without both, the response contains a new secret.
    */
-  public DeferredResponse users(Request request) {
-    return switch (request.method()) {
-      case "GET", "HEAD" -> DeferredResponse.now(Response.json(200, access.users()));
-      case "POST" ->
-          requests.posted(
-              request,
-              document ->
-                  access.addUser(
-                      document.text(NAME),
-                      document.networks("from"),
-                      document.login(),
-                      document.changeId()));
-      default -> DeferredResponse.now(Response.notAllowed(request, "GET, HEAD, POST"));
-    };
+  public DeferredResponse add(Request request) {
+    return requests.posted(
+        request,
+        document ->
+            access.addUser(
+                document.text(NAME),
+                document.networks("from"),
+                document.login(),
+                document.changeId()));
   }
 
   /** {@code POST /admin/users/remove {"name": "shop"}}. */

@@ -35,7 +35,6 @@ public final class TypesResource {
 
   /** {@code /admin/bucket-types}: all types with their properties. */
   public DeferredResponse all(Request request) {
-    if (!request.isRead()) return DeferredResponse.now(Response.notAllowed(request, LIST_METHODS));
     List<Map<String, Object>> types = new ArrayList<>();
     for (String name : buckets.types()) {
       Map<String, Object> type = new LinkedHashMap<>();

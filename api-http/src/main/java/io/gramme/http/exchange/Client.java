@@ -26,6 +26,14 @@ public interface Client {
   }
 
   /**
+   * Whether the client may read the statistics of the node. Every client may, unless permissions
+   * are enforced.
+   */
+  default boolean isObserver() {
+    return true;
+  }
+
+  /**
    * The sender of the current request. Each call checks its certificate again, because certificates
    * expire and can be revoked.
    */

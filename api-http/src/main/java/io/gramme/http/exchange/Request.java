@@ -56,6 +56,10 @@ public record Request(
     return lines.size() == 1 ? lines.get(0) : String.join(", ", lines);
   }
 
+  public Route route() {
+    return target.route();
+  }
+
   public Query query() {
     return target.query();
   }
@@ -78,5 +82,10 @@ public record Request(
    */
   public boolean isRead() {
     return method.equals("GET") || method.equals("HEAD");
+  }
+
+  /** Whether the method is neither GET, HEAD nor OPTIONS. */
+  public boolean isChange() {
+    return !isRead() && !method.equals("OPTIONS");
   }
 }

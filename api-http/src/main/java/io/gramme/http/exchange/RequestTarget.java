@@ -11,14 +11,16 @@ import java.util.Optional;
  * and nothing is normalized.
  *
  * @param segments the parts between slashes; a slash at the end is ignored
+ * @param route what the segments address
  * @param endsWithSlash whether the path has a slash at its end
  * @param query the parameters after the question mark
  */
-public record RequestTarget(List<Segment> segments, boolean endsWithSlash, Query query) {
+public record RequestTarget(
+    List<Segment> segments, Route route, boolean endsWithSlash, Query query) {
 
   /** The target of a request without a path, such as {@code OPTIONS *}. */
   public static final RequestTarget NO_PATH =
-      new RequestTarget(List.of(Segment.decode("*")), false, Query.NONE);
+      new RequestTarget(List.of(Segment.decode("*")), new Route.Server(), false, Query.NONE);
 
   public RequestTarget {
     segments = List.copyOf(segments);
@@ -31,7 +33,8 @@ public record RequestTarget(List<Segment> segments, boolean endsWithSlash, Query
     int mark = raw.indexOf('?', start);
     String path = mark < 0 ? raw.substring(start) : raw.substring(start, mark);
     Query query = mark < 0 ? Query.NONE : Query.parse(raw.substring(mark + 1));
-    return Optional.of(new RequestTarget(split(path), path.endsWith("/"), query));
+    List<Segment> segments = split(path);
+    return Optional.of(new RequestTarget(segments, Route.of(segments), path.endsWith("/"), query));
   }
 
   private static int pathStart(String raw) {

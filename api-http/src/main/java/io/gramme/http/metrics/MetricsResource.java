@@ -20,7 +20,6 @@ public final class MetricsResource {
 
   /** Returns all metrics. */
   public DeferredResponse show(Request request) {
-    if (!request.isRead()) return DeferredResponse.now(Response.notAllowed(request, "GET, HEAD"));
     return DeferredResponse.later(
         metrics.text(), text -> new Response(200, FORMAT, List.of(), Blob.utf8(text)));
   }

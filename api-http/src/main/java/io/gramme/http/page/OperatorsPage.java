@@ -4,7 +4,7 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.http.exchange.Segment;
+import io.gramme.http.exchange.Route;
 import io.gramme.model.Blob;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The page for operators at {@code /ui}, with its scripts and styles. Thread-safe. */
 public final class OperatorsPage {
@@ -52,14 +51,12 @@ public final class OperatorsPage {
 
   /** The response to a request for the page or for one of its files. */
   public DeferredResponse deferred(Request request) {
-    return DeferredResponse.now(
-        request.isRead() ? response(request) : Response.notAllowed(request, "GET, HEAD"));
+    return DeferredResponse.now(response(request));
   }
 
   private Response response(Request request) {
-    List<Segment> path = request.target().segments();
-    String name =
-        path.subList(1, path.size()).stream().map(Segment::text).collect(Collectors.joining("/"));
+    String below = ((Route.Named) request.route()).path().substring(PATH.length());
+    String name = below.isEmpty() ? "" : below.substring(1);
     if (!name.isEmpty()) return file(name).orElseGet(Response::noSuchResource);
     // The relative addresses in the page need a path without a slash at its end.
     return request.target().endsWithSlash()

@@ -2,9 +2,8 @@ package io.gramme.http.system;
 
 import io.gramme.coordination.Refusal;
 import io.gramme.documents.OperatorAddress;
-import io.gramme.http.access.AccessCheck;
-import io.gramme.http.access.SecurityCounts;
 import io.gramme.http.admin.DeprecatedFields;
+import io.gramme.http.admin.SecurityCounts;
 import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Json;
@@ -30,14 +29,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /** The state of a node: health, counters, ring and members. Thread-safe. */
 public final class SystemResource {
 
   private static final Set<String> VERSIONS = Set.of("riak_core_version", "riak_kv_version");
-
-  private static final String METHODS = "GET, HEAD";
 
   /** The response to a peer from which a test has disconnected this node. */
   static final Response CUT_OFF = Response.text(503, "cut off from you\n");
@@ -71,7 +67,7 @@ public final class SystemResource {
 
   /** {@code /ping}: 200 while the node responds. */
   public DeferredResponse ping(Request request) {
-    return read(request, () -> new Response(200, Response.HTML, List.of(), Blob.utf8("OK")));
+    return DeferredResponse.now(new Response(200, Response.HTML, List.of(), Blob.utf8("OK")));
   }
 
   /**
@@ -79,20 +75,17 @@ public final class SystemResource {
    * version there, so users without the permission {@code observe} receive only that.
    */
   public DeferredResponse stats(Request request) {
-    return read(
-        request,
-        () -> {
-          Optional<String> form = request.accept().choose(Response.JSON, Response.TEXT);
-          if (form.isEmpty()) return Response.notAcceptable("Accept", Response.JSON, Response.TEXT);
-          Json stats = new Json(counters(request.client()));
-          Blob body = form.get().equals(Response.JSON) ? stats.bytes() : stats.prettyBytes();
-          return new Response(200, form.get(), List.of(), body).varyingBy("Accept");
-        });
+    Optional<String> form = request.accept().choose(Response.JSON, Response.TEXT);
+    if (form.isEmpty())
+      return DeferredResponse.now(Response.notAcceptable("Accept", Response.JSON, Response.TEXT));
+    Json stats = new Json(counters(request.client()));
+    Blob body = form.get().equals(Response.JSON) ? stats.bytes() : stats.prettyBytes();
+    return DeferredResponse.now(new Response(200, form.get(), List.of(), body).varyingBy("Accept"));
   }
 
   private SortedMap<String, Object> counters(Client client) {
     SortedMap<String, Object> counters = new TreeMap<>(admin.stats());
-    if (!AccessCheck.isObserver(client)) {
+    if (!client.isObserver()) {
       counters.keySet().retainAll(VERSIONS);
       return counters;
     }
@@ -103,22 +96,19 @@ public final class SystemResource {
 
   /** {@code /}: the resource index. */
   public DeferredResponse resources(Request request) {
-    return read(
-        request,
-        () -> {
-          Optional<String> form = request.accept().choose(Response.JSON, Response.HTML);
-          if (form.isEmpty()) return Response.notAcceptable("Accept", Response.JSON, Response.HTML);
-          Response page =
-              form.get().equals(Response.JSON)
-                  ? Response.json(200, ResourceIndex.byName())
-                  : new Response(200, Response.HTML, List.of(), ResourceIndex.page());
-          return page.with("Link", ResourceIndex.links()).varyingBy("Accept");
-        });
+    Optional<String> form = request.accept().choose(Response.JSON, Response.HTML);
+    if (form.isEmpty())
+      return DeferredResponse.now(Response.notAcceptable("Accept", Response.JSON, Response.HTML));
+    Response page =
+        form.get().equals(Response.JSON)
+            ? Response.json(200, ResourceIndex.byName())
+            : new Response(200, Response.HTML, List.of(), ResourceIndex.page());
+    return DeferredResponse.now(page.with("Link", ResourceIndex.links()).varyingBy("Accept"));
   }
 
   /** {@code /health/live}: 200 while the process responds. */
   public DeferredResponse live(Request request) {
-    return read(request, () -> Response.json(200, Map.of("status", "live")));
+    return DeferredResponse.now(Response.json(200, Map.of("status", "live")));
   }
 
   /**
@@ -126,61 +116,57 @@ public final class SystemResource {
    * quorum is ready, so that a load balancer does not remove all nodes.
    */
   public DeferredResponse ready(Request request) {
-    return read(
-        request,
-        () -> {
-          Readiness readiness = admin.readiness();
-          Map<String, Object> document = new LinkedHashMap<>();
-          document.put("status", readiness.isReady() ? "ready" : "not ready");
-          if (!readiness.isReady()) document.put("reasons", readiness.reasons());
-          if (!readiness.warnings().isEmpty()) document.put("warnings", readiness.warnings());
-          return readiness.isReady()
-              ? Response.json(200, document)
-              : Response.json(503, document).with("Retry-After", "1");
-        });
+    Readiness readiness = admin.readiness();
+    Map<String, Object> document = new LinkedHashMap<>();
+    document.put("status", readiness.isReady() ? "ready" : "not ready");
+    if (!readiness.isReady()) document.put("reasons", readiness.reasons());
+    if (!readiness.warnings().isEmpty()) document.put("warnings", readiness.warnings());
+    return DeferredResponse.now(
+        readiness.isReady()
+            ? Response.json(200, document)
+            : Response.json(503, document).with("Retry-After", "1"));
   }
 
   /** The response to a request for what this node cannot know yet. */
-  public DeferredResponse incomplete() {
+  public Response notReady() {
     List<String> reasons = admin.readiness().reasons();
     String reason = reasons.isEmpty() ? "this node is starting" : reasons.get(0);
-    return DeferredResponse.now(new RefusalResponse(new Refusal.NotReady(reason)).response());
+    return new RefusalResponse(new Refusal.NotReady(reason)).response();
   }
 
   /** {@code /openapi.json}: the description of all routes that Riak does not have. */
   public DeferredResponse openApi(Request request) {
-    return read(request, () -> new Response(200, Response.JSON, List.of(), OPEN_API));
+    return DeferredResponse.now(new Response(200, Response.JSON, List.of(), OPEN_API));
   }
 
   /** {@code /admin/ring}. */
   public DeferredResponse ring(Request request) {
-    return read(request, () -> Response.json(200, admin.ring()));
+    return DeferredResponse.now(Response.json(200, admin.ring()));
   }
 
   /** {@code /admin/members}. */
   public DeferredResponse members(Request request) {
-    if (admin.ringEpoch() == 0) return incomplete();
-    return read(request, () -> Response.json(200, admin.members()));
+    return DeferredResponse.now(Response.json(200, admin.members()));
   }
 
   /** {@code /admin/hints}. */
   public DeferredResponse hints(Request request) {
-    return read(request, () -> Response.json(200, DeprecatedFields.added(admin.hints())));
+    return DeferredResponse.now(Response.json(200, DeprecatedFields.added(admin.hints())));
   }
 
   /** {@code /admin/anti-entropy}. */
   public DeferredResponse antiEntropy(Request request) {
-    return read(request, () -> Response.json(200, DeprecatedFields.added(admin.antiEntropy())));
+    return DeferredResponse.now(Response.json(200, DeprecatedFields.added(admin.antiEntropy())));
   }
 
   /** {@code /admin/slow}. */
   public DeferredResponse slow(Request request) {
-    return read(request, () -> Response.json(200, admin.slow()));
+    return DeferredResponse.now(Response.json(200, admin.slow()));
   }
 
   /** {@code /admin/consistency}. */
   public DeferredResponse consistency(Request request) {
-    return read(request, () -> Response.json(200, admin.consistency()));
+    return DeferredResponse.now(Response.json(200, admin.consistency()));
   }
 
   /**
@@ -188,8 +174,8 @@ public final class SystemResource {
    * id in {@code ?from=}; an invalid id is ignored. A disconnected peer receives 503.
    */
   public DeferredResponse self(Request request) {
-    boolean isConnected = isConnected(request, admin);
-    return read(request, () -> isConnected ? Response.json(200, itself(request)) : CUT_OFF);
+    return DeferredResponse.now(
+        isConnected(request, admin) ? Response.json(200, itself(request)) : CUT_OFF);
   }
 
   /** Whether no test has cut the connection to the node that sends a request. */
@@ -216,8 +202,6 @@ public final class SystemResource {
    * {@code gramme.dev.faults} it returns 404.
    */
   public DeferredResponse cut(Request request) {
-    if (!request.method().equals("PUT"))
-      return DeferredResponse.now(Response.notAllowed(request, "PUT"));
     Set<NodeId> peers = new HashSet<>();
     for (String name : request.query().first("peers").orElse("").split(",")) {
       if (name.isEmpty()) continue;
@@ -235,7 +219,6 @@ public final class SystemResource {
    * key. Without {@code gramme.dev.faults} it returns 404.
    */
   public DeferredResponse replica(Request request) {
-    if (!request.isRead()) return DeferredResponse.now(Response.notAllowed(request, METHODS));
     Key key;
     try {
       String type = request.query().first("type").orElse(Bucket.DEFAULT_TYPE);
@@ -256,10 +239,5 @@ public final class SystemResource {
     } catch (IOException e) {
       throw new UncheckedIOException("a document that is part of the program", e);
     }
-  }
-
-  private static DeferredResponse read(Request request, Supplier<Response> response) {
-    return DeferredResponse.now(
-        request.isRead() ? response.get() : Response.notAllowed(request, METHODS));
   }
 }

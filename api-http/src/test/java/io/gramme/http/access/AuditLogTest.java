@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.route.RouteTable;
 import io.gramme.model.Blob;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,7 @@ class AuditLogTest {
         request,
         request.client().peer(),
         new Caller.Unknown(""),
-        RoutePermissions.of(request).orElseThrow(),
+        RouteTable.needs(request).orElseThrow(),
         401,
         true);
   }

@@ -1,4 +1,4 @@
-package io.gramme.http.access;
+package io.gramme.http.admin;
 
 import io.gramme.http.connection.PlainRequests;
 import io.gramme.http.exchange.Client;
@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param audit counts the requests without a permission
  * @param plain counts the requests that were not encrypted
  */
-public record SecurityCounts(AuditLog audit, PlainRequests plain) {
+public record SecurityCounts(RefusalCounts audit, PlainRequests plain) {
 
   /** The counts of this node for operators, as a JSON tree. */
   public Map<String, Object> tree() {

@@ -1,4 +1,4 @@
-package io.gramme.http.access;
+package io.gramme.http.route;
 
 import io.gramme.access.GrantScope;
 import io.gramme.access.Permission;
@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
  *     request
  * @param on the scope of the permissions
  */
-record Requirement(Sender sender, List<Permission> permissions, GrantScope on) {
+public record Requirement(Sender sender, List<Permission> permissions, GrantScope on) {
 
   /** The kinds of senders. */
-  enum Sender {
+  public enum Sender {
     /** Every client, without credentials. */
     ANYONE,
     /** A user with the permissions. */
@@ -28,12 +28,14 @@ record Requirement(Sender sender, List<Permission> permissions, GrantScope on) {
     MEMBER
   }
 
-  static final Requirement NOTHING = new Requirement(Sender.ANYONE, List.of(), GrantScope.ANY);
+  public static final Requirement NOTHING =
+      new Requirement(Sender.ANYONE, List.of(), GrantScope.ANY);
 
   /** Any user, without a permission. */
-  static final Requirement ANY_USER = new Requirement(Sender.USER, List.of(), GrantScope.ANY);
+  public static final Requirement ANY_USER =
+      new Requirement(Sender.USER, List.of(), GrantScope.ANY);
 
-  Requirement {
+  public Requirement {
     permissions = List.copyOf(permissions);
   }
 
@@ -42,18 +44,23 @@ record Requirement(Sender sender, List<Permission> permissions, GrantScope on) {
     return new Requirement(Sender.USER, List.of(permissions), on);
   }
 
+  /** A node with its certificate, or a user with all of the permissions, if there are any. */
+  static Requirement of(Sender nodes, Permission... instead) {
+    return new Requirement(nodes, List.of(instead), GrantScope.ANY);
+  }
+
   /** Whether a user can never send the request. */
-  boolean isOnlyForNodes() {
+  public boolean isOnlyForNodes() {
     return isForNodes() && permissions.isEmpty();
   }
 
   /** Whether the certificate of a node is sufficient. */
-  boolean isForNodes() {
+  public boolean isForNodes() {
     return sender == Sender.NODE || sender == Sender.MEMBER;
   }
 
   /** The names of the permissions, for logs. */
-  String names() {
+  public String names() {
     return isOnlyForNodes()
         ? "certificate of a node"
         : permissions.stream().map(Permission::text).collect(Collectors.joining(","));

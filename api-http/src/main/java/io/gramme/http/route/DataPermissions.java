@@ -1,0 +1,86 @@
+package io.gramme.http.route;
+
+import io.gramme.access.GrantScope;
+import io.gramme.access.Permission;
+import io.gramme.http.exchange.BucketPath;
+import io.gramme.http.exchange.Request;
+import io.gramme.http.exchange.Route;
+import io.gramme.model.Bucket;
+import java.util.Optional;
+
+/**
+ * What the requests for types, buckets and keys need. OPTIONS needs the same as GET, and all other
+ * methods the same as a change.
+ */
+final class DataPermissions {
+
+  private static final String EXPLAIN = "X-Gramme-Explain";
+
+  private DataPermissions() {}
+
+  /** Empty if the path addresses nothing. */
+  static Optional<Requirement> needs(Request head) {
+    Route route = head.route();
+    if (route instanceof Route.OfKey key) return Optional.of(ofKey(head, scope(key.bucket())));
+    if (route instanceof Route.OfBucket bucket) return Optional.of(ofBucket(head, bucket));
+    if (route instanceof Route.OfType type) return Optional.of(ofType(head, type));
+    if (route instanceof Route.Types) return Optional.of(typeProperties(head, GrantScope.ANY));
+    return Optional.empty();
+  }
+
+  private static Requirement ofKey(Request head, GrantScope on) {
+    if (!head.isChange()) return Requirement.of(on, Permission.GET);
+    return head.method().equals("DELETE") ? Requirement.of(on, Permission.DELETE) : put(head, on);
+  }
+
+  private static Requirement ofBucket(Request head, Route.OfBucket route) {
+    GrantScope on = scope(route.bucket());
+    return switch (route.part()) {
+      case ITSELF -> oldBucket(head, on);
+      case PROPERTIES -> properties(head, on);
+      case KEYS, DATATYPES ->
+          head.isChange() ? put(head, on) : Requirement.of(on, Permission.LIST_KEYS);
+    };
+  }
+
+  private static Requirement oldBucket(Request head, GrantScope on) {
+    if (head.method().equals("POST")) return put(head, on);
+    if (head.isChange()) return properties(head, on);
+    return head.query().has("props", "false")
+        ? Requirement.of(on, Permission.LIST_KEYS)
+        : Requirement.of(on, Permission.LIST_KEYS, Permission.GET_BUCKET);
+  }
+
+  private static Requirement ofType(Request head, Route.OfType route) {
+    GrantScope on = GrantScope.ofType(route.type());
+    return switch (route.part()) {
+      case ITSELF, PROPERTIES -> typeProperties(head, on);
+      case BUCKETS -> Requirement.of(on, Permission.LIST_BUCKETS);
+    };
+  }
+
+  /** The response to a write can contain the stored value, or describe it. */
+  private static Requirement put(Request head, GrantScope on) {
+    boolean returnsValue =
+        head.query().has("returnbody", "true") || head.header(EXPLAIN).isPresent();
+    return returnsValue
+        ? Requirement.of(on, Permission.PUT, Permission.GET)
+        : Requirement.of(on, Permission.PUT);
+  }
+
+  private static Requirement properties(Request head, GrantScope on) {
+    return Requirement.of(on, head.isChange() ? Permission.SET_BUCKET : Permission.GET_BUCKET);
+  }
+
+  private static Requirement typeProperties(Request head, GrantScope on) {
+    return Requirement.of(
+        on, head.isChange() ? Permission.SET_BUCKET_TYPE : Permission.GET_BUCKET_TYPE);
+  }
+
+  /** An invalid name is no bucket. Its request needs a grant for the whole type. */
+  private static GrantScope scope(BucketPath path) {
+    return Bucket.isTypeName(path.type()) && path.hasValidName()
+        ? GrantScope.of(path.toBucket())
+        : GrantScope.ofType(path.type());
+  }
+}

@@ -1,0 +1,155 @@
+package io.gramme.http.route;
+
+import io.gramme.buckets.BucketProperties;
+import io.gramme.http.bucket.PropertiesResource;
+import io.gramme.http.bucket.TypesResource;
+import io.gramme.http.datatype.DataTypeResource;
+import io.gramme.http.exchange.BucketPath;
+import io.gramme.http.exchange.DeferredResponse;
+import io.gramme.http.exchange.Request;
+import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Route;
+import io.gramme.http.exchange.Segment;
+import io.gramme.http.metrics.Operation;
+import io.gramme.http.metrics.RequestMetrics;
+import io.gramme.model.Bucket;
+import io.gramme.service.listing.Listing;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** A request for types, buckets or keys, on the way to its resource. */
+record DataRequest(Request request, Resources to, ChangeLog changes) {
+
+  private static final String OLD_BUCKET_METHODS = "HEAD, GET, POST, PUT";
+
+  DeferredResponse deferred() {
+    Route route = request.route();
+    if (route instanceof Route.OfKey key) return in(key.bucket(), props -> ofKey(key, props));
+    if (route instanceof Route.OfBucket part)
+      return in(part.bucket(), props -> ofBucket(part, props));
+    if (route instanceof Route.OfType type) return ofType(type);
+    return route instanceof Route.Types ? to.types().names(request) : notFound();
+  }
+
+  /** Continues with the properties of a bucket, if its name is valid and its type exists. */
+  private DeferredResponse in(BucketPath path, Function<BucketProperties, DeferredResponse> then) {
+    if (!Bucket.isTypeName(path.type())) return unknownType(path.type());
+    if (path.bucket().isEmpty()) return notFound();
+    if (!path.hasValidName())
+      return DeferredResponse.now(
+          Response.text(400, "a bucket's name has at most " + Bucket.MAX_NAME_BYTES + " bytes\n"));
+    return to.services()
+        .buckets()
+        .of(path.toBucket())
+        .map(then)
+        .orElseGet(() -> unknownType(path.type()));
+  }
+
+  private DeferredResponse ofKey(Route.OfKey route, BucketProperties props) {
+    BucketPath path = route.bucket();
+    if (route.key().isEmpty()) return notFound();
+    return measuredByMethod(
+        path,
+        () ->
+            route.isDataType()
+                ? to.dataTypes().deferred(request, path, props, route.key())
+                : value(path, props, route.key()));
+  }
+
+  /** A bucket with a data type accepts operations in place of values. */
+  private DeferredResponse value(BucketPath path, BucketProperties props, Segment key) {
+    if (props.dataType().isEmpty()) return to.objects().deferred(request, path, props, key);
+    return switch (request.method()) {
+      case "GET", "HEAD" -> to.dataTypes().readAsObject(request, path, props, key);
+      case "PUT", "POST" -> valuesRefused(props);
+      default -> to.objects().deferred(request, path, props, key);
+    };
+  }
+
+  private DeferredResponse ofBucket(Route.OfBucket route, BucketProperties props) {
+    BucketPath path = route.bucket();
+    return switch (route.part()) {
+      case ITSELF -> oldBucket(path, props);
+      case PROPERTIES -> properties(path, () -> to.properties().deferred(request, path, props));
+      case KEYS -> request.method().equals("POST") ? create(path, props) : keys(path, Map.of());
+      case DATATYPES -> measuredByMethod(path, () -> to.dataTypes().create(request, path, props));
+    };
+  }
+
+  private DeferredResponse oldBucket(BucketPath path, BucketProperties props) {
+    return switch (request.method()) {
+      case "GET", "HEAD" ->
+          request.query().has("props", "false")
+              ? keys(path, Map.of())
+              : keys(path, PropertiesResource.document(path, props));
+      case "PUT" -> properties(path, () -> to.properties().change(request, path, props));
+      case "POST" -> create(path, props);
+      default -> DeferredResponse.now(Response.notAllowed(request, OLD_BUCKET_METHODS));
+    };
+  }
+
+  private DeferredResponse create(BucketPath path, BucketProperties props) {
+    return props.dataType().isPresent()
+        ? valuesRefused(props)
+        : measured(Operation.PUT, path.type(), () -> to.objects().create(request, path, props));
+  }
+
+  private DeferredResponse keys(BucketPath path, Map<String, Object> fields) {
+    return measured(
+        Operation.LIST,
+        path.type(),
+        () -> to.listing().deferred(request, new Listing.Keys(path.toBucket()), fields));
+  }
+
+  private DeferredResponse properties(BucketPath path, Supplier<DeferredResponse> response) {
+    return measured(Operation.PROPERTIES, path.type(), () -> logged(response.get()));
+  }
+
+  private DeferredResponse ofType(Route.OfType route) {
+    return switch (route.part()) {
+      case ITSELF -> logged(to.types().one(request, route.type()));
+      case PROPERTIES -> logged(to.types().properties(request, route.type()));
+      case BUCKETS -> buckets(route.type());
+    };
+  }
+
+  private DeferredResponse buckets(String type) {
+    if (!Bucket.isTypeName(type) || to.services().buckets().ofType(type).isEmpty())
+      return unknownType(type);
+    return measured(
+        Operation.LIST,
+        type,
+        () -> to.listing().deferred(request, new Listing.BucketNames(type), Map.of()));
+  }
+
+  private DeferredResponse logged(DeferredResponse deferred) {
+    return changes.changed(request, "", deferred);
+  }
+
+  /** OPTIONS does not read a key, so it is not measured. */
+  private DeferredResponse measuredByMethod(BucketPath path, Supplier<DeferredResponse> response) {
+    return request.method().equals("OPTIONS")
+        ? response.get()
+        : measured(Operation.ofKey(request.method()), path.type(), response);
+  }
+
+  private DeferredResponse measured(
+      Operation operation, String type, Supplier<DeferredResponse> response) {
+    RequestMetrics metrics = to.services().metrics().requests();
+    long startNanos = metrics.now();
+    return metrics.measured(operation, type, startNanos, response.get());
+  }
+
+  private static DeferredResponse valuesRefused(BucketProperties props) {
+    return DeferredResponse.now(DataTypeResource.valuesRefused(props.dataType().orElseThrow()));
+  }
+
+  private static DeferredResponse notFound() {
+    return DeferredResponse.now(Response.noSuchResource());
+  }
+
+  private static DeferredResponse unknownType(String type) {
+    return DeferredResponse.now(TypesResource.unknown(type));
+  }
+}

@@ -1,0 +1,93 @@
+package io.gramme.http.route;
+
+import io.gramme.http.admin.BackupResource;
+import io.gramme.http.admin.ConnectBackResource;
+import io.gramme.http.admin.ReloadResource;
+import io.gramme.http.admin.RingResource;
+import io.gramme.http.admin.SecurityCounts;
+import io.gramme.http.admin.SecurityResource;
+import io.gramme.http.admin.UserResource;
+import io.gramme.http.bucket.ListingResource;
+import io.gramme.http.bucket.PropertiesResource;
+import io.gramme.http.bucket.TypesResource;
+import io.gramme.http.datatype.DataTypeResource;
+import io.gramme.http.exchange.Limits;
+import io.gramme.http.exchange.MemoryBudget;
+import io.gramme.http.exchange.Response;
+import io.gramme.http.metrics.MetricsResource;
+import io.gramme.http.object.ObjectResource;
+import io.gramme.http.page.OperatorsPage;
+import io.gramme.http.system.OverviewResource;
+import io.gramme.http.system.SystemResource;
+import java.util.Optional;
+
+/**
+ * The resources of a node, for one set of limits. Thread-safe.
+ *
+ * @param page empty if the node does not serve the operators' page
+ */
+public record Resources(
+    Services services,
+    ObjectResource objects,
+    DataTypeResource dataTypes,
+    ListingResource listing,
+    PropertiesResource properties,
+    TypesResource types,
+    SystemResource system,
+    OverviewResource overview,
+    MetricsResource metrics,
+    RingResource ring,
+    BackupResource backups,
+    UserResource users,
+    SecurityResource security,
+    ReloadResource reload,
+    ConnectBackResource connectBack,
+    Optional<OperatorsPage> page) {
+
+  /**
+   * @param counts the counts for operators
+   * @param operatorPort the operator port; 0 if there is none
+   * @param memory the memory budget for requests and responses
+   */
+  public static Resources of(
+      Services services,
+      SecurityCounts counts,
+      int operatorPort,
+      boolean hasPage,
+      Limits limits,
+      MemoryBudget memory) {
+    PropertiesResource properties = new PropertiesResource(services.buckets(), limits);
+    return new Resources(
+        services,
+        new ObjectResource(services.store(), limits),
+        new DataTypeResource(services.store(), limits),
+        new ListingResource(services.listing(), limits, memory.responses()),
+        properties,
+        new TypesResource(services.buckets(), properties),
+        new SystemResource(services.admin(), operatorPort, memory, counts),
+        new OverviewResource(services.admin(), services.overview(), operatorPort),
+        new MetricsResource(services.metrics()),
+        new RingResource(services.ring(), limits),
+        new BackupResource(services.backups(), limits),
+        new UserResource(services.security().access(), limits),
+        new SecurityResource(services.security(), services.admin(), counts, limits),
+        new ReloadResource(services.reload()),
+        new ConnectBackResource(),
+        hasPage ? Optional.of(new OperatorsPage()) : Optional.empty());
+  }
+
+  /** 503 until the node has the buckets, users and levels of its ring. */
+  Optional<Response> incomplete() {
+    return services.admin().isComplete() ? Optional.empty() : Optional.of(system.notReady());
+  }
+
+  /** 503 until the node has a ring. */
+  Optional<Response> withoutRing() {
+    return services.admin().ringEpoch() == 0 ? Optional.of(system.notReady()) : Optional.empty();
+  }
+
+  /** 404 if the node does not serve the operators' page. */
+  Optional<Response> withoutPage() {
+    return page.isPresent() ? Optional.empty() : Optional.of(Response.noSuchResource());
+  }
+}
