@@ -30,20 +30,18 @@ class PipeliningTest {
     }
   }
 
-  /** The server sends small responses itself, until the library has sent a large one. */
+  /** The acceptor responds to health checks itself, until the connection has a stream. */
   @Test
-  void sendsSameResponsesAfterLargeOne() {
-    store("small", "hello");
-    store("large", LARGE);
+  void sendsSameHealthChecksWithAndWithoutStream() {
     List<String> requests =
         List.of(
-            "GET /buckets/b/keys/small HTTP/1.1",
-            "GET /buckets/b/keys/none HTTP/1.1",
-            "GET /buckets/b/keys/small HTTP/1.1\nAccept: image/png",
-            "PUT /buckets/b/keys/other HTTP/1.1\nContent-Type: text/plain\n\n1");
+            "GET /ping HTTP/1.1",
+            "HEAD /ping HTTP/1.1",
+            "GET /health/live HTTP/1.1",
+            "HEAD /health/ready HTTP/1.1");
     try (RawConnection connection = server.connect()) {
       List<RawResponse> before = requests.stream().map(connection::send).toList();
-      assertThat(connection.send("GET /buckets/b/keys/large HTTP/1.1").body()).isEqualTo(LARGE);
+      assertThat(connection.send("GET /types HTTP/1.1").status()).isEqualTo(200);
       List<RawResponse> after = requests.stream().map(connection::send).toList();
       assertThat(after.stream().map(PipeliningTest::withoutDate))
           .containsExactlyElementsOf(before.stream().map(PipeliningTest::withoutDate).toList());

@@ -88,12 +88,11 @@ final class Acceptor implements Runnable {
       InetSocketAddress address,
       ListenerSettings settings,
       Responder responder,
-      ResponseFormat format,
       ActorRef streams)
       throws IOException {
     this.settings = settings;
     this.responder = responder;
-    this.format = format;
+    this.format = new ResponseFormat(settings.library());
     this.streams = new StreamQueue(streams, this::execute);
     this.maxQueued = Math.max(Connections.RESERVE, settings.maxConnections());
     this.maxIdle = OpenFiles.newConnections(IDLE_PER_REQUEST * maxQueued);

@@ -9,20 +9,15 @@ import io.gramme.http.parser.RequestReader;
 import io.gramme.http.parser.RequestReader.Event;
 import java.time.Duration;
 import java.util.Optional;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.stream.TLSProtocol.SendBytes;
 import org.apache.pekko.stream.TLSProtocol.SessionBytes;
 import org.apache.pekko.stream.stage.AbstractInHandler;
 import org.apache.pekko.stream.stage.AbstractOutHandler;
-import org.apache.pekko.stream.stage.AsyncCallback;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.util.ByteString;
 
 /**
  * The logic of {@link ConnectionStage} for one connection.
- *
- * <p>The stage cannot see where the library's stream for a large body ends. After the first such
- * body, the library therefore sends all responses of the connection.
  *
  * <p>After the last response, the server closes only its own side. It drops further bytes until the
  * client closes too. If the server closed a connection with unread bytes, TCP would reset it, and
@@ -34,26 +29,17 @@ final class ConnectionLogic extends GraphStageLogic {
   private final Connection connection;
   private final PendingRequests requests;
   private final Responder responder;
-  private final ResponseFormat format;
   private final ListenerSettings settings;
   private final RequestReader reader;
-  private final AsyncCallback<Optional<HttpResponse>> responses = createAsyncCallback(this::send);
   private Optional<Head> withBody = Optional.empty();
   private long droppedBytes;
   private boolean isWatching;
-
-  /** Whether the library has received no request yet. */
-  private boolean isDirect = true;
-
-  /** Whether a request that the library has not received waits for its response. */
-  private boolean isResponding;
 
   ConnectionLogic(
       ConnectionStage ports,
       Connection connection,
       PendingRequests requests,
       Responder responder,
-      ResponseFormat format,
       ListenerSettings settings,
       ByteString first) {
     super(ports.shape());
@@ -61,7 +47,6 @@ final class ConnectionLogic extends GraphStageLogic {
     this.connection = connection;
     this.requests = requests;
     this.responder = responder;
-    this.format = format;
     this.settings = settings;
     this.reader = new RequestReader(settings.headLimits(), connection::hold);
     reader.add(first);
@@ -88,7 +73,8 @@ final class ConnectionLogic extends GraphStageLogic {
     if (order == Order.FINISH) reader.finish();
     if (order == Order.CLOSE && !hasRequest) reader.close();
     if (order == Order.WATCH) watch();
-    if (order == Order.GIVE_UP) giveUp();
+    if (order == Order.GIVE_UP)
+      requests.giveUp(responder.reject(RejectedException.unfinished().response()));
     if (order == Order.LEAVE && isIdle()) {
       connection.leave();
       abort();
@@ -102,16 +88,6 @@ final class ConnectionLogic extends GraphStageLogic {
         && !connection.isSending()
         && reader.isBetweenRequests()
         && hasBeenPulled(ports.fromClient);
-  }
-
-  private void giveUp() {
-    HttpResponse response = responder.reject(RejectedException.unfinished().response());
-    if (isResponding) {
-      reader.close();
-      send(Optional.of(response));
-    } else {
-      requests.giveUp(response);
-    }
   }
 
   /** Reads ahead once, to detect a disconnect. This suffices for clients that do not pipeline. */
@@ -135,16 +111,20 @@ final class ConnectionLogic extends GraphStageLogic {
 
   /** Whether the next request can begin. */
   private boolean isReady() {
-    boolean isSent = !isDirect || !isResponding && isAvailable(ports.toClient);
-    return isSent && isAvailable(ports.toLibrary);
+    return isAvailable(ports.toLibrary);
   }
 
   /** Performs the next event, or requests more bytes from the client. */
   private void readOn() {
-    if (!isReady()) return;
+    if (isReady()) readNext();
+    // The library then announces the end of the connection in its last response.
+    if (reader.isClosed()) complete(ports.toLibrary);
+  }
+
+  private void readNext() {
     Optional<Event> event = reader.next();
     if (event.isPresent()) perform(event.get());
-    else if (reader.isClosed()) complete(ports.toLibrary);
+    else if (reader.isClosed()) return;
     else if (isClosed(ports.fromClient)) endOfInput();
     else awaitBytes();
     updatePhase();
@@ -174,13 +154,15 @@ final class ConnectionLogic extends GraphStageLogic {
 
   private void perform(Event event) {
     if (event instanceof Event.Whole whole) {
-      if (isAccepted(whole.head())) perform(whole);
+      if (!isAccepted(whole.head())) return;
+      requests.add(whole);
+      push(PlainRequest.whole(whole.head()));
       if (!connection.hold(reader.waitingBytes())) dropWaiting();
     } else if (event instanceof Event.Begun begun) {
       withBody = Optional.of(begun.head());
       if (!isAccepted(begun.head())) return;
       requests.add(begun);
-      sendToLibrary(PlainRequest.begun(begun.head()));
+      push(PlainRequest.begun(begun.head()));
     } else if (event instanceof Event.Part part) {
       push(PlainRequest.part(withBody.orElseThrow(), part.bytes()));
     } else if (event instanceof Event.End) {
@@ -191,40 +173,6 @@ final class ConnectionLogic extends GraphStageLogic {
     } else if (event instanceof Event.Rejected rejected) {
       reject(rejected.response());
     }
-  }
-
-  private void perform(Event.Whole request) {
-    if (isDirect && PlainRequest.isDefault(request.head())) {
-      isResponding = true;
-      requests
-          .respond(request)
-          .whenComplete((response, failure) -> responses.invoke(Optional.ofNullable(response)));
-    } else {
-      requests.add(request);
-      sendToLibrary(PlainRequest.whole(request.head()));
-    }
-  }
-
-  /** Sends a response, and reads ahead until the socket has accepted it. */
-  private void send(Optional<HttpResponse> response) {
-    // The stage has given the request up.
-    if (!isResponding) return;
-    isResponding = false;
-    if (response.isEmpty()) {
-      abort();
-    } else if (reader.isClosed() || !ResponseFormat.isSmall(response.get())) {
-      requests.add(response.get());
-      sendToLibrary(reader.isClosed() ? PlainRequest.last() : PlainRequest.next());
-    } else {
-      connection.sending();
-      push(ports.toClient, ByteString.fromArrayUnsafe(format.bytes(response.get(), false, false)));
-      watch();
-    }
-  }
-
-  private void sendToLibrary(ByteString request) {
-    isDirect = false;
-    push(request);
   }
 
   /** Whether the request is below the request limit. Above it, the request is rejected. */
@@ -248,7 +196,7 @@ final class ConnectionLogic extends GraphStageLogic {
     reader.close();
     connection.enter(Phase.RESPONDING);
     requests.add(responder.reject(response));
-    sendToLibrary(PlainRequest.last());
+    push(PlainRequest.last());
   }
 
   /**
@@ -256,7 +204,7 @@ final class ConnectionLogic extends GraphStageLogic {
    */
   private void dropWaiting() {
     reader.close();
-    if (!isResponding) complete(ports.toLibrary);
+    complete(ports.toLibrary);
   }
 
   private void push(ByteString bytes) {
@@ -342,11 +290,10 @@ final class ConnectionLogic extends GraphStageLogic {
         complete(ports.toClient);
         return;
       }
-      if (connection.phase() == Phase.RESPONDING && (isDirect || requests.isLastResponseWhole()))
+      if (connection.phase() == Phase.RESPONDING && requests.isLastResponseWhole())
         connection.enter(Phase.IDLE);
       updatePhase();
       if (!hasBeenPulled(ports.fromLibrary)) pull(ports.fromLibrary);
-      if (isDirect) readOn();
     }
   }
 }

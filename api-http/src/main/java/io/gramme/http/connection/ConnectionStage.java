@@ -11,10 +11,9 @@ import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.util.ByteString;
 
 /**
- * The stage between a client's connection and the HTTP library. The stage responds to small
- * requests itself. The library moves large bodies and sends the last response of a connection. It
- * receives one request at a time, in the form of {@link PlainRequest}, and the stage reads the next
- * request when the library is ready for it.
+ * The stage between a client's connection and the HTTP library. The stage parses the
+ * client's bytes. The library receives one request at a time, in the form of {@link PlainRequest},
+ * and writes all responses. The stage reads the next request when the library is ready for it.
  *
  * <pre>
  *   library ── fromLibrary ──▶ toClient ──▶ client
@@ -34,7 +33,6 @@ final class ConnectionStage
   private final Connection connection;
   private final PendingRequests requests;
   private final Responder responder;
-  private final ResponseFormat format;
   private final ListenerSettings settings;
   private final ByteString first;
 
@@ -45,13 +43,11 @@ final class ConnectionStage
       Connection connection,
       PendingRequests requests,
       Responder responder,
-      ResponseFormat format,
       ListenerSettings settings,
       ByteString first) {
     this.connection = connection;
     this.requests = requests;
     this.responder = responder;
-    this.format = format;
     this.settings = settings;
     this.first = first;
   }
@@ -63,6 +59,6 @@ final class ConnectionStage
 
   @Override
   public GraphStageLogic createLogic(Attributes attributes) {
-    return new ConnectionLogic(this, connection, requests, responder, format, settings, first);
+    return new ConnectionLogic(this, connection, requests, responder, settings, first);
   }
 }

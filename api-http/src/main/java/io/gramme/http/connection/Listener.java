@@ -39,7 +39,6 @@ public final class Listener {
   private final ActorSystem<?> system;
   private final ListenerSettings settings;
   private final Responder responder;
-  private final ResponseFormat format;
   private final Connections connections;
   private final Optional<ServerTls> tls;
   private final SlowRequests slow;
@@ -61,7 +60,6 @@ public final class Listener {
     this.system = system;
     this.settings = settings;
     this.responder = responder;
-    this.format = new ResponseFormat(settings.library());
     this.connections = new Connections(settings, plainRequests);
     this.tls = tls;
     this.slow = slow;
@@ -98,7 +96,7 @@ public final class Listener {
 
   private Binding open(ActorRef starter, InetSocketAddress address) {
     try {
-      Acceptor acceptor = new Acceptor(address, settings, responder, format, starter);
+      Acceptor acceptor = new Acceptor(address, settings, responder, starter);
       Thread thread = new Thread(acceptor, "gramme-http-acceptor");
       thread.setDaemon(true);
       thread.start();
@@ -156,7 +154,7 @@ public final class Listener {
     PendingRequests requests = new PendingRequests(connection, responder);
     ByteString plain = encryption.isPresent() ? ByteString.emptyByteString() : first;
     ConnectionStage stage =
-        new ConnectionStage(connection, requests, responder, format, settings, plain);
+        new ConnectionStage(connection, requests, responder, settings, plain);
     Flow<HttpRequest, HttpResponse, NotUsed> responses =
         Flow.of(HttpRequest.class).mapAsync(1, requests::respond).map(requests::trackEnd);
     library

@@ -45,8 +45,8 @@ final class PendingRequests {
 
   /** Adds the request that the library receives next. */
   void add(Event.Whole request) {
-    boolean isHead = request.head().request().method().equals("HEAD");
-    add(new Pending(isHead, body -> respond(request)));
+    Request whole = request.head().request().with(request.body(), client);
+    add(new Pending(whole.method().equals("HEAD"), body -> responder.respond(whole)));
   }
 
   /** Adds a request whose body the library returns. */
@@ -68,11 +68,6 @@ final class PendingRequests {
   /** Whether the library has received all bytes of the last response. */
   boolean isLastResponseWhole() {
     return isLastResponseWhole;
-  }
-
-  /** Responds to a request that the library does not receive. */
-  CompletionStage<HttpResponse> respond(Event.Whole request) {
-    return responder.respond(request.head().request().with(request.body(), client));
   }
 
   /**

@@ -20,7 +20,7 @@ final class PlainRequest {
   private PlainRequest() {}
 
   /** Whether a response to the request has the default form: with a body, and no last one. */
-  static boolean isDefault(Head head) {
+  private static boolean isDefault(Head head) {
     return head.protocol() == Head.Protocol.HTTP_1_1
         && head.keepsAlive()
         && !head.request().method().equals("HEAD");
@@ -50,11 +50,6 @@ final class PlainRequest {
         + "\r\nHost: a\r\nConnection: "
         + (head.keepsAlive() ? "keep-alive" : "close")
         + "\r\n";
-  }
-
-  /** A request of the default form. */
-  static ByteString next() {
-    return DEFAULT;
   }
 
   /** A request after which the connection closes. */
