@@ -1,6 +1,5 @@
 package io.gramme.http.connection;
 
-import io.gramme.http.connection.Connections.Order;
 import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.Peer;
 import io.gramme.stats.SlowRequests;
@@ -12,10 +11,10 @@ import java.util.function.Supplier;
 import org.apache.pekko.stream.stage.AsyncCallback;
 
 /**
- * The state of one connection. Only the thread of its stream changes the state. {@link Connections}
- * reads it from other threads and sends {@link Order}s.
+ * The state of one connection. Only the thread of its stream changes the state. Other threads read
+ * it and send {@link Order}s.
  */
-final class Connection implements Client {
+final class Connection implements Client, Order.Receiver {
 
   /** The phase of a connection. */
   enum Phase {
@@ -42,10 +41,8 @@ final class Connection implements Client {
   /** The time in which the socket accepts no more of a response. */
   final SocketWait forRoom = new SocketWait("send");
 
-  /** Completes when the selector of the actor system no longer has the socket. */
-  final CompletableFuture<Void> released = new CompletableFuture<>();
-
-  private final Connections all;
+  private final ConnectionLimits limits;
+  private final PlainRequests plainRequests;
   private final SlowRequests slow;
   private final InetAddress address;
   private final boolean isProtected;
@@ -65,24 +62,31 @@ final class Connection implements Client {
 
   /**
    * @param address the address of the client
+   * @param isProtected whether plain requests of the client count as encrypted
+   * @param plainRequests counts the other plain requests
    * @param slow receives the slow requests that waited for the socket
    */
-  Connection(Connections all, InetAddress address, SlowRequests slow) {
-    this.all = all;
-    this.slow = slow;
+  Connection(
+      ConnectionLimits limits,
+      InetAddress address,
+      boolean isProtected,
+      PlainRequests plainRequests,
+      SlowRequests slow) {
+    this.limits = limits;
     this.address = address;
-    this.isProtected = all.isProtected(address);
+    this.isProtected = isProtected;
+    this.plainRequests = plainRequests;
+    this.slow = slow;
   }
 
-  /** Registers the connection, which now accepts orders. */
+  /** Counts the connection, which now accepts orders. */
   void open(AsyncCallback<Order> callback) {
     orders = Optional.of(callback);
-    all.add(this);
+    limits.add(this);
   }
 
   /** Marks an idle connection whose socket outlasts its stream. */
   void leave() {
-    if (!isLeaving) all.awaitRelease(released);
     isLeaving = true;
   }
 
@@ -90,17 +94,12 @@ final class Connection implements Client {
     return isLeaving;
   }
 
-  /** Passes the socket of a leaving connection on. */
-  void handOver(ClientSocket socket) {
-    all.handOver(socket);
-  }
-
-  /** Removes the closed connection. */
+  /** Frees what the closed connection holds. */
   void closed() {
     clientDisconnected();
     endRequest();
     record(forRoom);
-    all.remove(this);
+    limits.remove(this);
   }
 
   @Override
@@ -151,8 +150,8 @@ final class Connection implements Client {
       disconnected = new CompletableFuture<>();
   }
 
-  /** Sends an order to the connection. A closed connection ignores it. */
-  void order(Order order) {
+  @Override
+  public void order(Order order) {
     orders.orElseThrow().invoke(order);
   }
 
@@ -189,21 +188,21 @@ final class Connection implements Client {
   /** Starts a request. Returns whether the number of requests is below the limit. */
   boolean beginRequest() {
     enter(Phase.RESPONDING);
-    if (!hasRequest) hasRequest = all.beginRequest(this);
+    if (!hasRequest) hasRequest = limits.beginRequest(this);
     return hasRequest;
   }
 
   /** Counts the accepted request if it is not encrypted. */
   void countPlainRequest() {
-    if (!isHttps && !isProtected) all.addPlainRequest(address);
+    if (!isHttps && !isProtected) plainRequests.add(address, System.nanoTime());
   }
 
   private void endRequest() {
-    if (hasRequest) all.endRequest(this);
+    if (hasRequest) limits.endRequest(this);
     hasRequest = false;
     record(forBytes);
     removeWatchers();
-    all.release(heldBytes);
+    limits.release(heldBytes);
     heldBytes = 0;
   }
 
@@ -217,7 +216,7 @@ final class Connection implements Client {
    */
   boolean hold(long bytes) {
     if (bytes <= FREE_BYTES || bytes <= heldBytes) return true;
-    if (!all.hold(bytes - heldBytes)) return false;
+    if (!limits.hold(bytes - heldBytes)) return false;
     heldBytes = bytes;
     return true;
   }

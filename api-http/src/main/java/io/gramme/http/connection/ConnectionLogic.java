@@ -1,7 +1,6 @@
 package io.gramme.http.connection;
 
 import io.gramme.http.connection.Connection.Phase;
-import io.gramme.http.connection.Connections.Order;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.parser.Head;
 import io.gramme.http.parser.RejectedException;
@@ -26,6 +25,7 @@ import org.apache.pekko.util.ByteString;
 final class ConnectionLogic extends GraphStageLogic {
 
   private final ConnectionStage ports;
+  private final Connections connections;
   private final Connection connection;
   private final PendingRequests requests;
   private final Responder responder;
@@ -37,6 +37,7 @@ final class ConnectionLogic extends GraphStageLogic {
 
   ConnectionLogic(
       ConnectionStage ports,
+      Connections connections,
       Connection connection,
       PendingRequests requests,
       Responder responder,
@@ -44,6 +45,7 @@ final class ConnectionLogic extends GraphStageLogic {
       ByteString first) {
     super(ports.shape());
     this.ports = ports;
+    this.connections = connections;
     this.connection = connection;
     this.requests = requests;
     this.responder = responder;
@@ -59,11 +61,13 @@ final class ConnectionLogic extends GraphStageLogic {
   @Override
   public void preStart() {
     connection.open(createAsyncCallback(this::perform));
+    connections.add(connection);
   }
 
   @Override
   public void postStop() {
     connection.closed();
+    connections.remove(connection);
   }
 
   private void perform(Order order) {

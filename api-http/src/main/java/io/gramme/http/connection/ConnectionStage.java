@@ -11,9 +11,9 @@ import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.util.ByteString;
 
 /**
- * The stage between a client's connection and the HTTP library. The stage parses the
- * client's bytes. The library receives one request at a time, in the form of {@link PlainRequest},
- * and writes all responses. The stage reads the next request when the library is ready for it.
+ * The stage between a client's connection and the HTTP library. The stage parses the client's
+ * bytes. The library receives one request at a time, in the form of {@link PlainRequest}, and
+ * writes all responses. The stage reads the next request when the library is ready for it.
  *
  * <pre>
  *   library ── fromLibrary ──▶ toClient ──▶ client
@@ -30,6 +30,7 @@ final class ConnectionStage
 
   private final BidiShape<SslTlsOutbound, ByteString, ByteString, SslTlsInbound> shape =
       BidiShape.of(fromLibrary, toClient, fromClient, toLibrary);
+  private final Connections connections;
   private final Connection connection;
   private final PendingRequests requests;
   private final Responder responder;
@@ -40,11 +41,13 @@ final class ConnectionStage
    * @param first the bytes of the client that the {@link Acceptor} has read
    */
   ConnectionStage(
+      Connections connections,
       Connection connection,
       PendingRequests requests,
       Responder responder,
       ListenerSettings settings,
       ByteString first) {
+    this.connections = connections;
     this.connection = connection;
     this.requests = requests;
     this.responder = responder;
@@ -59,6 +62,6 @@ final class ConnectionStage
 
   @Override
   public GraphStageLogic createLogic(Attributes attributes) {
-    return new ConnectionLogic(this, connection, requests, responder, settings, first);
+    return new ConnectionLogic(this, connections, connection, requests, responder, settings, first);
   }
 }

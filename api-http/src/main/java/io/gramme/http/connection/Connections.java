@@ -1,168 +1,56 @@
 package io.gramme.http.connection;
 
 import io.gramme.http.connection.Connection.Phase;
-import java.net.InetAddress;
 import java.time.Duration;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/**
- * The open connections of a listener, with their common limits. Thread-safe.
- *
- * <p>At the limit, the connection that has been idle for the longest time closes. If no connection
- * is idle, the listener accepts {@link #RESERVE} more connections, which serve only health checks.
- */
+/** The connections of a listener that have a stream: their timeouts, and their end. Thread-safe. */
 final class Connections {
 
-  /** An order to a connection. */
-  enum Order {
-    /** Read no request after the current one. */
-    FINISH,
-    /** Reject the incomplete request. */
-    TIME_OUT,
-    /** Close, unless a request is in flight. */
-    CLOSE,
-    /** Reset the connection, unless a request is in flight. */
-    RESET,
-    /** Reset the connection. */
-    ABORT,
-    /** End the stream and keep the socket open, if the connection is idle. */
-    LEAVE,
-    /** Respond with 503 to the request in flight. */
-    GIVE_UP,
-    /** Read ahead during the current request, to detect that the client disconnects. */
-    WATCH
-  }
-
-  /** The number of idle connections that are accepted even if all others have a request. */
-  static final int RESERVE = 64;
-
   private final ListenerSettings settings;
-  private final PlainRequests plainRequests;
-  private final int maxConnections;
   private final Set<Connection> open = ConcurrentHashMap.newKeySet();
-  private final AtomicLong heldBytes = new AtomicLong();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean isEnding;
 
-  /** The number of connections whose stream has not begun to run. */
-  private final AtomicInteger expected = new AtomicInteger();
-
-  /** The number of leaving connections whose socket the selector of the actor system still has. */
-  private final AtomicInteger leaving = new AtomicInteger();
+  /** The number of sockets that belong to the actor system. It closes them when it ends. */
+  private final AtomicInteger sockets = new AtomicInteger();
 
   /** Receives the sockets of idle connections; empty until they leave. */
   private volatile Optional<Consumer<ClientSocket>> successor = Optional.empty();
 
-  // Guarded by this. The first connection of each set has been in it for the longest time.
-  private final Set<Connection> idle = new LinkedHashSet<>();
-  private final Set<Connection> closing = new LinkedHashSet<>();
-  private int requests;
-
-  /**
-   * @param plainRequests counts the plain requests of all listeners
-   */
-  Connections(ListenerSettings settings, PlainRequests plainRequests) {
+  Connections(ListenerSettings settings) {
     this.settings = settings;
-    this.plainRequests = plainRequests;
-    this.maxConnections = OpenFiles.connections(settings.maxConnections());
   }
 
-  /** Announces a call of {@link #add}, so that the end waits for that connection too. */
-  void expect() {
-    expected.incrementAndGet();
+  /** Counts a socket before its stream starts. The end waits for it. */
+  void addSocket() {
+    sockets.incrementAndGet();
   }
 
-  /** Ends {@link #expect}. */
-  void expectNoMore() {
-    expected.decrementAndGet();
+  /** Reports that a socket is closed, or has left the actor system. */
+  void removeSocket() {
+    sockets.decrementAndGet();
     checkEnded();
   }
 
-  /** Adds an expected connection, and closes an idle one above the limit. */
+  /** Adds a connection that accepts orders. */
   void add(Connection connection) {
     open.add(connection);
-    expectNoMore();
     if (isEnding) connection.order(Order.FINISH);
-    makeRoom(connection);
-  }
-
-  private synchronized void makeRoom(Connection connection) {
-    idle.add(connection);
-    if (idle.size() > Math.max(RESERVE, maxConnections - requests)) {
-      Connection oldest = removeFirst(idle);
-      closing.add(oldest);
-      oldest.order(Order.CLOSE);
-    }
-    // The clients of these connections have not closed their side.
-    if (closing.size() > RESERVE) removeFirst(closing).order(Order.RESET);
-  }
-
-  private static Connection removeFirst(Set<Connection> connections) {
-    Iterator<Connection> all = connections.iterator();
-    Connection first = all.next();
-    all.remove();
-    return first;
   }
 
   void remove(Connection connection) {
     open.remove(connection);
-    synchronized (this) {
-      idle.remove(connection);
-      closing.remove(connection);
-    }
-    checkEnded();
   }
 
   private void checkEnded() {
-    boolean isAwaited = isEnding || successor.isPresent();
-    // A connection enters each of these before it leaves the previous one.
-    if (isAwaited && expected.get() == 0 && open.isEmpty() && leaving.get() == 0)
-      ended.complete(null);
-  }
-
-  /** Counts a request. Returns false, and counts nothing, at the limit. */
-  synchronized boolean beginRequest(Connection connection) {
-    if (requests == maxConnections) return false;
-    requests++;
-    idle.remove(connection);
-    closing.remove(connection);
-    return true;
-  }
-
-  /** Ends a request that {@link #beginRequest} has counted. */
-  synchronized void endRequest(Connection connection) {
-    requests--;
-    idle.add(connection);
-  }
-
-  /** Whether plain requests of a client count as encrypted. */
-  boolean isProtected(InetAddress client) {
-    return settings.plainFrom().stream().anyMatch(network -> network.contains(client));
-  }
-
-  /** Counts a request that is not encrypted. */
-  void addPlainRequest(InetAddress client) {
-    plainRequests.add(client, System.nanoTime());
-  }
-
-  /** Reserves memory for a connection. Returns false, and reserves nothing, above the limit. */
-  boolean hold(long bytes) {
-    if (heldBytes.addAndGet(bytes) <= settings.maxHeldBytes()) return true;
-    heldBytes.addAndGet(-bytes);
-    return false;
-  }
-
-  void release(long bytes) {
-    heldBytes.addAndGet(-bytes);
+    if ((isEnding || successor.isPresent()) && sockets.get() == 0) ended.complete(null);
   }
 
   /**
@@ -212,16 +100,7 @@ final class Connections {
     return ended;
   }
 
-  /** Delays the end until a socket is released: the actor system would close it when it ends. */
-  void awaitRelease(CompletionStage<Void> released) {
-    leaving.incrementAndGet();
-    released.thenRun(
-        () -> {
-          leaving.decrementAndGet();
-          checkEnded();
-        });
-  }
-
+  /** Passes the socket of a leaving connection on. */
   void handOver(ClientSocket socket) {
     successor.orElseThrow().accept(socket);
   }

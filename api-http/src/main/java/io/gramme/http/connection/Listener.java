@@ -40,6 +40,8 @@ public final class Listener {
   private final ListenerSettings settings;
   private final Responder responder;
   private final Connections connections;
+  private final ConnectionLimits limits;
+  private final PlainRequests plainRequests;
   private final Optional<ServerTls> tls;
   private final SlowRequests slow;
   private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> library;
@@ -60,7 +62,9 @@ public final class Listener {
     this.system = system;
     this.settings = settings;
     this.responder = responder;
-    this.connections = new Connections(settings, plainRequests);
+    this.connections = new Connections(settings);
+    this.limits = new ConnectionLimits(settings);
+    this.plainRequests = plainRequests;
     this.tls = tls;
     this.slow = slow;
     // The parser of the library takes long to create. Each connection gets a copy.
@@ -125,15 +129,17 @@ public final class Listener {
 
   private void serve(ClientSocket socket, ByteString first, Sockets sockets) {
     InetAddress client = socket.channel().socket().getInetAddress();
-    connections.expect();
+    connections.addSocket();
     try {
       Optional<TlsChannel> encryption = socket.tls().or(() -> handshake(first));
-      Connection connection = new Connection(connections, client, slow);
+      boolean isProtected = settings.plainFrom().stream().anyMatch(it -> it.contains(client));
+      Connection connection = new Connection(limits, client, isProtected, plainRequests, slow);
       SocketStage bytes =
-          new SocketStage(new ClientSocket(socket.channel(), encryption), sockets, connection);
+          new SocketStage(
+              new ClientSocket(socket.channel(), encryption), sockets, connections, connection);
       run(connection, first, encryption, Flow.fromGraph(bytes));
     } catch (RuntimeException e) {
-      connections.expectNoMore();
+      connections.removeSocket();
       Sockets.close(socket.channel());
       // The listener continues with the next connection. A node that stops starts no streams.
       if (CoordinatedShutdown.get(system).getShutdownReason().isPresent()) return;
@@ -154,7 +160,7 @@ public final class Listener {
     PendingRequests requests = new PendingRequests(connection, responder);
     ByteString plain = encryption.isPresent() ? ByteString.emptyByteString() : first;
     ConnectionStage stage =
-        new ConnectionStage(connection, requests, responder, settings, plain);
+        new ConnectionStage(connections, connection, requests, responder, settings, plain);
     Flow<HttpRequest, HttpResponse, NotUsed> responses =
         Flow.of(HttpRequest.class).mapAsync(1, requests::respond).map(requests::trackEnd);
     library

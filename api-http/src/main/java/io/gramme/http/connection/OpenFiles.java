@@ -21,7 +21,7 @@ final class OpenFiles {
   static int connections(int configured) {
     if (!(ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system))
       return configured;
-    long limit = system.getMaxFileDescriptorCount() / 2 - 2 * Connections.RESERVE;
+    long limit = system.getMaxFileDescriptorCount() / 2 - 2 * ConnectionLimits.RESERVE;
     if (limit < 1 || limit >= configured) return configured;
     LOG.warn(
         "Connection limit lowered from {} to {}: the process may open {} files. Raise ulimit -n.",

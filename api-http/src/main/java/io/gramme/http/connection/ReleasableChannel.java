@@ -29,18 +29,21 @@ final class ReleasableChannel extends SelectableChannel {
   /**
    * Takes the channel from its selector, for good.
    *
-   * @param released completes when the selector no longer has the channel
+   * @param released runs when the selector no longer has the channel
    */
-  synchronized void release(CompletableFuture<Void> released) {
+  synchronized void release(Runnable released) {
     isReleased = true;
     key.ifPresent(SelectionKey::cancel);
-    key.ifPresentOrElse(it -> awaitRemoval(it.selector(), released), () -> released.complete(null));
+    key.ifPresentOrElse(it -> awaitRemoval(it.selector(), released), released);
   }
 
-  /** A selector holds a cancelled key until its next selection, or until it closes. */
-  private void awaitRemoval(Selector selector, CompletableFuture<Void> released) {
+  /**
+   * A selector holds a cancelled key until its next selection, or until it closes, and reports
+   * neither.
+   */
+  private void awaitRemoval(Selector selector, Runnable released) {
     if (channel.keyFor(selector) == null) {
-      released.complete(null);
+      released.run();
     } else {
       selector.wakeup();
       CompletableFuture.delayedExecutor(CHECK_EVERY_MILLIS, TimeUnit.MILLISECONDS)

@@ -42,6 +42,7 @@ final class SocketLogic extends GraphStageLogic {
   private final ClientSocket socket;
   private final SocketChannel channel;
   private final ReleasableChannel selectable;
+  private final Connections connections;
   private final Connection connection;
   private final Sockets sockets;
   private final SocketWait forRoom;
@@ -56,12 +57,18 @@ final class SocketLogic extends GraphStageLogic {
   /** Whether the other stages have asked for more, and so have taken all earlier bytes. */
   private boolean isAllTaken;
 
-  SocketLogic(SocketStage ports, ClientSocket socket, Sockets sockets, Connection connection) {
+  SocketLogic(
+      SocketStage ports,
+      ClientSocket socket,
+      Sockets sockets,
+      Connections connections,
+      Connection connection) {
     super(ports.shape());
     this.ports = ports;
     this.socket = socket;
     this.channel = socket.channel();
     this.selectable = new ReleasableChannel(channel);
+    this.connections = connections;
     this.connection = connection;
     this.sockets = sockets;
     this.forRoom = connection.forRoom;
@@ -175,11 +182,11 @@ final class SocketLogic extends GraphStageLogic {
   @Override
   public void postStop() {
     if (connection.isLeaving() && isAllTaken && unsent.isEmpty()) {
-      selectable.release(connection.released);
-      connection.handOver(socket);
+      connections.handOver(socket);
+      selectable.release(connections::removeSocket);
     } else {
       close();
-      connection.released.complete(null);
+      connections.removeSocket();
     }
   }
 

@@ -24,14 +24,17 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
   private final FlowShape<ByteString, ByteString> shape = FlowShape.of(toClient, fromClient);
   private final ClientSocket socket;
   private final Sockets sockets;
+  private final Connections connections;
   private final Connection connection;
 
   /**
    * @param socket the stage closes it, unless the connection leaves its stream
    */
-  SocketStage(ClientSocket socket, Sockets sockets, Connection connection) {
+  SocketStage(
+      ClientSocket socket, Sockets sockets, Connections connections, Connection connection) {
     this.socket = socket;
     this.sockets = sockets;
+    this.connections = connections;
     this.connection = connection;
   }
 
@@ -42,6 +45,6 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
   @Override
   public GraphStageLogic createLogic(Attributes attributes) {
-    return new SocketLogic(this, socket, sockets, connection);
+    return new SocketLogic(this, socket, sockets, connections, connection);
   }
 }

@@ -1,7 +1,6 @@
 package io.gramme.http.connection;
 
 import io.gramme.http.connection.Connection.Phase;
-import io.gramme.http.connection.Connections.Order;
 import javax.net.ssl.SSLException;
 import org.apache.pekko.Done;
 import org.apache.pekko.stream.stage.AbstractInHandler;
