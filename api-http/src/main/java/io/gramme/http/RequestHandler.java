@@ -8,6 +8,7 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.MemoryBudget;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Status;
 import io.gramme.http.route.Router;
 import io.gramme.http.route.Trait;
 import io.gramme.metrics.MetricSample;
@@ -36,13 +37,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Translates between the HTTP library and the {@link Router}. It checks each head before it
- * reads the body, and decides how much of the body it reads. Thread-safe.
+ * Translates between the HTTP library and the {@link Router}. It checks each head before it reads
+ * the body, and decides how much of the body it reads. Thread-safe.
  */
 final class RequestHandler implements Responder {
 
-  private static final int INTERNAL_ERROR = 500;
-  private static final int UNAVAILABLE = 503;
   private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
 
   private final Router router;
@@ -149,7 +148,7 @@ final class RequestHandler implements Responder {
 
   @Override
   public HttpResponse reject(Response response) {
-    if (response.status() == UNAVAILABLE) rejectedConnections.increment();
+    if (response.status() == Status.UNAVAILABLE) rejectedConnections.increment();
     return closing(responses.small(response));
   }
 
@@ -159,7 +158,7 @@ final class RequestHandler implements Responder {
     CompletionStage<HttpResponse> response = begun(head, request);
     response.whenComplete(
         (done, failure) ->
-            inFlight.end(failure != null || done.status().intValue() == INTERNAL_ERROR));
+            inFlight.end(failure != null || done.status().intValue() == Status.INTERNAL_ERROR));
     return inFlight.isEnding() ? response.thenApply(RequestHandler::closing) : response;
   }
 

@@ -7,6 +7,7 @@ import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Peer;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Status;
 import io.gramme.http.route.ChangeLog;
 import io.gramme.http.route.Requirement;
 import io.gramme.http.route.RouteTable;
@@ -34,8 +35,6 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
   static final int MAX_ENTRIES = 1_000;
 
   private static final int MAX_TEXT = 300;
-  private static final int FIRST_PROBLEM = 400;
-  private static final int FIRST_FAILURE = 500;
 
   /** The fields of administrative requests that the log shows. */
   private static final Set<String> SHOWN =
@@ -166,7 +165,7 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
 
   private void add(Request request, String path, int status) {
     // After 503, the change may have happened.
-    if (status >= FIRST_PROBLEM && status < FIRST_FAILURE) return;
+    if (Status.isClientError(status)) return;
     add(
         entry(
             request,

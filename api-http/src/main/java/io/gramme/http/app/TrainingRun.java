@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import io.gramme.config.Configuration;
 import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpSettings;
+import io.gramme.http.exchange.Status;
 import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.http.probe.PeerClocks;
 import io.gramme.http.probe.PeerVersions;
@@ -36,7 +37,6 @@ public final class TrainingRun {
 
   private static final Logger LOG = LoggerFactory.getLogger(TrainingRun.class);
   private static final int NODES = 2;
-  private static final int OK = 200;
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
 
@@ -177,7 +177,7 @@ public final class TrainingRun {
   }
 
   private boolean isReady(int number) throws IOException, InterruptedException {
-    return get(number, "/health/ready").statusCode() == OK;
+    return get(number, "/health/ready").statusCode() == Status.OK;
   }
 
   private HttpResponse<String> get(int number, String path)
@@ -196,7 +196,7 @@ public final class TrainingRun {
             .method(method, BodyPublishers.ofString(body))
             .build();
     var response = client.send(request, BodyHandlers.ofString());
-    if (response.statusCode() / 100 != OK / 100)
+    if (!Status.isSuccess(response.statusCode()))
       throw new IOException(method + " " + path + ": " + response.statusCode() + response.body());
   }
 

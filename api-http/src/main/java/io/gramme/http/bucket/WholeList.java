@@ -3,6 +3,7 @@ package io.gramme.http.bucket;
 import io.gramme.http.exchange.ByteBudget;
 import io.gramme.http.exchange.ListDocument;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Status;
 import io.gramme.http.object.RefusalResponse;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.listing.Listing.Outcome;
@@ -115,7 +116,7 @@ final class WholeList {
   }
 
   private void end(Response response) {
-    if (response.status() != 200) reservation.release();
+    if (response.status() != Status.OK) reservation.release();
     end.complete(new Gathered(response, reservation));
   }
 

@@ -58,7 +58,7 @@ public record GzipEncoding(Request request) {
   /** Whether the {@code Accept-Encoding} header can change this response. */
   private boolean isNegotiated(Response response) {
     return (isCompressible(response) || hasWeights() && response.variesBy(ACCEPT_ENCODING))
-        && response.status() != 206
+        && response.status() != Status.PARTIAL_CONTENT
         && response.body().size() > 0
         && response.header(ENCODING).isEmpty();
   }

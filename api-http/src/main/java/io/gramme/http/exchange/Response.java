@@ -21,7 +21,6 @@ public record Response(int status, String contentType, List<Header> headers, Bod
   public static final String HTML = "text/html";
   public static final String JSON = "application/json";
 
-  private static final int FIRST_PROBLEM = 400;
   private static final String VARY = "Vary";
 
   public Response {
@@ -81,7 +80,7 @@ public record Response(int status, String contentType, List<Header> headers, Bod
 
   /** Whether this response reports an error of the client or the server. */
   public boolean isProblem() {
-    return status >= FIRST_PROBLEM;
+    return Status.isClientError(status) || Status.isServerError(status);
   }
 
   /** The text of a header. */

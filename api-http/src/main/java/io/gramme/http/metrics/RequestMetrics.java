@@ -3,6 +3,7 @@ package io.gramme.http.metrics;
 import io.gramme.coordination.ReadOutcome;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Status;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -87,7 +88,7 @@ public final class RequestMetrics {
     if (deferred instanceof DeferredResponse.LaterAny later)
       return new DeferredResponse.LaterAny(
           later.stage().thenApply(then -> measured(meters, beganNanos, then)));
-    int status = deferred instanceof DeferredResponse.Now now ? now.response().status() : 200;
+    int status = deferred instanceof DeferredResponse.Now now ? now.response().status() : Status.OK;
     meters.record(status, now() - beganNanos);
     return deferred;
   }

@@ -1,5 +1,6 @@
 package io.gramme.http.metrics;
 
+import io.gramme.http.exchange.Status;
 import java.util.Locale;
 
 /** The outcomes of requests, as values of the label {@code outcome}. */
@@ -21,10 +22,11 @@ enum RequestOutcome {
 
   static RequestOutcome of(int status) {
     return switch (status) {
-      case 404 -> ABSENT;
-      case 409, 412 -> CONFLICT;
-      case 503 -> UNAVAILABLE;
-      default -> status < 400 ? DONE : status < 500 ? REFUSED : FAILED;
+      case Status.NOT_FOUND -> ABSENT;
+      case Status.CONFLICT, Status.PRECONDITION_FAILED -> CONFLICT;
+      case Status.UNAVAILABLE -> UNAVAILABLE;
+      default ->
+          Status.isServerError(status) ? FAILED : Status.isClientError(status) ? REFUSED : DONE;
     };
   }
 

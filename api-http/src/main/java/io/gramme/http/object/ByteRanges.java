@@ -6,6 +6,7 @@ import io.gramme.http.exchange.GzipEncoding;
 import io.gramme.http.exchange.HttpDate;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Status;
 import io.gramme.http.object.Conditions.Field;
 import io.gramme.model.Blob;
 import java.io.ByteArrayOutputStream;
@@ -56,7 +57,7 @@ record ByteRanges(List<ByteRange> parts) {
     boolean isApplicable =
         conditions.has(Field.RANGE)
             && request.method().equals("GET")
-            && full.status() == 200
+            && full.status() == Status.OK
             && isSameValue(conditions, full)
             && !new GzipEncoding(request).rejectsPlain();
     if (!isApplicable) return full;

@@ -99,7 +99,7 @@ public final class ObjectResource {
 
   /** The response to a write with a new key: 201 instead of 204. */
   private static Response created(Response stored, String location) {
-    return stored.status() >= 400 ? stored : stored.withStatus(201).with("Location", location);
+    return stored.isProblem() ? stored : stored.withStatus(201).with("Location", location);
   }
 
   private DeferredResponse fetch(Request request, BucketPath path, Key key, Parameters parameters) {
@@ -116,7 +116,7 @@ public final class ObjectResource {
     Representation shown = shown(path, found.siblings(), found.context());
     if (found.siblings().isDeleted()) return shown.deleted();
     Response full = chosen(request, shown);
-    if (full.status() >= 400) return full;
+    if (full.isProblem()) return full;
     Conditions conditions = Conditions.of(request);
     if (conditions.isEmpty()) return full;
     Response wanted = new ReadConditions(request, conditions).applyTo(full);
