@@ -1,6 +1,7 @@
 package io.gramme.service.ring;
 
 import io.gramme.buckets.BucketCatalog;
+import io.gramme.config.NodeSettings.NewRingSettings;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.model.Endpoint;
 import io.gramme.model.Feature;
@@ -47,8 +48,7 @@ public final class RingAdminService implements RingAdmin {
    * The collaborators of the service.
    *
    * @param self the descriptor of this node
-   * @param partitions number of partitions of a new ring
-   * @param replicas replica count of a new ring
+   * @param newRing the partitions and replicas of a ring that this node creates
    * @param view holds the current ring
    * @param keeper ref of the ring keeper
    * @param client for nodes without a ring
@@ -59,8 +59,7 @@ public final class RingAdminService implements RingAdmin {
    */
   public record Dependencies(
       NodeDescriptor self,
-      int partitions,
-      int replicas,
+      NewRingSettings newRing,
       NodeView view,
       ActorRef<RingProtocol.Command> keeper,
       NewNodeClient client,
@@ -79,8 +78,8 @@ public final class RingAdminService implements RingAdmin {
     this.creator =
         new RingCreator(
             dependencies.self().id(),
-            dependencies.partitions(),
-            dependencies.replicas(),
+            dependencies.newRing().partitions(),
+            dependencies.newRing().replicas(),
             keeper,
             dependencies.client());
   }

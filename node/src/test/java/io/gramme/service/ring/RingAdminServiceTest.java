@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.config.NodeSettings.NewRingSettings;
 import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.liveness.Peers;
@@ -57,8 +58,7 @@ class RingAdminServiceTest {
       new RingAdminService(
           new RingAdminService.Dependencies(
               ANN,
-              16,
-              3,
+              new NewRingSettings(16, 3),
               view,
               keeper.ref(),
               others,

@@ -1,0 +1,182 @@
+package io.gramme.node;
+
+import io.gramme.access.OperatorSecret;
+import io.gramme.access.Secret;
+import io.gramme.config.BackupSettings;
+import io.gramme.config.NodeSettings;
+import io.gramme.liveness.NodeRefs;
+import io.gramme.metrics.MetricSource;
+import io.gramme.metrics.NodeMetrics;
+import io.gramme.overview.Installation;
+import io.gramme.service.NodeView;
+import io.gramme.service.backup.BackupService;
+import io.gramme.service.backup.Backups;
+import io.gramme.service.backup.RecordImport;
+import io.gramme.service.data.Buckets;
+import io.gramme.service.data.CoordinatedKeyValue;
+import io.gramme.service.data.GossipedBuckets;
+import io.gramme.service.data.KeyValue;
+import io.gramme.service.listing.CoveringListing;
+import io.gramme.service.listing.Listing;
+import io.gramme.service.overview.ClientReport;
+import io.gramme.service.overview.NodeReport;
+import io.gramme.service.overview.OverviewService;
+import io.gramme.service.ring.RingAdmin;
+import io.gramme.service.ring.RingAdminService;
+import io.gramme.service.ring.TransferService;
+import io.gramme.service.security.Access;
+import io.gramme.service.security.AccessService;
+import io.gramme.service.security.NodeLevels;
+import io.gramme.service.security.SteppedNodeLevels;
+import io.gramme.service.status.Admin;
+import io.gramme.service.status.NodeAdmin;
+import io.gramme.service.status.ReplicaView;
+import io.gramme.storage.DataDirectory;
+import io.gramme.vnode.VnodeProtocol;
+import io.gramme.vnode.Vnodes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.concurrent.Executor;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Scheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the services of a node with their dependencies, for {@link NodeServices}. */
+final class ServiceFactory {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ServiceFactory.class);
+
+  private final NodeGuardian.Dependencies node;
+  private final NodeGuardian.ServiceRefs actors;
+  private final ActorSystem<NodeGuardian.Command> system;
+  private final NodeView view;
+  private final NodeSettings settings;
+  private final DataDirectory directory;
+  private final Node.PeerClients peerClients;
+  private final Scheduler scheduler;
+  private final Executor blocking;
+  private final NodeRefs<VnodeProtocol.Command> vnodes;
+  private final Installation installation = Launcher.installation();
+
+  /**
+   * @param blocking runs tasks that read or write files
+   */
+  ServiceFactory(
+      NodeGuardian.Dependencies node,
+      NodeGuardian.ServiceRefs actors,
+      ActorSystem<NodeGuardian.Command> system,
+      Executor blocking) {
+    this.node = node;
+    this.actors = actors;
+    this.system = system;
+    this.blocking = blocking;
+    view = node.view();
+    settings = node.settings();
+    directory = node.directory();
+    peerClients = node.peerClients();
+    scheduler = system.scheduler();
+    vnodes = NodeRefs.of(Vnodes.PATH, system, directory.nodeId(), actors.vnodes());
+  }
+
+  KeyValue keyValue() {
+    return new CoordinatedKeyValue(
+        view, actors.coordinators(), system, node.stats(), peerClients.clock());
+  }
+
+  Buckets buckets() {
+    return new GossipedBuckets(view, actors.buckets(), scheduler);
+  }
+
+  Listing listing() {
+    return new CoveringListing(view, vnodes, actors.admission(), system, node.stats().failed());
+  }
+
+  Access access() {
+    return new AccessService(
+        view, actors.access(), scheduler, blocking, operatorSecret(settings.dataDirectory()));
+  }
+
+  /**
+   * Creates the secret of this start. Without a file, only the command line on this host lacks it.
+   */
+  private static Secret operatorSecret(Path dataDirectory) {
+    String secret = Secret.create(new SecureRandom());
+    try {
+      OperatorSecret.in(dataDirectory).write(secret);
+    } catch (IOException e) {
+      LOG.warn("Cannot write the secret for the command line on this host: {}", e.toString());
+    }
+    return Secret.of(secret);
+  }
+
+  NodeLevels nodeLevels() {
+    var executor = system.executionContext();
+    return view.tls()
+        .<NodeLevels>map(tls -> new SteppedNodeLevels(directory.nodeId(), view, tls, executor))
+        .orElse(NodeLevels.WITHOUT_CERTIFICATE);
+  }
+
+  RingAdmin ringAdmin() {
+    return new RingAdminService(
+        new RingAdminService.Dependencies(
+            node.self(),
+            settings.ring(),
+            view,
+            actors.ring(),
+            peerClients.client(),
+            peerClients.seeds(),
+            new TransferService(view, actors.transfers(), scheduler),
+            () -> {
+              system.tell(new NodeGuardian.RingCreated());
+              return actors.catalogs().whenComplete();
+            },
+            scheduler));
+  }
+
+  BackupService backups(BackupSettings backup) {
+    return new BackupService(
+        new BackupService.Settings(
+            BackupService.under(backup.folder(), settings.dataDirectory(), directory, node.hints()),
+            backup.bytesPerSecond(),
+            settings.repair().tombstones().grace()),
+        view,
+        new RecordImport(view, vnodes, actors.hints(), actors.admission(), system)::take);
+  }
+
+  Admin admin() {
+    ReplicaView replicas = new ReplicaView(view, actors.vnodes(), scheduler);
+    return new NodeAdmin(
+        directory,
+        view,
+        node.stats(),
+        new PeerRequests(system, replicas, settings.faults()),
+        node.self());
+  }
+
+  ClientReport clients() {
+    return new ClientReport(node.stats(), settings.admission().latencyTarget());
+  }
+
+  NodeReport report(Admin admin, ClientReport clients, Backups backups) {
+    return new NodeReport(
+        new NodeReport.Sources(
+            admin, view, node.stats(), clients, directory, node.hints(), backups, installation));
+  }
+
+  OverviewService overview(Admin admin, NodeReport report) {
+    return new OverviewService(
+        directory.nodeId(),
+        admin,
+        view,
+        report,
+        peerClients.members(),
+        installation.commandLine(node.self().http()));
+  }
+
+  MetricSource metrics() {
+    return new NodeMetrics(
+        settings.dataDirectory(), directory, node.hints(), view, node.stats(), blocking);
+  }
+}
