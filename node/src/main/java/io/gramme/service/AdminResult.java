@@ -10,9 +10,16 @@ public sealed interface AdminResult {
   /**
    * The command succeeded.
    *
-   * @param tree the answer as a JSON tree of maps, lists, texts and numbers
+   * @param document the response, for {@link io.gramme.documents.Documents#tree}
    */
-  record Done(SortedMap<String, Object> tree) implements AdminResult {}
+  record Done(Object document) implements AdminResult {
+
+    /** The response of a service that has no record for it. */
+    @SuppressWarnings("unchecked") // The names of a JSON object are texts.
+    public SortedMap<String, Object> tree() {
+      return (SortedMap<String, Object>) document;
+    }
+  }
 
   /**
    * The command was rejected and changed nothing.

@@ -135,7 +135,7 @@ class AccessServiceTest {
     AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
     assertThat(change.change()).isEqualTo(new AccessChange.AddSecret("shop", Secret.of(secret)));
     change.replyTo().tell(new CatalogKeeper.Done());
-    assertThat(now(result)).hasToString("Done[tree={name=shop}]");
+    assertThat(now(result)).hasToString("Done[document={name=shop}]");
   }
 
   @Test
@@ -149,7 +149,7 @@ class AccessServiceTest {
     AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
     User added = ((AccessChange.AddUser) change.change()).user();
     change.replyTo().tell(new CatalogKeeper.Done());
-    assertThat(now(result)).hasToString("Done[tree={name=ops}]");
+    assertThat(now(result)).hasToString("Done[document={name=ops}]");
     assertThat(added.password().accepts("chosen:text")).isTrue();
   }
 

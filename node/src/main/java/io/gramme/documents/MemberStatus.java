@@ -1,0 +1,24 @@
+package io.gramme.documents;
+
+/**
+ * An element of {@code GET /admin/members}: a member from the view of one node.
+ *
+ * @param capacity in percent of a normal member; 0 for a node that leaves
+ * @param partitions the number of partitions that it owns
+ * @param isSelf whether it is the node that responds
+ * @param http its HTTP address; empty if it is unknown
+ * @param version the version of its program; empty if it is unknown
+ * @param remark a sentence for operators; usually empty
+ * @param address the address of its actors; empty if it is unknown
+ */
+public record MemberStatus(
+    String id,
+    int capacity,
+    String zone,
+    int partitions,
+    boolean isSelf,
+    boolean isReachable,
+    String http,
+    String version,
+    String remark,
+    String address) {}

@@ -1,0 +1,106 @@
+package io.gramme.documents;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * {@code GET /internal/self}: the response of a node to a probe.
+ *
+ * @param ringEpoch 0 without a ring. It is absent until the node has read its journal, so that
+ *     other nodes do not count it as one without a ring
+ * @param ringRoot the id of the first version of its ring
+ * @param formats the numbers of the formats {@code wire} and {@code disk}, and 1 for each feature
+ * @param version of its program; empty for the first release
+ * @param membership its state as a member
+ * @param tls absent without a certificate
+ * @param clockMillis its wall clock, in milliseconds since 1970
+ * @param clockJumpMillis the difference between its wall clock and the time that it uses
+ * @param operatorPort 0 without such a port, and absent for a version that has none. No ring state
+ *     contains it, because earlier versions reject unknown fields there
+ * @param access absent if the node has counted nothing that the sender may read
+ */
+public record NodeSelf(
+    @JsonUnwrapped NodeIdentity identity,
+    Optional<Long> ringEpoch,
+    Optional<String> ringRoot,
+    Map<String, Integer> formats,
+    String version,
+    String commit,
+    String membership,
+    @JsonUnwrapped Cluster cluster,
+    Optional<TlsStatus> tls,
+    Optional<Long> clockMillis,
+    long clockJumpMillis,
+    Optional<Integer> operatorPort,
+    Optional<AccessCounts> access) {
+
+  /**
+   * The node in its Pekko cluster. All fields are absent until its actors run, and earlier versions
+   * omit some.
+   *
+   * @param address of its actors
+   * @param clusterId empty if it is in no cluster
+   * @param clusterSize the number of reachable members, with the node itself
+   * @param clusterGone addresses of earlier starts that the cluster has not removed yet
+   * @param reapMark the highest reap mark that its disk stores
+   * @param reapMarkAgreed the highest reap mark that all members store
+   * @param emptied whether it started without data and its peers have not restored it yet
+   */
+  public record Cluster(
+      Optional<String> address,
+      Optional<String> clusterId,
+      Optional<Integer> clusterSize,
+      Optional<List<String>> clusterGone,
+      Optional<Long> reapMark,
+      Optional<Long> reapMarkAgreed,
+      Optional<Boolean> emptied) {
+
+    /** A node whose actors do not run yet. */
+    public static final Cluster NONE =
+        new Cluster(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+  }
+
+  /** A copy with the fields that only the HTTP interface has. */
+  public NodeSelf with(int port, AccessCounts counts) {
+    return new NodeSelf(
+        identity,
+        ringEpoch,
+        ringRoot,
+        formats,
+        version,
+        commit,
+        membership,
+        cluster,
+        tls,
+        clockMillis,
+        clockJumpMillis,
+        Optional.of(port),
+        Optional.of(counts).filter(it -> !it.equals(AccessCounts.NONE)));
+  }
+
+  public String id() {
+    return identity.id();
+  }
+
+  /**
+   * The address for {@code /admin} and {@code /internal}; empty if it is the same.
+   *
+   * @param hostPort at which the node responded
+   */
+  public Optional<String> operatorAddress(String hostPort) {
+    String host = hostPort.substring(0, hostPort.lastIndexOf(':') + 1);
+    return operatorPort
+        .filter(port -> port != 0)
+        .map(port -> host + port)
+        .filter(address -> !address.equals(hostPort));
+  }
+}

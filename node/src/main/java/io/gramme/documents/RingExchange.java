@@ -1,0 +1,34 @@
+package io.gramme.documents;
+
+import java.util.Base64;
+import java.util.Optional;
+
+/**
+ * The requests and responses of {@code /internal/ring}: a ring for a node without one, or a node
+ * that joins.
+ *
+ * @param charter a ring snapshot in Base64
+ * @param newcomer the node that joins
+ * @param replaces the member that it replaces
+ */
+public record RingExchange(
+    Optional<String> charter, Optional<NodeIdentity> newcomer, Optional<String> replaces) {
+
+  public static RingExchange ofSnapshot(byte[] snapshot) {
+    String charter = Base64.getEncoder().encodeToString(snapshot);
+    return new RingExchange(Optional.of(charter), Optional.empty(), Optional.empty());
+  }
+
+  public static RingExchange ofNewNode(NodeIdentity node, Optional<String> replaces) {
+    return new RingExchange(Optional.empty(), Optional.of(node), replaces);
+  }
+
+  /**
+   * The bytes of the ring snapshot.
+   *
+   * @throws IllegalArgumentException if the charter is not Base64
+   */
+  public Optional<byte[]> snapshot() {
+    return charter.map(Base64.getDecoder()::decode);
+  }
+}

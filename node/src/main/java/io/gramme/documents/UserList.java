@@ -1,0 +1,28 @@
+package io.gramme.documents;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/** {@code GET /admin/users}: all users with their grants, in the order of their names. */
+public record UserList(List<User> users) {
+
+  /**
+   * A user.
+   *
+   * @param from the networks from which it may send requests; none for all
+   * @param secrets the number of its secrets
+   */
+  public record User(
+      String name,
+      List<String> from,
+      int secrets,
+      @JsonProperty("password") boolean hasPassword,
+      List<Grant> grants) {}
+
+  /**
+   * The permissions of a user in a part of the store.
+   *
+   * @param on the scope
+   */
+  public record Grant(String on, List<String> permissions) {}
+}
