@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  *
  * @param path an absolute path
  * @param depth the number of includes that lead to this file
- * @param warnings receives a sentence for each include without a file
+ * @param warnings receives a sentence for each empty file, and each include without a file
  */
 record ConfigFile(Path path, int depth, Consumer<String> warnings) {
 
@@ -46,8 +46,11 @@ record ConfigFile(Path path, int depth, Consumer<String> warnings) {
    */
   Config parse() {
     if (depth > MAX_DEPTH) throw new IllegalArgumentException(path + " includes itself");
+    String text = TextFile.read(path).textWithReplacements();
+    if (text.isBlank())
+      warnings.accept(path + " is empty" + (depth == 0 ? ", so the defaults apply" : ""));
     return ConfigFactory.parseString(
-        TextFile.read(path).textWithReplacements(),
+        text,
         ConfigParseOptions.defaults()
             .setOriginDescription(path.toString())
             .setSyntaxFromFilename(path.toString())
