@@ -1,5 +1,10 @@
 package io.gramme.metrics;
 
+import io.gramme.service.overview.FailingPartitions;
+import io.gramme.model.RequestFailure;
+import java.util.TreeMap;
+import java.util.Map;
+import io.gramme.causality.HybridClock;
 import io.gramme.causality.SteadyClock;
 import io.gramme.model.BuildVersion;
 import io.gramme.model.NodeId;
@@ -33,6 +38,7 @@ public final class NodeMetrics implements MetricSource {
   private final NodeView view;
   private final NodeStats stats;
   private final DiskUse disk;
+  private final FailingPartitions failing;
   private final long startedNanos = System.nanoTime();
 
   /**
@@ -53,6 +59,8 @@ public final class NodeMetrics implements MetricSource {
     this.view = view;
     this.stats = stats;
     this.disk = new DiskUse(root, blocking);
+    this.failing =
+        new FailingPartitions(records.nodeId(), view, () -> records.writes().fault().isPresent());
   }
 
   @Override
@@ -81,6 +89,7 @@ public final class NodeMetrics implements MetricSource {
     all.addAll(background.antiEntropy());
     all.addAll(background.transfers());
     all.addAll(ring());
+    all.addAll(failingPartitions());
     all.addAll(clock(view.time()));
     view.tls().ifPresent(tls -> all.add(expiry(tls.certificates())));
     view.newestBackup().ifPresent(begin -> all.add(backupAge(begin)));
@@ -139,6 +148,21 @@ public final class NodeMetrics implements MetricSource {
     return List.of(
         MetricSample.of(Metric.CLOCK_JUMP_SECONDS, time.jumpMillis() / MILLIS),
         MetricSample.of(Metric.CLOCK_IN_DOUBT, time.isUncertain() ? 1 : 0));
+  }
+
+  private List<MetricSample> failingPartitions() {
+    Map<RequestFailure, Integer> now = failing.now();
+    Map<String, Integer> worst = new TreeMap<>();
+    for (RequestFailure kind : RequestFailure.values())
+      worst.merge(operation(kind), now.getOrDefault(kind, 0), Math::max);
+    return worst.entrySet().stream()
+        .map(each -> new MetricSample(Metric.PARTITIONS_FAILING, each.getKey(), each.getValue()))
+        .toList();
+  }
+
+  private static String operation(RequestFailure kind) {
+    if (kind.isOfReads()) return "read";
+    return kind == RequestFailure.WRITES ? "write" : "list";
   }
 
   private List<MetricSample> ring() {

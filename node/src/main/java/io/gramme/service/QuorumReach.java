@@ -10,6 +10,7 @@ import java.util.TreeSet;
 
 /**
  * The partitions for which a node reaches a quorum, which is more than half of the N primaries.
+ * N is that of the ring, so that one strict bucket does not change the readiness of all nodes.
  *
  * @param self the node
  */
@@ -50,7 +51,7 @@ public record QuorumReach(Ring ring, Peers peers, NodeId self) {
             + ring.partitions()
             + " partitions: it does not reach "
             + String.join(", ", unreachable().stream().map(NodeId::value).toList())
-            + ". Requests that need one replica (r=1, w=1) can succeed. Start these nodes. If they"
+            + ". The quorums of each bucket decide which requests fail. Start these nodes. If they"
             + " have new addresses, set gramme.seeds, or run: scripts/gramme --node "
             + http
             + " join HOST:PORT");

@@ -120,6 +120,10 @@ public enum Metric {
   PEERS_REACHABLE(Kind.GAUGE, "Reachable peers."),
   PARTITIONS_WITHOUT_QUORUM(
       Kind.GAUGE, "Partitions of which this node reaches at most half of the primaries."),
+  PARTITIONS_FAILING(
+      Kind.GAUGE,
+      "operation",
+      "Partitions in which requests fail with the quorums of a bucket; the worst bucket counts."),
   PARTITIONS_OWNED(Kind.GAUGE, "Partitions of which this node is the owner."),
   CLOCK_SKEW_SECONDS(Kind.GAUGE, "peer", "Lead of a peer's clock over this node's clock."),
   CLOCK_UNCERTAINTY_SECONDS(Kind.GAUGE, "peer", "Possible error of the clock skew."),

@@ -1,5 +1,10 @@
 package io.gramme.metrics;
 
+import java.util.stream.Stream;
+import io.gramme.ringstate.MembershipStatus;
+import io.gramme.liveness.Peers;
+import io.gramme.model.Bucket;
+import io.gramme.buckets.BucketCatalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.antientropy.AntiEntropyView;
@@ -114,6 +119,42 @@ class NodeMetricsTest {
             "tombstones_reaped",
             "vector_prunings",
             "versions_expired");
+  }
+
+  @Test
+  void countsPartitionsThatFailOnlyWithQuorumsOfOneBucket() {
+    NodeId cat = new NodeId("cat");
+    assertThat(failing()).as("without a ring").containsExactly(0.0, 0.0, 0.0);
+    List<Member> members = List.of(Member.of(ANN), Member.of(BOB), Member.of(cat));
+    view.publishRing(Ring.of(RingVersion.first(members, 16, 3)));
+    view.publishMembershipStatus(new MembershipStatus(MembershipStatus.Kind.MEMBER, ""));
+    view.publishCatalog(BucketCatalog.EMPTY);
+    Peers.Peer bob = new Peers.Peer(BOB, "", true);
+    view.publishPeers(new Peers(Map.of(BOB, bob)));
+    assertThat(failing()).containsExactly(0.0, 0.0, 0.0);
+
+    view.publishCatalog(withCarts("w", 3));
+    assertThat(value(Metric.PARTITIONS_WITHOUT_QUORUM)).isZero();
+    assertThat(failing()).containsExactly(0.0, 16.0, 0.0);
+
+    view.publishCatalog(withCarts("n_val", 1));
+    double ofCat = view.ring().orElseThrow().partitionsOf(cat).size();
+    assertThat(failing()).containsExactly(ofCat, 0.0, ofCat);
+
+    view.publishPeers(new Peers(Map.of(BOB, bob, cat, new Peers.Peer(cat, "", true))));
+    assertThat(failing()).containsExactly(0.0, 0.0, 0.0);
+  }
+
+  private List<Double> failing() {
+    return Stream.of("read", "write", "list")
+        .map(operation -> value(Metric.PARTITIONS_FAILING, operation))
+        .toList();
+  }
+
+  private static BucketCatalog withCarts(String property, int value) {
+    BucketCatalog.Scope carts = BucketCatalog.Scope.of(Bucket.of("carts"));
+    BucketCatalog empty = BucketCatalog.EMPTY;
+    return empty.with(carts, empty.changed(carts, Map.of(property, value), HybridTime.ZERO, "ann"));
   }
 
   @Test
