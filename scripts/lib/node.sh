@@ -283,6 +283,18 @@ readiness() {
   if [ -z "$limits" ]; then say ready; else say "in part: ${limits//$'\n'/ }"; fi
 }
 
+# Health checks need no credentials, so they name a setting in place of the folder of the certificate. Prints their text
+# with the folder: with_folder RUN_DIR TEXT
+with_folder() {
+  local folder text=$2 setting="\${gramme.tls.dir}"
+  folder=$(cat "$1/tls-dir" 2>/dev/null) || folder=$setting
+  while [[ $text == *"$setting"* ]]; do
+    printf '%s%s' "${text%%"$setting"*}" "$folder"
+    text=${text#*"$setting"}
+  done
+  say "$text"
+}
+
 # Prints the first value of a field in JSON, which must be a word or a number.
 json_field() {
   grep -o "\"$1\"[[:space:]]*:[[:space:]]*\"\{0,1\}[^\",}]*" | head -n 1 \
@@ -470,7 +482,7 @@ await_ready() {
   address=$(node_address "$run")
   # The nodes that start need the processor, so each round sends one request.
   while :; do
-    now=$(reasons "$address")
+    now=$(with_folder "$run" "$(reasons "$address")")
     if [ "$now" = "$NO_REASON" ]; then
       if is_ready "$address"; then return 0; fi
     elif [ "$now" != "$why" ]; then say "  $address: $now"; fi
@@ -495,7 +507,7 @@ await_serving() {
   while limits=$(limitations "$address"); [ -n "$limits" ]; do
     if [ "$SECONDS" -ge "$until" ]; then
       complain "The node at $address runs, but it cannot serve all requests:"
-      say "$limits" | sed 's/^/  /' >&2
+      with_folder "$1" "$limits" | sed 's/^/  /' >&2
       return 1
     fi
     sleep 0.3

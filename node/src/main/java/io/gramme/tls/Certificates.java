@@ -1,5 +1,6 @@
 package io.gramme.tls;
 
+import java.io.File;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.typesafe.config.Config;
 import io.gramme.config.ConfigReader;
@@ -152,6 +153,11 @@ public final class Certificates implements AutoCloseable {
                         reason,
                         CertificateFiles.KEY,
                         CertificateFiles.CERTIFICATE));
+  }
+
+  /** A text with the name of the setting in place of the directory, for anonymous callers. */
+  public String withoutFolder(String text) {
+    return text.replace(folder + File.separator, "${gramme.tls.dir}/");
   }
 
   /** Detects that the peers have another CA than the current files. */

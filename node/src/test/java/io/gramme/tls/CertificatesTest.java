@@ -147,6 +147,8 @@ class CertificatesTest {
     for (String name : List.of("node.key", "node.pem", "ca.pem", "revoked"))
       Files.write(folder.resolve(name), form.bytesOf(Files.readString(folder.resolve(name))));
     assertThat(Certificates.faultIn(folder)).get().asString().contains("node.pem is revoked");
+    assertThat(certificates.withoutFolder(Certificates.faultIn(folder).orElseThrow()))
+        .startsWith("${gramme.tls.dir}/node.pem is revoked in ${gramme.tls.dir}/revoked");
   }
 
   @Test
