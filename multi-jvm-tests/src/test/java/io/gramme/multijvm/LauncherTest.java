@@ -65,6 +65,9 @@ final class LauncherTest {
     type("scripts/gramme props carts nval=2");
     Waiting.that("status names the property")
         .until(() -> type("scripts/gramme status").text().contains("nval has no effect"));
+    type("scripts/gramme props orders w=3");
+    Waiting.that("status names the bucket whose writes fail")
+        .until(() -> type("scripts/gramme status").text().contains("bucket orders (w 3)"));
     assertThat(type("../current/scripts/gramme stop").text()).contains("Stopped.");
   }
 
