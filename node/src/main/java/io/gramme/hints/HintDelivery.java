@@ -218,15 +218,14 @@ public final class HintDelivery implements DeliveryEffect.Shell {
 
   @Override
   public void send(long request, AddressedHint hint) {
-    var record = hint.hint().record();
     ports.send(
         hint.to().node(),
         new VnodeProtocol.Merge(
             request,
             hint.position().partition(),
             hint.position().key(),
-            record.siblings(),
-            record.policy(),
+            hint.hint().record().siblings(),
+            rules.policy(hint.position().key(), hint.hint()),
             MergeCause.HANDOFF,
             DURABILITY,
             ports.wallMillis() + rules.settings().timeout().toMillis(),

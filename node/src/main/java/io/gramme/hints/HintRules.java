@@ -1,5 +1,7 @@
 package io.gramme.hints;
 
+import java.util.function.ToIntFunction;
+import io.gramme.model.Bucket;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.ReplicationPolicy;
@@ -32,8 +34,10 @@ import java.util.stream.IntStream;
  *
  * @param settings the limits of hints
  * @param records the decisions about the record in a hint
+ * @param bucketReplicas the current {@code n_val} of each bucket; 1 while it is unknown
  */
-public record HintRules(HintSettings settings, RecordRules records) {
+public record HintRules(
+    HintSettings settings, RecordRules records, ToIntFunction<Bucket> bucketReplicas) {
 
   /** The assumed overhead of a hint, and of each version in it. */
   private static final long BYTES_OF_FRAME = 64;
@@ -60,8 +64,8 @@ public record HintRules(HintSettings settings, RecordRules records) {
    * The node that receives a hint.
    *
    * @param node a primary of the partition
-   * @param requiresRepair whether the target still lacks the write after this delivery, because the
-   *     recipient is another primary
+   * @param requiresRepair whether a replica without a hint still lacks the write after this
+   *     delivery: the recipient is another primary than the target, or {@code n_val} has risen
    */
   public record Recipient(NodeId node, boolean requiresRepair) {}
 
@@ -79,6 +83,11 @@ public record HintRules(HintSettings settings, RecordRules records) {
 
     /** See {@link RecordRules.Change.AskForLaterTime}. */
     record AskForLaterTime(HybridTime stored) implements Decision {}
+  }
+
+  /** The rules for buckets whose {@code n_val} never rises. */
+  public HintRules(HintSettings settings, RecordRules records) {
+    this(settings, records, bucket -> 1);
   }
 
   /** The hint that stands for "no hint". */
@@ -134,16 +143,25 @@ public record HintRules(HintSettings settings, RecordRules records) {
       NodeId target, HintPosition position, Hint hint, ClusterView view, long nowMillis) {
     Ring ring = view.ring();
     if (position.partition() >= ring.partitions()) return Optional.empty();
-    int replicas = hint.record().policy().replicas();
+    int replicas = policy(position.key(), hint).replicas();
+    boolean isRaised = replicas > hint.record().policy().replicas();
     boolean isPrimary =
         ring.participants().contains(target)
             && ring.isPrimary(target, position.partition(), replicas);
-    if (isPrimary && view.reaches(target)) return Optional.of(new Recipient(target, false));
+    if (isPrimary && view.reaches(target)) return Optional.of(new Recipient(target, isRaised));
     if (isPrimary && !isOld(hint.sinceMillis(), nowMillis)) return Optional.empty();
     return ring.replicaNodes(position.partition(), replicas).stream()
         .filter(node -> !node.equals(target) && view.reaches(node))
         .findFirst()
         .map(node -> new Recipient(node, isPrimary));
+  }
+
+  /**
+   * The policy with which a hint is delivered. The comparisons that follow a higher {@code n_val}
+   * may have ended, and later ones skip a record with the former number.
+   */
+  ReplicationPolicy policy(Key key, Hint hint) {
+    return hint.record().policy().withMinReplicas(bucketReplicas.applyAsInt(key.bucket()));
   }
 
   /**

@@ -67,6 +67,11 @@ public record HintsView(
     return targets.values().stream().mapToLong(Target::hints).sum();
   }
 
+  /** Whether no hint and no range repair is left. */
+  public boolean isEmpty() {
+    return isCounted && hints() == 0 && pendingRanges() == 0;
+  }
+
   /** The number of partitions that need a range repair, over all targets. */
   public int pendingRanges() {
     return pendingRepairs.values().stream().mapToInt(SortedSet::size).sum();

@@ -92,6 +92,7 @@ class HintBuffersTest {
   private TestProbe<RepairRange> antiEntropy;
   private TestProbe<Reply> replies;
   private ActorRef<Object> hints;
+  private volatile int bucketReplicas = 1;
 
   @BeforeEach
   void open() {
@@ -142,7 +143,7 @@ class HintBuffersTest {
                     directory::incarnation,
                     target.getRef(),
                     admission,
-                    new HintRules(settings, new RecordRules(20, 10, 1_000)),
+                    new HintRules(settings, new RecordRules(20, 10, 1_000), bucket -> bucketReplicas),
                     view::set)),
             HintBuffers.PATH);
     hints.tell(new HintBuffers.RingChanged(RING));
@@ -182,6 +183,24 @@ class HintBuffersTest {
     Awaitility.await().atMost(LONG).until(() -> count() == 0);
     Awaitility.await().atMost(LONG).until(() -> view.get().targets().get(BOB).delivered() == 1);
     assertThat(view.get().bytes()).isZero();
+  }
+
+  @Test
+  void deliversHintWithRaisedReplicasAndRequestsRepair() {
+    start(1 << 20);
+    storeHint(1, "milk");
+    reply();
+    bucketReplicas = POLICY.replicas() + 1;
+    setBobReachable(true);
+    Merge merge = merge();
+    assertThat(merge.policy().replicas()).isEqualTo(bucketReplicas);
+    merge.replyTo().tell(new Stored(merge.request(), BOB));
+    RepairRange repair = antiEntropy.receiveMessage(LONG);
+    assertThat(repair.partition()).isEqualTo(PARTITION);
+    Awaitility.await().atMost(LONG).until(() -> view.get().targets().get(BOB).delivered() == 1);
+    assertThat(view.get().isEmpty()).isFalse();
+    repair.replyTo().tell(new HintProtocol.RangeRepaired(BOB, PARTITION));
+    Awaitility.await().atMost(LONG).until(() -> view.get().isEmpty());
   }
 
   @Test
