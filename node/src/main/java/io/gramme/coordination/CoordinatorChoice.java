@@ -78,12 +78,12 @@ public final class CoordinatorChoice {
       Set<NodeId> sameZone,
       Reach reach,
       NodeId candidate) {
-    if (reach.suspects(candidate)) return "it may be down, but no other node may coordinate";
-    if (!plan.primaries().contains(candidate)) return "a fallback, since no primary can be reached";
-    if (candidate.value().equals(fastest)) return "it answered the read of the context first";
+    if (reach.suspects(candidate)) return "a suspected primary, because no other node is left";
+    if (!plan.primaries().contains(candidate)) return "a fallback, because no primary is reachable";
+    if (candidate.value().equals(fastest)) return "the primary that responded first to the read of the context";
     if (candidate.equals(self)) return "this node is a primary";
     if (sameZone.contains(candidate)) return "the first primary in this node's zone";
-    return "the first primary that can be reached";
+    return "the first reachable primary";
   }
 
   private static boolean isReachable(NodeId node, NodeId self, Reach reach) {

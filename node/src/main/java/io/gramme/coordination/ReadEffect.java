@@ -53,7 +53,7 @@ public sealed interface ReadEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("asked", primary, "a primary that may be down: no other node is left");
+      trace.note("asked", primary, "a suspected primary, because no other node is left");
     }
   }
 
@@ -66,7 +66,7 @@ public sealed interface ReadEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("asked", primary, "for the value of its digest: no other replica has returned it");
+      trace.note("asked", primary, "for the value of its digest, because no other replica has returned it");
     }
   }
 
@@ -79,7 +79,7 @@ public sealed interface ReadEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("asked", fallback, "a fallback, for its hints: some primary is away, or silent");
+      trace.note("asked", fallback, "a fallback, for its hints, because a primary is unreachable or slow");
     }
   }
 
@@ -92,7 +92,7 @@ public sealed interface ReadEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("not counted", primary, "it does not know what it lacks");
+      trace.note("not counted", primary, "the replica is unverified");
     }
   }
 
@@ -121,7 +121,7 @@ public sealed interface ReadEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      String late = isLate ? "; seen to be stale after the answer" : "";
+      String late = isLate ? "; the replica responded after the client had its response" : "";
       trace.note("repaired", primary, "sent " + ExplanationText.versions(siblings) + late);
     }
   }

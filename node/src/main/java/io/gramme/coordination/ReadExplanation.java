@@ -23,7 +23,7 @@ final class ReadExplanation {
   }
 
   void begin() {
-    trace.note("coordinates", self, "a read is coordinated by the node that takes it in");
+    trace.note("coordinates", self, "the node that receives a read coordinates it");
     ExplanationText.plan(trace, self, plan.partition(), plan.primaries(), plan.needs());
   }
 
@@ -33,7 +33,7 @@ final class ReadExplanation {
       trace.note("answered", read.from(), ExplanationText.found(read));
     } else if (reply instanceof VnodeProtocol.DigestRead digest) {
       digests.add(digest);
-      trace.note("answered", digest.from(), "a digest of what is too large to send unasked");
+      trace.note("answered", digest.from(), "the digest of a large value");
     } else if (reply instanceof VnodeProtocol.Refused refused) {
       trace.note("refused", refused.from(), ExplanationText.reason(refused.why()));
     }
@@ -57,7 +57,7 @@ final class ReadExplanation {
 
   private void noteIfStale(NodeId from, Siblings stored, ReadOutcome.Found found) {
     if (plan.primaries().contains(from) && !stored.hasSameVersionsAs(found.siblings()))
-      trace.note("stale", from, "it lacks some version that was told");
+      trace.note("stale", from, "the replica lacks a version of the response");
   }
 
   /** The versions behind a digest, if another node returned them and this one did not. */

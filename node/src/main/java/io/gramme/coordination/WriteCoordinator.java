@@ -112,7 +112,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
   @Override
   public void onNodeSuspected(NodeId node) {
     reach = reach.suspecting(node);
-    trace.note("lost", node, "can not be reached at the moment");
+    trace.note("lost", node, ExplanationText.SUSPECTED);
     loseLater(node);
     apply(round.onSuspected(node));
   }
@@ -126,7 +126,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
   public void onNodeLost(NodeId node) {
     reach = reach.without(node);
     waits.awaited(node);
-    trace.note("lost", node, "can not be reached any more");
+    trace.note("lost", node, ExplanationText.DOWN);
     apply(round.onLost(node));
   }
 
@@ -134,14 +134,14 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
   public void onTimeoutPassed() {
     if (hasDeadlinePassed) startTimeout();
     else host.startTimer(TIMER, new RequestEvent.DeadlinePassed(), timeLeft());
-    trace.note("waited", router.self(), "who is silent now is passed over, or stood in for");
+    trace.note("waited", router.self(), ExplanationText.TIMEOUT_PASSED);
     apply(round.onTimeout());
   }
 
   @Override
   public void onDeadlinePassed() {
     hasDeadlinePassed = true;
-    trace.note("gave up", router.self(), "the time is up");
+    trace.note("gave up", router.self(), ExplanationText.DEADLINE_PASSED);
     startTimeout();
     apply(round.onDeadline());
   }

@@ -41,7 +41,7 @@ public sealed interface WriteEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("forwarded", to, "it coordinates; what it asks of others is not seen from here");
+      trace.note("forwarded", to, "the coordinator; this explanation omits its requests");
     }
   }
 
@@ -54,7 +54,7 @@ public sealed interface WriteEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("asked", self, "to make the version; " + durability);
+      trace.note("asked", self, "to create the version" + ExplanationText.durability(durability));
     }
   }
 
@@ -67,7 +67,7 @@ public sealed interface WriteEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("asked", self, "to make the version among its hints, for " + primary);
+      trace.note("asked", self, "to create the version as a hint for " + primary);
     }
   }
 
@@ -80,7 +80,7 @@ public sealed interface WriteEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("asked", to, "to store " + ExplanationText.versions(siblings) + "; " + durability);
+      trace.note("asked", to, "to store " + ExplanationText.versions(siblings) + ExplanationText.durability(durability));
     }
   }
 
@@ -95,7 +95,7 @@ public sealed interface WriteEffect {
     @Override
     public void explain(Trace trace, NodeId self) {
       trace.note(
-          "asked", to, "to store the version although it may be down: no other node is left");
+          "asked", to, "a suspected primary, to store the version, because no other node is left");
     }
   }
 
@@ -109,7 +109,7 @@ public sealed interface WriteEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("told", learner, "uncounted: the partition moves there");
+      trace.note("told", learner, "a learner, which does not count toward the quorum");
     }
   }
 
@@ -123,7 +123,7 @@ public sealed interface WriteEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("asked", fallback, "a fallback, to keep a hint for " + primary);
+      trace.note("asked", fallback, "a fallback, to store a hint for " + primary);
     }
   }
 
@@ -137,7 +137,7 @@ public sealed interface WriteEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("asked", self, "to keep a hint for " + primary + ", uncounted");
+      trace.note("asked", self, "to store a hint for " + primary + ", which does not count toward the quorum");
     }
   }
 
@@ -150,7 +150,7 @@ public sealed interface WriteEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("owed", primary, "its partition is to be compared");
+      trace.note("owed", primary, "a range repair of its partition is recorded");
     }
   }
 

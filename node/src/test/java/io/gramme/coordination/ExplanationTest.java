@@ -84,7 +84,7 @@ class ExplanationTest {
     trace.whenEnded().toCompletableFuture().get(1, TimeUnit.MINUTES);
     assertThat(lines())
         .containsExactly(
-            "coordinates ann: a read is coordinated by the node that takes it in",
+            "coordinates ann: the node that receives a read coordinates it",
             "plans ann: partition 7, primaries ann bob cat, needs R=2",
             "asked ann: a primary",
             "asked bob: a primary",
@@ -92,10 +92,10 @@ class ExplanationTest {
             "answered bob: 1 version",
             "answered ann: nothing",
             "told the client ann: 1 version",
-            "stale ann: it lacks some version that was told",
-            "answered cat: nothing, and does not know what it lacks",
+            "stale ann: the replica lacks a version of the response",
+            "answered cat: not found, but the replica is unverified",
             "repaired ann: sent 1 version",
-            "repaired cat: sent 1 version; seen to be stale after the answer");
+            "repaired cat: sent 1 version; the replica responded after the client had its response");
     assertThat(trace.events()).isSortedAccordingTo((a, b) -> Long.compare(a.nanos(), b.nanos()));
   }
 
@@ -113,13 +113,13 @@ class ExplanationTest {
     kit.createTestProbe().awaitAssert(() -> lines("repaired ann"));
     assertThat(lines())
         .endsWith(
-            "answered bob: a digest of what is too large to send unasked",
-            "answered cat: a digest of what is too large to send unasked",
+            "answered bob: the digest of a large value",
+            "answered cat: the digest of a large value",
             "answered ann: nothing",
             "asked bob: for the value of its digest: no other replica has returned it",
             "answered bob: 1 version",
             "told the client ann: 1 version",
-            "stale ann: it lacks some version that was told",
+            "stale ann: the replica lacks a version of the response",
             "repaired ann: sent 1 version");
   }
 
@@ -141,7 +141,7 @@ class ExplanationTest {
     kit.createTestProbe().awaitAssert(() -> lines("told the client"));
     assertThat(lines())
         .contains("asked bob: a primary that may be down: no other node is left")
-        .anyMatch(line -> line.startsWith("told the client ann: refused: Unsatisfied"));
+        .anyMatch(line -> line.startsWith("told the client ann: rejected, because R has"));
   }
 
   /** A threshold of zero makes every request slow. */
@@ -164,7 +164,7 @@ class ExplanationTest {
     kit.createTestProbe().awaitAssert(() -> lines("lost bob"));
     assertThat(lines())
         .contains(
-            "asked dan: a fallback, for its hints: some primary is away, or silent",
+            "asked dan: a fallback, for its hints, because a primary is unreachable or slow",
             "answered dan: 1 version",
             "lost bob: can not be reached any more");
   }
@@ -184,10 +184,10 @@ class ExplanationTest {
     assertThat(lines())
         .containsExactly(
             "plans ann: partition 7, primaries ann bob cat, needs W=2",
-            "asked ann: to make the version; OS",
-            "made it ann: now holds 1 version",
-            "asked bob: to store 1 version; OS",
-            "asked dan: a fallback, to keep a hint for cat",
+            "asked ann: to create the version, with durability os",
+            "made it ann: now stores 1 version",
+            "asked bob: to store 1 version, with durability os",
+            "asked dan: a fallback, to store a hint for cat",
             "stored bob: ",
             "told the client ann: written; 1 version",
             "stored dan: ");
@@ -202,7 +202,7 @@ class ExplanationTest {
     write.tell(new RequestEvent.Replied(new VersionCreated(1, ANN, Siblings.of(again))));
     kit.createTestProbe()
         .awaitAssert(
-            () -> lines("made it ann: now holds 1 version, which supersedes a deleted one"));
+            () -> lines("made it ann: now stores 1 version, which supersedes a tombstone"));
   }
 
   @Test
@@ -223,18 +223,18 @@ class ExplanationTest {
     kit.createTestProbe().awaitAssert(() -> lines("told the client"));
     assertThat(lines())
         .contains(
-            "forwarded bob: it coordinates; what it asks of others is not seen from here",
+            "forwarded bob: the coordinator; this explanation omits its requests",
             "answered bob: as coordinator: written; 1 version");
   }
 
   @Test
   void explainsChoiceOfCoordinator() {
-    assertThat(reason("bob", Set.of(), BOB)).isEqualTo("it answered the read of the context first");
+    assertThat(reason("bob", Set.of(), BOB)).isEqualTo("the primary that responded first to the read of the context");
     assertThat(reason("", Set.of(), ANN)).isEqualTo("this node is a primary");
     assertThat(reason("", Set.of(CAT), CAT)).isEqualTo("the first primary in this node's zone");
-    assertThat(reason("", Set.of(), CAT)).isEqualTo("the first primary that can be reached");
+    assertThat(reason("", Set.of(), CAT)).isEqualTo("the first reachable primary");
     assertThat(reason("", Set.of(), DAN)).startsWith("a fallback");
-    assertThat(reason("", Set.of(), EVE)).startsWith("it may be down");
+    assertThat(reason("", Set.of(), EVE)).startsWith("a suspected primary");
   }
 
   private static String reason(String fastest, Set<NodeId> near, NodeId candidate) {
@@ -242,17 +242,16 @@ class ExplanationTest {
     return CoordinatorChoice.reason(writePlan(), ANN, fastest, near, reach, candidate);
   }
 
-  /** Clients may compare the texts, so they differ from today's names. */
   @Test
-  void keepsReleasedTextsOfRefusals() {
+  void explainsRefusalsInSentences() {
     var unsatisfied = new Refusal.Unsatisfied(Requirement.W, 1, 2, List.of(CAT));
     assertThat(ExplanationText.outcome(new WriteOutcome.Refused(unsatisfied)))
-        .isEqualTo("refused: Unsatisfied[requirement=W, got=1, required=2, uninformed=[cat]]");
+        .isEqualTo("rejected, because W has 1 of 2 responses; unverified: cat");
     assertThat(ExplanationText.outcome(new ReadOutcome.Refused(new Refusal.RingChanged())))
-        .isEqualTo("refused: RingMoved[]");
+        .isEqualTo("rejected, because the ring has changed");
     assertThat(Stream.of(VnodeProtocol.Reason.values()).map(ExplanationText::reason))
-        .contains("STALE", "RING_MOVED", "NOT_YET", "OVERLOADED")
-        .doesNotContain("DEADLINE_PASSED", "RING_CHANGED", "RING_BEHIND");
+        .doesNotHaveDuplicates()
+        .allMatch(text -> text.matches("[a-z ]+"));
   }
 
   @Test
