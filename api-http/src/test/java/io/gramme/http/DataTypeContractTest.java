@@ -212,4 +212,12 @@ class DataTypeContractTest {
     server.store.refuse(key("sets", "slow"), new Refusal.TimedOut());
     assertThat(update("sets", "slow", "{\"add\":\"a\"}").body()).isEqualTo("request timed out\n");
   }
+
+  @Test
+  void namesDiskThatFailedDuringIncrement() {
+    server.store.refuse(key("counters", "broken"), new Refusal.FailedOnDisk());
+    RawResponse response = update("counters", "broken", "1");
+    assertThat(response.body()).startsWith(UNKNOWN.strip()).contains("disk rejects writes");
+    assertThat(response.find("Retry-After")).isEmpty();
+  }
 }

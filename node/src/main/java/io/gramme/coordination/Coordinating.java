@@ -55,7 +55,7 @@ record Coordinating(
     if (!from.equals(constants.self())) return Step.to(this);
     // The log of the store may contain the version although the write failed.
     if (why == Reason.STORE_FAILED && !constants.plan().isRepeatable())
-      return finish(new Refusal.OutcomeUnknown());
+      return finish(new Refusal.FailedOnDisk());
     Refusal refusal = Refusal.of(why, constants.rules());
     return mayTryElsewhere(refusal) ? failed(from, refusal) : finish(refusal);
   }
@@ -166,11 +166,13 @@ record Coordinating(
       return asked.isEmpty() ? Step.to(new Finished(), refusal(ifNone)) : Step.to(timedOut());
     }
     NodeId next = candidates.get(0);
+    List<NodeId> rest = candidates.subList(1, candidates.size());
+    if (next.equals(constants.self()) && constants.avoidsOwnDisk())
+      return with(asked, rest).askNext(new Refusal.DiskError(Refusal.DiskError.Kind.FAILING));
     List<NodeId> allAsked = new ArrayList<>(asked);
     allAsked.add(next);
     WriteEffect effect =
         next.equals(constants.self()) ? constants.createVersion() : new WriteEffect.Forward(next);
-    List<NodeId> rest = candidates.subList(1, candidates.size());
     return Step.to(
         new Coordinating(constants, List.copyOf(allAsked), rest, false, false, hasSilentCandidate),
         effect,

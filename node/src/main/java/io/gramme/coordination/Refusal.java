@@ -73,7 +73,8 @@ public sealed interface Refusal {
     return this instanceof Unsatisfied
         || this instanceof TimedOut
         || this instanceof RingChanged
-        || this instanceof OutcomeUnknown;
+        || this instanceof OutcomeUnknown
+        || this instanceof FailedOnDisk;
   }
 
   /** Whether the reason concerns one node, and only for a moment. */
@@ -88,7 +89,7 @@ public sealed interface Refusal {
     if (this instanceof TimedOut || this instanceof OutcomeUnknown)
       return Optional.of(Cause.TIMEOUT);
     if (this instanceof Overloaded) return Optional.of(Cause.OVERLOAD);
-    if (this instanceof DiskError) return Optional.of(Cause.DISK);
+    if (this instanceof DiskError || this instanceof FailedOnDisk) return Optional.of(Cause.DISK);
     if (this instanceof NotReady it)
       return Optional.of(
           it.why().equals(WriteRound.NO_COORDINATOR) ? Cause.QUORUM : Cause.NOT_READY);
@@ -151,6 +152,12 @@ public sealed interface Refusal {
    * an increment failed before it responded, or a repeat came too late to be recognized.
    */
   record OutcomeUnknown() implements Refusal {}
+
+  /**
+   * The disk of the coordinator failed during an increment. Its log may contain the version, so no
+   * other node repeats the increment.
+   */
+  record FailedOnDisk() implements Refusal {}
 
   /**
    * The origin of the write must give it another time: the key has a later version, or the clock of

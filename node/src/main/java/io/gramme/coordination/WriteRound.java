@@ -81,17 +81,31 @@ public sealed interface WriteRound {
    */
   static Step<WriteRound, WriteEffect> begin(
       WritePlan plan, NodeId self, RecordRules rules, List<NodeId> candidates) {
-    return Coordinating.begin(new Constants(plan, self, rules), candidates);
+    return begin(new Constants(plan, self, rules, false), candidates);
+  }
+
+  /** The same, on a node whose disk may have a fault. */
+  static Step<WriteRound, WriteEffect> begin(Constants constants, List<NodeId> candidates) {
+    return Coordinating.begin(constants, candidates);
   }
 
   /** Clients recognize this reason by its first words. */
   String NO_COORDINATOR = "no node that may coordinate writes of this key can be reached";
 
-  /** The values that all states share. */
-  record Constants(WritePlan plan, NodeId self, RecordRules rules) {
+  /**
+   * The values that all states share.
+   *
+   * @param hasFailingDisk whether writes to the disk of this node fail or hang
+   */
+  record Constants(WritePlan plan, NodeId self, RecordRules rules, boolean hasFailingDisk) {
 
     Constants with(WriteIdentity identity) {
-      return new Constants(plan.with(identity), self, rules);
+      return new Constants(plan.with(identity), self, rules, hasFailingDisk);
+    }
+
+    /** After an attempt on a failing disk, no other node could repeat an increment. */
+    boolean avoidsOwnDisk() {
+      return hasFailingDisk && !plan.isRepeatable();
     }
 
     WriteEffect createVersion() {

@@ -1,5 +1,6 @@
 package io.gramme.coordination;
 
+import io.gramme.stats.FailedRequests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.causality.Reconciliation;
@@ -50,9 +51,23 @@ class IncrementRoundTest {
   }
 
   @Test
-  void reportsUnknownOutcomeAfterFailedStore() {
+  void namesDiskAndAsksNoOtherCandidateAfterFailedStore() {
     step = step.next().onRefused(ANN, Reason.STORE_FAILED);
-    assertThat(step.effects()).containsExactly(UNKNOWN);
+    var refused = new WriteOutcome.Refused(new Refusal.FailedOnDisk());
+    assertThat(step.effects()).containsExactly(new Reply(refused));
+    assertThat(refused.why().mayBeApplied()).isTrue();
+    assertThat(refused.why().cause()).contains(FailedRequests.Cause.DISK);
+    assertThat(new Reply(refused.forEarlierVersion())).isEqualTo(UNKNOWN);
+  }
+
+  @Test
+  void leavesIncrementToOtherCandidateWhileOwnDiskFails() {
+    var failing = new WriteRound.Constants(plan(), ANN, RULES, true);
+    assertThat(WriteRound.begin(failing, List.of(ANN, BOB)).effects())
+        .containsExactly(new Forward(BOB), new WriteEffect.StartTimeout());
+    Refusal error = new Refusal.DiskError(Refusal.DiskError.Kind.FAILING);
+    assertThat(WriteRound.begin(failing, List.of(ANN)).effects())
+        .containsExactly(new Reply(new WriteOutcome.Refused(error)));
   }
 
   @Test

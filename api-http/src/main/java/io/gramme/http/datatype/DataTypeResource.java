@@ -195,9 +195,8 @@ public final class DataTypeResource {
   private static Response response(WriteOutcome outcome, Operation operation) {
     if (!(outcome instanceof WriteOutcome.Refused refused))
       return Response.noContent(Response.JSON);
-    return !operation.isRepeatable() && refused.why().mayBeApplied()
-        ? RefusalResponse.incrementUnknown()
-        : new RefusalResponse(refused.why()).response();
+    RefusalResponse refusal = new RefusalResponse(refused.why());
+    return operation.isRepeatable() ? refusal.response() : refusal.responseToIncrement();
   }
 
   private static Response created(Response response, String location) {

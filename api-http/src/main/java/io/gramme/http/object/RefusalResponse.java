@@ -12,12 +12,6 @@ public record RefusalResponse(Refusal refusal) {
 
   private static final String RETRY_AFTER = "Retry-After";
 
-  /** The response to an increment that failed after a replica may have stored it. */
-  public static Response incrementUnknown() {
-    return Response.text(
-        503, "the increment may have been applied; read the value before you retry\n");
-  }
-
   static Response timedOut() {
     return Response.text(503, "request timed out\n");
   }
@@ -37,6 +31,22 @@ public record RefusalResponse(Refusal refusal) {
     return refusal instanceof Refusal.QuorumExceedsReplicas exceeds
         ? quorumExceeds("r/pr/node_confirms values", exceeds.replicas())
         : response();
+  }
+
+  /** The response to an update that must not be applied twice. */
+  public Response responseToIncrement() {
+    return refusal.mayBeApplied() ? mayBeApplied("increment") : response();
+  }
+
+  /** Clients repeat a request whose text begins with "disk error", so the cause comes last. */
+  private Response mayBeApplied(String request) {
+    String cause =
+        refusal instanceof Refusal.FailedOnDisk
+            ? "; the replica's disk rejects writes, see gramme status --cluster"
+            : "";
+    return Response.text(
+        503,
+        "the " + request + " may have been applied; read the value before you retry" + cause + "\n");
   }
 
   /**
@@ -80,9 +90,8 @@ public record RefusalResponse(Refusal refusal) {
           "the key would have more than "
               + tooLarge.limitBytes()
               + " bytes (gramme.limits.state-bytes); divide it among several keys\n");
-    if (refusal instanceof Refusal.OutcomeUnknown)
-      return Response.text(
-          503, "the update may have been applied; read the value before you retry\n");
+    if (refusal instanceof Refusal.OutcomeUnknown || refusal instanceof Refusal.FailedOnDisk)
+      return mayBeApplied("update");
     if (refusal instanceof Refusal.ContextOutdated)
       return Response.text(
           412,
