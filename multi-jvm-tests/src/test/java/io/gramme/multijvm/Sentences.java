@@ -1,5 +1,7 @@
 package io.gramme.multijvm;
 
+import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.model.Key;
@@ -35,6 +37,9 @@ final class Sentences {
           "strict", "{\"n_val\":2,\"r\":1,\"gramme_strict_quorum\":true}",
           "careful", "{\"notfound_ok\":false,\"r\":1,\"w\":1,\"n_val\":2}");
 
+  /** A type whose keys are counters. Its bucket has the same name. */
+  private static final String COUNTERS = "counters";
+
   private static final Pattern SENTENCE =
       Pattern.compile("((?:Reads|Writes|Listings)[a-z ]*?) in ([^.]*)\\.");
   private static final int UNAVAILABLE = 503;
@@ -53,8 +58,9 @@ final class Sentences {
       for (String bucket : BUCKETS.keySet())
         Waiting.that(node + " has the properties of " + bucket)
             .until(() -> node.client().properties(bucket).equals(client.properties(bucket)));
+    createCounters(jvms);
     List<String> buckets = new ArrayList<>(BUCKETS.keySet());
-    buckets.add(PLAIN);
+    buckets.addAll(List.of(PLAIN, COUNTERS));
     for (String bucket : buckets) {
       Keys some =
           new Keys(
@@ -62,17 +68,49 @@ final class Sentences {
               paths(bucket, "missing", partitions),
               paths(bucket, "written", partitions));
       for (ObjectPath path : some.stored())
-        assertThat(client.put(path.with("pw", "all"), "milk").isAcknowledged()).isTrue();
+        assertThat(write(client, path.with("pw", "all"))).isTrue();
       keys.put(bucket, some);
     }
+  }
+
+  private static void createCounters(Jvms jvms) {
+    String type = "/types/" + COUNTERS;
+    String properties = "{\"props\":{\"datatype\":\"counter\",\"pw\":2,\"r\":1}}";
+    Waiting.that("all members support data types")
+        .until(() -> jvms.node(1).client().post(type, properties).isAcknowledged());
+    for (NodeProcess node : jvms.all())
+      Waiting.that(node + " has the type " + COUNTERS)
+          .until(() -> node.client().send(node.client().request(type + "/props")).status() == 200);
+  }
+
+  /** Stores a value, or increments a counter. */
+  private static boolean write(StoreClient client, ObjectPath path) {
+    NodeResponse response =
+        path.type().equals(COUNTERS)
+            ? client.post(path.path().replace("/keys/", "/datatypes/"), "1")
+            : client.put(path, "milk");
+    return response.isAcknowledged();
   }
 
   private static List<ObjectPath> paths(String bucket, String prefix, int partitions) {
     Ring ring = Ring.of(RingVersion.first(List.of(Member.of(new NodeId("any"))), partitions, 1));
     Map<Integer, ObjectPath> paths = new TreeMap<>();
+    Bucket typed = new Bucket(typeOf(bucket), Blob.utf8(bucket));
     for (int i = 0; paths.size() < partitions; i++)
-      paths.put(ring.partitionOf(Key.of(bucket, prefix + i)), ObjectPath.plain(bucket, prefix + i));
+      paths.put(
+          ring.partitionOf(new Key(typed, Blob.utf8(prefix + i))),
+          new ObjectPath(typed.type(), bucket, prefix + i, ""));
     return List.copyOf(paths.values());
+  }
+
+  private static String typeOf(String bucket) {
+    return bucket.equals(COUNTERS) ? COUNTERS : Bucket.DEFAULT_TYPE;
+  }
+
+  /** The words for a bucket in a sentence. */
+  private static String nameOf(String bucket) {
+    if (bucket.equals(PLAIN)) return "default quorums";
+    return (bucket.equals(COUNTERS) ? "bucket type " : "bucket ") + bucket + " (";
   }
 
   /**
@@ -107,7 +145,7 @@ final class Sentences {
       Matcher sentence = SENTENCE.matcher(((Map<?, ?>) problem).get("effect").toString());
       while (sentence.find())
         for (String bucket : keys.keySet()) {
-          String name = bucket.equals(PLAIN) ? "default quorums" : "bucket " + bucket + " (";
+          String name = nameOf(bucket);
           if (sentence.group(2).contains(name) || sentence.group(2).equals("all buckets"))
             stated.add(bucket + ": " + sentence.group(1));
         }
@@ -128,8 +166,9 @@ final class Sentences {
         failures,
         "Writes fail",
         some.written(),
-        path -> !client.put(path, "eggs").isAcknowledged());
-    if (client.send(client.request("/buckets/" + bucket + "/keys?keys=true")).status() != 200)
+        path -> !write(client, path));
+    String listing = "/types/" + typeOf(bucket) + "/buckets/" + bucket + "/keys?keys=true";
+    if (client.send(client.request(listing)).status() != 200)
       failures.add("Listings are incomplete");
     failures.forEach(failure -> observed.add(bucket + ": " + failure));
   }

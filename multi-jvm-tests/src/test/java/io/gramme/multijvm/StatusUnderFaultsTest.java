@@ -46,7 +46,7 @@ class StatusUnderFaultsTest {
     JVMS.awaitNoticed(fourth, 1);
     assertThat(sentences.awaitTrue(fourth, UNREACHABLE))
         .as("small side of a partition")
-        .contains("plain: Writes fail for all keys");
+        .contains("plain: Writes fail for all keys", "counters: Writes fail for all keys");
     assertThat(sentences.awaitTrue(first, UNREACHABLE))
         .as("large side of a partition")
         .contains("all-writes: Writes fail for all keys");
