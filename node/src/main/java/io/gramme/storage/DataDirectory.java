@@ -1,5 +1,6 @@
 package io.gramme.storage;
 
+import io.gramme.model.Partitions;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
 import io.gramme.storage.DirectoryState.Naming;
@@ -407,10 +408,10 @@ public final class DataDirectory implements AutoCloseable {
   /**
    * The records of a partition. Each call returns the same store.
    *
-   * @param partition from 0, below {@link #MAX_PARTITIONS}
+   * @param partition from 0, below {@link Partitions#MAX_COUNT}
    */
   public Store store(int partition) {
-    Objects.checkIndex(partition, MAX_PARTITIONS);
+    Objects.checkIndex(partition, Partitions.MAX_COUNT);
     return stores.computeIfAbsent(partition, p -> new Store(p, writer, state, state.validity()));
   }
 

@@ -1,5 +1,6 @@
 package io.gramme.vnode;
 
+import io.gramme.model.Partitions;
 import io.gramme.storage.records.Store;
 import io.gramme.vnode.BatchProtocol.CommandBatch;
 import io.gramme.vnode.VnodeProtocol.Command;
@@ -28,7 +29,6 @@ public final class Vnodes extends AbstractBehavior<Input> {
   /** The name under which peers find the actor. */
   public static final String PATH = "vnodes";
 
-  private static final int MAX_PARTITIONS = 65_536;
   private static final Duration MIN_BACKOFF = Duration.ofMillis(200);
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
 
@@ -62,7 +62,7 @@ public final class Vnodes extends AbstractBehavior<Input> {
 
   private Behavior<Input> onCommand(Command command) {
     int partition = command.partition();
-    if (partition < 0 || partition >= MAX_PARTITIONS) {
+    if (partition < 0 || partition >= Partitions.MAX_COUNT) {
       command
           .replyTo()
           .tell(new Refused(command.request(), dependencies.node().id(), Reason.NO_SUCH_PARTITION));

@@ -1,5 +1,6 @@
 package io.gramme.storage;
 
+import io.gramme.model.Partitions;
 import static io.gramme.storage.Cart.CART;
 import static io.gramme.storage.Cart.holding;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -86,7 +87,7 @@ class DataDirectoryTest {
   void returnsOneStorePerPartition() {
     DataDirectory directory = reopened(SETTINGS);
     assertThat(directory.store(7)).isSameAs(directory.store(7)).isNotSameAs(directory.store(8));
-    assertThatThrownBy(() -> directory.store(DataDirectory.MAX_PARTITIONS))
+    assertThatThrownBy(() -> directory.store(Partitions.MAX_COUNT))
         .isInstanceOf(IndexOutOfBoundsException.class);
   }
 
