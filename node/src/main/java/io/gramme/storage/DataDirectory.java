@@ -3,7 +3,6 @@ package io.gramme.storage;
 import io.gramme.model.Partitions;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
-import io.gramme.storage.DirectoryState.Naming;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.SpaceGuard;
 import io.gramme.storage.commit.SpareRoom;
@@ -146,8 +145,7 @@ public final class DataDirectory implements AutoCloseable {
    * @throws StorageFailedException if the directory cannot be read or written
    */
   public static DataDirectory open(Path root, StorageSettings settings, LongSupplier randomness) {
-    Naming naming = recorded -> recorded.orElseGet(() -> inventedId(randomness));
-    return open(root, naming, settings, dependencies(root, randomness));
+    return open(root, Naming.any(randomness), settings, dependencies(root, randomness));
   }
 
   /**
@@ -162,7 +160,7 @@ public final class DataDirectory implements AutoCloseable {
    */
   public static DataDirectory open(
       Path root, NodeId node, StorageSettings settings, LongSupplier randomness) {
-    return open(root, only(root, node), settings, dependencies(root, randomness));
+    return open(root, Naming.only(root, node), settings, dependencies(root, randomness));
   }
 
   /**
@@ -185,8 +183,7 @@ public final class DataDirectory implements AutoCloseable {
       StorageSettings settings,
       LongSupplier randomness) {
     Naming naming =
-        node.map(id -> only(root, id))
-            .orElse(recorded -> recorded.orElseGet(() -> inventedId(randomness)));
+        node.map(id -> Naming.only(root, id)).orElse(Naming.any(randomness));
     return open(root, naming, firstStart, settings, dependencies(root, randomness));
   }
 
@@ -201,65 +198,13 @@ public final class DataDirectory implements AutoCloseable {
       int firstStart,
       StorageSettings settings,
       Dependencies dependencies) {
-    SpareRoom spare = SpareRoom.in(root);
-    DataDirectory directory;
-    try {
-      directory = openLocked(root, naming, firstStart, settings, dependencies);
-    } catch (StorageFailedException e) {
-      if (!e.isDiskFull() || !spare.release()) throw e;
-      directory = openLocked(root, naming, firstStart, settings, dependencies);
-    }
+    DirectoryRoot folder = new DirectoryRoot(root);
+    DataDirectory directory =
+        folder.open(
+            lock -> new DataDirectory(root, lock, naming, firstStart, settings, dependencies));
     boolean hasRoom = dependencies.freeBytes().getAsLong() > settings.safeguards().minFreeBytes();
-    if (hasRoom && directory.kind.isLasting()) spare.reserve();
+    if (hasRoom && directory.kind.isLasting()) SpareRoom.in(root).reserve();
     return directory;
-  }
-
-  private static DataDirectory openLocked(
-      Path root,
-      Naming naming,
-      int firstStart,
-      StorageSettings settings,
-      Dependencies dependencies) {
-    try {
-      if (Files.notExists(root)) create(root);
-      DirectoryLock lock = DirectoryLock.take(root);
-      try {
-        OwnerOnly.restrict(root);
-        warnOfRoot(root);
-        return new DataDirectory(root, lock, naming, firstStart, settings, dependencies);
-      } catch (IOException | RuntimeException | Error e) {
-        lock.close();
-        throw e;
-      }
-    } catch (IOException e) {
-      throw new StorageFailedException("opening " + root + ": " + FileOwner.explain(e, root), e);
-    }
-  }
-
-  /** Each start replaces the identity, so the earlier user cannot start the node afterwards. */
-  private static void warnOfRoot(Path root) throws IOException {
-    Path identity = root.resolve("identity");
-    if (!System.getProperty("user.name").equals("root") || Files.notExists(identity)) return;
-    if (FileOwner.of(identity).filter(owner -> !owner.isRoot()).isEmpty()) return;
-    String user = Files.getOwner(identity).getName();
-    LOG.warn(
-        "The node runs as root, but {} belongs to {}. Before that user starts it again, run: chown"
-            + " -R {}: {}",
-        root,
-        user,
-        user,
-        root);
-  }
-
-  private static void create(Path root) throws IOException {
-    if (Files.isSymbolicLink(root))
-      throw new DirectoryRefusedException(
-          root
-              + " is a link to "
-              + Files.readSymbolicLink(root)
-              + ", which does not exist. Mount the disk, or create that directory.");
-    OwnerOnly.createDirectory(root);
-    new DurableFolder(root.toAbsolutePath().getParent()).sync();
   }
 
   public static Dependencies dependencies(Path root, LongSupplier randomness) {
@@ -270,22 +215,6 @@ public final class DataDirectory implements AutoCloseable {
         System::nanoTime,
         UnaryOperator.identity(),
         BootId.readFrom(BootId.LINUX));
-  }
-
-  public static Naming only(Path root, NodeId node) {
-    return recorded -> {
-      if (recorded.isPresent() && !recorded.get().equals(node))
-        throw new DirectoryRefusedException(
-            root
-                + " belongs to node '"
-                + recorded.get()
-                + "', and node '"
-                + node
-                + "' is configured. Configure the id "
-                + recorded.get()
-                + ", or give this node a data directory of its own.");
-      return node;
-    };
   }
 
   /** The permanent id of the node. */
@@ -503,11 +432,5 @@ public final class DataDirectory implements AutoCloseable {
 
   private Path databaseFolder() {
     return root.resolve("db");
-  }
-
-  private static NodeId inventedId(LongSupplier randomness) {
-    HexFormat hex = HexFormat.of();
-    return new NodeId(
-        hex.toHexDigits(randomness.getAsLong()) + hex.toHexDigits(randomness.getAsLong()));
   }
 }

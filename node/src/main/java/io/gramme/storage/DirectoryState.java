@@ -44,12 +44,6 @@ final class DirectoryState implements DamageReporter {
    */
   private static final String OUTDATED = "the data was outdated and is set aside in ";
 
-  /** Selects the id of the node, based on the recorded one. */
-  @FunctionalInterface
-  public interface Naming {
-    NodeId name(Optional<NodeId> recorded);
-  }
-
   /**
    * The properties of one start.
    *

@@ -106,7 +106,7 @@ class RestartTest {
     DataDirectory directory =
         DataDirectory.open(
             root,
-            DataDirectory.only(root, Cart.ANN),
+            Naming.only(root, Cart.ANN),
             EngineContract.SMALL,
             new DataDirectory.Dependencies(
                 usual.randomness(),

@@ -1,5 +1,6 @@
 package io.gramme.storage.records;
 
+import io.gramme.storage.Naming;
 import static io.gramme.storage.Cart.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -264,7 +265,7 @@ class CompactionsTest {
   private DataDirectory open(Path root, EngineChoice engine) {
     return DataDirectory.open(
         root,
-        DataDirectory.only(root, Cart.ANN),
+        Naming.only(root, Cart.ANN),
         StorageSettings.DEFAULTS.withEngine(engine),
         new DataDirectory.Dependencies(
             random::nextLong,

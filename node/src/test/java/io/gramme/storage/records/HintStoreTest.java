@@ -1,5 +1,6 @@
 package io.gramme.storage.records;
 
+import io.gramme.storage.Naming;
 import static io.gramme.storage.Cart.holding;
 import static io.gramme.storage.Cart.key;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -227,7 +228,7 @@ class HintStoreTest {
     return opened(
         DataDirectory.open(
             root,
-            DataDirectory.only(root, ANN),
+            Naming.only(root, ANN),
             EngineContract.SMALL.withEngine(engine),
             new DataDirectory.Dependencies(
                 usual.randomness(),
