@@ -1,9 +1,9 @@
 package io.gramme.multijvm;
 
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
 import io.gramme.model.Key;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
@@ -162,11 +162,7 @@ final class Sentences {
       add(failures, "Reads can fail", some.missing(), readFails);
     else if (!add(failures, "Reads fail", some.stored(), readFails))
       add(failures, "Reads of missing keys fail", some.missing(), readFails);
-    add(
-        failures,
-        "Writes fail",
-        some.written(),
-        path -> !write(client, path));
+    add(failures, "Writes fail", some.written(), path -> !write(client, path));
     String listing = "/types/" + typeOf(bucket) + "/buckets/" + bucket + "/keys?keys=true";
     if (client.send(client.request(listing)).status() != 200)
       failures.add("Listings are incomplete");

@@ -80,7 +80,8 @@ public final class CoordinatorChoice {
       NodeId candidate) {
     if (reach.suspects(candidate)) return "a suspected primary, because no other node is left";
     if (!plan.primaries().contains(candidate)) return "a fallback, because no primary is reachable";
-    if (candidate.value().equals(fastest)) return "the primary that responded first to the read of the context";
+    if (candidate.value().equals(fastest))
+      return "the primary that responded first to the read of the context";
     if (candidate.equals(self)) return "this node is a primary";
     if (sameZone.contains(candidate)) return "the first primary in this node's zone";
     return "the first reachable primary";

@@ -1,13 +1,13 @@
 package io.gramme.coordination;
 
-import io.gramme.vnode.VnodeProtocol.Reason;
-import io.gramme.model.Durability;
-import java.util.Locale;
 import io.gramme.causality.Siblings;
+import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
 import io.gramme.quorum.Tally.Need;
 import io.gramme.vnode.VnodeProtocol;
+import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** The public texts that explain a request to its client. */
@@ -127,8 +127,15 @@ final class ExplanationText {
   }
 
   private static String shortfall(Refusal.Unsatisfied why) {
-    String unverified = why.unverified().isEmpty() ? "" : "; unverified: " + names(why.unverified());
-    return why.requirement() + " has " + why.got() + " of " + why.required() + " responses" + unverified;
+    String unverified =
+        why.unverified().isEmpty() ? "" : "; unverified: " + names(why.unverified());
+    return why.requirement()
+        + " has "
+        + why.got()
+        + " of "
+        + why.required()
+        + " responses"
+        + unverified;
   }
 
   private static String names(List<NodeId> nodes) {

@@ -66,7 +66,10 @@ public sealed interface ReadEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("asked", primary, "for the value of its digest, because no other replica has returned it");
+      trace.note(
+          "asked",
+          primary,
+          "for the value of its digest, because no other replica has returned it");
     }
   }
 
@@ -79,7 +82,8 @@ public sealed interface ReadEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("asked", fallback, "a fallback, for its hints, because a primary is unreachable or slow");
+      trace.note(
+          "asked", fallback, "a fallback, for its hints, because a primary is unreachable or slow");
     }
   }
 

@@ -80,7 +80,12 @@ public sealed interface WriteEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("asked", to, "to store " + ExplanationText.versions(siblings) + ExplanationText.durability(durability));
+      trace.note(
+          "asked",
+          to,
+          "to store "
+              + ExplanationText.versions(siblings)
+              + ExplanationText.durability(durability));
     }
   }
 
@@ -137,7 +142,10 @@ public sealed interface WriteEffect {
 
     @Override
     public void explain(Trace trace, NodeId self) {
-      trace.note("asked", self, "to store a hint for " + primary + ", which does not count toward the quorum");
+      trace.note(
+          "asked",
+          self,
+          "to store a hint for " + primary + ", which does not count toward the quorum");
     }
   }
 

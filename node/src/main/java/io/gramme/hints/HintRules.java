@@ -1,7 +1,5 @@
 package io.gramme.hints;
 
-import java.util.function.ToIntFunction;
-import io.gramme.model.Bucket;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.ReplicationPolicy;
@@ -10,6 +8,7 @@ import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
 import io.gramme.config.NodeSettings.HintSettings;
 import io.gramme.hints.RangeRepairPlan.Range;
+import io.gramme.model.Bucket;
 import io.gramme.model.DataTypeState;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**

@@ -1,15 +1,13 @@
 package io.gramme.metrics;
 
-import io.gramme.service.overview.FailingPartitions;
-import io.gramme.model.RequestFailure;
-import java.util.TreeMap;
-import java.util.Map;
 import io.gramme.causality.HybridClock;
 import io.gramme.causality.SteadyClock;
 import io.gramme.model.BuildVersion;
 import io.gramme.model.NodeId;
+import io.gramme.model.RequestFailure;
 import io.gramme.service.NodeView;
 import io.gramme.service.QuorumReach;
+import io.gramme.service.overview.FailingPartitions;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
@@ -21,6 +19,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 

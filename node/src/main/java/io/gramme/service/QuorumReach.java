@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The partitions for which a node reaches a quorum, which is more than half of the N primaries.
- * N is that of the ring, so that one strict bucket does not change the readiness of all nodes.
+ * The partitions for which a node reaches a quorum, which is more than half of the N primaries. N
+ * is that of the ring, so that one strict bucket does not change the readiness of all nodes.
  *
  * @param self the node
  */

@@ -1,7 +1,7 @@
 package io.gramme.storage;
 
-import io.gramme.model.Partitions;
 import io.gramme.model.NodeId;
+import io.gramme.model.Partitions;
 import io.gramme.model.ReapMark;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.SpaceGuard;
@@ -14,8 +14,6 @@ import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFolder;
-import io.gramme.storage.files.FileOwner;
-import io.gramme.storage.files.OwnerOnly;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.Compactions;
 import io.gramme.storage.records.DatabaseSnapshot;
@@ -182,8 +180,7 @@ public final class DataDirectory implements AutoCloseable {
       int firstStart,
       StorageSettings settings,
       LongSupplier randomness) {
-    Naming naming =
-        node.map(id -> Naming.only(root, id)).orElse(Naming.any(randomness));
+    Naming naming = node.map(id -> Naming.only(root, id)).orElse(Naming.any(randomness));
     return open(root, naming, firstStart, settings, dependencies(root, randomness));
   }
 

@@ -1,6 +1,5 @@
 package io.gramme.storage;
 
-import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;

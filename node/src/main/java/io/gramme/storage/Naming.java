@@ -7,10 +7,10 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-  /** Selects the id of the node, based on the recorded one. */
+/** Selects the id of the node, based on the recorded one. */
 public interface Naming {
 
-    NodeId name(Optional<NodeId> recorded);
+  NodeId name(Optional<NodeId> recorded);
 
   /** The recorded id, or a random one. */
   static Naming any(LongSupplier randomness) {

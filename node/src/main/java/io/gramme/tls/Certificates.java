@@ -1,10 +1,10 @@
 package io.gramme.tls;
 
-import java.io.File;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.typesafe.config.Config;
 import io.gramme.config.ConfigReader;
 import io.gramme.config.SettingRefusedException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

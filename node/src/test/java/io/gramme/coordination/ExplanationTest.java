@@ -229,7 +229,8 @@ class ExplanationTest {
 
   @Test
   void explainsChoiceOfCoordinator() {
-    assertThat(reason("bob", Set.of(), BOB)).isEqualTo("the primary that responded first to the read of the context");
+    assertThat(reason("bob", Set.of(), BOB))
+        .isEqualTo("the primary that responded first to the read of the context");
     assertThat(reason("", Set.of(), ANN)).isEqualTo("this node is a primary");
     assertThat(reason("", Set.of(CAT), CAT)).isEqualTo("the first primary in this node's zone");
     assertThat(reason("", Set.of(), CAT)).isEqualTo("the first reachable primary");

@@ -1,6 +1,5 @@
 package io.gramme.coordination;
 
-import io.gramme.stats.FailedRequests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.causality.Reconciliation;
@@ -17,6 +16,7 @@ import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.quorum.Requirement;
 import io.gramme.quorum.Tally.Need;
+import io.gramme.stats.FailedRequests;
 import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.List;

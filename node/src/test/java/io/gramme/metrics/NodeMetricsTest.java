@@ -1,20 +1,20 @@
 package io.gramme.metrics;
 
-import java.util.stream.Stream;
-import io.gramme.ringstate.MembershipStatus;
-import io.gramme.liveness.Peers;
-import io.gramme.model.Bucket;
-import io.gramme.buckets.BucketCatalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.antientropy.AntiEntropyView;
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.causality.HybridClock;
 import io.gramme.causality.HybridTime;
 import io.gramme.hints.HintsView;
+import io.gramme.liveness.Peers;
+import io.gramme.model.Bucket;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.reaping.TombstonesView;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
+import io.gramme.ringstate.MembershipStatus;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
 import io.gramme.stats.Metric;
@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package io.gramme.storage;
 
-import io.gramme.model.Partitions;
 import static io.gramme.storage.Cart.CART;
 import static io.gramme.storage.Cart.holding;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +9,7 @@ import io.gramme.causality.LocalRecord;
 import io.gramme.model.Durability;
 import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
+import io.gramme.model.Partitions;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
@@ -206,7 +206,7 @@ class DataDirectoryTest {
             usual.nanos(),
             engine -> new FailingEngine(engine, broken),
             usual.boot());
-    return DataDirectory.open(data, DataDirectory.only(data, ANN), SETTINGS, failing);
+    return DataDirectory.open(data, Naming.only(data, ANN), SETTINGS, failing);
   }
 
   @Test

@@ -46,7 +46,11 @@ public record RefusalResponse(Refusal refusal) {
             : "";
     return Response.text(
         503,
-        "the " + request + " may have been applied; read the value before you retry" + cause + "\n");
+        "the "
+            + request
+            + " may have been applied; read the value before you retry"
+            + cause
+            + "\n");
   }
 
   /**

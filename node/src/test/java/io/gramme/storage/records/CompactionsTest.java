@@ -1,6 +1,5 @@
 package io.gramme.storage.records;
 
-import io.gramme.storage.Naming;
 import static io.gramme.storage.Cart.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +10,7 @@ import io.gramme.storage.Answer;
 import io.gramme.storage.BootId;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.Naming;
 import io.gramme.storage.Scratch;
 import io.gramme.storage.commit.SpaceGuard;
 import io.gramme.storage.engine.DirectoryRefusedException;

@@ -1,6 +1,5 @@
 package io.gramme.storage.records;
 
-import io.gramme.storage.Naming;
 import static io.gramme.storage.Cart.holding;
 import static io.gramme.storage.Cart.key;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +11,7 @@ import io.gramme.model.NodeId;
 import io.gramme.storage.Answer;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FailingEngine;
+import io.gramme.storage.Naming;
 import io.gramme.storage.Scratch;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
