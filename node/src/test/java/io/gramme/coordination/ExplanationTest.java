@@ -90,7 +90,7 @@ class ExplanationTest {
             "asked bob: a primary",
             "asked cat: a primary",
             "answered bob: 1 version",
-            "answered ann: nothing",
+            "answered ann: not found",
             "told the client ann: 1 version",
             "stale ann: the replica lacks a version of the response",
             "answered cat: not found, but the replica is unverified",
@@ -115,7 +115,7 @@ class ExplanationTest {
         .endsWith(
             "answered bob: the digest of a large value",
             "answered cat: the digest of a large value",
-            "answered ann: nothing",
+            "answered ann: not found",
             "asked bob: for the value of its digest: no other replica has returned it",
             "answered bob: 1 version",
             "told the client ann: 1 version",
@@ -140,7 +140,7 @@ class ExplanationTest {
     read.tell(new RequestEvent.NodeLost(BOB));
     kit.createTestProbe().awaitAssert(() -> lines("told the client"));
     assertThat(lines())
-        .contains("asked bob: a primary that may be down: no other node is left")
+        .contains("asked bob: a suspected primary, because no other node is left")
         .anyMatch(line -> line.startsWith("told the client ann: rejected, because R has"));
   }
 
