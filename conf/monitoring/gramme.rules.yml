@@ -13,7 +13,7 @@ groups:
           severity: warning
         annotations:
           summary: 'A Gramme node does not respond.'
-          description: '{{ $labels.instance }} does not respond. The other replicas serve its keys, and other nodes store its writes as hints. Start the node: scripts/gramme start'
+          description: '{{ $labels.instance }} does not respond. The other replicas serve its keys as far as the quorums of their buckets allow, and other nodes store its writes as hints. Start the node: scripts/gramme start'
           runbook_url: docs/ALERTS.md#grammenodedown
 
       - alert: GrammeClusterDown
@@ -36,6 +36,16 @@ groups:
           description: '{{ $value }} partitions have at most half of their replicas, and requests for their keys can fail with 503. Find unreachable members, and start them: scripts/gramme members'
           runbook_url: docs/ALERTS.md#grammenoquorum
 
+      - alert: GrammeBucketRequestsFail
+        expr: max by (job, operation) (gramme_partitions_failing) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Requests fail with the quorums of some Gramme buckets.'
+          description: 'In at least one bucket, {{ $labels.operation }} requests fail in {{ $value }} partitions. Show the buckets, the cause and the repair: scripts/gramme status --cluster'
+          runbook_url: docs/ALERTS.md#grammebucketrequestsfail
+
       - alert: GrammeNodeNotReady
         expr: gramme_ready == 0
         for: 2m
@@ -43,7 +53,7 @@ groups:
           severity: warning
         annotations:
           summary: 'A Gramme node is running but not ready.'
-          description: '{{ $labels.instance }} is not ready and rejects requests. The other replicas serve its keys. Show the reason: scripts/gramme --node {{ $labels.instance }} status'
+          description: '{{ $labels.instance }} is not ready and rejects requests. The other replicas serve its keys as far as the quorums of their buckets allow. Show the reason: scripts/gramme --node {{ $labels.instance }} status'
           runbook_url: docs/ALERTS.md#grammenodenotready
 
       - alert: GrammeRequestsUnavailable

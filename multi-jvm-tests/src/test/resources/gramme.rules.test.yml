@@ -16,7 +16,7 @@ tests:
           - exp_labels: {severity: warning, job: gramme, instance: n2}
             exp_annotations:
               summary: 'A Gramme node does not respond.'
-              description: 'n2 does not respond. The other replicas serve its keys, and other nodes store its writes as hints. Start the node: scripts/gramme start'
+              description: 'n2 does not respond. The other replicas serve its keys as far as the quorums of their buckets allow, and other nodes store its writes as hints. Start the node: scripts/gramme start'
               runbook_url: docs/ALERTS.md#grammenodedown
       - {eval_time: 5m, alertname: GrammeClusterDown, exp_alerts: []}
       - eval_time: 8m
@@ -66,6 +66,23 @@ tests:
               summary: 'Some keys of a Gramme cluster have no quorum.'
               description: '12 partitions have at most half of their replicas, and requests for their keys can fail with 503. Find unreachable members, and start them: scripts/gramme members'
               runbook_url: docs/ALERTS.md#grammenoquorum
+
+  - name: a bucket with w=3 while one of three nodes is down
+    interval: 1m
+    input_series:
+      - {series: 'gramme_partitions_without_quorum{job="gramme",instance="n1"}', values: '0x5'}
+      - {series: 'gramme_partitions_failing{job="gramme",instance="n1",operation="read"}', values: '0x5'}
+      - {series: 'gramme_partitions_failing{job="gramme",instance="n1",operation="write"}', values: '16x5'}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: GrammeNoQuorum, exp_alerts: []}
+      - eval_time: 2m
+        alertname: GrammeBucketRequestsFail
+        exp_alerts:
+          - exp_labels: {severity: critical, job: gramme, operation: write}
+            exp_annotations:
+              summary: 'Requests fail with the quorums of some Gramme buckets.'
+              description: 'In at least one bucket, write requests fail in 16 partitions. Show the buckets, the cause and the repair: scripts/gramme status --cluster'
+              runbook_url: docs/ALERTS.md#grammebucketrequestsfail
 
   - name: hints near the limit, as a sum over their targets
     interval: 1m
