@@ -116,7 +116,7 @@ class ExplanationTest {
             "answered bob: the digest of a large value",
             "answered cat: the digest of a large value",
             "answered ann: not found",
-            "asked bob: for the value of its digest: no other replica has returned it",
+            "asked bob: for the value of its digest, because no other replica has returned it",
             "answered bob: 1 version",
             "told the client ann: 1 version",
             "stale ann: the replica lacks a version of the response",

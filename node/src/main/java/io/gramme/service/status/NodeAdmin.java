@@ -21,7 +21,6 @@ import io.gramme.stats.SlowRequests;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.commit.WriteWatch;
 import io.gramme.storage.commit.WriterStats;
-import io.gramme.tls.NodeTls;
 import io.gramme.tls.TlsReport;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -103,7 +102,9 @@ public final class NodeAdmin implements Admin {
     }
     List<String> warnings = warnings();
     // A certificate that the peers reject can be the cause of the other reasons.
-    view.tls().flatMap(NodeTls::fault).ifPresent(reasons.isEmpty() ? warnings::add : reasons::add);
+    view.tls()
+        .flatMap(tls -> tls.fault().map(tls.certificates()::withoutFolder))
+        .ifPresent(reasons.isEmpty() ? warnings::add : reasons::add);
     return new Readiness(reasons, warnings);
   }
 
