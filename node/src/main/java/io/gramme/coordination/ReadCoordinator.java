@@ -102,13 +102,13 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
 
   @Override
   public void onNodeSuspected(NodeId node) {
-    request.trace().note("lost", node, "can not be reached at the moment");
+    request.trace().note("lost", node, ExplanationText.SUSPECTED);
     apply(round.onSuspected(node));
   }
 
   @Override
   public void onNodeLost(NodeId node) {
-    request.trace().note("lost", node, "can not be reached any more");
+    request.trace().note("lost", node, ExplanationText.DOWN);
     waits.awaited(node);
     apply(round.onFailure(node));
   }
@@ -122,7 +122,7 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
     hasTimedOut = true;
     if (!isAnswered) waits.endFirstStep(silentNode());
     if (!isAnswered)
-      request.trace().note("waited", router.self(), "who is silent now is stood in for");
+      request.trace().note("waited", router.self(), ExplanationText.TIMEOUT_PASSED);
     endAfter(
         isAnswered
             ? router.settings().readRepairTimeout()
@@ -141,7 +141,7 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
   public void onDeadlinePassed() {
     if (!isAnswered) {
       waits.awaited(silentNode());
-      request.trace().note("gave up", router.self(), "the time is up");
+      request.trace().note("gave up", router.self(), ExplanationText.DEADLINE_PASSED);
     }
     apply(round.onDeadline());
   }

@@ -166,7 +166,7 @@ class ExplanationTest {
         .contains(
             "asked dan: a fallback, for its hints, because a primary is unreachable or slow",
             "answered dan: 1 version",
-            "lost bob: can not be reached any more");
+            "lost bob: the node is down");
   }
 
   private Object lines(String beginning) {
