@@ -1,5 +1,6 @@
 package io.gramme.coordination;
 
+import java.util.function.BooleanSupplier;
 import io.gramme.model.NodeId;
 import io.gramme.vnode.RecordRules;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.time.Duration;
  * @param readRepairTimeout time for which a read waits for late answers after its reply
  * @param suspicionTimeout time for which a request waits for a suspected node
  * @param hintGrace time after the deadline of a write in which its hints are still stored
+ * @param hasFailingDisk whether writes to the disk of this node fail or hang now
  */
 public record CoordinationSettings(
     NodeId self,
@@ -24,4 +26,4 @@ public record CoordinationSettings(
     Duration replicaTimeout,
     Duration readRepairTimeout,
     Duration suspicionTimeout,
-    Duration hintGrace) {}
+    Duration hintGrace, BooleanSupplier hasFailingDisk) {}

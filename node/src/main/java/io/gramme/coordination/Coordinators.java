@@ -1,5 +1,6 @@
 package io.gramme.coordination;
 
+import java.util.function.BooleanSupplier;
 import io.gramme.config.NodeSettings;
 import io.gramme.hints.HintBuffers;
 import io.gramme.hints.HintProtocol;
@@ -131,13 +132,14 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
    * @param hints the local hint buffers
    * @param rules limits of the local replicas
    * @param settings the timeouts, and the limits until an operator changes them
+   * @param hasFailingDisk whether writes to the disk of this node fail or hang now
    */
   public record Dependencies(
       ThisNode node,
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<HintProtocol.Command> hints,
       RecordRules rules,
-      NodeSettings.Requests settings) {}
+      NodeSettings.Requests settings, BooleanSupplier hasFailingDisk) {}
 
   private final Dependencies dependencies;
   private final ThisNode node;
@@ -170,7 +172,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
                 settings.timeout(),
                 settings.readRepairTimeout(),
                 Suspicions.TIMEOUT,
-                HINT_GRACE),
+                HINT_GRACE, dependencies.hasFailingDisk()),
             new ChangeLimits(settings.inFlightLimit(), settings.bytesInFlightLimit()),
             new RunningRequests.Clocks(node.wallMillis(), System::nanoTime, identities(node)),
             new Children(),

@@ -74,7 +74,11 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
   public void begin() {
     if (trace.isOn())
       ExplanationText.plan(trace, router.self(), plan.partition(), plan.primaries(), plan.needs());
-    apply(WriteRound.begin(plan, router.self(), router.settings().rules(), candidates));
+    CoordinationSettings settings = router.settings();
+    // The question takes a lock, and only increments depend on it.
+    boolean hasFailingDisk = !plan.isRepeatable() && settings.hasFailingDisk().getAsBoolean();
+    var constants = new WriteRound.Constants(plan, router.self(), settings.rules(), hasFailingDisk);
+    apply(WriteRound.begin(constants, candidates));
   }
 
   @Override

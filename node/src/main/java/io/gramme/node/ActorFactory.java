@@ -170,7 +170,7 @@ final class ActorFactory {
       ActorRef<VnodeProtocol.Command> vnodes, ActorRef<HintProtocol.Command> hints) {
     return Coordinators.create(
         new Coordinators.Dependencies(
-            node, vnodes, hints, rules, dependencies.settings().requests()));
+            node, vnodes, hints, rules, dependencies.settings().requests(), dependencies.directory().writes()::isFailing));
   }
 
   Behavior<CatalogKeeper.Command> bucketKeeper(CatalogProgress progress) {

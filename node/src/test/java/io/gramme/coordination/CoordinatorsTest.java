@@ -96,7 +96,7 @@ class CoordinatorsTest {
                 vnodes.getRef(),
                 hints.getRef(),
                 new RecordRules(20, 5, 1_000),
-                SETTINGS)));
+                SETTINGS, () -> false)));
   }
 
   @Test

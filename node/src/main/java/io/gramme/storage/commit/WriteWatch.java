@@ -81,6 +81,11 @@ public final class WriteWatch {
     else checked = error.map(it -> new Fault(Kind.FAILING, it));
   }
 
+  /** Whether writes fail or hang. A full disk differs: it rejects them before they begin. */
+  public boolean isFailing() {
+    return fault().filter(fault -> fault.kind() != Kind.FULL).isPresent();
+  }
+
   /** The current fault. The call does not wait for the disk. */
   public Optional<Fault> fault() {
     boolean isStalled = writer.stats().longestWaitMicros() > maxWait.toNanos() / 1_000;
