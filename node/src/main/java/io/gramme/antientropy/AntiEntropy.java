@@ -1,5 +1,6 @@
 package io.gramme.antientropy;
 
+import java.util.function.BooleanSupplier;
 import io.gramme.admission.Admission;
 import io.gramme.antientropy.SessionOutcome.Ending;
 import io.gramme.buckets.BucketCatalog;
@@ -88,6 +89,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
    *
    * @param vnodes ref of this node's vnodes
    * @param verified the verified partitions, which the vnodes read
+   * @param hasHints whether this node stores hints or range repairs
    * @param view receives each new view
    */
   public record Dependencies(
@@ -98,7 +100,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
       RepairLog repairLog,
       RaisedReplicasFile raisedFile,
       AntiEntropySettings settings,
-      Consumer<AntiEntropyView> view) {}
+      BooleanSupplier hasHints, Consumer<AntiEntropyView> view) {}
 
   private final Dependencies dependencies;
   private final ThisNode node;
@@ -232,7 +234,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   }
 
   private Behavior<Command> onTickDue(TickDue message) {
-    if (sessions.onTick()) dependencies.view().accept(sessions.view(totals));
+    if (sessions.onTick(dependencies.hasHints().getAsBoolean())) dependencies.view().accept(sessions.view(totals));
     dependencies.raisedFile().store(sessions.raised());
     return this;
   }

@@ -32,6 +32,12 @@ public final class RunningSessions<S> {
 
   private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
 
+  /**
+   * Writes with the former {@code n_val} still arrive for a moment after it has risen, so the
+   * sessions of these first ticks are repeated.
+   */
+  static final int TICKS_OF_LATE_WRITES = 3;
+
   /** Runs each session with a {@link SessionRunner}: in an actor, or in a simulation. */
   public interface Host<S> {
 
@@ -67,6 +73,7 @@ public final class RunningSessions<S> {
   private final ReplicaVerification verification;
   private final Map<Long, Running<S>> sessions = new LinkedHashMap<>();
   private RaisedReplicas raised = RaisedReplicas.NONE;
+  private int ticksUntilRepeat;
   private long lastSession;
   private boolean hasChanged = true;
 
@@ -109,6 +116,7 @@ public final class RunningSessions<S> {
    */
   public void onReplicas(int most, boolean isRaised) {
     scheduler.onReplicas(most, isRaised, now(), dependencies.random());
+    if (isRaised) ticksUntilRepeat = TICKS_OF_LATE_WRITES;
     beginDue();
   }
 
@@ -147,10 +155,17 @@ public final class RunningSessions<S> {
     beginDue();
   }
 
-  /** Returns whether the {@link #view} has changed since the last tick. */
-  public boolean onTick() {
+  /**
+   * Returns whether the {@link #view} has changed since the last tick.
+   *
+   * @param hasHints whether this node stores hints or range repairs; their keys may be missing in
+   *     the new replicas of a raised bucket
+   */
+  public boolean onTick(boolean hasHints) {
+    if (ticksUntilRepeat > 0 && --ticksUntilRepeat == 0)
+      scheduler.onReplicas(0, true, now(), dependencies.random());
     hasChanged |= verification.checkAll();
-    if (!raised.isEmpty() && scheduler.onUnfilled()) {
+    if (!raised.isEmpty() && ticksUntilRepeat == 0 && scheduler.onUnfilled() && !hasHints) {
       raised = RaisedReplicas.NONE;
       hasChanged = true;
     }

@@ -1,5 +1,6 @@
 package io.gramme.node;
 
+import io.gramme.model.Bucket;
 import io.gramme.access.AccessKeeper;
 import io.gramme.access.LevelFile;
 import io.gramme.admission.Admission;
@@ -162,8 +163,12 @@ final class ActorFactory {
             dependencies.hints()::incarnation,
             vnodes,
             admission,
-            new HintRules(dependencies.settings().hints(), rules),
+            new HintRules(dependencies.settings().hints(), rules, this::replicasOf),
             dependencies.view()::publishHints));
+  }
+
+  private int replicasOf(Bucket bucket) {
+    return dependencies.view().catalog().map(catalog -> catalog.replicasOf(bucket)).orElse(1);
   }
 
   Behavior<Coordinators.Command> coordinators(
@@ -296,7 +301,7 @@ final class ActorFactory {
             new AntiEntropy.RepairLog(directory::pendingRepairs, directory::completeRepair),
             new RaisedReplicasFile(dependencies.settings().dataDirectory()),
             dependencies.settings().repair().antiEntropy(),
-            dependencies.view()::publishAntiEntropy));
+            () -> !dependencies.view().hints().isEmpty(), dependencies.view()::publishAntiEntropy));
   }
 
   Behavior<TombstoneReaper.Command> reaper(

@@ -49,7 +49,7 @@ final class Sessions implements RunningSessions.Host<Session> {
   }
 
   private void tick() {
-    running.onTick();
+    running.onTick(false);
     process.after(RunningSessions.TICK.toMillis(), this::tick);
   }
 

@@ -327,7 +327,7 @@ class TransfersTest {
             new AntiEntropy.RepairLog(annsDisk::pendingRepairs, annsDisk::completeRepair),
             new RaisedReplicasFile(root),
             settings,
-            seen -> {}));
+            () -> false, seen -> {}));
   }
 
   private static Behavior<VnodeProtocol.Command> vnodes(
