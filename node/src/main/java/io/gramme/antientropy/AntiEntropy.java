@@ -1,6 +1,5 @@
 package io.gramme.antientropy;
 
-import java.util.function.BooleanSupplier;
 import io.gramme.admission.Admission;
 import io.gramme.antientropy.SessionOutcome.Ending;
 import io.gramme.buckets.BucketCatalog;
@@ -20,6 +19,7 @@ import io.gramme.vnode.Vnodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -100,7 +100,8 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
       RepairLog repairLog,
       RaisedReplicasFile raisedFile,
       AntiEntropySettings settings,
-      BooleanSupplier hasHints, Consumer<AntiEntropyView> view) {}
+      BooleanSupplier hasHints,
+      Consumer<AntiEntropyView> view) {}
 
   private final Dependencies dependencies;
   private final ThisNode node;
@@ -234,7 +235,8 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   }
 
   private Behavior<Command> onTickDue(TickDue message) {
-    if (sessions.onTick(dependencies.hasHints().getAsBoolean())) dependencies.view().accept(sessions.view(totals));
+    if (sessions.onTick(dependencies.hasHints().getAsBoolean()))
+      dependencies.view().accept(sessions.view(totals));
     dependencies.raisedFile().store(sessions.raised());
     return this;
   }

@@ -1,9 +1,9 @@
 package io.gramme.coordination;
 
-import java.util.function.BooleanSupplier;
 import io.gramme.model.NodeId;
 import io.gramme.vnode.RecordRules;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /**
  * The values that all requests of a node share.
@@ -26,4 +26,5 @@ public record CoordinationSettings(
     Duration replicaTimeout,
     Duration readRepairTimeout,
     Duration suspicionTimeout,
-    Duration hintGrace, BooleanSupplier hasFailingDisk) {}
+    Duration hintGrace,
+    BooleanSupplier hasFailingDisk) {}

@@ -1,6 +1,5 @@
 package io.gramme.coordination;
 
-import java.util.function.BooleanSupplier;
 import io.gramme.config.NodeSettings;
 import io.gramme.hints.HintBuffers;
 import io.gramme.hints.HintProtocol;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -139,7 +139,8 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<HintProtocol.Command> hints,
       RecordRules rules,
-      NodeSettings.Requests settings, BooleanSupplier hasFailingDisk) {}
+      NodeSettings.Requests settings,
+      BooleanSupplier hasFailingDisk) {}
 
   private final Dependencies dependencies;
   private final ThisNode node;
@@ -172,7 +173,8 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
                 settings.timeout(),
                 settings.readRepairTimeout(),
                 Suspicions.TIMEOUT,
-                HINT_GRACE, dependencies.hasFailingDisk()),
+                HINT_GRACE,
+                dependencies.hasFailingDisk()),
             new ChangeLimits(settings.inFlightLimit(), settings.bytesInFlightLimit()),
             new RunningRequests.Clocks(node.wallMillis(), System::nanoTime, identities(node)),
             new Children(),

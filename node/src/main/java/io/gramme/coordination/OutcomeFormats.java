@@ -10,6 +10,7 @@ import io.gramme.codec.ByteReader;
 import io.gramme.codec.ByteWriter;
 import io.gramme.coordination.Refusal.ContextOutdated;
 import io.gramme.coordination.Refusal.DiskError;
+import io.gramme.coordination.Refusal.FailedOnDisk;
 import io.gramme.coordination.Refusal.NotReady;
 import io.gramme.coordination.Refusal.ObjectTooLarge;
 import io.gramme.coordination.Refusal.OutcomeUnknown;
@@ -139,6 +140,7 @@ final class OutcomeFormats {
             WrongTime.class,
             (it, out) -> out.writeLong(it.required().packed()),
             in -> new WrongTime(new HybridTime(in.readLong()))),
-        format(12, ContextOutdated.class, (it, out) -> {}, in -> new ContextOutdated()));
+        format(12, ContextOutdated.class, (it, out) -> {}, in -> new ContextOutdated()),
+        format(13, FailedOnDisk.class, (it, out) -> {}, in -> new FailedOnDisk()));
   }
 }

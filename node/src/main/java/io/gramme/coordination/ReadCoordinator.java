@@ -121,8 +121,7 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
   public void onTimeoutPassed() {
     hasTimedOut = true;
     if (!isAnswered) waits.endFirstStep(silentNode());
-    if (!isAnswered)
-      request.trace().note("waited", router.self(), ExplanationText.TIMEOUT_PASSED);
+    if (!isAnswered) request.trace().note("waited", router.self(), ExplanationText.TIMEOUT_PASSED);
     endAfter(
         isAnswered
             ? router.settings().readRepairTimeout()

@@ -1,6 +1,5 @@
 package io.gramme.metrics;
 
-import io.gramme.causality.HybridClock;
 import io.gramme.causality.SteadyClock;
 import io.gramme.model.BuildVersion;
 import io.gramme.model.NodeId;

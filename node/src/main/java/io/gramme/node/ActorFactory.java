@@ -1,6 +1,5 @@
 package io.gramme.node;
 
-import io.gramme.model.Bucket;
 import io.gramme.access.AccessKeeper;
 import io.gramme.access.LevelFile;
 import io.gramme.admission.Admission;
@@ -20,6 +19,7 @@ import io.gramme.liveness.Bootstrap;
 import io.gramme.liveness.OwnDisk;
 import io.gramme.liveness.PeerMonitor;
 import io.gramme.liveness.PortCheck;
+import io.gramme.model.Bucket;
 import io.gramme.model.Endpoint;
 import io.gramme.model.Feature;
 import io.gramme.reaping.ReapMarks;
@@ -175,7 +175,12 @@ final class ActorFactory {
       ActorRef<VnodeProtocol.Command> vnodes, ActorRef<HintProtocol.Command> hints) {
     return Coordinators.create(
         new Coordinators.Dependencies(
-            node, vnodes, hints, rules, dependencies.settings().requests(), dependencies.directory().writes()::isFailing));
+            node,
+            vnodes,
+            hints,
+            rules,
+            dependencies.settings().requests(),
+            dependencies.directory().writes()::isFailing));
   }
 
   Behavior<CatalogKeeper.Command> bucketKeeper(CatalogProgress progress) {
@@ -301,7 +306,8 @@ final class ActorFactory {
             new AntiEntropy.RepairLog(directory::pendingRepairs, directory::completeRepair),
             new RaisedReplicasFile(dependencies.settings().dataDirectory()),
             dependencies.settings().repair().antiEntropy(),
-            () -> !dependencies.view().hints().isEmpty(), dependencies.view()::publishAntiEntropy));
+            () -> !dependencies.view().hints().isEmpty(),
+            dependencies.view()::publishAntiEntropy));
   }
 
   Behavior<TombstoneReaper.Command> reaper(

@@ -111,7 +111,8 @@ public abstract class TwoReplicasFixture {
                     new RaisedReplicasFile(root),
                     new NodeSettings.AntiEntropySettings(
                         Duration.ofMinutes(10), 4, 64, 1 << 18, TIMEOUT),
-                    () -> false, view::set)),
+                    () -> false,
+                    view::set)),
             AntiEntropy.PATH);
     antiEntropy.tell(new AntiEntropy.RingChanged(ring()));
   }

@@ -96,7 +96,8 @@ class CoordinatorsTest {
                 vnodes.getRef(),
                 hints.getRef(),
                 new RecordRules(20, 5, 1_000),
-                SETTINGS, () -> false)));
+                SETTINGS,
+                () -> false)));
   }
 
   @Test

@@ -337,7 +337,8 @@ class ExplanationTest {
   private ReplicaRouter router(Reach reach) {
     var rules = new RecordRules(20, 5, 1_000);
     return new ReplicaRouter(
-        new CoordinationSettings(ANN, rules, 1 << 20, 16 << 10, LONG, LONG, LONG, LONG, () -> false),
+        new CoordinationSettings(
+            ANN, rules, 1 << 20, 16 << 10, LONG, LONG, LONG, LONG, () -> false),
         reach,
         new ActorTransport(
             Map.of(ANN, vnodes.ref(), BOB, vnodes.ref(), CAT, vnodes.ref()),

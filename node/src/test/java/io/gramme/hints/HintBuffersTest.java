@@ -143,7 +143,8 @@ class HintBuffersTest {
                     directory::incarnation,
                     target.getRef(),
                     admission,
-                    new HintRules(settings, new RecordRules(20, 10, 1_000), bucket -> bucketReplicas),
+                    new HintRules(
+                        settings, new RecordRules(20, 10, 1_000), bucket -> bucketReplicas),
                     view::set)),
             HintBuffers.PATH);
     hints.tell(new HintBuffers.RingChanged(RING));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.antientropy.AntiEntropyView;
 import io.gramme.buckets.BucketCatalog;
-import io.gramme.causality.HybridClock;
 import io.gramme.causality.HybridTime;
 import io.gramme.hints.HintsView;
 import io.gramme.liveness.Peers;

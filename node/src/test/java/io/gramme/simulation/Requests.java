@@ -42,7 +42,8 @@ final class Requests implements RequestActors<Requests.Actor> {
                 Duration.ofMillis(REPLICA_TIMEOUT_MILLIS),
                 READ_REPAIR_TIMEOUT,
                 Duration.ofMillis(PeerView.SUSPICION_MILLIS),
-                HINT_GRACE, () -> false),
+                HINT_GRACE,
+                () -> false),
             new Coordinators.ChangeLimits(REQUESTS_LIMIT, BYTES_LIMIT),
             new RunningRequests.Clocks(
                 process.machine()::wallMillis,

@@ -327,7 +327,8 @@ class TransfersTest {
             new AntiEntropy.RepairLog(annsDisk::pendingRepairs, annsDisk::completeRepair),
             new RaisedReplicasFile(root),
             settings,
-            () -> false, seen -> {}));
+            () -> false,
+            seen -> {}));
   }
 
   private static Behavior<VnodeProtocol.Command> vnodes(

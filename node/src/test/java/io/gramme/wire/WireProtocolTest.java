@@ -304,7 +304,8 @@ class WireProtocolTest {
         new Refusal.StateTooLarge(1L << 40),
         new Refusal.OutcomeUnknown(),
         new Refusal.WrongTime(new HybridTime(7)),
-        new Refusal.ContextOutdated());
+        new Refusal.ContextOutdated(),
+        new Refusal.FailedOnDisk());
   }
 
   private static WritePlan moving(WritePlan plan) {
