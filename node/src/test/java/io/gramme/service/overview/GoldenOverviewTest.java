@@ -1,0 +1,124 @@
+package io.gramme.service.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.model.Member;
+import io.gramme.model.NodeId;
+import io.gramme.overview.CommandLine;
+import io.gramme.overview.Installation;
+import io.gramme.overview.Report;
+import io.gramme.ring.Ring;
+import io.gramme.ring.RingId;
+import io.gramme.ring.RingVersion;
+import io.gramme.ring.TransferMarks;
+import io.gramme.ringstate.StagedChanges;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The reports of members of all versions lead to the overviews in {@code golden/overview}. */
+class GoldenOverviewTest {
+
+  private static final long NOW = 1_800_000_000_000L;
+  private static final NodeId ANN = new NodeId("ann");
+  private static final RingVersion FIRST = RingVersion.first(members("ann", "bob", "cat"), 8, 3);
+  private static final Optional<Ring> SETTLED = Optional.of(Ring.of(FIRST));
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  @Test
+  void healthyMembersHaveAllFigures() {
+    expect("healthy", SETTLED, today("ann", "healthy"), today("bob", "healthy"), today("cat", "healthy"));
+  }
+
+  @Test
+  void absentFieldsOfReleasedMembersAreNoFindings() {
+    MemberReply withoutRoute = reply("cat", "", true, Optional.of(Report.NONE));
+    expect("released", SETTLED, today("ann", "healthy"), released("bob", "55467287"), withoutRoute);
+  }
+
+  @Test
+  void releasedMemberHasFindingsOfItsFields() {
+    MemberReply unreachable = reply("cat", "", false, Optional.empty());
+    expect("released-faults", SETTLED, today("ann", "healthy"), released("bob", "55467287-faults"), unreachable);
+  }
+
+  @Test
+  void eachFaultOfMemberIsProblem() {
+    MemberReply silent = reply("cat", "0.2.0", true, Optional.empty());
+    expect("faults", SETTLED, today("ann", "faults"), today("bob", "starting"), silent);
+  }
+
+  @Test
+  void workInProgressHasEstimateOrNull() {
+    List<Member> four = members("ann", "bob", "cat", "dan");
+    Ring moving = Ring.of(FIRST.next(ANN, NOW - 90_000, four, TransferMarks.none(FIRST.id())));
+    MemberReply late = reply("cat", "0.2.0", true, Optional.of(Report.NONE));
+    expect("working", Optional.of(moving), today("ann", "sending"), today("bob", "healthy"), late, today("dan", "receiving"));
+  }
+
+  @Test
+  void ringOfStartingNodeIsNull() {
+    expect("starting", Optional.empty(), today("ann", "starting"));
+  }
+
+  private static List<Member> members(String... ids) {
+    return Stream.of(ids).map(NodeId::new).map(Member::of).toList();
+  }
+
+  private static MemberReply today(String id, String report) {
+    return reply(id, "0.2.0", true, Optional.of(report(report)));
+  }
+
+  private static MemberReply released(String id, String report) {
+    return reply(id, "0.1.0", true, Optional.of(report(report)));
+  }
+
+  @SuppressWarnings("unchecked") // The keys of a JSON object are texts.
+  private static Report report(String name) {
+    return new Report(JSON.convertValue(golden("reports/" + name), Map.class));
+  }
+
+  private static MemberReply reply(
+      String id, String version, boolean isReachable, Optional<Report> report) {
+    Map<String, Object> status =
+        Map.of("id", id, "http", id + ".example:8098", "capacity", 100, "zone", "east", "partitions", 3, "remark", "", "version", version, "reachable", isReachable);
+    return new MemberReply(
+        new Report(status),
+        report,
+        report.isPresent() ? 0 : NOW - 65_000,
+        Installation.in(report.orElse(Report.NONE)));
+  }
+
+  private static void expect(String name, Optional<Ring> ring, MemberReply... replies) {
+    List<MemberReply> members = List.of(replies);
+    Map<String, Object> overview =
+        new OverviewDocument(
+                ANN,
+                NOW,
+                ring.map(it -> new RingSummary(it, BucketCatalog.EMPTY, RaisedBucket.in(members))),
+                members,
+                StagedChanges.none(RingId.NONE),
+                CommandLine.DEFAULT)
+            .tree();
+    overview.put("took_millis", 12);
+    assertThat(JSON.valueToTree(overview).toPrettyString())
+        .isEqualTo(golden(name).toPrettyString());
+  }
+
+  private static JsonNode golden(String name) {
+    try (InputStream file =
+        GoldenOverviewTest.class.getResourceAsStream("/golden/overview/" + name + ".json")) {
+      return JSON.readTree(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
