@@ -7,7 +7,7 @@ interface Overview {
   problems: Problem[];
   ring: RingShape | null;
   members: Member[];
-  transfers: { paused: boolean; receivers: Receiver[]; moves: Move[] };
+  transfers: TransferOverview;
   backups: Backup[];
   imports: Import[];
   history: History;
@@ -57,6 +57,12 @@ interface Member {
   disk_free_bytes?: number;
   read_p99_micros?: number;
   write_p99_micros?: number;
+}
+
+interface TransferOverview {
+  paused: boolean;
+  receivers: Receiver[];
+  moves: Move[];
 }
 
 interface Receiver {

@@ -1,5 +1,6 @@
 package io.gramme.http;
 
+import io.gramme.documents.overview.CurrentImport;
 import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
 import io.gramme.service.backup.Backups;
@@ -47,7 +48,7 @@ final class FixedBackups implements Backups {
   @Override
   public CompletionStage<AdminResult> take(RecordBatch batch) {
     return CompletableFuture.completedStage(
-        echo(batch.items().size() + " records" + currentImport()));
+        echo(batch.items().size() + " records, " + lastImport.get()));
   }
 
   @Override
@@ -56,7 +57,7 @@ final class FixedBackups implements Backups {
   }
 
   @Override
-  public SortedMap<String, Object> currentImport() {
-    return new TreeMap<>(Map.of("import", lastImport.get()));
+  public CurrentImport currentImport() {
+    return CurrentImport.NONE;
   }
 }

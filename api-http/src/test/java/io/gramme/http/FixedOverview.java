@@ -1,24 +1,25 @@
 package io.gramme.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.documents.Documents;
+import io.gramme.documents.overview.ClusterOverview;
+import io.gramme.documents.overview.MemberReport;
 import io.gramme.service.overview.Overview;
-import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A healthy cluster of one member. */
+/** A cluster whose overview has only a headline. */
 final class FixedOverview implements Overview {
 
   @Override
-  public SortedMap<String, Object> report() {
-    return new TreeMap<>(Map.of("ready", true));
+  public MemberReport report() {
+    return MemberReport.NONE;
   }
 
   @Override
-  public CompletionStage<SortedMap<String, Object>> cluster() {
-    return CompletableFuture.completedStage(
-        new TreeMap<>(Map.of("headline", "The only member is up.", "problems", List.of())));
+  public CompletionStage<ClusterOverview> cluster() {
+    JsonNode fields = Documents.tree(Map.of("headline", "The only member is up."));
+    return CompletableFuture.completedStage(Documents.read(fields, ClusterOverview.class));
   }
 }

@@ -1,6 +1,6 @@
 package io.gramme.node;
 
-import io.gramme.overview.Installation;
+import io.gramme.documents.overview.Installation;
 import java.nio.file.Path;
 import java.util.Optional;
 

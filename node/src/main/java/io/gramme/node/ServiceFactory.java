@@ -4,10 +4,11 @@ import io.gramme.access.OperatorSecret;
 import io.gramme.access.Secret;
 import io.gramme.config.BackupSettings;
 import io.gramme.config.NodeSettings;
+import io.gramme.documents.overview.Installation;
 import io.gramme.liveness.NodeRefs;
 import io.gramme.metrics.MetricSource;
 import io.gramme.metrics.NodeMetrics;
-import io.gramme.overview.Installation;
+import io.gramme.overview.CommandLine;
 import io.gramme.service.NodeView;
 import io.gramme.service.backup.BackupService;
 import io.gramme.service.backup.Backups;
@@ -172,7 +173,7 @@ final class ServiceFactory {
         view,
         report,
         peerClients.members(),
-        installation.commandLine(node.self().http()));
+        CommandLine.beside(installation, node.self().http()));
   }
 
   MetricSource metrics() {

@@ -1,7 +1,8 @@
 package io.gramme.overview;
 
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.Problem.Severity;
 import io.gramme.overview.MemberState.Condition;
-import io.gramme.overview.Problem.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,17 +1,16 @@
 package io.gramme.overview;
 
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.Problem.Severity;
 import io.gramme.model.PrintableText;
-import io.gramme.overview.Problem.Severity;
 import java.util.List;
 
 /** Finds certificates that others reject. No count shows them: a handshake precedes requests. */
 record CertificateFindings(ClusterState cluster) {
 
-  private static final String FAULT = "certificate_fault";
-
   List<Problem> problems() {
     return cluster.members().stream()
-        .filter(member -> !member.report().text(FAULT).isEmpty())
+        .filter(member -> !member.report().certificateFault().isEmpty())
         .map(this::problem)
         .toList();
   }
@@ -23,7 +22,7 @@ record CertificateFindings(ClusterState cluster) {
         List.of(member.id()),
         0,
         "The certificate of " + member.id() + " is not valid.",
-        "New connections with TLS fail. " + PrintableText.of(member.report().text(FAULT)),
+        "New connections with TLS fail. " + PrintableText.of(member.report().certificateFault()),
         "Replace the files on " + member.host() + ". Then show the state of the node:",
         cluster.commandLine().commandAt(member, "status"));
   }

@@ -1,5 +1,6 @@
 package io.gramme.overview;
 
+import io.gramme.documents.overview.Move;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,12 +45,17 @@ public record ClusterState(
   /** Whether no member reports failed or slow requests, or a disk that causes them. */
   boolean areClientsWell() {
     return new ExperienceFindings(this).problems().isEmpty()
-        && members.stream().noneMatch(MemberState::rejectsWrites);
+        && members.stream().noneMatch(member -> member.report().rejectsWrites());
+  }
+
+  /** Whether it is still unknown if the responding node has a ring. */
+  boolean isStarting() {
+    return members.stream().anyMatch(member -> member.report().isReadingRing());
   }
 
   /** The ids of the serving members that a serving member does not reach. */
   List<String> missedBy(MemberState member) {
-    List<String> unreachable = member.report().texts("unreachable");
+    List<String> unreachable = member.report().unreachable();
     if (unreachable.isEmpty() || !member.isServing()) return List.of();
     return members.stream()
         .filter(MemberState::isServing)

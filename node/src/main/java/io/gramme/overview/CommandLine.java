@@ -1,5 +1,7 @@
 package io.gramme.overview;
 
+import io.gramme.documents.overview.Installation;
+
 /**
  * The command line of an operator.
  *
@@ -12,6 +14,15 @@ public record CommandLine(String program, String node) {
 
   /** The command line beside a default node. */
   public static final CommandLine DEFAULT = new CommandLine("scripts/gramme", "");
+
+  /**
+   * The command line beside a node.
+   *
+   * @param http the HTTP address of the node
+   */
+  public static CommandLine beside(Installation node, String http) {
+    return new CommandLine(node.program(), node.run().isEmpty() ? "" : " --node " + http);
+  }
 
   /** A command for the ring. */
   String command(String arguments) {

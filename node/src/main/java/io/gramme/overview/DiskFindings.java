@@ -1,7 +1,9 @@
 package io.gramme.overview;
 
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.Problem.Severity;
+import io.gramme.documents.overview.WriteFault;
 import io.gramme.model.PrintableText;
-import io.gramme.overview.Problem.Severity;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,31 +15,34 @@ record DiskFindings(ClusterState cluster) {
     return cluster.members().stream()
         .flatMap(
             member ->
-                problem(member, "write_fault", "writes")
-                    .or(() -> problem(member, "hint_write_fault", "hints"))
+                problem(member, member.report().writeFault(), "writes")
+                    .or(() -> problem(member, member.report().hintWriteFault(), "hints"))
                     .stream())
         .toList();
   }
 
-  private Optional<Problem> problem(MemberState member, String field, String what) {
-    Report fault = member.report().part(field);
-    boolean isStalled = fault.text("kind").equals("stalled");
-    if (!isStalled && !fault.text("kind").equals("failing")) return Optional.empty();
-    String error = isStalled ? "" : " Error: " + PrintableText.of(fault.text("error"));
+  private Optional<Problem> problem(MemberState member, Optional<WriteFault> fault, String what) {
+    return fault
+        .filter(it -> it.isStalled() || it.isFailing())
+        .map(it -> problem(member, it, what));
+  }
+
+  private Problem problem(MemberState member, WriteFault fault, String what) {
+    boolean isStalled = fault.isStalled();
+    String error = isStalled ? "" : " Error: " + PrintableText.of(fault.error());
     String others = cluster.members().size() == 1 ? "" : " They depend on the other members.";
-    return Optional.of(
-        new Problem(
-            Severity.CRITICAL,
-            isStalled ? "disk_stalled" : "disk_failing",
-            List.of(member.id()),
-            fault.number("since_millis"),
-            "The disk of "
-                + member.id()
-                + (isStalled ? " does not respond." : " rejects " + what + "."),
-            member.id() + " stores no " + what + "." + others + error,
-            "Repair the disk on "
-                + member.host()
-                + "; dmesg shows its errors. If the problem remains after that, restart the node:",
-            member.installation().restart()));
+    return new Problem(
+        Severity.CRITICAL,
+        isStalled ? "disk_stalled" : "disk_failing",
+        List.of(member.id()),
+        fault.sinceMillis(),
+        "The disk of "
+            + member.id()
+            + (isStalled ? " does not respond." : " rejects " + what + "."),
+        member.id() + " stores no " + what + "." + others + error,
+        "Repair the disk on "
+            + member.host()
+            + "; dmesg shows its errors. If the problem remains after that, restart the node:",
+        member.installation().restart());
   }
 }

@@ -1,5 +1,6 @@
 package io.gramme.overview;
 
+import io.gramme.documents.overview.Problem;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,78 +1,59 @@
 package io.gramme.overview;
 
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.Problem.Severity;
+import io.gramme.documents.overview.RequestFailures;
 import io.gramme.model.PrintableText;
-import io.gramme.overview.Problem.Severity;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Finds the members at which requests fail. Members with the same cause share a problem. */
 record FailureFindings(ClusterState cluster) {
 
-  /** The time after the last failure at which the problem ends. */
-  static final Duration QUIET = Duration.ofSeconds(15);
-
-  /** Fewer failures in a minute are no problem. */
-  private static final int MIN_FAILED = 3;
-
-  /** A small share is a problem if it lasts: all requests for one bucket can fail. */
-  private static final int MIN_SECONDS = 5;
-
-  private static final int PERCENT = 100;
+  private record Failing(MemberState member, RequestFailures failures) {}
 
   private record Repair(String cause, String advice, String command) {}
 
   List<Problem> problems() {
-    return cluster.members().stream()
-        .filter(FailureFindings::isFailing)
-        .collect(
-            Collectors.groupingBy(
-                it -> failures(it).text("cause"), TreeMap::new, Collectors.toList()))
-        .values()
-        .stream()
-        .map(this::problem)
-        .toList();
+    Map<String, List<Failing>> byCause = new TreeMap<>();
+    for (MemberState member : cluster.members())
+      member
+          .report()
+          .failures()
+          .filter(RequestFailures::isProblem)
+          .ifPresent(
+              it ->
+                  byCause
+                      .computeIfAbsent(it.cause(), any -> new ArrayList<>())
+                      .add(new Failing(member, it)));
+    return byCause.values().stream().map(this::problem).toList();
   }
 
-  private static Report failures(MemberState member) {
-    return member.report().part("failures");
-  }
-
-  private static boolean isFailing(MemberState member) {
-    Report failures = failures(member);
-    return failures.number("failed") >= MIN_FAILED
-        && failures.number("last_age_millis") < QUIET.toMillis()
-        && (isFrequent(member) || failures.number("seconds") >= MIN_SECONDS);
-  }
-
-  /** Whether at least one request in a hundred fails. */
-  private static boolean isFrequent(MemberState member) {
-    return failures(member).number("failed") * PERCENT >= failures(member).number("requests");
-  }
-
-  private Problem problem(List<MemberState> members) {
-    List<String> ids = members.stream().map(MemberState::id).toList();
-    Repair repair = repair(members.get(0));
+  private Problem problem(List<Failing> members) {
+    List<String> ids = members.stream().map(each -> each.member().id()).toList();
+    List<RequestFailures> failures = members.stream().map(Failing::failures).toList();
+    Repair repair = repair(members.get(0).member(), failures.get(0).cause());
     return new Problem(
-        members.stream().anyMatch(FailureFindings::isFrequent)
+        failures.stream().anyMatch(RequestFailures::isFrequent)
             ? Severity.CRITICAL
             : Severity.WARNING,
         "requests_failing",
         ids,
         0,
         "Requests fail at " + Names.first(ids) + ": " + repair.cause() + ".",
-        effect(members),
+        effect(failures),
         repair.advice(),
         repair.command());
   }
 
-  private static String effect(List<MemberState> members) {
-    long failed = members.stream().mapToLong(it -> failures(it).number("failed")).sum();
-    long requests = members.stream().mapToLong(it -> failures(it).number("requests")).sum();
+  private static String effect(List<RequestFailures> failures) {
+    long failed = failures.stream().mapToLong(RequestFailures::failed).sum();
+    long requests = failures.stream().mapToLong(RequestFailures::requests).sum();
     List<String> buckets =
-        members.stream()
-            .map(it -> PrintableText.of(failures(it).text("bucket")))
+        failures.stream()
+            .map(each -> PrintableText.of(each.bucket()))
             .filter(name -> !name.isEmpty())
             .distinct()
             .map(name -> "bucket " + name)
@@ -85,9 +66,9 @@ record FailureFindings(ClusterState cluster) {
   }
 
   /** A later version can report further causes. */
-  private Repair repair(MemberState member) {
+  private Repair repair(MemberState member, String cause) {
     CommandLine line = cluster.commandLine();
-    return switch (failures(member).text("cause")) {
+    return switch (cause) {
       case "quorum" ->
           new Repair(
               "too few replicas respond or store the write",

@@ -1,18 +1,18 @@
 package io.gramme.overview;
 
-import io.gramme.overview.Problem.Severity;
+import io.gramme.documents.overview.LastBackup;
+import io.gramme.documents.overview.Move;
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.Problem.Severity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Finds the problems of a cluster. Each states what is wrong, the effect, and the repair. */
 public record Findings(ClusterState cluster) {
-
-  private static final long MIN_FAILURE_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
   /** It states nothing about other problems. */
   static final String NO_EFFECT = "This does not affect clients";
@@ -39,13 +39,8 @@ public record Findings(ClusterState cluster) {
     return found;
   }
 
-  /** Whether it is still unknown if the node has a ring. */
-  static boolean isReadingRing(MemberState member) {
-    return member.report().has("reading_ring");
-  }
-
   private Problem withoutRing(MemberState member) {
-    if (isReadingRing(member))
+    if (member.report().isReadingRing())
       return new Problem(
           Severity.WARNING,
           "member_not_ready",
@@ -55,8 +50,7 @@ public record Findings(ClusterState cluster) {
           "It rejects all requests for data until then.",
           "Wait for the end of the start. Show the state of this node:",
           cluster.commandLine().commandAt(member, "status"));
-    String event = member.report().text("waiting_for");
-    if (!event.isEmpty())
+    if (!member.report().waitingFor().isEmpty())
       return new Problem(
           Severity.INFO,
           "waiting_for_ring",
@@ -81,10 +75,7 @@ public record Findings(ClusterState cluster) {
   private void addFailingTransfers(List<Problem> found) {
     SortedMap<String, List<Move>> failing =
         cluster.moves().stream()
-            .filter(
-                move ->
-                    move.failingSinceMillis() > 0
-                        && cluster.nowMillis() - move.failingSinceMillis() >= MIN_FAILURE_MILLIS)
+            .filter(move -> move.isFailingAt(cluster.nowMillis()))
             .collect(Collectors.groupingBy(Move::to, TreeMap::new, Collectors.toList()));
     failing.forEach(
         (to, moves) -> {
@@ -109,7 +100,7 @@ public record Findings(ClusterState cluster) {
   private void addBackups(List<Problem> found) {
     List<MemberState> old =
         cluster.members().stream()
-            .filter(member -> MemberFindings.hasOldBackup(member, cluster.nowMillis()))
+            .filter(member -> member.report().backup().isOldAt(cluster.nowMillis()))
             .toList();
     if (old.isEmpty()) return;
     List<String> ids = old.stream().map(MemberState::id).toList();
@@ -122,7 +113,7 @@ public record Findings(ClusterState cluster) {
             new Names(ids)
                 + (ids.size() == 1 ? " has" : " have")
                 + " no backup of the last "
-                + MemberFindings.MAX_BACKUP_DAYS
+                + LastBackup.MAX_AGE.toDays()
                 + " days.",
             NO_EFFECT + ". A restore would lack all writes since the last backup.",
             ids.size() == 1 ? "Back up the member:" : "Back up all members:",
@@ -134,7 +125,7 @@ public record Findings(ClusterState cluster) {
   private void addPause(List<Problem> found) {
     List<String> paused =
         cluster.members().stream()
-            .filter(member -> member.report().part("transfers").has("paused"))
+            .filter(member -> member.report().transfers().isPaused())
             .map(MemberState::id)
             .toList();
     if (paused.isEmpty()) return;

@@ -1,5 +1,6 @@
 package io.gramme.overview;
 
+import io.gramme.documents.overview.Move;
 import io.gramme.model.RequestFailure;
 import java.util.List;
 
@@ -15,9 +16,7 @@ public record Headline(ClusterState cluster) {
   }
 
   private String withoutRing() {
-    return cluster.members().stream().anyMatch(Findings::isReadingRing)
-        ? "This node is starting."
-        : "This node has no ring yet.";
+    return cluster.isStarting() ? "This node is starting." : "This node has no ring yet.";
   }
 
   private String members() {

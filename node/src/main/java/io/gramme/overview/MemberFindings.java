@@ -1,7 +1,13 @@
 package io.gramme.overview;
 
+import io.gramme.documents.overview.DiskSpace;
+import io.gramme.documents.overview.LastBackup;
+import io.gramme.documents.overview.MemberReport;
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.Problem.Severity;
+import io.gramme.documents.overview.StoredHints;
+import io.gramme.documents.overview.UnverifiedPartitions;
 import io.gramme.model.RequestFailure;
-import io.gramme.overview.Problem.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -10,14 +16,8 @@ import java.util.concurrent.TimeUnit;
 /** Finds the problems of one member. */
 record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member) {
 
-  static final long MAX_BACKUP_DAYS = 7;
-
-  private static final long MAX_SKEW_MILLIS = 1_000;
   private static final double MILLIS = 1e3;
-  private static final int MAX_HINTS_PERCENT = 80;
-  private static final int PERCENT = 100;
   private static final int MEBIBYTE = 1 << 20;
-  private static final long MAX_UNVERIFIED_MILLIS = TimeUnit.HOURS.toMillis(1);
   private static final long DAMAGE_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   /** The time until the report of a member shows the repair that a damage has caused. */
@@ -31,14 +31,14 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
       case NOT_READY -> found.add(notReady());
       case UP, JOINING, LEAVING -> {}
     }
-    Report report = member.report();
-    addDisk(found, report.part("disk"));
-    addClock(found, report.part("figures"));
-    addHints(found, report.part("hints"));
-    addUnverified(found, report.part("unverified"));
-    addDamagedTable(found, report.number("damaged_table_since_millis"));
+    MemberReport report = member.report();
+    report.disk().filter(DiskSpace::isLow).map(this::lowDisk).ifPresent(found::add);
+    report.figures().largeSkewMillis().map(this::wrongClock).ifPresent(found::add);
+    if (report.hints().isNearLimit()) found.add(hintsNearLimit(report.hints()));
+    addUnverified(found, report.unverified());
+    addDamagedTable(found, report.damagedTableSinceMillis());
     addDamage(found, report);
-    addBackup(found, report.part("backup"));
+    if (report.backup().hasFailed()) found.add(failedBackup(report.backup()));
     return found;
   }
 
@@ -114,88 +114,76 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
         cluster.commandLine().commandAt(member, "status"));
   }
 
-  /** The member warns at twice the free space below which it rejects writes. */
-  private void addDisk(List<Problem> found, Report disk) {
-    long min = disk.number("min_free_bytes");
-    long free = disk.number("free_bytes");
-    if (disk.isEmpty() || free >= 2 * min) return;
-    boolean isFull = free < min;
+  private Problem lowDisk(DiskSpace disk) {
+    boolean isFull = disk.isFull();
     String others = cluster.members().size() == 1 ? "" : " They then depend on the other replicas.";
     // Otherwise each member stores all keys, whatever its capacity is.
     boolean canTransfer = cluster.members().size() > ring.replicas();
     String advice = "Free disk space on " + member.host();
     CommandLine line = cluster.commandLine();
-    found.add(
-        problem(
-            Severity.CRITICAL,
-            "disk_low",
-            "The disk of " + member.id() + (isFull ? " is full." : " is almost full."),
-            (isFull
-                    ? "It rejects writes."
-                    : "Below " + min / MEBIBYTE + " MiB of free space it rejects writes.")
-                + (isFull && ring.isAffected() ? " " + effectOfLoss() : others),
-            canTransfer
-                ? advice + ", or transfer partitions to other members:"
-                : advice + ", or add a member. Show its disks:",
-            canTransfer
-                ? line.command("capacity " + member.id() + " " + Math.max(1, member.capacity() / 2))
-                    + " && "
-                    + line.command("commit")
-                : "df -h"));
+    return problem(
+        Severity.CRITICAL,
+        "disk_low",
+        "The disk of " + member.id() + (isFull ? " is full." : " is almost full."),
+        (isFull
+                ? "It rejects writes."
+                : "Below "
+                    + disk.minFreeBytes() / MEBIBYTE
+                    + " MiB of free space it rejects writes.")
+            + (isFull && ring.isAffected() ? " " + effectOfLoss() : others),
+        canTransfer
+            ? advice + ", or transfer partitions to other members:"
+            : advice + ", or add a member. Show its disks:",
+        canTransfer
+            ? line.command("capacity " + member.id() + " " + Math.max(1, member.capacity() / 2))
+                + " && "
+                + line.command("commit")
+            : "df -h");
   }
 
-  /** A member whose clock is far from the others does not use it. */
-  private void addClock(List<Problem> found, Report figures) {
-    long skewMillis = figures.number("clock_skew_millis");
-    if (Math.abs(skewMillis) <= MAX_SKEW_MILLIS) return;
-    found.add(
-        problem(
-            Severity.WARNING,
-            "clock_skew",
-            String.format(
-                Locale.ROOT,
-                "The clock of %s differs from the others by %.1f s.",
-                member.id(),
-                Math.abs(skewMillis) / MILLIS),
-            figures.number("clock_jump_millis") != 0
-                ? member.id()
-                    + " does not use this clock, and deletes no expired values until it is correct."
-                : "In buckets with last-write-wins, an older write can replace a newer one.",
-            "Correct the clock on " + member.host() + ". With chrony:",
-            "chronyc makestep"));
+  private Problem wrongClock(long skewMillis) {
+    return problem(
+        Severity.WARNING,
+        "clock_skew",
+        String.format(
+            Locale.ROOT,
+            "The clock of %s differs from the others by %.1f s.",
+            member.id(),
+            skewMillis / MILLIS),
+        member.report().figures().ignoresClock()
+            ? member.id()
+                + " does not use this clock, and deletes no expired values until it is correct."
+            : "In buckets with last-write-wins, an older write can replace a newer one.",
+        "Correct the clock on " + member.host() + ". With chrony:",
+        "chronyc makestep");
   }
 
-  private void addHints(List<Problem> found, Report hints) {
-    long limit = hints.number("bytes_limit");
-    long percent = limit == 0 ? 0 : hints.number("bytes") * PERCENT / limit;
-    if (percent < MAX_HINTS_PERCENT) return;
-    found.add(
-        problem(
-            Severity.WARNING,
-            "hints_near_limit",
-            member.id() + " uses " + percent + "% of its storage for hints.",
-            "When it is full, the unreachable members need a longer repair after their return.",
-            "Start the unreachable members, or replace them. Show the hints for each:",
-            cluster.commandLine().command("hints")));
+  private Problem hintsNearLimit(StoredHints hints) {
+    return problem(
+        Severity.WARNING,
+        "hints_near_limit",
+        member.id() + " uses " + hints.usedPercent() + "% of its storage for hints.",
+        "When it is full, the unreachable members need a longer repair after their return.",
+        "Start the unreachable members, or replace them. Show the hints for each:",
+        cluster.commandLine().command("hints"));
   }
 
   /**
    * Members repair this automatically, which takes longer while others are unreachable. It is a
    * problem if it lasts, or if reads fail.
    */
-  private void addUnverified(List<Problem> found, Report unverified) {
-    if (unverified.number("partitions") == 0) return;
-    long since = unverified.number("since_millis");
+  private void addUnverified(List<Problem> found, UnverifiedPartitions unverified) {
+    if (unverified.partitions() == 0) return;
     boolean failsReads =
         ring.failing().has(RequestFailure.READS_OF_LOST_KEYS)
             || ring.failing().has(RequestFailure.READS_OF_MISSING_KEYS);
-    if (!failsReads && (since == 0 || cluster.nowMillis() - since < MAX_UNVERIFIED_MILLIS)) return;
-    Count partitions = new Count(unverified.number("partitions"), "partition");
+    if (!failsReads && !unverified.isOverdueAt(cluster.nowMillis())) return;
+    Count partitions = new Count(unverified.partitions(), "partition");
     found.add(
         problem(
             Severity.WARNING,
             "partitions_unverified",
-            since,
+            unverified.sinceMillis(),
             partitions + " of " + member.id() + partitions.verb(" is", " are") + " unverified.",
             "Data may be missing, and not all replicas were compared. "
                 + (failsReads ? effectOfLoss() : "Its \"not found\" does not count until then."),
@@ -220,13 +208,11 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
   }
 
   /** A repaired damage stays as information, because the disk may be faulty. */
-  private void addDamage(List<Problem> found, Report report) {
-    long atMillis = report.number("damage_millis");
+  private void addDamage(List<Problem> found, MemberReport report) {
+    long atMillis = report.damageMillis();
     if (atMillis == 0 || cluster.nowMillis() - atMillis > DAMAGE_MILLIS) return;
     boolean isCompared =
-        cluster.nowMillis() - atMillis >= MIN_REPAIR_MILLIS
-            && report.part("unverified").number("partitions") == 0
-            && report.part("hints").number("pending_ranges") == 0;
+        cluster.nowMillis() - atMillis >= MIN_REPAIR_MILLIS && !report.hasPendingRepairs();
     List<String> single = ring.buckets().singleReplica();
     boolean isRepaired = isCompared && single.isEmpty();
     String repair =
@@ -252,21 +238,13 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
             cluster.commandLine().command("anti-entropy")));
   }
 
-  private void addBackup(List<Problem> found, Report backup) {
-    if (!backup.text("state").equals("failed")) return;
-    found.add(
-        problem(
-            Severity.WARNING,
-            "backup_failed",
-            "The last backup of " + member.id() + " failed.",
-            Findings.NO_EFFECT + ". Reason: " + backup.text("error"),
-            "Correct the cause, and back up the member again:",
-            cluster.commandLine().commandAt(member, "backup")));
-  }
-
-  /** A member that was never backed up counts from its start. */
-  static boolean hasOldBackup(MemberState member, long nowMillis) {
-    long last = member.report().part("backup").number("last_millis");
-    return last > 0 && nowMillis - last > TimeUnit.DAYS.toMillis(MAX_BACKUP_DAYS);
+  private Problem failedBackup(LastBackup backup) {
+    return problem(
+        Severity.WARNING,
+        "backup_failed",
+        "The last backup of " + member.id() + " failed.",
+        Findings.NO_EFFECT + ". Reason: " + backup.error().orElse(""),
+        "Correct the cause, and back up the member again:",
+        cluster.commandLine().commandAt(member, "backup"));
   }
 }

@@ -1,5 +1,7 @@
 package io.gramme.overview;
 
+import io.gramme.documents.overview.Installation;
+import io.gramme.documents.overview.MemberReport;
 import java.util.Locale;
 
 /**
@@ -24,7 +26,7 @@ public record MemberState(
     long sinceMillis,
     String version,
     long hintsWaiting,
-    Report report,
+    MemberReport report,
     Installation installation) {
 
   /** The condition of a member. */
@@ -52,13 +54,6 @@ public record MemberState(
       case UP, JOINING, LEAVING -> true;
       case NOT_READY, NOT_RESPONDING, UNREACHABLE -> false;
     };
-  }
-
-  /** Whether its disk is full, fails or does not respond. It can still serve reads. */
-  public boolean rejectsWrites() {
-    Report disk = report.part("disk");
-    return !report.part("write_fault").isEmpty()
-        || disk.number("free_bytes") < disk.number("min_free_bytes");
   }
 
   /** Whether it no longer owns partitions, in any condition. */

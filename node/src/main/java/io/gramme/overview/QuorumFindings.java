@@ -1,8 +1,9 @@
 package io.gramme.overview;
 
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.Problem.Severity;
 import io.gramme.model.RequestFailure;
 import io.gramme.overview.BucketFacts.WithoutEffect;
-import io.gramme.overview.Problem.Severity;
 import java.util.ArrayList;
 import java.util.List;
 

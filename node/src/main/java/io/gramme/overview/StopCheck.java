@@ -1,9 +1,10 @@
 package io.gramme.overview;
 
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.StopVerdict;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Optional;
 
 /**
  * Decides whether an operator can stop one member now, for example for an upgrade. Every bucket
@@ -32,8 +33,7 @@ public record StopCheck(
   /** The reasons that end by themselves, or with a repair. */
   private List<String> passingReasons() {
     List<String> reasons = new ArrayList<>();
-    if (cluster.members().stream().anyMatch(Findings::isReadingRing))
-      reasons.add(node + " is starting. Repeat this check.");
+    if (cluster.isStarting()) reasons.add(node + " is starting. Repeat this check.");
     if (!isSettled) reasons.add("Transfers are in progress.");
     for (MemberState member : cluster.members()) addReasons(reasons, member);
     // A restart can be the repair of a problem that only this member has.
@@ -49,11 +49,10 @@ public record StopCheck(
     Count hints = new Count(member.hintsWaiting(), "hint");
     if (hints.number() > 0)
       reasons.add(hints + hints.verb(" waits", " wait") + " for " + member.id() + ".");
-    Count repairs = new Count(member.report().part("hints").number("pending_ranges"), "partition");
+    Count repairs = new Count(member.report().hints().pendingRanges(), "partition");
     if (repairs.number() > 0)
       reasons.add(member.id() + " has " + repairs + " to repair with other members.");
-    Count unverified =
-        new Count(member.report().part("unverified").number("partitions"), "unverified partition");
+    Count unverified = new Count(member.report().unverified().partitions(), "unverified partition");
     if (unverified.number() > 0 && !member.id().equals(node))
       reasons.add(member.id() + " has " + unverified + ".");
   }
@@ -68,13 +67,11 @@ public record StopCheck(
             + ". Change their properties, or accept it with upgrade-check --accept-failures.");
   }
 
-  /** The JSON tree of the result. */
-  public SortedMap<String, Object> tree() {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("can_stop", reasons().isEmpty());
-    tree.put("can_stop_with_failures", without.equals(unavoidable) && passingReasons().isEmpty());
-    tree.put("reasons", reasons());
-    tree.put("warnings", warnings());
-    return tree;
+  /** The result of the check. */
+  public StopVerdict verdict() {
+    List<String> reasons = reasons();
+    boolean canStopWithFailures = without.equals(unavoidable) && passingReasons().isEmpty();
+    return new StopVerdict(
+        reasons.isEmpty(), Optional.of(canStopWithFailures), reasons, warnings());
   }
 }

@@ -9,6 +9,7 @@ import static io.gramme.overview.Clusters.leaving;
 import static io.gramme.overview.Clusters.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.documents.overview.Problem;
 import io.gramme.overview.ClusterState.Staged;
 import io.gramme.overview.MemberState.Condition;
 import java.util.List;

@@ -1,5 +1,9 @@
 package io.gramme.overview;
 
+import io.gramme.documents.overview.Installation;
+import io.gramme.documents.overview.MemberReport;
+import io.gramme.documents.overview.Move;
+import io.gramme.documents.overview.Reports;
 import io.gramme.model.RequestFailure;
 import io.gramme.overview.BucketFacts.WithoutEffect;
 import io.gramme.overview.ClusterState.Staged;
@@ -43,7 +47,15 @@ final class Clusters {
   /** A member whose leave is committed. */
   static MemberState leaving(String id, Condition condition) {
     return new MemberState(
-        id, id + ".example:8098", 0, condition, NOW, "", 0, Report.NONE, Installation.DEFAULT);
+        id,
+        id + ".example:8098",
+        0,
+        condition,
+        NOW,
+        "",
+        0,
+        MemberReport.NONE,
+        Installation.DEFAULT);
   }
 
   static MemberState member(String id, Condition condition) {
@@ -64,7 +76,7 @@ final class Clusters {
         condition == Condition.UP ? 0 : NOW - 5_000,
         "",
         hintsWaiting,
-        new Report(report),
+        Reports.of(report),
         Installation.DEFAULT);
   }
 

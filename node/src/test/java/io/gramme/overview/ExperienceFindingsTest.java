@@ -4,8 +4,9 @@ import static io.gramme.overview.Clusters.NOW;
 import static io.gramme.overview.Clusters.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.Problem.Severity;
 import io.gramme.overview.ClusterState.Staged;
-import io.gramme.overview.Problem.Severity;
 import io.gramme.stats.FailedRequests.Cause;
 import java.util.Arrays;
 import java.util.List;
@@ -138,7 +139,7 @@ class ExperienceFindingsTest {
     assertThat(problem.effect()).endsWith("Error: I/O\\nerror");
     assertThat(problem.sinceMillis()).isEqualTo(7);
     assertThat(findings(bob).sentence()).isEqualTo(" The disk of bob stores no writes.");
-    assertThat(bob.rejectsWrites()).isTrue();
+    assertThat(bob.report().rejectsWrites()).isTrue();
   }
 
   @Test
@@ -147,7 +148,7 @@ class ExperienceFindingsTest {
     assertThat(findings(disk("write_fault", "stalled"), hints).problems())
         .extracting(Problem::text)
         .containsExactly("The disk of bob does not respond.", "The disk of bob rejects hints.");
-    assertThat(hints.rejectsWrites()).isFalse();
+    assertThat(hints.report().rejectsWrites()).isFalse();
   }
 
   @Test
@@ -162,8 +163,9 @@ class ExperienceFindingsTest {
   void memberOfEarlierVersionRejectsWritesWithFullDisk() {
     assertThat(
             member("ann", Map.of("disk", Map.of("free_bytes", 1, "min_free_bytes", 2)))
+                .report()
                 .rejectsWrites())
         .isTrue();
-    assertThat(member("ann", Map.of()).rejectsWrites()).isFalse();
+    assertThat(member("ann", Map.of()).report().rejectsWrites()).isFalse();
   }
 }

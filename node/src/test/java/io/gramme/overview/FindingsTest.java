@@ -9,9 +9,13 @@ import static io.gramme.overview.Clusters.member;
 import static io.gramme.overview.Clusters.move;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.documents.overview.Installation;
+import io.gramme.documents.overview.MemberReport;
+import io.gramme.documents.overview.Move;
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.Problem.Severity;
 import io.gramme.overview.ClusterState.Staged;
 import io.gramme.overview.MemberState.Condition;
-import io.gramme.overview.Problem.Severity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -341,7 +345,7 @@ class FindingsTest {
 
   private static MemberState withVersion(String id, String version) {
     return new MemberState(
-        id, id + ":1", 100, Condition.UP, 0, version, 0, Report.NONE, Installation.DEFAULT);
+        id, id + ":1", 100, Condition.UP, 0, version, 0, MemberReport.NONE, Installation.DEFAULT);
   }
 
   @Test

@@ -8,6 +8,7 @@ import static io.gramme.overview.Clusters.member;
 import static io.gramme.overview.Clusters.move;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.documents.overview.Move;
 import io.gramme.overview.ClusterState.Staged;
 import io.gramme.overview.MemberState.Condition;
 import io.gramme.ring.ReplicaAvailability;

@@ -7,6 +7,8 @@ import static io.gramme.overview.Clusters.cluster;
 import static io.gramme.overview.Clusters.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.documents.overview.Installation;
+import io.gramme.documents.overview.MemberReport;
 import io.gramme.overview.MemberState.Condition;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -23,7 +25,7 @@ class StopCheckTest {
   @Test
   void memberCanStopWhileOthersHaveQuorum() {
     StopCheck check = check(cluster(WHOLE, ANN, BOB), ONE_DOWN);
-    assertThat(check.tree()).containsEntry("can_stop", true);
+    assertThat(check.verdict().canStop()).isTrue();
     assertThat(check.warnings()).isEmpty();
   }
 
@@ -64,7 +66,15 @@ class StopCheckTest {
   void waitsForReportsOfAllMembers() {
     MemberState late =
         new MemberState(
-            "bob", "bob:1", 100, Condition.UP, 0, "0.1.0", 0, Report.NONE, Installation.DEFAULT);
+            "bob",
+            "bob:1",
+            100,
+            Condition.UP,
+            0,
+            "0.1.0",
+            0,
+            MemberReport.NONE,
+            Installation.DEFAULT);
     assertThat(check(cluster(WHOLE, ANN, late), ONE_DOWN).reasons())
         .containsExactly("bob has not reported its state in time. Repeat this check.");
   }

@@ -1,5 +1,7 @@
 package io.gramme.http.probe;
 
+import io.gramme.documents.Documents;
+import io.gramme.documents.overview.MemberReport;
 import io.gramme.http.probe.HttpPeerProbe.PeerResponse;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.model.Endpoint;
@@ -90,15 +92,18 @@ public record RingHttpClient(HttpPeerProbe http)
     return http.get(node.value(), SELF).thenApply(RingHttpClient::introductionOf);
   }
 
-  /** An earlier version does not have the path. */
   @Override
-  public CompletionStage<Optional<Map<String, Object>>> report(String hostAndPort, NodeId asker) {
+  public CompletionStage<Optional<MemberReport>> report(String hostAndPort, NodeId asker) {
     return http.get(hostAndPort, REPORT + "?from=" + asker)
-        .thenApply(
-            response ->
-                response
-                    .filter(it -> it.isOk() || it.status() == NOT_FOUND)
-                    .map(it -> it.isOk() ? it.tree() : Map.of()));
+        .thenApply(response -> response.flatMap(RingHttpClient::reportOf));
+  }
+
+  /** An earlier version does not have the path. */
+  private static Optional<MemberReport> reportOf(PeerResponse response) {
+    if (response.status() == NOT_FOUND) return Optional.of(MemberReport.NONE);
+    return response.isOk()
+        ? Documents.tryRead(Documents.tree(response.tree()), MemberReport.class)
+        : Optional.empty();
   }
 
   private static Optional<Introduction> introductionOf(Optional<PeerResponse> response) {

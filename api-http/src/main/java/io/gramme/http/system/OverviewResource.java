@@ -1,6 +1,8 @@
 package io.gramme.http.system;
 
-import io.gramme.documents.OperatorAddress;
+import io.gramme.documents.Documents;
+import io.gramme.documents.overview.ClusterOverview;
+import io.gramme.documents.overview.MemberReport;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.GzipEncoding;
 import io.gramme.http.exchange.Request;
@@ -8,30 +10,26 @@ import io.gramme.http.exchange.Response;
 import io.gramme.service.overview.Overview;
 import io.gramme.service.status.Admin;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** The state of all members. Thread-safe. */
 public final class OverviewResource {
-
-  private static final String METHODS = "GET, HEAD";
 
   private final Admin admin;
   private final Overview overview;
   private final int operatorPort;
   private volatile Optional<Shared> last = Optional.empty();
-  private volatile Optional<Report> lastReport = Optional.empty();
+  private volatile Optional<Sent> lastReport = Optional.empty();
 
   /**
    * The response that all pages of this node receive within a second.
    *
-   * @param tree its source
+   * @param source its content
    * @param compressed for clients that prefer gzip
    */
-  private record Shared(SortedMap<String, Object> tree, Response plain, Response compressed) {}
+  private record Shared(ClusterOverview source, Response plain, Response compressed) {}
 
   /** The response that all members receive until this node updates its report. */
-  private record Report(SortedMap<String, Object> tree, Response response) {}
+  private record Sent(MemberReport source, Response response) {}
 
   /**
    * @param operatorPort the port for operators; 0 without one
@@ -44,19 +42,17 @@ public final class OverviewResource {
 
   /** {@code GET /admin/overview}: all members, with the problems in sentences. */
   public DeferredResponse cluster(Request request) {
-    return request.isRead()
-        ? DeferredResponse.later(overview.cluster(), tree -> response(request, tree))
-        : DeferredResponse.now(Response.notAllowed(request, METHODS));
+    return DeferredResponse.later(overview.cluster(), current -> response(request, current));
   }
 
   /** Compression needs most of the time of a response. */
-  private Response response(Request request, SortedMap<String, Object> tree) {
-    Optional<Shared> known = last.filter(it -> it.tree() == tree);
-    Response plain = known.map(Shared::plain).orElseGet(() -> Response.json(200, tree));
+  private Response response(Request request, ClusterOverview current) {
+    Optional<Shared> known = last.filter(it -> it.source() == current);
+    Response plain = known.map(Shared::plain).orElseGet(() -> json(current));
     if (!new GzipEncoding(request).isFor(plain)) return plain;
     if (known.isPresent()) return known.get().compressed();
     Response compressed = plain.adaptedTo(request);
-    last = Optional.of(new Shared(tree, plain, compressed));
+    last = Optional.of(new Shared(current, plain, compressed));
     return compressed;
   }
 
@@ -65,19 +61,18 @@ public final class OverviewResource {
    * probes, a disconnected peer receives 503.
    */
   public DeferredResponse report(Request request) {
-    if (!request.isRead()) return DeferredResponse.now(Response.notAllowed(request, METHODS));
     if (!SystemResource.isConnected(request, admin))
       return DeferredResponse.now(SystemResource.CUT_OFF);
-    SortedMap<String, Object> tree = overview.report();
-    Report report =
-        lastReport.filter(it -> it.tree() == tree).orElseGet(() -> new Report(tree, json(tree)));
-    lastReport = Optional.of(report);
-    return DeferredResponse.now(report.response());
+    MemberReport current = overview.report();
+    Sent sent =
+        lastReport
+            .filter(it -> it.source() == current)
+            .orElseGet(() -> new Sent(current, json(current.withOperatorPort(operatorPort))));
+    lastReport = Optional.of(sent);
+    return DeferredResponse.now(sent.response());
   }
 
-  private Response json(SortedMap<String, Object> tree) {
-    SortedMap<String, Object> report = new TreeMap<>(tree);
-    report.put(OperatorAddress.FIELD, operatorPort);
-    return Response.json(200, report);
+  private static Response json(Record document) {
+    return Response.json(200, Documents.tree(document));
   }
 }

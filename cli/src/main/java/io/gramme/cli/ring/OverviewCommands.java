@@ -1,7 +1,7 @@
 package io.gramme.cli.ring;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Formatter;
@@ -12,9 +12,16 @@ import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.WatchLoop;
+import io.gramme.documents.Documents;
+import io.gramme.documents.HintStatus;
+import io.gramme.documents.overview.ClusterOverview;
+import io.gramme.documents.overview.MemberOverview;
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.StopVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.hc.core5.http.HttpStatus;
 
 /** The commands that use the state of all members. */
 public final class OverviewCommands {
@@ -28,8 +35,22 @@ public final class OverviewCommands {
           "Accept failed requests in buckets whose quorums always need this node.");
 
   private static final String OVERVIEW = "/admin/overview";
-  private static final int NOT_FOUND = 404;
-  private static final int CONFLICT = 409;
+
+  /** The headline and the problems of an overview, which {@code status} adds for one node. */
+  record Summary(String headline, List<Problem> problems) {
+
+    List<String> lines() {
+      List<String> lines = new ArrayList<>(List.of("cluster  " + headline));
+      for (Problem problem : problems) lines.add("  " + problem.text() + " " + problem.effect());
+      return lines;
+    }
+  }
+
+  /** The part that {@code status} adds to the state of one node. */
+  record Addition(Optional<Summary> cluster) {}
+
+  /** The result of {@code upgrade-check}. */
+  record UpgradeCheck(String node, @JsonUnwrapped StopVerdict verdict) {}
 
   private OverviewCommands() {}
 
@@ -63,16 +84,16 @@ public final class OverviewCommands {
     NodeResponse response = StatusCommands.status(session.brief());
     if (!response.isDone()) return response;
     ObjectNode tree = response.tree().deepCopy();
-    summary(session.brief()).ifPresent(summary -> tree.set("cluster", summary));
+    tree.setAll((ObjectNode) Documents.tree(new Addition(summary(session.brief()))));
     return NodeResponse.of(tree);
   }
 
   /** The headline and the problems; empty if the node or the user has no overview. */
-  private static Optional<JsonNode> summary(NodeSession session) {
+  private static Optional<Summary> summary(NodeSession session) {
     try {
       NodeResponse response = session.get(OVERVIEW);
       if (!response.isDone()) return Optional.empty();
-      return Optional.of(response.tree().<ObjectNode>deepCopy().retain("headline", "problems"));
+      return Documents.tryRead(response.tree(), Summary.class);
     } catch (NodeUnreachableException e) {
       return Optional.empty();
     }
@@ -80,9 +101,9 @@ public final class OverviewCommands {
 
   private static NodeResponse overview(NodeSession session) throws NodeUnreachableException {
     NodeResponse response = session.get(OVERVIEW);
-    return response.status() == NOT_FOUND
+    return response.status() == HttpStatus.SC_NOT_FOUND
         ? NodeResponse.text(
-            CONFLICT,
+            HttpStatus.SC_CONFLICT,
             "The node at "
                 + session.node()
                 + " has an earlier version, which does not know the other members. Use --node with"
@@ -95,28 +116,23 @@ public final class OverviewCommands {
       throws NodeUnreachableException {
     NodeResponse response = overview(session);
     if (!response.isDone()) return response;
-    ObjectNode check = response.tree().path("stop_check").deepCopy();
-    check.set("node", response.tree().path("asked"));
-    if (acceptsFailures && check.path("can_stop_with_failures").asBoolean()) {
-      check.put("can_stop", true);
-      check.set("warnings", check.replace("reasons", check.arrayNode()));
-    }
-    for (JsonNode member : response.tree().path("members")) {
-      boolean isEarlier =
-          member.path("state").asText().equals("up") && !member.path("answered").asBoolean();
-      if (!isEarlier) continue;
-      if (hasNoHints(new NodeSession(session.client(), member.path("http").asText()))) continue;
-      check.put("can_stop", false);
-      ((ArrayNode) check.path("reasons"))
-          .add(member.path("id").asText() + " stores hints, or does not show them.");
-    }
-    return NodeResponse.of(check);
+    ClusterOverview overview = Documents.read(response.tree(), ClusterOverview.class);
+    StopVerdict verdict = overview.stopCheck();
+    if (acceptsFailures) verdict = verdict.acceptingFailures();
+    for (MemberOverview member : overview.members())
+      if (member.isUpWithoutReport()
+          && !hasNoHints(new NodeSession(session.client(), member.http())))
+        verdict = verdict.withReason(member.id() + " stores hints, or does not show them.");
+    return NodeResponse.of(Documents.tree(verdict)).with("node", overview.asked());
   }
 
   private static boolean hasNoHints(NodeSession member) {
     try {
       NodeResponse hints = member.get("/admin/hints");
-      return hints.isDone() && hints.tree().path("hints").asLong() == 0;
+      return hints.isDone()
+          && Documents.tryRead(hints.tree(), HintStatus.class)
+              .filter(it -> it.hints() == 0)
+              .isPresent();
     } catch (NodeUnreachableException e) {
       return false;
     }
@@ -127,15 +143,16 @@ public final class OverviewCommands {
 
     @Override
     public List<String> lines(JsonNode tree) {
-      if (tree.has("headline")) return new OverviewView(tree).lines();
+      ClusterOverview overview = Documents.read(tree, ClusterOverview.class);
+      if (!overview.headline().isEmpty()) return new OverviewView(overview).lines();
       List<String> lines = new ArrayList<>(new AdminView(tree).status());
-      if (tree.has("cluster")) lines.addAll(new OverviewView(tree.path("cluster")).summary());
+      Documents.read(tree, Addition.class).cluster().map(Summary::lines).ifPresent(lines::addAll);
       return lines;
     }
 
     @Override
     public Exit exit(JsonNode tree) {
-      return new OverviewView(tree).hasProblem() ? Exit.REFUSED : Exit.DONE;
+      return Documents.read(tree, ClusterOverview.class).needsAction() ? Exit.REFUSED : Exit.DONE;
     }
   }
 
@@ -144,20 +161,20 @@ public final class OverviewCommands {
 
     @Override
     public List<String> lines(JsonNode tree) {
+      UpgradeCheck check = Documents.read(tree, UpgradeCheck.class);
       List<String> lines = new ArrayList<>();
-      String node = tree.path("node").asText();
       lines.add(
-          tree.path("can_stop").asBoolean()
-              ? "You can stop " + node + " now."
-              : "Do not stop " + node + " now:");
-      tree.path("reasons").forEach(reason -> lines.add("  " + reason.asText()));
-      tree.path("warnings").forEach(warning -> lines.add("Warning: " + warning.asText()));
+          check.verdict().canStop()
+              ? "You can stop " + check.node() + " now."
+              : "Do not stop " + check.node() + " now:");
+      check.verdict().reasons().forEach(reason -> lines.add("  " + reason));
+      check.verdict().warnings().forEach(warning -> lines.add("Warning: " + warning));
       return lines;
     }
 
     @Override
     public Exit exit(JsonNode tree) {
-      return tree.path("can_stop").asBoolean() ? Exit.DONE : Exit.REFUSED;
+      return Documents.read(tree, StopVerdict.class).canStop() ? Exit.DONE : Exit.REFUSED;
     }
   }
 }

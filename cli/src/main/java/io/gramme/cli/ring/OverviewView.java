@@ -1,35 +1,34 @@
 package io.gramme.cli.ring;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.cli.terminal.Quantity;
 import io.gramme.cli.terminal.Table;
+import io.gramme.documents.overview.ClusterOverview;
+import io.gramme.documents.overview.ClusterOverview.RunningBackup;
+import io.gramme.documents.overview.ClusterOverview.RunningImport;
+import io.gramme.documents.overview.MemberOverview;
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.TransferOverview.Receiver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Formats the state of all members as lines for a terminal. The node creates the sentences.
  *
- * @param tree the response to {@code GET /admin/overview}
+ * @param overview the response of a node
  */
-record OverviewView(JsonNode tree) {
+record OverviewView(ClusterOverview overview) {
 
   private static final long MILLIS_PER_SECOND = 1_000;
   private static final double MICROS_PER_MILLI = 1e3;
-  private static final String INFO = "info";
-
-  /** Returns whether an operator should act. */
-  boolean hasProblem() {
-    for (JsonNode problem : tree.path("problems"))
-      if (!problem.path("severity").asText().equals(INFO)) return true;
-    return false;
-  }
+  private static final String UNKNOWN = "-";
 
   /** Formats the headline, the problems and a table of the members. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();
-    lines.add(tree.path("headline").asText());
-    for (JsonNode problem : tree.path("problems")) addProblem(lines, problem);
+    lines.add(overview.headline());
+    for (Problem problem : overview.problems()) addProblem(lines, problem);
     lines.add("");
     Table table =
         Table.of(
@@ -43,91 +42,85 @@ record OverviewView(JsonNode tree) {
             "hints waiting",
             "version",
             "address");
-    for (JsonNode member : tree.path("members"))
+    for (MemberOverview member : overview.members())
       table =
           table.row(
-              member.path("id").asText(),
-              member.path("state").asText(),
-              member.path("partitions").asText(),
-              bytes(member.path("disk_used_bytes")),
-              bytes(member.path("disk_free_bytes")),
-              latency(member.path("read_p99_micros")),
-              latency(member.path("write_p99_micros")),
-              member.path("hints_waiting").asText(),
+              member.id(),
+              member.state(),
+              String.valueOf(member.partitions()),
+              member.figures().diskUsedBytes().map(OverviewView::bytes).orElse(UNKNOWN),
+              member.figures().diskFreeBytes().map(OverviewView::bytes).orElse(UNKNOWN),
+              latency(member.figures().readP99Micros()),
+              latency(member.figures().writeP99Micros()),
+              String.valueOf(member.hintsWaiting()),
               version(member),
-              member.path("http").asText());
+              member.http());
     lines.addAll(table.lines());
     addTransfers(lines);
     return lines;
   }
 
-  /** Formats the headline and the problems, without their repair. */
-  List<String> summary() {
-    List<String> lines = new ArrayList<>(List.of("cluster  " + tree.path("headline").asText()));
-    for (JsonNode problem : tree.path("problems"))
-      lines.add("  " + problem.path("text").asText() + " " + problem.path("effect").asText());
-    return lines;
-  }
-
-  private void addProblem(List<String> lines, JsonNode problem) {
-    long since = problem.path("since_millis").asLong();
-    long seconds = (tree.path("time_millis").asLong() - since) / MILLIS_PER_SECOND;
+  private void addProblem(List<String> lines, Problem problem) {
+    long since = problem.sinceMillis();
+    long seconds = (overview.timeMillis() - since) / MILLIS_PER_SECOND;
     lines.add("");
     lines.add(
-        problem.path("severity").asText().toUpperCase(Locale.ROOT)
+        problem.severity()
             + ": "
-            + problem.path("text").asText()
+            + problem.text()
             + (since == 0 ? "" : " (for " + new Quantity(Math.max(0, seconds)).time() + ")"));
-    lines.add("  " + problem.path("effect").asText());
-    lines.add("  " + problem.path("advice").asText());
-    lines.add("    " + problem.path("command").asText());
+    lines.add("  " + problem.effect());
+    lines.add("  " + problem.advice());
+    lines.add("    " + problem.command());
   }
 
   private void addTransfers(List<String> lines) {
-    for (JsonNode each : tree.path("transfers").path("receivers")) {
-      long partitions = each.path("partitions").asLong();
+    for (Receiver each : overview.transfers().receivers())
       lines.add(
-          "%s has received %d of %d partitions, %s"
+          "%s has received %d of %d partitions, %s of %s%s"
               .formatted(
-                  each.path("to").asText(),
-                  partitions - each.path("partitions_left").asLong(),
-                  partitions,
-                  progress(each)));
-    }
-    for (JsonNode each : tree.path("backups"))
-      lines.add(each.path("member").asText() + " is being backed up, " + progress(each));
-    for (JsonNode each : tree.path("imports"))
+                  each.to(),
+                  each.partitions() - each.partitionsLeft(),
+                  each.partitions(),
+                  bytes(each.bytes()),
+                  bytes(each.bytesTotal()),
+                  timeLeft(each.etaSeconds())));
+    for (RunningBackup each : overview.backups())
+      lines.add(
+          "%s is being backed up, %s of %s%s"
+              .formatted(
+                  each.member(),
+                  bytes(each.bytes()),
+                  bytes(each.bytesTotal()),
+                  timeLeft(each.etaSeconds())));
+    for (RunningImport each : overview.imports())
       lines.add(
           "%s has imported %d of %d partitions of a backup%s"
               .formatted(
-                  each.path("member").asText(),
-                  each.path("partitions").asInt(),
-                  each.path("partitions_total").asInt(),
-                  timeLeft(each)));
+                  each.member(),
+                  each.partitions(),
+                  each.partitionsTotal(),
+                  timeLeft(each.etaSeconds())));
   }
 
-  private static String version(JsonNode member) {
-    String commit = member.path("commit").asText("");
-    return member.path("version").asText("-") + (commit.isEmpty() ? "" : " (" + commit + ")");
+  private static String version(MemberOverview member) {
+    String commit = member.figures().commit().orElse("");
+    return member.version().orElse(UNKNOWN) + (commit.isEmpty() ? "" : " (" + commit + ")");
   }
 
-  private static String progress(JsonNode work) {
-    return bytes(work.path("bytes")) + " of " + bytes(work.path("bytes_total")) + timeLeft(work);
+  private static String timeLeft(Optional<Long> seconds) {
+    return seconds.map(left -> ", about " + new Quantity(left).time() + " left.").orElse(".");
   }
 
-  private static String timeLeft(JsonNode work) {
-    return work.path("eta_seconds").isNumber()
-        ? ", about " + new Quantity(work.path("eta_seconds").asLong()).time() + " left."
-        : ".";
+  private static String bytes(long bytes) {
+    return new Quantity(bytes).bytes();
   }
 
-  private static String bytes(JsonNode bytes) {
-    return bytes.isNumber() ? new Quantity(bytes.asLong()).bytes() : "-";
-  }
-
-  private static String latency(JsonNode micros) {
-    return micros.asLong() == 0
-        ? "-"
-        : String.format(Locale.ROOT, "%.1f ms", micros.asLong() / MICROS_PER_MILLI);
+  /** A member without requests reports 0. */
+  private static String latency(Optional<Long> micros) {
+    return micros
+        .filter(it -> it != 0)
+        .map(it -> String.format(Locale.ROOT, "%.1f ms", it / MICROS_PER_MILLI))
+        .orElse(UNKNOWN);
   }
 }

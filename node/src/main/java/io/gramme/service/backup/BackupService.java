@@ -1,6 +1,7 @@
 package io.gramme.service.backup;
 
 import io.gramme.buckets.BucketCatalog;
+import io.gramme.documents.overview.CurrentImport;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.service.AdminResult;
@@ -185,8 +186,8 @@ public final class BackupService implements Backups {
   }
 
   @Override
-  public SortedMap<String, Object> currentImport() {
-    return imports.tree();
+  public CurrentImport currentImport() {
+    return imports.current();
   }
 
   /** Changes the maximum rate of the current and the next backups. */

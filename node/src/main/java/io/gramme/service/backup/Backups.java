@@ -1,5 +1,6 @@
 package io.gramme.service.backup;
 
+import io.gramme.documents.overview.CurrentImport;
 import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
 import java.util.Optional;
@@ -57,9 +58,6 @@ public interface Backups {
    */
   void reportImport(int done, int total);
 
-  /**
-   * The import in progress, as a JSON tree: {@code partitions}, {@code partitions_total}, and
-   * {@code eta_seconds} if it is known. Empty without an import.
-   */
-  SortedMap<String, Object> currentImport();
+  /** The import in progress; {@link CurrentImport#NONE} without one. */
+  CurrentImport currentImport();
 }

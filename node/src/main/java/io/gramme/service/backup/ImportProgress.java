@@ -1,8 +1,7 @@
 package io.gramme.service.backup;
 
+import io.gramme.documents.overview.CurrentImport;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -25,6 +24,13 @@ final class ImportProgress {
 
     boolean isSameAs(int newDone, int newTotal) {
       return total == newTotal && done <= newDone;
+    }
+
+    /** The remaining time; empty until a partition has ended since the first report. */
+    Optional<Long> etaSeconds(long now) {
+      if (done == first) return Optional.empty();
+      long millis = (now - beginMillis) * (total - done) / (done - first);
+      return Optional.of(TimeUnit.MILLISECONDS.toSeconds(millis));
     }
   }
 
@@ -54,22 +60,11 @@ final class ImportProgress {
     return last.filter(it -> it.done() < it.total() && now - it.lastMillis() < MAX_SILENCE_MILLIS);
   }
 
-  /** The JSON tree of the import in progress; empty without one. */
-  synchronized SortedMap<String, Object> tree() {
-    SortedMap<String, Object> tree = new TreeMap<>();
+  /** The import in progress; {@link CurrentImport#NONE} without one. */
+  synchronized CurrentImport current() {
     long now = nowMillis.getAsLong();
-    running(now)
-        .ifPresent(
-            it -> {
-              tree.put("partitions", it.done());
-              tree.put("partitions_total", it.total());
-              int complete = it.done() - it.first();
-              if (complete > 0)
-                tree.put(
-                    "eta_seconds",
-                    TimeUnit.MILLISECONDS.toSeconds(
-                        (now - it.beginMillis()) * (it.total() - it.done()) / complete));
-            });
-    return tree;
+    return running(now)
+        .map(it -> CurrentImport.of(it.done(), it.total(), it.etaSeconds(now)))
+        .orElse(CurrentImport.NONE);
   }
 }

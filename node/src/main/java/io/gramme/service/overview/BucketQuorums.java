@@ -3,8 +3,10 @@ package io.gramme.service.overview;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.buckets.BucketProperties;
+import io.gramme.buckets.RaisedReplicas;
 import io.gramme.coordination.Forecast;
 import io.gramme.coordination.NodeConditions;
+import io.gramme.documents.overview.RaisedBucket;
 import io.gramme.model.Bucket;
 import io.gramme.model.Excerpt;
 import io.gramme.model.RequestFailure;
@@ -75,6 +77,13 @@ public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
     return new BucketQuorums(
         all.stream().distinct().sorted(defaultFirst.thenComparing(Entry::name)).toList(),
         List.of());
+  }
+
+  /** The buckets and types whose new replicas may lack keys, as one node knows them. */
+  public static List<RaisedBucket> raisedBuckets(RaisedReplicas raised) {
+    return RaisedBucket.first(
+        raised.former().entrySet().stream()
+            .map(each -> new RaisedBucket(name(each.getKey()), each.getValue())));
   }
 
   /** The same quorums, while the new replicas of these buckets may lack keys. */

@@ -1,5 +1,8 @@
 package io.gramme.service.overview;
 
+import io.gramme.documents.overview.LatencyTarget;
+import io.gramme.documents.overview.RequestFailures;
+import io.gramme.documents.overview.RequestHistory;
 import io.gramme.service.status.RingReport;
 import io.gramme.stats.Delays;
 import io.gramme.stats.FailedRequests;
@@ -14,8 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -40,24 +41,15 @@ public final class ClientReport {
     target = next;
   }
 
-  /** The fields of the report. */
-  SortedMap<String, Object> tree(long nowNanos) {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("history", history());
-    tree.put("latency", latency(nowNanos));
-    stats.failed().lastMinute(nowNanos).ifPresent(it -> tree.put("failures", failures(it)));
-    return tree;
-  }
-
-  private SortedMap<String, Object> history() {
+  RequestHistory history() {
     List<History.Point> points = stats.history().points();
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("reads_per_second", rates(points, History.Point::readsPerSecond));
-    tree.put("writes_per_second", rates(points, History.Point::writesPerSecond));
-    tree.put("errors_per_second", rates(points, History.Point::errorsPerSecond));
-    tree.put("read_p99_micros", points.stream().map(History.Point::readP99Micros).toList());
-    tree.put("write_p99_micros", points.stream().map(History.Point::writeP99Micros).toList());
-    return tree;
+    return new RequestHistory(
+        0,
+        rates(points, History.Point::readsPerSecond),
+        rates(points, History.Point::writesPerSecond),
+        rates(points, History.Point::errorsPerSecond),
+        points.stream().map(History.Point::readP99Micros).toList(),
+        points.stream().map(History.Point::writeP99Micros).toList());
   }
 
   private static List<Double> rates(
@@ -65,19 +57,23 @@ public final class ClientReport {
     return points.stream().map(rate).map(RingReport::rounded).toList();
   }
 
-  private static SortedMap<String, Object> failures(FailedRequests.Minute minute) {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("failed", minute.failed());
-    tree.put("requests", minute.requests());
-    tree.put("seconds", minute.seconds());
-    tree.put("last_age_millis", minute.sinceLast().toMillis());
-    tree.put("cause", name(minute.cause()));
-    tree.put("bucket", minute.bucket());
-    return tree;
+  /** The failures of the last minute; empty if there are none. */
+  Optional<RequestFailures> failures(long nowNanos) {
+    return stats.failed().lastMinute(nowNanos).map(ClientReport::failures);
+  }
+
+  private static RequestFailures failures(FailedRequests.Minute minute) {
+    return new RequestFailures(
+        minute.failed(),
+        minute.requests(),
+        minute.seconds(),
+        minute.sinceLast().toMillis(),
+        name(minute.cause()),
+        minute.bucket());
   }
 
   /** The target, and what the slow requests of the last minute waited for longest. */
-  private SortedMap<String, Object> latency(long nowNanos) {
+  LatencyTarget latency(long nowNanos) {
     List<Delays.Period> delays = stats.slow().delays().latest();
     Map<Wait, Long> waits = new EnumMap<>(Wait.class);
     Map<String, Long> peers = new HashMap<>();
@@ -89,11 +85,10 @@ public final class ClientReport {
     }
     // The latency of a request does not include its socket.
     waits.remove(Wait.SOCKET);
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("target_micros", TimeUnit.NANOSECONDS.toMicros(target.toNanos()));
-    tree.put("wait", longest(waits).map(ClientReport::name).orElse(""));
-    tree.put("peer", longest(peers).orElse(""));
-    return tree;
+    return new LatencyTarget(
+        TimeUnit.NANOSECONDS.toMicros(target.toNanos()),
+        longest(waits).map(ClientReport::name).orElse(""),
+        longest(peers).orElse(""));
   }
 
   private static <T> Optional<T> longest(Map<T, Long> nanos) {

@@ -78,7 +78,7 @@ public final class FailingPartitions {
   private static Map<RequestFailure, Integer> forecast(Situation now) {
     Map<RequestFailure, Integer> worst = new EnumMap<>(RequestFailure.class);
     BucketQuorums.in(now.catalog())
-        .whileFilling(RaisedBucket.of(now.raised()))
+        .whileFilling(BucketQuorums.raisedBuckets(now.raised()))
         .failing(now.ring(), Set.of(now.conditions()))
         .affected()
         .forEach(each -> each.failures().forEach((kind, n) -> worst.merge(kind, n, Math::max)));

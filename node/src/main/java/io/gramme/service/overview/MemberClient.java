@@ -1,7 +1,7 @@
 package io.gramme.service.overview;
 
+import io.gramme.documents.overview.MemberReport;
 import io.gramme.model.NodeId;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -13,8 +13,8 @@ public interface MemberClient {
    *
    * @param hostPort the HTTP address of the member
    * @param asker the id of this node
-   * @return completes within seconds and never fails; empty without a response, and an empty report
-   *     if the member has an earlier version
+   * @return completes within seconds and never fails; empty without a response, and {@link
+   *     MemberReport#NONE} if the member has an earlier version
    */
-  CompletionStage<Optional<Map<String, Object>>> report(String hostPort, NodeId asker);
+  CompletionStage<Optional<MemberReport>> report(String hostPort, NodeId asker);
 }

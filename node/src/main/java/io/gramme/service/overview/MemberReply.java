@@ -1,10 +1,11 @@
 package io.gramme.service.overview;
 
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.overview.Installation;
+import io.gramme.documents.overview.MemberReport;
 import io.gramme.model.NodeId;
-import io.gramme.overview.Installation;
 import io.gramme.overview.MemberState;
 import io.gramme.overview.MemberState.Condition;
-import io.gramme.overview.Report;
 import io.gramme.ring.Layout;
 import io.gramme.ring.Ring;
 import io.gramme.service.status.Admin;
@@ -15,20 +16,23 @@ import java.util.Optional;
  *
  * @param known the element of {@link Admin#members}
  * @param report empty if this node does not reach the member, or if the member does not respond;
- *     without fields from an earlier version, and before the first response
+ *     {@link MemberReport#NONE} from an earlier version, and before the first response
  * @param unavailableSinceMillis the time since which this node does not reach the member, or does
  *     not receive its report, in milliseconds since 1970; 0 if it does
  * @param installation how an operator starts the member
  */
 record MemberReply(
-    Report known, Optional<Report> report, long unavailableSinceMillis, Installation installation) {
+    MemberStatus known,
+    Optional<MemberReport> report,
+    long unavailableSinceMillis,
+    Installation installation) {
 
   String id() {
-    return known.text("id");
+    return known.id();
   }
 
-  Report reported() {
-    return report.orElse(Report.NONE);
+  MemberReport reported() {
+    return report.orElse(MemberReport.NONE);
   }
 
   /** Whether the member sent a report with figures. */
@@ -41,11 +45,11 @@ record MemberReply(
     Condition condition = ring.map(this::condition).orElse(Condition.NOT_READY);
     return new MemberState(
         id(),
-        known.text("http"),
-        (int) known.number("capacity"),
+        known.http(),
+        known.capacity(),
         condition,
         since(condition, ring),
-        known.text("version"),
+        known.version(),
         hintsWaiting,
         reported(),
         installation);
@@ -53,9 +57,9 @@ record MemberReply(
 
   private Condition condition(Ring ring) {
     NodeId node = new NodeId(id());
-    if (!known.has("reachable")) return Condition.UNREACHABLE;
+    if (!known.isReachable()) return Condition.UNREACHABLE;
     if (report.isEmpty()) return Condition.NOT_RESPONDING;
-    if (hasAnswered() && !reported().has("ready")) return Condition.NOT_READY;
+    if (hasAnswered() && !reported().isReady()) return Condition.NOT_READY;
     if (!ring.isMember(node)) return Condition.LEAVING;
     return isJoining(ring, node) ? Condition.JOINING : Condition.UP;
   }
@@ -72,7 +76,7 @@ record MemberReply(
     return switch (condition) {
       case UP -> 0;
       case JOINING, LEAVING -> ring.map(known -> known.version().time()).orElse(0L);
-      case NOT_READY -> reported().number("not_ready_since_millis");
+      case NOT_READY -> reported().notReadySinceMillis();
       case NOT_RESPONDING, UNREACHABLE -> unavailableSinceMillis;
     };
   }

@@ -1,8 +1,8 @@
 package io.gramme.service.overview;
 
+import io.gramme.documents.overview.Installation;
+import io.gramme.documents.overview.MemberReport;
 import io.gramme.model.NodeId;
-import io.gramme.overview.Installation;
-import io.gramme.overview.Report;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,20 +34,20 @@ final class MemberReports {
    * What this node knows about one member.
    *
    * @param address the address of the start that received the last request
-   * @param last the last report with content; {@link Report#NONE} before the first
+   * @param last the last report with content; {@link MemberReport#NONE} before the first
    * @param lastMillis the time of the last response
    * @param silentSinceMillis the time of the first request without a response; 0 if there is none
    */
-  private record Entry(String address, Report last, long lastMillis, long silentSinceMillis) {
+  private record Entry(String address, MemberReport last, long lastMillis, long silentSinceMillis) {
 
-    static final Entry NONE = new Entry("", Report.NONE, 0, 0);
+    static final Entry NONE = new Entry("", MemberReport.NONE, 0, 0);
 
     /** The report of an earlier start only describes the installation. */
     Entry at(String current) {
       return address.equals(current) ? this : new Entry(current, last, 0, 0);
     }
 
-    Entry answered(Report report, long nowMillis) {
+    Entry answered(MemberReport report, long nowMillis) {
       return new Entry(address, report.isEmpty() ? last : report, nowMillis, 0);
     }
 
@@ -74,15 +74,14 @@ final class MemberReports {
    * @param http its HTTP address
    * @param address the address of its current start
    * @return completes within the timeout and never fails: the report, or the last one if the member
-   *     was not silent for long; without fields if there is none; empty if the member does not
-   *     respond
+   *     was not silent for long; {@link MemberReport#NONE} if there is none; empty if the member
+   *     does not respond
    */
-  CompletableFuture<Optional<Report>> request(NodeId member, String http, String address) {
+  CompletableFuture<Optional<MemberReport>> request(NodeId member, String http, String address) {
     long startMillis = nowMillis.getAsLong();
     update(member, known -> known.at(address));
     return client
         .report(http, self)
-        .thenApply(tree -> tree.map(Report::new))
         // A late response counts too.
         .thenApply(report -> report.map(it -> store(member, it)))
         .toCompletableFuture()
@@ -91,16 +90,17 @@ final class MemberReports {
         .thenApply(report -> report.or(() -> replacement(member, startMillis)));
   }
 
-  private Report store(NodeId member, Report report) {
+  private MemberReport store(NodeId member, MemberReport report) {
     update(member, known -> known.answered(report, nowMillis.getAsLong()));
     return report;
   }
 
-  private Optional<Report> replacement(NodeId member, long startMillis) {
+  private Optional<MemberReport> replacement(NodeId member, long startMillis) {
     Entry known = update(member, it -> it.silent(startMillis));
     long now = nowMillis.getAsLong();
     if (now - known.silentSinceMillis() >= MAX_SILENCE_MILLIS) return Optional.empty();
-    return Optional.of(now - known.lastMillis() < MAX_AGE_MILLIS ? known.last() : Report.NONE);
+    return Optional.of(
+        now - known.lastMillis() < MAX_AGE_MILLIS ? known.last() : MemberReport.NONE);
   }
 
   /**
@@ -121,7 +121,7 @@ final class MemberReports {
 
   /** How an operator starts a member, from its last report. */
   synchronized Installation installation(NodeId member) {
-    return Installation.in(entry(member).last());
+    return entry(member).last().installation();
   }
 
   /** This node does not reach a member, so it sends no requests that the member could miss. */

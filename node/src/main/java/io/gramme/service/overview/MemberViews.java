@@ -3,7 +3,6 @@ package io.gramme.service.overview;
 import io.gramme.coordination.NodeConditions;
 import io.gramme.model.NodeId;
 import io.gramme.overview.MemberState;
-import io.gramme.overview.Report;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -42,9 +40,9 @@ record MemberViews(List<MemberState> serving, int partitions) {
 
   /** The different views; at least one. */
   Set<NodeConditions> conditions() {
-    Set<NodeId> rejecting = ids(MemberState::rejectsWrites);
+    Set<NodeId> rejecting = ids(member -> member.report().rejectsWrites());
     Map<NodeId, Set<Integer>> unverified = unverified();
-    Stream<List<String>> missed = serving.stream().map(each -> each.report().texts("unreachable"));
+    Stream<List<String>> missed = serving.stream().map(each -> each.report().unreachable());
     return (serving.isEmpty() ? Stream.of(List.<String>of()) : missed)
         .distinct()
         .map(unreachable -> ids(member -> !unreachable.contains(member.id())))
@@ -62,18 +60,11 @@ record MemberViews(List<MemberState> serving, int partitions) {
         .collect(Collectors.toSet());
   }
 
-  /** An earlier version reports only their number, so any of its partitions may be unverified. */
   private Map<NodeId, Set<Integer>> unverified() {
     Map<NodeId, Set<Integer>> all = new HashMap<>();
     for (MemberState member : serving) {
-      Report report = member.report().part("unverified");
-      if (report.number("partitions") == 0) continue;
-      List<Double> numbers = report.decimals("numbers");
-      Stream<Integer> some =
-          numbers.isEmpty()
-              ? IntStream.range(0, partitions).boxed()
-              : numbers.stream().map(Double::intValue);
-      all.put(new NodeId(member.id()), some.collect(Collectors.toSet()));
+      Set<Integer> some = member.report().unverified().among(partitions);
+      if (!some.isEmpty()) all.put(new NodeId(member.id()), some);
     }
     return all;
   }

@@ -1,10 +1,18 @@
 package io.gramme.service.overview;
 
+import io.gramme.documents.overview.DiskSpace;
+import io.gramme.documents.overview.IncomingMoves;
+import io.gramme.documents.overview.Installation;
+import io.gramme.documents.overview.LastBackup;
+import io.gramme.documents.overview.MemberFigures;
+import io.gramme.documents.overview.MemberReport;
+import io.gramme.documents.overview.Move;
+import io.gramme.documents.overview.StoredHints;
+import io.gramme.documents.overview.UnverifiedPartitions;
+import io.gramme.documents.overview.WriteFault;
 import io.gramme.hints.HintsView;
 import io.gramme.model.BuildVersion;
 import io.gramme.model.NodeId;
-import io.gramme.overview.Installation;
-import io.gramme.overview.Report;
 import io.gramme.ring.Ring;
 import io.gramme.service.NodeView;
 import io.gramme.service.backup.Backups;
@@ -14,20 +22,18 @@ import io.gramme.stats.Latency;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.commit.WriteWatch;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.tls.NodeTls;
+import io.gramme.transfer.TransfersView;
 import io.gramme.transfer.TransfersView.Incoming;
 import java.time.Instant;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -45,9 +51,6 @@ public final class NodeReport {
   private static final String FAILING = "failing ";
   private static final String UNREACHABLE = "unreachable ";
 
-  private static final Set<String> BACKUP_FIELDS = Set.of("state", "error", "bytes", "bytes_total");
-  private static final double MILLIS = 1e3;
-
   /** The metrics that count damaged or lost data. */
   private static final List<Metric> DAMAGE = List.of(Metric.SCRUB_DAMAGED, Metric.HINTS_DROPPED);
 
@@ -57,8 +60,8 @@ public final class NodeReport {
   private final ProcessUse process = new ProcessUse();
   private volatile ConditionTimes conditions = ConditionTimes.NONE;
   private volatile Disk disk = Disk.UNKNOWN;
-  private volatile Optional<Space> space = Optional.empty();
-  private volatile Optional<SortedMap<String, Object>> lastTree = Optional.empty();
+  private volatile Optional<DiskSpace> space = Optional.empty();
+  private volatile Optional<MemberReport> last = Optional.empty();
   private volatile long damageMillis;
   private long damageCount;
 
@@ -78,15 +81,20 @@ public final class NodeReport {
       Backups backups,
       Installation installation) {}
 
-  /** The data from disk. */
+  /**
+   * The data from disk.
+   *
+   * @param lastBackupMillis empty without a backup folder
+   * @param backupError the reason why the backup folder cannot be read; empty if it can
+   */
   private record Disk(
-      long usedBytes, SortedMap<String, Object> partitionBytes, SortedMap<String, Object> backup) {
+      long usedBytes,
+      Map<Integer, Long> partitionBytes,
+      Optional<Long> lastBackupMillis,
+      Optional<String> backupError) {
 
-    static final Disk UNKNOWN = new Disk(0, new TreeMap<>(), new TreeMap<>());
+    static final Disk UNKNOWN = new Disk(0, Map.of(), Optional.empty(), Optional.empty());
   }
-
-  /** The free disk space, and the limit below which the node rejects writes. */
-  private record Space(long freeBytes, long minFreeBytes) {}
 
   public NodeReport(Sources sources) {
     this.sources = sources;
@@ -114,7 +122,7 @@ public final class NodeReport {
     damage += sources.directory().writer().stats().totals().lostBuffered();
     if (damage > damageCount) damageMillis = now;
     damageCount = damage;
-    lastTree = Optional.empty();
+    last = Optional.empty();
   }
 
   /**
@@ -123,13 +131,20 @@ public final class NodeReport {
    * @param usedBytes the size of the data directory
    */
   public void readDisk(long usedBytes) {
-    SortedMap<String, Object> partitionBytes = new TreeMap<>();
-    sources
-        .view()
-        .ring()
-        .filter(ring -> !ring.isSettled())
-        .ifPresent(ring -> addPartitionBytes(partitionBytes, ring));
-    disk = new Disk(usedBytes, partitionBytes, backupsOnDisk());
+    Map<Integer, Long> partitionBytes =
+        sources
+            .view()
+            .ring()
+            .filter(ring -> !ring.isSettled())
+            .map(this::partitionBytes)
+            .orElse(Map.of());
+    try {
+      disk = new Disk(usedBytes, partitionBytes, lastBackupMillis(), Optional.empty());
+    } catch (StorageFailedException unreadable) {
+      disk =
+          new Disk(
+              usedBytes, partitionBytes, Optional.empty(), Optional.of(unreadable.getMessage()));
+    }
   }
 
   /**
@@ -137,30 +152,21 @@ public final class NodeReport {
    * disk appears soon. It can wait for the engine.
    */
   public void readFreeSpace(long bytes) {
-    space = Optional.of(new Space(bytes, sources.directory().minFreeBytes()));
+    space = Optional.of(new DiskSpace(bytes, sources.directory().minFreeBytes()));
   }
 
-  private void addPartitionBytes(SortedMap<String, Object> partitionBytes, Ring ring) {
+  private Map<Integer, Long> partitionBytes(Ring ring) {
+    Map<Integer, Long> bytes = new HashMap<>();
     for (int partition = 0; partition < ring.partitions(); partition++)
       if (!ring.receivers(partition).isEmpty())
-        partitionBytes.put(String.valueOf(partition), sources.directory().store(partition).bytes());
-  }
-
-  private SortedMap<String, Object> backupsOnDisk() {
-    try {
-      SortedMap<String, Object> tree = sources.backups().tree();
-      boolean isConfigured = !"".equals(tree.get("folder"));
-      return isConfigured
-          ? new TreeMap<>(Map.of("last_millis", lastBackupMillis()))
-          : new TreeMap<>();
-    } catch (StorageFailedException unreadable) {
-      return tree("state", "failed", "error", unreadable.getMessage());
-    }
+        bytes.put(partition, sources.directory().store(partition).bytes());
+    return bytes;
   }
 
   /** The time of the newest backup. Without one, the age counts from the start of the node. */
-  private long lastBackupMillis() {
-    return newestBackupMillis().orElse(startedMillis);
+  private Optional<Long> lastBackupMillis() {
+    if ("".equals(sources.backups().tree().get("folder"))) return Optional.empty();
+    return Optional.of(newestBackupMillis().orElse(startedMillis));
   }
 
   private Optional<Long> newestBackupMillis() {
@@ -176,44 +182,42 @@ public final class NodeReport {
     return conditions.since(UNREACHABLE + peer);
   }
 
-  /** The JSON tree of the report. All members receive the same one until the next sample. */
-  SortedMap<String, Object> tree() {
-    SortedMap<String, Object> tree = lastTree.orElseGet(this::newTree);
-    lastTree = Optional.of(tree);
-    return tree;
+  /** The report. All members receive the same one until the next sample. */
+  MemberReport report() {
+    MemberReport report = last.orElseGet(this::newReport);
+    last = Optional.of(report);
+    return report;
   }
 
-  private SortedMap<String, Object> newTree() {
-    Admin.Readiness readiness = sources.admin().readiness();
+  private MemberReport newReport() {
+    NodeView view = sources.view();
     Disk now = disk;
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("ready", readiness.isReady());
-    tree.put("waiting_for", sources.view().waitingFor());
-    tree.put("reading_ring", !sources.view().isStateRead());
-    tree.put("unreachable", unreachable());
-    tree.put("not_ready_since_millis", conditions.since(NOT_READY));
-    tree.put("figures", figures(now));
-    space.ifPresent(
-        free ->
-            tree.put(
-                "disk",
-                tree("free_bytes", free.freeBytes(), "min_free_bytes", free.minFreeBytes())));
-    tree.put("hints", hints());
-    tree.put("transfers", transfers());
-    tree.put("partition_bytes", now.partitionBytes());
-    tree.put("backup", backup(now));
-    tree.put("import", sources.backups().currentImport());
-    tree.put(UNVERIFIED, unverified());
-    List<RaisedBucket> raised = RaisedBucket.of(sources.view().antiEntropy().raised());
-    tree.put(RaisedBucket.FIELD, raised.stream().map(RaisedBucket::tree).toList());
-    tree.put("damage_millis", damageMillis);
-    tree.put("damaged_table_since_millis", conditions.since(DAMAGED_TABLE));
-    tree.put("certificate_fault", sources.view().tls().flatMap(NodeTls::fault).orElse(""));
-    tree.put("installation", sources.installation().tree());
-    tree.putAll(sources.clients().tree(System.nanoTime()));
-    addWriteFault(tree, WRITE_FAULT, sources.directory());
-    addWriteFault(tree, HINT_FAULT, sources.hints());
-    return Collections.unmodifiableSortedMap(tree);
+    long nanos = System.nanoTime();
+    return new MemberReport(
+        sources.admin().readiness().isReady(),
+        conditions.since(NOT_READY),
+        view.waitingFor(),
+        !view.isStateRead(),
+        unreachable(),
+        figures(now, nanos),
+        space,
+        hints(view.hints()),
+        transfers(view.transfers()),
+        now.partitionBytes(),
+        backup(now),
+        sources.backups().currentImport(),
+        unverified(),
+        BucketQuorums.raisedBuckets(view.antiEntropy().raised()),
+        damageMillis,
+        conditions.since(DAMAGED_TABLE),
+        view.tls().flatMap(NodeTls::fault).orElse(""),
+        sources.installation(),
+        sources.clients().history(),
+        sources.clients().latency(nanos),
+        sources.clients().failures(nanos),
+        writeFault(sources.directory(), WRITE_FAULT),
+        writeFault(sources.hints(), HINT_FAULT),
+        0);
   }
 
   private List<String> unreachable() {
@@ -224,99 +228,82 @@ public final class NodeReport {
         .toList();
   }
 
-  private SortedMap<String, Object> unverified() {
+  private UnverifiedPartitions unverified() {
     List<Integer> numbers = List.copyOf(sources.view().antiEntropy().unverified());
-    SortedMap<String, Object> tree = tree("partitions", numbers.size(), "numbers", numbers);
-    tree.put("since_millis", conditions.since(UNVERIFIED));
-    return tree;
+    return new UnverifiedPartitions(numbers.size(), numbers, conditions.since(UNVERIFIED));
   }
 
-  private void addWriteFault(SortedMap<String, Object> tree, String name, DataDirectory directory) {
-    Optional<WriteWatch.Fault> fault = directory.writes().fault();
-    if (fault.isEmpty()) return;
-    String kind = fault.get().kind().name().toLowerCase(Locale.ROOT);
-    SortedMap<String, Object> part = tree("kind", kind, "error", fault.get().error());
-    part.put("since_millis", conditions.since(name));
-    tree.put(name, part);
+  private Optional<WriteFault> writeFault(DataDirectory directory, String condition) {
+    long since = conditions.since(condition);
+    return directory.writes().fault().map(it -> new WriteFault(name(it.kind()), it.error(), since));
   }
 
-  /** The numbers that the overview shows for each member. */
-  private SortedMap<String, Object> figures(Disk now) {
-    long nanos = System.nanoTime();
+  private MemberFigures figures(Disk now, long nanos) {
     long uptime = TimeUnit.NANOSECONDS.toSeconds(nanos - startedNanos);
-    long period = Math.max(1, Math.min(MINUTE_SECONDS, uptime));
+    double period = Math.max(1, Math.min(MINUTE_SECONDS, uptime));
     Latency.Summary reads = sources.stats().reads().lastMinute(nanos);
     Latency.Summary writes = sources.stats().writes().lastMinute(nanos);
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("uptime_seconds", uptime);
-    tree.put("disk_used_bytes", now.usedBytes());
-    tree.put("disk_free_bytes", space.map(Space::freeBytes).orElse(0L));
-    tree.put("reads_per_second", RingReport.rounded((double) reads.count() / period));
-    tree.put("writes_per_second", RingReport.rounded((double) writes.count() / period));
-    tree.put("read_p99_micros", reads.p99());
-    tree.put("write_p99_micros", writes.p99());
-    tree.put("clock_skew_millis", sources.view().time().skewMillis());
-    tree.put("clock_jump_millis", sources.view().time().jumpMillis());
-    tree.putAll(process.tree());
-    tree.put("commit", BuildVersion.OURS.commit());
-    tree.put("has_backup_folder", sources.view().newestBackup().isPresent());
-    newestBackupMillis().ifPresent(millis -> tree.put("last_backup_millis", millis));
-    return tree;
+    Runtime runtime = Runtime.getRuntime();
+    return new MemberFigures(
+        Optional.of(uptime),
+        Optional.of(now.usedBytes()),
+        Optional.of(space.map(DiskSpace::freeBytes).orElse(0L)),
+        Optional.of(RingReport.rounded(reads.count() / period)),
+        Optional.of(RingReport.rounded(writes.count() / period)),
+        Optional.of(reads.p99()),
+        Optional.of(writes.p99()),
+        Optional.of(sources.view().time().skewMillis()),
+        Optional.of(sources.view().time().jumpMillis()),
+        Optional.of(runtime.totalMemory() - runtime.freeMemory()),
+        Optional.of(runtime.maxMemory()),
+        Optional.of(runtime.availableProcessors()),
+        process.cpuPercent(),
+        Optional.of(BuildVersion.OURS.commit()),
+        Optional.of(sources.view().newestBackup().isPresent()),
+        newestBackupMillis());
   }
 
-  private SortedMap<String, Object> hints() {
-    HintsView now = sources.view().hints();
-    SortedMap<String, Object> targets = new TreeMap<>();
+  private static StoredHints hints(HintsView now) {
+    Map<String, StoredHints.Target> targets = new HashMap<>();
     now.targets()
         .forEach(
-            (node, target) ->
-                targets.put(node.value(), tree("hints", target.hints(), "bytes", target.bytes())));
-    SortedMap<String, Object> tree = tree("bytes", now.bytes(), "bytes_limit", now.bytesLimit());
-    tree.put("targets", targets);
-    tree.put("pending_ranges", now.pendingRanges());
-    return tree;
+            (node, it) ->
+                targets.put(node.value(), new StoredHints.Target(it.hints(), it.bytes())));
+    return new StoredHints(now.bytes(), now.bytesLimit(), targets, now.pendingRanges());
   }
 
-  private SortedMap<String, Object> transfers() {
-    return tree(
-        "paused",
-        sources.view().transfers().isPaused(),
-        "moves",
-        sources.view().transfers().incoming().stream().map(this::move).toList());
+  private IncomingMoves transfers(TransfersView now) {
+    return new IncomingMoves(now.isPaused(), now.incoming().stream().map(this::move).toList());
   }
 
-  /** The last backup. The remaining time of a running one follows from its average rate. */
-  private SortedMap<String, Object> backup(Disk now) {
-    Report current = new Report(sources.backups().current());
-    SortedMap<String, Object> tree = new TreeMap<>(current.fields());
-    tree.keySet().retainAll(BACKUP_FIELDS);
-    long done = current.number("bytes");
-    if (done > 0 && current.text("state").equals("running")) {
-      double passed = (sources.view().nowMillis() - current.number("begin_millis")) / MILLIS;
-      tree.put("eta_seconds", Math.round(passed * (current.number("bytes_total") - done) / done));
-    }
-    tree.putAll(now.backup());
-    return tree;
+  private Move move(Incoming each) {
+    return new Move(
+        each.partition(),
+        each.from().stream().map(NodeId::value).toList(),
+        each.to().value(),
+        name(each.phase()),
+        each.bytes(),
+        each.bytesPerSecond(),
+        each.lastError(),
+        conditions.since(FAILING + each.partition()));
   }
 
-  private SortedMap<String, Object> move(Incoming each) {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("partition", each.partition());
-    tree.put("from", each.from().stream().map(NodeId::value).toList());
-    tree.put("to", each.to().value());
-    tree.put("stage", each.phase().name().toLowerCase(Locale.ROOT));
-    tree.put("bytes", each.bytes());
-    tree.put("bytes_per_second", each.bytesPerSecond());
-    tree.put("last_error", each.lastError());
-    tree.put("failing_since_millis", conditions.since(FAILING + each.partition()));
-    return tree;
+  private LastBackup backup(Disk now) {
+    Map<String, Object> current = sources.backups().current();
+    LastBackup backup =
+        new LastBackup(
+                (String) current.get("state"),
+                Optional.ofNullable((String) current.get("error")),
+                Optional.ofNullable((Long) current.get("bytes")),
+                Optional.ofNullable((Long) current.get("bytes_total")),
+                Optional.empty(),
+                now.lastBackupMillis())
+            .estimated(
+                sources.view().nowMillis() - (Long) current.getOrDefault("begin_millis", 0L));
+    return now.backupError().map(backup::failed).orElse(backup);
   }
 
-  private static SortedMap<String, Object> tree(
-      String name, Object value, String otherName, Object otherValue) {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put(name, value);
-    tree.put(otherName, otherValue);
-    return tree;
+  private static String name(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
   }
 }

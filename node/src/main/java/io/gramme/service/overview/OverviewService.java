@@ -1,23 +1,25 @@
 package io.gramme.service.overview;
 
 import io.gramme.buckets.BucketCatalog;
+import io.gramme.documents.Documents;
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.NodeIdentity;
+import io.gramme.documents.NodeSelf;
+import io.gramme.documents.overview.ClusterOverview;
+import io.gramme.documents.overview.MemberReport;
+import io.gramme.documents.overview.RaisedBucket;
 import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
 import io.gramme.overview.CommandLine;
-import io.gramme.overview.Installation;
-import io.gramme.overview.Report;
 import io.gramme.ring.Ring;
 import io.gramme.service.NodeView;
 import io.gramme.service.status.Admin;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +37,7 @@ public final class OverviewService implements Overview {
   private final NodeView view;
   private final NodeReport own;
   private final CommandLine commandLine;
-  private final SharedResult<SortedMap<String, Object>> shared =
+  private final SharedResult<ClusterOverview> shared =
       new SharedResult<>(this::ask, LIFETIME, System::nanoTime);
   private final MemberReports reports;
   private volatile Optional<RingSummary> lastSummary = Optional.empty();
@@ -62,12 +64,12 @@ public final class OverviewService implements Overview {
   }
 
   @Override
-  public SortedMap<String, Object> report() {
-    return own.tree();
+  public MemberReport report() {
+    return own.report();
   }
 
   @Override
-  public CompletionStage<SortedMap<String, Object>> cluster() {
+  public CompletionStage<ClusterOverview> cluster() {
     return shared.get();
   }
 
@@ -83,58 +85,69 @@ public final class OverviewService implements Overview {
       else if (reports.isDue(peer.id(), peer.address())) due.add(peer.id().value());
     }
     if (due.isEmpty()) return;
-    members().stream().filter(member -> due.contains(member.text("id"))).forEach(this::request);
+    members().stream().filter(member -> due.contains(member.id())).forEach(this::request);
   }
 
-  private CompletableFuture<Optional<Report>> request(Report member) {
-    NodeId id = new NodeId(member.text("id"));
+  private CompletableFuture<Optional<MemberReport>> request(MemberStatus member) {
+    NodeId id = new NodeId(member.id());
     String address = view.peers().peer(id).map(Peers.Peer::address).orElse("");
-    return reports.request(id, member.text("http"), address);
+    return reports.request(id, member.http(), address);
   }
 
-  private CompletionStage<SortedMap<String, Object>> ask() {
+  private CompletionStage<ClusterOverview> ask() {
     long startNanos = System.nanoTime();
     Optional<Ring> ring = view.ring();
-    List<Report> members = members();
-    List<CompletableFuture<Optional<Report>>> requests = new ArrayList<>();
-    for (Report member : members) requests.add(report(member));
+    List<MemberStatus> members = members();
+    List<CompletableFuture<Optional<MemberReport>>> requests = new ArrayList<>();
+    for (MemberStatus member : members) requests.add(report(member));
     return CompletableFuture.allOf(requests.toArray(CompletableFuture[]::new))
         .thenApplyAsync(
-            all -> {
-              SortedMap<String, Object> tree =
-                  document(ring, members, requests.stream().map(CompletableFuture::join).toList());
-              tree.put(
-                  "took_millis", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
-              return tree;
-            });
+            all ->
+                summary(ring, members, requests.stream().map(CompletableFuture::join).toList())
+                    .overview(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)));
   }
 
   /** The members of the ring; without a ring, this node. */
-  private List<Report> members() {
-    List<SortedMap<String, Object>> members = admin.members();
-    if (!members.isEmpty()) return members.stream().map(Report::new).toList();
-    Map<String, Object> alone = new HashMap<>(admin.self());
-    alone.put("self", true);
-    return List.of(new Report(alone));
+  private List<MemberStatus> members() {
+    List<MemberStatus> members =
+        Documents.readList(Documents.tree(admin.members()), MemberStatus.class);
+    return members.isEmpty()
+        ? List.of(alone(Documents.read(Documents.tree(admin.self()), NodeSelf.class)))
+        : members;
   }
 
-  private CompletableFuture<Optional<Report>> report(Report member) {
-    if (member.has("self"))
-      return CompletableFuture.completedFuture(Optional.of(new Report(own.tree())));
+  private static MemberStatus alone(NodeSelf self) {
+    NodeIdentity node = self.identity();
+    return new MemberStatus(
+        node.id(),
+        node.capacity(),
+        node.zone(),
+        0,
+        true,
+        true,
+        node.http(),
+        self.version(),
+        "",
+        "");
+  }
+
+  private CompletableFuture<Optional<MemberReport>> report(MemberStatus member) {
+    if (member.isSelf()) return CompletableFuture.completedFuture(Optional.of(own.report()));
     // Each round would wait for the timeout.
-    return member.has("reachable")
+    return member.isReachable()
         ? request(member)
         : CompletableFuture.completedFuture(Optional.empty());
   }
 
-  private SortedMap<String, Object> document(
-      Optional<Ring> ring, List<Report> members, List<Optional<Report>> received) {
+  private ClusterSummary summary(
+      Optional<Ring> ring, List<MemberStatus> members, List<Optional<MemberReport>> received) {
     long now = view.nowMillis();
     List<MemberReply> replies = new ArrayList<>();
     for (int i = 0; i < members.size(); i++) replies.add(reply(members.get(i), received.get(i)));
-    Optional<RingSummary> summary = ring.map(known -> summary(known, RaisedBucket.in(replies)));
-    return new OverviewDocument(self, now, summary, replies, view.state().staged(), commandLine)
-        .tree();
+    List<RaisedBucket> raised =
+        RaisedBucket.in(replies.stream().map(MemberReply::reported).toList());
+    Optional<RingSummary> summary = ring.map(known -> summary(known, raised));
+    return new ClusterSummary(self, now, summary, replies, view.state().staged(), commandLine);
   }
 
   private RingSummary summary(Ring ring, List<RaisedBucket> raised) {
@@ -147,8 +160,8 @@ public final class OverviewService implements Overview {
     return summary;
   }
 
-  private MemberReply reply(Report member, Optional<Report> report) {
-    NodeId id = new NodeId(member.text("id"));
+  private MemberReply reply(MemberStatus member, Optional<MemberReport> report) {
+    NodeId id = new NodeId(member.id());
     long unreachable = own.unreachableSinceMillis(id);
     return new MemberReply(
         member,
@@ -156,7 +169,7 @@ public final class OverviewService implements Overview {
         unreachable > 0 ? unreachable : reports.silentSinceMillis(id),
         report
             .filter(it -> !it.isEmpty())
-            .map(Installation::in)
+            .map(MemberReport::installation)
             .orElseGet(() -> reports.installation(id)));
   }
 }

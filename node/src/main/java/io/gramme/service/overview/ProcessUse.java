@@ -5,10 +5,9 @@ import io.gramme.service.status.RingReport;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Optional;
 
-/** The processor time and the heap that this process uses. Thread-safe. */
+/** The processor time that this process uses. Thread-safe. */
 final class ProcessUse {
 
   /** The samples of about five seconds. */
@@ -28,17 +27,11 @@ final class ProcessUse {
     samples.add(new Sample(System.nanoTime(), system.getProcessCpuTime()));
   }
 
-  /** The figures for the report of a member. One busy core is 100 percent. */
-  synchronized SortedMap<String, Object> tree() {
-    Runtime runtime = Runtime.getRuntime();
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("heap_used_bytes", runtime.totalMemory() - runtime.freeMemory());
-    tree.put("heap_max_bytes", runtime.maxMemory());
-    tree.put("cores", runtime.availableProcessors());
-    if (samples.size() < 2) return tree;
+  /** The use in the last seconds, where one busy core is 100; empty before the second sample. */
+  synchronized Optional<Double> cpuPercent() {
+    if (samples.size() < 2) return Optional.empty();
     long used = samples.getLast().processorNanos() - samples.getFirst().processorNanos();
     long passed = samples.getLast().nanos() - samples.getFirst().nanos();
-    tree.put("cpu_percent", RingReport.rounded(PERCENT * used / passed));
-    return tree;
+    return Optional.of(RingReport.rounded(PERCENT * used / passed));
   }
 }

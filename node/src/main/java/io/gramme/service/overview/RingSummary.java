@@ -4,6 +4,8 @@ import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.buckets.IneffectiveProperty;
 import io.gramme.coordination.NodeConditions;
+import io.gramme.documents.overview.RaisedBucket;
+import io.gramme.documents.overview.RingOverview;
 import io.gramme.model.NodeId;
 import io.gramme.overview.BucketFacts;
 import io.gramme.overview.BucketFacts.WithoutEffect;
@@ -20,8 +22,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -129,20 +129,18 @@ final class RingSummary {
     return quorums.whileFilling(List.of()).failing(ring, Set.of(NodeConditions.healthy(others)));
   }
 
-  /** The JSON tree of the ring. */
-  SortedMap<String, Object> tree(RingHealth health) {
+  /** The ring in an overview. */
+  RingOverview overview(ReplicaAvailability availability) {
     RingVersion version = ring.version();
-    ReplicaAvailability availability = health.availability();
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("epoch", version.epoch());
-    tree.put("partitions", version.partitions());
-    tree.put("replicas", version.replicas());
-    tree.put("owners", owners);
-    tree.put("settled", ring.isSettled());
-    tree.put("replicas_up", availability.lowest());
-    tree.put("partitions_under_replicated", availability.incomplete());
-    tree.put("partitions_without_quorum", availability.withoutQuorum());
-    tree.put("violations", violations);
-    return tree;
+    return new RingOverview(
+        version.epoch(),
+        version.partitions(),
+        version.replicas(),
+        owners,
+        ring.isSettled(),
+        availability.lowest(),
+        availability.incomplete(),
+        availability.withoutQuorum(),
+        violations);
   }
 }

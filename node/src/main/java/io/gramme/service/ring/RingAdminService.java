@@ -2,6 +2,7 @@ package io.gramme.service.ring;
 
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.config.NodeSettings.NewRingSettings;
+import io.gramme.documents.overview.RaisedBucket;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.model.Endpoint;
 import io.gramme.model.Feature;
@@ -18,7 +19,6 @@ import io.gramme.service.Introduction;
 import io.gramme.service.NodeView;
 import io.gramme.service.overview.BucketQuorums;
 import io.gramme.service.overview.BucketRisks;
-import io.gramme.service.overview.RaisedBucket;
 import io.gramme.service.status.RingReport;
 import io.gramme.tls.NodeTls;
 import java.time.Duration;
@@ -249,7 +249,8 @@ public final class RingAdminService implements RingAdmin {
     MembershipPlan plan = ((RingProtocol.Planned) planned).plan();
     Ring now = dependencies.view().ring().orElseGet(() -> Ring.of(plan.current()));
     BucketCatalog catalog = dependencies.view().catalog().orElse(BucketCatalog.EMPTY);
-    List<RaisedBucket> raised = RaisedBucket.of(dependencies.view().antiEntropy().raised());
+    List<RaisedBucket> raised =
+        BucketQuorums.raisedBuckets(dependencies.view().antiEntropy().raised());
     BucketQuorums quorums = BucketQuorums.in(catalog).whileFilling(raised);
     return plan.with(new BucketRisks(now, plan.target(), quorums).problems());
   }

@@ -2,6 +2,8 @@ package io.gramme.service.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.documents.overview.CurrentImport;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ImportProgressTest {
@@ -11,29 +13,26 @@ class ImportProgressTest {
 
   @Test
   void estimatesTimeLeftFromCompletePartitions() {
-    assertThat(progress.tree()).isEmpty();
+    assertThat(progress.current()).isEqualTo(CurrentImport.NONE);
     progress.add(2, 12);
-    assertThat(progress.tree())
-        .containsEntry("partitions", 2)
-        .containsEntry("partitions_total", 12)
-        .doesNotContainKey("eta_seconds");
+    assertThat(progress.current()).isEqualTo(CurrentImport.of(2, 12, Optional.empty()));
     nowMillis += 8_000;
     progress.add(6, 12);
-    assertThat(progress.tree()).containsEntry("partitions", 6).containsEntry("eta_seconds", 12L);
+    assertThat(progress.current()).isEqualTo(CurrentImport.of(6, 12, Optional.of(12L)));
   }
 
   @Test
   void endsWithLastPartition() {
     progress.add(11, 12);
     progress.add(12, 12);
-    assertThat(progress.tree()).isEmpty();
+    assertThat(progress.current()).isEqualTo(CurrentImport.NONE);
   }
 
   @Test
   void endsWithoutReports() {
     progress.add(11, 12);
     nowMillis += 10_000;
-    assertThat(progress.tree()).isEmpty();
+    assertThat(progress.current()).isEqualTo(CurrentImport.NONE);
   }
 
   @Test
@@ -42,6 +41,6 @@ class ImportProgressTest {
     nowMillis += 5_000;
     progress.add(11, 12);
     progress.add(0, 12);
-    assertThat(progress.tree()).containsEntry("partitions", 0).doesNotContainKey("eta_seconds");
+    assertThat(progress.current()).isEqualTo(CurrentImport.of(0, 12, Optional.empty()));
   }
 }

@@ -13,13 +13,14 @@ import io.gramme.coordination.RequestPlanner.Plan;
 import io.gramme.coordination.WriteOptions;
 import io.gramme.coordination.WriteOutcome;
 import io.gramme.coordination.WritePlan;
+import io.gramme.documents.overview.ClusterOverview;
+import io.gramme.documents.overview.Problem;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import io.gramme.model.Key;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.model.Value;
-import io.gramme.overview.Report;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import io.gramme.ring.TransferMark;
@@ -70,17 +71,16 @@ class BucketSentencesProperties {
     overviews.with(Scope.of(OVERRIDING), properties(random));
     addFaults(random);
     rounds = new RoundsInRandomOrder(running, full, random);
-    Report document = overviews.document();
+    ClusterOverview document = overviews.document();
     boolean isAnyFailing = false;
     for (Bucket bucket : List.of(PLAIN, OWN, INHERITING, OVERRIDING)) {
       Set<String> failures = failures(bucket);
       isAnyFailing |= !failures.isEmpty();
       assertThat(stated(document, bucket))
-          .as("%s in %s: %s", bucket, overviews.ring, document.parts("problems"))
+          .as("%s in %s: %s", bucket, overviews.ring, document.problems())
           .isEqualTo(failures);
     }
-    assertThat(document.text("headline").contains("Requests for some keys"))
-        .isEqualTo(isAnyFailing);
+    assertThat(document.headline().contains("Requests for some keys")).isEqualTo(isAnyFailing);
     if (isAnyFailing) assertThat(document.toString()).doesNotContain("not affected");
   }
 
@@ -141,11 +141,11 @@ class BucketSentencesProperties {
   }
 
   /** The failures that the problems state for a bucket, under the name that applies to it. */
-  private Set<String> stated(Report document, Bucket bucket) {
+  private Set<String> stated(ClusterOverview document, Bucket bucket) {
     Set<String> stated = new TreeSet<>();
-    for (Report problem : document.parts("problems")) {
-      if (problem.text("kind").equals("quorum_too_high") && !isHealthy()) continue;
-      Matcher sentence = SENTENCE.matcher(problem.text("effect"));
+    for (Problem problem : document.problems()) {
+      if (problem.kind().equals("quorum_too_high") && !isHealthy()) continue;
+      Matcher sentence = SENTENCE.matcher(problem.effect());
       while (sentence.find())
         if (sentence.group(2).equals("all buckets") || sentence.group(2).contains(name(bucket)))
           stated.add(sentence.group(1));
@@ -155,10 +155,8 @@ class BucketSentencesProperties {
 
   /** Otherwise the problem of a member states all failures. */
   private boolean isHealthy() {
-    return overviews.document().parts("problems").stream()
-        .noneMatch(
-            each ->
-                !each.texts("members").isEmpty() && SENTENCE.matcher(each.text("effect")).find());
+    return overviews.document().problems().stream()
+        .noneMatch(each -> !each.members().isEmpty() && SENTENCE.matcher(each.effect()).find());
   }
 
   private String name(Bucket bucket) {

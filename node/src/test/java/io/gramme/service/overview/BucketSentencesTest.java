@@ -3,10 +3,13 @@ package io.gramme.service.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.Problem.Severity;
+import io.gramme.documents.overview.RaisedBucket;
+import io.gramme.documents.overview.StopVerdict;
 import io.gramme.model.Bucket;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
-import io.gramme.overview.Report;
 import io.gramme.ring.NewMembership;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
@@ -35,9 +38,9 @@ class BucketSentencesTest {
     three.with(bucket("orders"), Map.of("w", 3)).down("cat");
     assertThat(three.headline())
         .isEqualTo("2 of 3 members are up. Requests for some keys fail in bucket orders (w 3).");
-    Report problem = three.problem("member_unreachable");
-    assertThat(problem.text("severity")).isEqualTo("critical");
-    assertThat(problem.text("effect"))
+    Problem problem = three.problem("member_unreachable");
+    assertThat(problem.severity()).isEqualTo(Severity.CRITICAL);
+    assertThat(problem.effect())
         .startsWith(
             "Writes fail for all keys in bucket orders (w 3). All other reads and writes have their quorum.");
   }
@@ -47,8 +50,7 @@ class BucketSentencesTest {
     Overviews four = Overviews.of("ann", "bob", "cat", "dan");
     four.with(bucket("orders"), Map.of("w", 3)).down("cat");
     assertThat(four.headline()).endsWith("All keys can be read and written.");
-    assertThat(four.problem("member_unreachable").text("effect"))
-        .startsWith("Clients are not affected");
+    assertThat(four.problem("member_unreachable").effect()).startsWith("Clients are not affected");
   }
 
   @Test
@@ -56,7 +58,7 @@ class BucketSentencesTest {
     three.with(bucket("cache"), Map.of("n_val", 1));
     assertThat(three.headline())
         .endsWith("Every key has 3 replicas, except in bucket cache (n_val 1).");
-    assertThat(three.down("cat").problem("member_unreachable").text("effect"))
+    assertThat(three.down("cat").problem("member_unreachable").effect())
         .startsWith(
             "Reads fail for some keys in bucket cache (n_val 1). Listings are incomplete in bucket cache (n_val 1).");
   }
@@ -67,29 +69,29 @@ class BucketSentencesTest {
     five.with(bucket("cache"), Map.of("n_val", 1)).raising(bucket("cache"), 3, "bob");
     five.with(bucket("pairs"), Map.of("n_val", 2, "r", 1)).raising(bucket("pairs"), 3, "cat");
     String names = " in bucket cache (n_val was 1) and bucket pairs (n_val was 2).";
-    assertThat(five.document().parts("problems").get(0).text("effect"))
+    assertThat(five.document().problems().get(0).effect())
         .contains("Reads can return \"not found\" for some keys" + names)
         .contains("Listings are incomplete" + names);
-    assertThat(five.problem("replicas_unfilled").text("severity")).isEqualTo("critical");
+    assertThat(five.problem("replicas_unfilled").severity()).isEqualTo(Severity.CRITICAL);
   }
 
   @Test
   void formerReplicaMustNotStopBeforeNewOnesAreFilled() {
     three.with(bucket("cache"), Map.of("n_val", 1)).raising(bucket("cache"), 3, "bob");
     assertThat(three.headline()).endsWith("3 replicas, except in bucket cache (n_val was 1).");
-    assertThat(three.problem("replicas_unfilled").text("severity")).isEqualTo("info");
-    Report check = three.document().part("stop_check");
-    assertThat(check.texts("reasons")).isNotEmpty().allMatch(it -> it.contains("bucket cache"));
-    assertThat(check.has("can_stop_with_failures")).isFalse();
-    three.reporting("bob", RaisedBucket.FIELD, List.of());
-    assertThat(three.document().part("stop_check").has("can_stop")).isTrue();
+    assertThat(three.problem("replicas_unfilled").severity()).isEqualTo(Severity.INFO);
+    StopVerdict check = three.document().stopCheck();
+    assertThat(check.reasons()).isNotEmpty().allMatch(it -> it.contains("bucket cache"));
+    assertThat(check.canStopWithFailures()).contains(false);
+    three.reporting("bob", "raised_buckets", List.of());
+    assertThat(three.document().stopCheck().canStop()).isTrue();
   }
 
   @Test
   void riseAboveThreeReplicasAllowsStop() {
     three.raising(bucket("carts"), 4, "bob").with(bucket("carts"), Map.of("r", 2, "w", 2, "dw", 2));
     assertThat(three.headline()).isEqualTo("All 3 members are up. Every key has 3 replicas.");
-    assertThat(three.document().part("stop_check").has("can_stop")).isTrue();
+    assertThat(three.document().stopCheck().canStop()).isTrue();
   }
 
   @Test
@@ -124,30 +126,29 @@ class BucketSentencesTest {
 
   @Test
   void findsQuorumAboveNumberOfMembers() {
-    Report problem =
+    Problem problem =
         Overviews.of("ann", "bob")
             .with(bucket("orders"), Map.of("w", 3))
             .problem("quorum_too_high");
-    assertThat(problem.text("effect"))
-        .isEqualTo("Writes fail for all keys in bucket orders (w 3).");
+    assertThat(problem.effect()).isEqualTo("Writes fail for all keys in bucket orders (w 3).");
   }
 
   @Test
   void unverifiedReplicaIsProblemAtOnceWhenReadsNeedIt() {
     three.withUnverified("bob", List.of(7));
-    assertThat(three.document().parts("problems")).isEmpty();
+    assertThat(three.document().problems()).isEmpty();
     assertThat(three.down("cat").headline()).endsWith("Requests for some keys can fail.");
-    assertThat(three.problem("partitions_unverified").text("effect"))
+    assertThat(three.problem("partitions_unverified").effect())
         .contains("Reads can fail for some keys in all buckets.");
   }
 
   @Test
   void findsFailuresThatOnlyClientsOfAnotherMemberHave() {
     three.reporting("bob", "unreachable", List.of("cat"));
-    assertThat(three.problem("members_disconnected").text("severity")).isEqualTo("info");
-    Report problem = three.with(bucket("orders"), Map.of("w", 3)).problem("members_disconnected");
-    assertThat(problem.text("text")).isEqualTo("bob does not reach cat.");
-    assertThat(problem.text("effect")).contains("Writes fail for all keys in bucket orders (w 3).");
+    assertThat(three.problem("members_disconnected").severity()).isEqualTo(Severity.INFO);
+    Problem problem = three.with(bucket("orders"), Map.of("w", 3)).problem("members_disconnected");
+    assertThat(problem.text()).isEqualTo("bob does not reach cat.");
+    assertThat(problem.effect()).contains("Writes fail for all keys in bucket orders (w 3).");
   }
 
   @Test
@@ -160,28 +161,27 @@ class BucketSentencesTest {
   @Test
   void damageStaysWarningWhenKeysHaveOneReplica() {
     three.with(bucket("cache"), Map.of("n_val", 1)).reporting("bob", "damage_millis", 1);
-    assertThat(three.problem("data_damaged").fields()).containsEntry("severity", "warning");
-    assertThat(three.problem("data_damaged").text("effect")).contains("bucket cache (n_val 1)");
+    assertThat(three.problem("data_damaged").severity()).isEqualTo(Severity.WARNING);
+    assertThat(three.problem("data_damaged").effect()).contains("bucket cache (n_val 1)");
   }
 
   @Test
   void propertyWithoutEffectIsOnlyInformation() {
     three.with(bucket("carts"), Map.of("nval", 1));
     assertThat(three.headline()).isEqualTo("All 3 members are up. Every key has 3 replicas.");
-    Report problem = three.problem("properties_without_effect");
-    assertThat(problem.text("severity")).isEqualTo("info");
-    assertThat(problem.text("effect")).contains("bucket carts", "nval", "n_val");
+    Problem problem = three.problem("properties_without_effect");
+    assertThat(problem.severity()).isEqualTo(Severity.INFO);
+    assertThat(problem.effect()).contains("bucket carts", "nval", "n_val");
   }
 
   @Test
   void stopNeedsConsentWhenBucketAlwaysNeedsMember() {
-    Report check = three.with(bucket("orders"), Map.of("w", 3)).document().part("stop_check");
-    assertThat(check.has("can_stop")).isFalse();
-    assertThat(check.has("can_stop_with_failures")).isTrue();
-    assertThat(check.texts("reasons"))
+    StopVerdict check = three.with(bucket("orders"), Map.of("w", 3)).document().stopCheck();
+    assertThat(check.canStop()).isFalse();
+    assertThat(check.canStopWithFailures()).contains(true);
+    assertThat(check.reasons())
         .containsExactly("Without ann, writes fail for all keys in bucket orders (w 3).");
-    assertThat(three.down("cat").document().part("stop_check").has("can_stop_with_failures"))
-        .isFalse();
+    assertThat(three.down("cat").document().stopCheck().canStopWithFailures()).contains(false);
   }
 
   @Test

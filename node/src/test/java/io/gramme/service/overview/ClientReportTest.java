@@ -2,7 +2,7 @@ package io.gramme.service.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.overview.Report;
+import io.gramme.documents.overview.LatencyTarget;
 import io.gramme.stats.NodeStats;
 import io.gramme.stats.SlowRequest;
 import io.gramme.stats.Wait;
@@ -23,8 +23,8 @@ class ClientReportTest {
     stats.slow().add(new SlowRequest("write", "", false, fromSecond * SECOND, List.of(step)));
   }
 
-  private Report latency() {
-    return new Report(report.tree(100 * SECOND)).part("latency");
+  private LatencyTarget latency() {
+    return report.latency(100 * SECOND);
   }
 
   @Test
@@ -34,12 +34,12 @@ class ClientReportTest {
     waited(Wait.DISK, "", 90, 93);
     waited(Wait.PEER, "bob", 93, 97);
     waited(Wait.PEER, "cat", 97, 98);
-    assertThat(latency().fields()).containsEntry("wait", "peer").containsEntry("peer", "bob");
+    assertThat(latency()).isEqualTo(new LatencyTarget(50_000, "peer", "bob"));
   }
 
   @Test
   void usesTargetOfLastReload() {
     report.changeTarget(Duration.ofMillis(7));
-    assertThat(latency().number("target_micros")).isEqualTo(7_000);
+    assertThat(latency().targetMicros()).isEqualTo(7_000);
   }
 }

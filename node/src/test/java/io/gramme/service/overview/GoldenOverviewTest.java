@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gramme.buckets.BucketCatalog;
+import io.gramme.documents.Documents;
+import io.gramme.documents.overview.ClusterOverview;
+import io.gramme.documents.overview.MemberReport;
+import io.gramme.documents.overview.RaisedBucket;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.overview.CommandLine;
-import io.gramme.overview.Installation;
-import io.gramme.overview.Report;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingId;
 import io.gramme.ring.RingVersion;
@@ -19,10 +21,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The reports of members of all versions lead to the overviews in {@code golden/overview}. */
 class GoldenOverviewTest {
@@ -35,19 +38,29 @@ class GoldenOverviewTest {
 
   @Test
   void healthyMembersHaveAllFigures() {
-    expect("healthy", SETTLED, today("ann", "healthy"), today("bob", "healthy"), today("cat", "healthy"));
+    expect(
+        "healthy",
+        SETTLED,
+        today("ann", "healthy"),
+        today("bob", "healthy"),
+        today("cat", "healthy"));
   }
 
   @Test
   void absentFieldsOfReleasedMembersAreNoFindings() {
-    MemberReply withoutRoute = reply("cat", "", true, Optional.of(Report.NONE));
+    MemberReply withoutRoute = reply("cat", "", true, Optional.of(MemberReport.NONE));
     expect("released", SETTLED, today("ann", "healthy"), released("bob", "55467287"), withoutRoute);
   }
 
   @Test
   void releasedMemberHasFindingsOfItsFields() {
     MemberReply unreachable = reply("cat", "", false, Optional.empty());
-    expect("released-faults", SETTLED, today("ann", "healthy"), released("bob", "55467287-faults"), unreachable);
+    expect(
+        "released-faults",
+        SETTLED,
+        today("ann", "healthy"),
+        released("bob", "55467287-faults"),
+        unreachable);
   }
 
   @Test
@@ -60,13 +73,27 @@ class GoldenOverviewTest {
   void workInProgressHasEstimateOrNull() {
     List<Member> four = members("ann", "bob", "cat", "dan");
     Ring moving = Ring.of(FIRST.next(ANN, NOW - 90_000, four, TransferMarks.none(FIRST.id())));
-    MemberReply late = reply("cat", "0.2.0", true, Optional.of(Report.NONE));
-    expect("working", Optional.of(moving), today("ann", "sending"), today("bob", "healthy"), late, today("dan", "receiving"));
+    MemberReply late = reply("cat", "0.2.0", true, Optional.of(MemberReport.NONE));
+    expect(
+        "working",
+        Optional.of(moving),
+        today("ann", "sending"),
+        today("bob", "healthy"),
+        late,
+        today("dan", "receiving"));
   }
 
   @Test
   void ringOfStartingNodeIsNull() {
     expect("starting", Optional.empty(), today("ann", "starting"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"healthy", "faults", "starting", "sending", "receiving"})
+  void reportKeepsItsFields(String name) {
+    MemberReport read = report(name);
+    assertThat(Documents.tree(read.withOperatorPort(read.operatorPort())).toPrettyString())
+        .isEqualTo(golden("reports/" + name).toPrettyString());
   }
 
   private static List<Member> members(String... ids) {
@@ -81,36 +108,33 @@ class GoldenOverviewTest {
     return reply(id, "0.1.0", true, Optional.of(report(report)));
   }
 
-  @SuppressWarnings("unchecked") // The keys of a JSON object are texts.
-  private static Report report(String name) {
-    return new Report(JSON.convertValue(golden("reports/" + name), Map.class));
+  private static MemberReport report(String name) {
+    return Documents.read(golden("reports/" + name), MemberReport.class);
   }
 
   private static MemberReply reply(
-      String id, String version, boolean isReachable, Optional<Report> report) {
-    Map<String, Object> status =
-        Map.of("id", id, "http", id + ".example:8098", "capacity", 100, "zone", "east", "partitions", 3, "remark", "", "version", version, "reachable", isReachable);
+      String id, String version, boolean isReachable, Optional<MemberReport> report) {
     return new MemberReply(
-        new Report(status),
+        Overviews.status(id, version, isReachable),
         report,
         report.isPresent() ? 0 : NOW - 65_000,
-        Installation.in(report.orElse(Report.NONE)));
+        report.orElse(MemberReport.NONE).installation());
   }
 
   private static void expect(String name, Optional<Ring> ring, MemberReply... replies) {
-    List<MemberReply> members = List.of(replies);
-    Map<String, Object> overview =
-        new OverviewDocument(
+    List<RaisedBucket> raised =
+        RaisedBucket.in(Stream.of(replies).map(MemberReply::reported).toList());
+    ClusterOverview overview =
+        new ClusterSummary(
                 ANN,
                 NOW,
-                ring.map(it -> new RingSummary(it, BucketCatalog.EMPTY, RaisedBucket.in(members))),
-                members,
+                ring.map(it -> new RingSummary(it, BucketCatalog.EMPTY, raised)),
+                List.of(replies),
                 StagedChanges.none(RingId.NONE),
                 CommandLine.DEFAULT)
-            .tree();
-    overview.put("took_millis", 12);
-    assertThat(JSON.valueToTree(overview).toPrettyString())
-        .isEqualTo(golden(name).toPrettyString());
+            .overview(() -> 12);
+    assertThat(Documents.tree(overview).toPrettyString()).isEqualTo(golden(name).toPrettyString());
+    assertThat(Documents.read(golden(name), ClusterOverview.class)).isEqualTo(overview);
   }
 
   private static JsonNode golden(String name) {

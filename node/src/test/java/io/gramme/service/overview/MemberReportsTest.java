@@ -2,9 +2,10 @@ package io.gramme.service.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.documents.overview.Installation;
+import io.gramme.documents.overview.MemberReport;
+import io.gramme.documents.overview.Reports;
 import io.gramme.model.NodeId;
-import io.gramme.overview.Installation;
-import io.gramme.overview.Report;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -15,18 +16,18 @@ class MemberReportsTest {
 
   private static final NodeId BOB = new NodeId("bob");
   private static final String FIRST_START = "pekko://gramme@bob:1";
-  private static final Map<String, Object> REPORT =
-      Map.of("ready", true, "installation", Map.of("program", "gramme"));
+  private static final MemberReport REPORT =
+      Reports.of(Map.of("ready", true, "installation", Map.of("program", "gramme")));
 
   private long nowMillis = 100_000;
-  private CompletableFuture<Optional<Map<String, Object>>> response = new CompletableFuture<>();
+  private CompletableFuture<Optional<MemberReport>> response = new CompletableFuture<>();
 
   /** Its requests return at once, with or without a response. */
   private final MemberReports reports =
       new MemberReports(
           new NodeId("ann"), (http, asker) -> response, Duration.ZERO, () -> nowMillis);
 
-  private Optional<Report> request() {
+  private Optional<MemberReport> request() {
     return reports.request(BOB, "bob:8098", FIRST_START).join();
   }
 
@@ -36,7 +37,7 @@ class MemberReportsTest {
 
   private void answerOnce() {
     answer();
-    assertThat(request()).contains(new Report(REPORT));
+    assertThat(request()).contains(REPORT);
     response = new CompletableFuture<>();
   }
 
@@ -44,9 +45,9 @@ class MemberReportsTest {
   void lastReportServesWhileMemberIsLate() {
     answerOnce();
     nowMillis += 2_000;
-    assertThat(request()).contains(new Report(REPORT));
+    assertThat(request()).contains(REPORT);
     nowMillis += MemberReports.MAX_SILENCE_MILLIS - 1;
-    assertThat(request()).contains(new Report(REPORT));
+    assertThat(request()).contains(REPORT);
   }
 
   @Test
@@ -67,7 +68,7 @@ class MemberReportsTest {
     nowMillis += MemberReports.MAX_SILENCE_MILLIS;
     answer();
     response = new CompletableFuture<>();
-    assertThat(request()).contains(new Report(REPORT));
+    assertThat(request()).contains(REPORT);
     assertThat(reports.silentSinceMillis(BOB)).isEqualTo(nowMillis);
   }
 
@@ -75,7 +76,7 @@ class MemberReportsTest {
   void oldReportDoesNotReplaceLateOne() {
     answerOnce();
     nowMillis += MemberReports.MAX_AGE_MILLIS;
-    assertThat(request()).contains(Report.NONE);
+    assertThat(request()).contains(MemberReport.NONE);
   }
 
   @Test
@@ -93,6 +94,6 @@ class MemberReportsTest {
     request();
     nowMillis += MemberReports.MAX_SILENCE_MILLIS;
     reports.onUnreachable(BOB);
-    assertThat(request()).contains(Report.NONE);
+    assertThat(request()).contains(MemberReport.NONE);
   }
 }

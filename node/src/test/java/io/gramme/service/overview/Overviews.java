@@ -4,11 +4,16 @@ import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.buckets.RaisedReplicas;
 import io.gramme.causality.HybridTime;
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.overview.ClusterOverview;
+import io.gramme.documents.overview.Installation;
+import io.gramme.documents.overview.MemberReport;
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.RaisedBucket;
+import io.gramme.documents.overview.Reports;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.overview.CommandLine;
-import io.gramme.overview.Installation;
-import io.gramme.overview.Report;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingId;
 import io.gramme.ring.RingVersion;
@@ -51,9 +56,9 @@ final class Overviews {
   Overviews raising(Scope scope, int replicas, String reporter) {
     BucketCatalog before = catalog;
     with(scope, Map.of("n_val", replicas));
-    List<RaisedBucket> raised = RaisedBucket.of(RaisedReplicas.between(before, catalog));
-    return reporting(
-        reporter, RaisedBucket.FIELD, raised.stream().map(RaisedBucket::tree).toList());
+    List<RaisedBucket> raised =
+        BucketQuorums.raisedBuckets(RaisedReplicas.between(before, catalog));
+    return reporting(reporter, "raised_buckets", raised);
   }
 
   Overviews down(String node) {
@@ -76,42 +81,41 @@ final class Overviews {
   }
 
   /** The document of the first running member. */
-  Report document() {
+  ClusterOverview document() {
     List<MemberReply> members = new ArrayList<>();
     for (NodeId node : new TreeSet<>(ring.participants())) {
-      Optional<Report> report = Optional.ofNullable(reports.get(node)).map(Report::new);
-      Map<String, Object> known =
-          Map.of(
-              "id",
-              node.value(),
-              "http",
-              node + ":1",
-              "capacity",
-              100,
-              "reachable",
-              report.isPresent());
-      members.add(new MemberReply(new Report(known), report, 0, Installation.DEFAULT));
+      Optional<MemberReport> report = Optional.ofNullable(reports.get(node)).map(Reports::of);
+      members.add(
+          new MemberReply(
+              status(node.value(), "", report.isPresent()), report, 0, Installation.DEFAULT));
     }
-    return new Report(
-        new OverviewDocument(
-                new TreeSet<>(reports.keySet()).first(),
-                NOW,
-                Optional.of(new RingSummary(ring, catalog, RaisedBucket.in(members))),
-                members,
-                StagedChanges.none(RingId.NONE),
-                CommandLine.DEFAULT)
-            .tree());
+    List<RaisedBucket> raised =
+        RaisedBucket.in(members.stream().map(MemberReply::reported).toList());
+    return new ClusterSummary(
+            new TreeSet<>(reports.keySet()).first(),
+            NOW,
+            Optional.of(new RingSummary(ring, catalog, raised)),
+            members,
+            StagedChanges.none(RingId.NONE),
+            CommandLine.DEFAULT)
+        .overview(() -> 0);
+  }
+
+  /** A member of normal capacity, as another member knows it. */
+  static MemberStatus status(String id, String version, boolean isReachable) {
+    return new MemberStatus(
+        id, 100, "east", 3, false, isReachable, id + ".example:8098", version, "", "");
   }
 
   String headline() {
-    return document().text("headline");
+    return document().headline();
   }
 
   /** The only problem of a kind. */
-  Report problem(String kind) {
-    List<Report> all =
-        document().parts("problems").stream().filter(it -> it.text("kind").equals(kind)).toList();
-    if (all.size() != 1) throw new AssertionError(kind + " in " + document().parts("problems"));
+  Problem problem(String kind) {
+    List<Problem> all =
+        document().problems().stream().filter(it -> it.kind().equals(kind)).toList();
+    if (all.size() != 1) throw new AssertionError(kind + " in " + document().problems());
     return all.get(0);
   }
 }

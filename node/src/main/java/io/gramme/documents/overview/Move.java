@@ -1,5 +1,6 @@
-package io.gramme.overview;
+package io.gramme.documents.overview;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -24,24 +25,14 @@ public record Move(
     String lastError,
     long failingSinceMillis) {
 
+  private static final Duration MIN_FAILURE = Duration.ofMinutes(1);
+
   public Move {
     from = List.copyOf(from);
   }
 
-  /** Reads the moves in the report of a member. */
-  public static List<Move> in(Report report) {
-    return report.part("transfers").parts("moves").stream()
-        .map(
-            each ->
-                new Move(
-                    (int) each.number("partition"),
-                    each.texts("from"),
-                    each.text("to"),
-                    each.text("stage"),
-                    each.number("bytes"),
-                    each.number("bytes_per_second"),
-                    each.text("last_error"),
-                    each.number("failing_since_millis")))
-        .toList();
+  /** Whether the transfer has failed for long enough to be a problem. */
+  public boolean isFailingAt(long nowMillis) {
+    return failingSinceMillis > 0 && nowMillis - failingSinceMillis >= MIN_FAILURE.toMillis();
   }
 }

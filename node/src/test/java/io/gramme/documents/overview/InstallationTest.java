@@ -1,7 +1,8 @@
-package io.gramme.overview;
+package io.gramme.documents.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.overview.CommandLine;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -10,8 +11,8 @@ class InstallationTest {
   @Test
   void defaultNodeNeedsNoOptions() {
     assertThat(Installation.DEFAULT.start()).isEqualTo("scripts/gramme start");
-    assertThat(Installation.DEFAULT.commandLine("h1:8098")).isEqualTo(CommandLine.DEFAULT);
-    assertThat(Installation.in(Report.NONE)).isEqualTo(Installation.DEFAULT);
+    assertThat(CommandLine.beside(Installation.DEFAULT, "h1:8098")).isEqualTo(CommandLine.DEFAULT);
+    assertThat(Reports.of(Map.of()).installation()).isEqualTo(Installation.DEFAULT);
   }
 
   @Test
@@ -19,7 +20,7 @@ class InstallationTest {
     Installation second = new Installation("gramme", "/srv/n2", "");
     assertThat(second.restart())
         .isEqualTo("gramme stop --force --run /srv/n2 && gramme start --run /srv/n2");
-    assertThat(second.commandLine("h1:8099"))
+    assertThat(CommandLine.beside(second, "h1:8099"))
         .isEqualTo(new CommandLine("gramme", " --node h1:8099"));
   }
 
@@ -34,14 +35,14 @@ class InstallationTest {
   void reportCannotAddCommand() {
     Map<String, Object> hostile =
         Map.of("program", "rm", "run", "a'; rm b\n", "service", "x; rm c");
-    Installation read = Installation.in(new Report(Map.of("installation", hostile)));
+    Installation read = Reports.of(Map.of("installation", hostile)).installation();
     assertThat(read.start()).isEqualTo("scripts/gramme start --run 'a'\\''; rm b\\n'");
   }
 
   @Test
   void reportKeepsAllParts() {
     Installation installation = new Installation("gramme", "/srv/n2", "gramme@n2");
-    assertThat(Installation.in(new Report(Map.of("installation", installation.tree()))))
+    assertThat(Reports.of(Map.of("installation", installation)).installation())
         .isEqualTo(installation);
   }
 }

@@ -1,9 +1,7 @@
-package io.gramme.overview;
+package io.gramme.documents.overview;
 
 import io.gramme.model.PrintableText;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * How an operator starts a node on its host. The parts are data: the node that shows a command
@@ -31,37 +29,13 @@ public record Installation(String program, String run, String service) {
     run = PrintableText.of(run);
   }
 
-  /** Reads the report of a member. */
-  public static Installation in(Report report) {
-    Report part = report.part("installation");
-    return new Installation(part.text("program"), part.text("run"), part.text("service"));
-  }
-
-  /** The JSON tree for the report of a member. */
-  public SortedMap<String, Object> tree() {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("program", program);
-    tree.put("run", run);
-    tree.put("service", service);
-    return tree;
-  }
-
-  /**
-   * The command line beside this node.
-   *
-   * @param http the HTTP address of the node
-   */
-  public CommandLine commandLine(String http) {
-    return new CommandLine(program, run.isEmpty() ? "" : " --node " + http);
-  }
-
   /** The command that starts the node if it does not run. */
   public String start() {
     return service.isEmpty() ? program + " start" + option() : "systemctl start " + service;
   }
 
   /** The command that stops the node, also if it does not respond, and starts it. */
-  String restart() {
+  public String restart() {
     return service.isEmpty()
         ? program + " stop --force" + option() + " && " + start()
         : "systemctl restart " + service;

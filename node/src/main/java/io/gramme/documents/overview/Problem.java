@@ -1,9 +1,9 @@
-package io.gramme.overview;
+package io.gramme.documents.overview;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.List;
-import java.util.Locale;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * A problem of a cluster, in sentences for operators.
@@ -20,7 +20,7 @@ public record Problem(
     Severity severity,
     String kind,
     List<String> members,
-    long sinceMillis,
+    @JsonInclude(Include.NON_DEFAULT) long sinceMillis,
     String text,
     String effect,
     String advice,
@@ -30,7 +30,8 @@ public record Problem(
   public enum Severity {
     /** Requests fail now, or soon. */
     CRITICAL,
-    /** An operator should act today. */
+    /** An operator should act today. Further severities of a later version count as this one. */
+    @JsonEnumDefaultValue
     WARNING,
     /** No repair is necessary. */
     INFO
@@ -38,19 +39,5 @@ public record Problem(
 
   public Problem {
     members = List.copyOf(members);
-  }
-
-  /** The JSON tree of the problem. */
-  public SortedMap<String, Object> tree() {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("severity", severity.name().toLowerCase(Locale.ROOT));
-    tree.put("kind", kind);
-    tree.put("members", members);
-    if (sinceMillis > 0) tree.put("since_millis", sinceMillis);
-    tree.put("text", text);
-    tree.put("effect", effect);
-    tree.put("advice", advice);
-    tree.put("command", command);
-    return tree;
   }
 }

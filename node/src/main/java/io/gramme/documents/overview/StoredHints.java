@@ -1,0 +1,38 @@
+package io.gramme.documents.overview;
+
+import java.util.Map;
+
+/**
+ * The hints that a member stores.
+ *
+ * @param bytesLimit 0 if it is unknown
+ * @param targets by the id of the target
+ * @param pendingRanges the number of partitions that need a range repair
+ */
+public record StoredHints(
+    long bytes, long bytesLimit, Map<String, Target> targets, long pendingRanges) {
+
+  private static final int PERCENT = 100;
+  private static final int NEAR_LIMIT_PERCENT = 80;
+
+  /** The number and the size of the hints for one target. */
+  public record Target(long hints, long bytes) {}
+
+  public StoredHints {
+    targets = Map.copyOf(targets);
+  }
+
+  /** The hints for a member. */
+  public Target target(String id) {
+    return targets.getOrDefault(id, new Target(0, 0));
+  }
+
+  /** The used share of the storage for hints; 0 if the limit is unknown. */
+  public long usedPercent() {
+    return bytesLimit == 0 ? 0 : bytes * PERCENT / bytesLimit;
+  }
+
+  public boolean isNearLimit() {
+    return usedPercent() >= NEAR_LIMIT_PERCENT;
+  }
+}
