@@ -10,12 +10,14 @@ import static io.gramme.overview.Clusters.move;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.documents.overview.Installation;
+import io.gramme.documents.overview.LastBackup;
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.documents.overview.Move;
 import io.gramme.documents.overview.Problem;
 import io.gramme.documents.overview.Problem.Severity;
 import io.gramme.overview.ClusterState.Staged;
 import io.gramme.overview.MemberState.Condition;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -264,20 +266,27 @@ class FindingsTest {
   @Test
   void describesOldBackup() {
     expect(
-        reported("backup", Map.of("last_millis", NOW - 8 * DAY)),
+        reported("backup", Map.of("last_millis", NOW - 3 * DAY)),
         Severity.WARNING,
         "backup_old",
-        "cat has no backup of the last 7 days.",
+        "cat has no backup of the last 2 days.",
         "This does not affect clients. A restore would lack all writes since the last backup.",
         "Back up the member:",
         "scripts/gramme --node cat.example:8098 backup");
   }
 
   @Test
+  void alertHasSameAgeOfBackups() {
+    assertThat(Path.of("../conf/monitoring/gramme.rules.yml"))
+        .content()
+        .contains("gramme_backup_age_seconds > " + LastBackup.MAX_AGE.toDays() + " * 24 * 3600");
+  }
+
+  @Test
   void joinsOldBackupsOfSeveralMembers() {
-    Map<String, Object> old = Map.of("backup", Map.of("last_millis", NOW - 8 * DAY));
+    Map<String, Object> old = Map.of("backup", Map.of("last_millis", NOW - 3 * DAY));
     Problem problem = only(cluster(WHOLE, member("ann", old), BOB, member("cat", old)));
-    assertThat(problem.text()).isEqualTo("ann and cat have no backup of the last 7 days.");
+    assertThat(problem.text()).isEqualTo("ann and cat have no backup of the last 2 days.");
     assertThat(problem.command()).isEqualTo("scripts/gramme backup --all");
   }
 

@@ -21,8 +21,8 @@ public record LastBackup(
     Optional<Long> etaSeconds,
     Optional<Long> lastMillis) {
 
-  /** The age at which a backup is too old. */
-  public static final Duration MAX_AGE = Duration.ofDays(7);
+  /** The age at which a backup is too old. The alert {@code GrammeBackupOld} has the same. */
+  public static final Duration MAX_AGE = Duration.ofDays(2);
 
   static final LastBackup NONE =
       new LastBackup(
