@@ -265,15 +265,12 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
   /** Finds all refs once per change of the peers, so that a request only reads maps. */
   private Transport transport() {
     ActorSystem<?> system = getContext().getSystem();
-    var vnodes = NodeRefs.of(Vnodes.PATH, system, node.id(), dependencies.vnodes()).all(peers);
     Set<NodeId> withoutIdentities = new HashSet<>();
     for (Peers.Peer peer : peers.byId().values()) {
-      if (peer.acceptsBatches())
-        vnodes.put(peer.id(), BatchProtocol.batchingCommands(vnodes.get(peer.id()), system));
       if (!peer.acceptsIdentities()) withoutIdentities.add(peer.id());
     }
     return new ActorTransport(
-        vnodes,
+        NodeRefs.of(Vnodes.PATH, system, node.id(), dependencies.vnodes()).all(peers),
         NodeRefs.of(HintBuffers.PATH, system, node.id(), dependencies.hints()).all(peers),
         NodeRefs.<CoordinationProtocol.ForwardedWrite>ofPeers(PATH, system).all(peers),
         withoutIdentities,

@@ -139,7 +139,6 @@ record PeerTable(
                 entry.address(),
                 entry.isReachable(reports.apply(entry), nowMillis),
                 false,
-                acceptsBatches(id, entry),
                 acceptsIdentities(id)));
   }
 
@@ -150,14 +149,6 @@ record PeerTable(
   private boolean acceptsIdentities(NodeId peer) {
     ProbeAnswer last = lastAnswers.get(peer);
     return last == null || last.formats().supports(Feature.WRITE_IDENTITIES);
-  }
-
-  /** Another start of the peer may have an earlier version. */
-  private boolean acceptsBatches(NodeId peer, PeerAddresses.Entry entry) {
-    ProbeAnswer last = lastAnswers.get(peer);
-    return last != null
-        && last.startCount() == entry.startCount()
-        && last.formats().supports(Feature.BATCHES);
   }
 
   /**

@@ -1,102 +1,29 @@
 package io.gramme.vnode;
 
-import io.gramme.model.Key;
 import io.gramme.vnode.VnodeProtocol.Command;
-import io.gramme.vnode.VnodeProtocol.DigestRead;
-import io.gramme.vnode.VnodeProtocol.Get;
-import io.gramme.vnode.VnodeProtocol.KeyRead;
-import io.gramme.vnode.VnodeProtocol.Merge;
-import io.gramme.vnode.VnodeProtocol.Refused;
 import io.gramme.vnode.VnodeProtocol.Reply;
-import io.gramme.vnode.VnodeProtocol.Stored;
-import io.gramme.wire.Outbox;
 import io.gramme.wire.WireMessage;
 import java.util.List;
-import java.util.function.Function;
-import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.actor.FunctionRef;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
-import scala.runtime.BoxedUnit;
 
 /**
- * Several messages of {@link VnodeProtocol} in one frame: those of reads and writes of clients.
- *
- * <p>A coordinator sends batches only to a peer that reports this format. Commands of a batch may
- * receive their responses in batches, and no others do. Earlier versions therefore receive none.
+ * Several reads and writes, or their responses, in one frame. Only earlier versions send batches.
+ * This version reads them, and responds to each command alone.
  */
-public final class BatchProtocol {
-
-  /** The size of a message without key and siblings, with the address of the longest host name. */
-  private static final long MAX_BYTES_BESIDE_CONTENT = 512;
-
-  private static final long ALONE = Outbox.MAX_BATCH_BYTES + 1;
+public interface BatchProtocol {
 
   /** Commands for any partitions. Each vnode performs its own in this order. */
-  public record CommandBatch(List<Command> commands) implements VnodeProtocol.Input, WireMessage {
+  record CommandBatch(List<Command> commands) implements VnodeProtocol.Input, WireMessage {
 
     public CommandBatch {
       commands = List.copyOf(commands);
     }
   }
 
-  /** Responses to commands of batches. It goes to their {@code replyTo}, which must accept it. */
-  public record ReplyBatch(List<Reply> replies) implements WireMessage {
+  /** Responses to commands with the same {@code replyTo}. */
+  record ReplyBatch(List<Reply> replies) implements WireMessage {
 
     public ReplyBatch {
       replies = List.copyOf(replies);
     }
-  }
-
-  private BatchProtocol() {}
-
-  /** A ref that sends the commands of one moment to the vnodes of a peer as a batch. */
-  public static ActorRef<Command> batchingCommands(
-      ActorRef<Command> vnodes, ActorSystem<?> system) {
-    return batching(vnodes, system, CommandBatch::new);
-  }
-
-  /** A ref that sends the responses of one moment as a batch. */
-  static ActorRef<Reply> batchingReplies(ActorRef<Reply> replyTo, ActorSystem<?> system) {
-    return batching(replyTo, system, ReplyBatch::new);
-  }
-
-  /** The ref has the path of the recipient. It is no actor, so nothing has to stop it. */
-  @SuppressWarnings("unchecked")
-  private static <M> ActorRef<M> batching(
-      ActorRef<M> to, ActorSystem<?> system, Function<List<M>, WireMessage> batch) {
-    ActorRef<Object> recipient = to.unsafeUpcast();
-    Outbox<M> outbox =
-        new Outbox<>(
-            system.executionContext(),
-            BatchProtocol::maxBytes,
-            all -> recipient.tell(all.size() == 1 ? all.get(0) : batch.apply(all)));
-    var classic = (ExtendedActorSystem) Adapter.toClassic(system);
-    return Adapter.toTyped(
-        new FunctionRef(
-            to.path(),
-            classic.provider(),
-            classic,
-            (sender, message) -> {
-              outbox.add((M) message);
-              return BoxedUnit.UNIT;
-            }));
-  }
-
-  /** The size that a message does not exceed in a batch; more than a batch if it travels alone. */
-  static long maxBytes(Object message) {
-    if (message instanceof Get get) return MAX_BYTES_BESIDE_CONTENT + bytesOf(get.key());
-    if (message instanceof Merge merge)
-      return MAX_BYTES_BESIDE_CONTENT + bytesOf(merge.key()) + merge.siblings().maxEncodedBytes();
-    if (message instanceof KeyRead read)
-      return MAX_BYTES_BESIDE_CONTENT + read.siblings().maxEncodedBytes();
-    boolean isSmall =
-        message instanceof Stored || message instanceof DigestRead || message instanceof Refused;
-    return isSmall ? MAX_BYTES_BESIDE_CONTENT : ALONE;
-  }
-
-  private static long bytesOf(Key key) {
-    return (long) key.bucket().type().length() + key.bucket().name().size() + key.name().size();
   }
 }

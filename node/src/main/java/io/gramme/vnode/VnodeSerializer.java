@@ -1,9 +1,8 @@
 package io.gramme.vnode;
 
-import static io.gramme.wire.Format.format;
+import static io.gramme.wire.Format.readOnly;
 
 import io.gramme.codec.ByteReader;
-import io.gramme.codec.ByteWriter;
 import io.gramme.vnode.BatchProtocol.CommandBatch;
 import io.gramme.vnode.BatchProtocol.ReplyBatch;
 import io.gramme.vnode.VnodeProtocol.Command;
@@ -16,7 +15,6 @@ import io.gramme.wire.WireMessage;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /** The binary formats of {@link VnodeProtocol}: commands, responses, and batches of either. */
 public final class VnodeSerializer extends BinarySerializer {
@@ -35,39 +33,25 @@ public final class VnodeSerializer extends BinarySerializer {
     all.addAll(commands.ofPartitions());
     all.addAll(ReplyFormats.ofKeys());
     all.addAll(ReplyFormats.ofPartitions());
-    all.addAll(batches(system));
+    all.addAll(batches(commands));
     return all;
   }
 
-  private static List<Format<String, ? extends WireMessage>> batches(ExtendedActorSystem system) {
-    RefSerializer batching =
-        new RefSerializer(
-            system,
-            ref ->
-                BatchProtocol.batchingReplies(ref.narrow(), Adapter.toTyped(system))
-                    .unsafeUpcast());
-    var commands = new FormatTable<>("batched message", new CommandFormats(batching).ofKeys());
+  private static List<Format<String, ? extends WireMessage>> batches(CommandFormats formats) {
+    var commands = new FormatTable<>("batched message", formats.ofKeys());
     var replies = new FormatTable<>("batched message", ReplyFormats.ofKeys());
     return List.of(
-        format(
+        readOnly(
             "Q",
             CommandBatch.class,
-            (it, out) ->
-                out.writeList(it.commands(), each -> writeOne((WireMessage) each, commands, out)),
             in -> new CommandBatch(in.readList(each -> (Command) readOne(commands, each)))),
-        format(
+        readOnly(
             "q",
             ReplyBatch.class,
-            (it, out) -> out.writeList(it.replies(), each -> writeOne(each, replies, out)),
             in -> new ReplyBatch(in.readList(each -> (Reply) readOne(replies, each)))));
   }
 
   /** Each message of a batch has a length, because some end with an optional field. */
-  private static void writeOne(
-      WireMessage message, FormatTable<String, WireMessage> formats, ByteWriter out) {
-    out.writeText(formats.tagOf(message)).writeSection(() -> formats.write(message, out));
-  }
-
   private static WireMessage readOne(FormatTable<String, WireMessage> formats, ByteReader in) {
     return formats.read(in.readText(), in.readSection());
   }

@@ -5,7 +5,6 @@ import io.gramme.codec.ByteWriter;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
@@ -18,7 +17,6 @@ public final class RefSerializer {
   private static final int MAX_CACHED_REFS = 10_000;
 
   private final ExtendedActorSystem system;
-  private final UnaryOperator<ActorRef<Object>> wrap;
   private final ConcurrentMap<String, ActorRef<Object>> resolved = new ConcurrentHashMap<>();
 
   private volatile Optional<Written> lastWritten = Optional.empty();
@@ -26,15 +24,7 @@ public final class RefSerializer {
   private record Written(ActorRef<?> ref, String text) {}
 
   public RefSerializer(ExtendedActorSystem system) {
-    this(system, UnaryOperator.identity());
-  }
-
-  /**
-   * @param wrap returns the ref that replaces a resolved one
-   */
-  public RefSerializer(ExtendedActorSystem system, UnaryOperator<ActorRef<Object>> wrap) {
     this.system = system;
-    this.wrap = wrap;
   }
 
   /** Writes a ref. Most messages contain the same one, so its text is cached. */
@@ -54,7 +44,7 @@ public final class RefSerializer {
     String text = in.readText();
     ActorRef<Object> known = resolved.get(text);
     if (known == null) {
-      known = wrap.apply(resolver().resolveActorRef(text));
+      known = resolver().resolveActorRef(text);
       if (resolved.size() < MAX_CACHED_REFS) resolved.put(text, known);
     }
     return known.narrow();

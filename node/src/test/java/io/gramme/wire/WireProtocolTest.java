@@ -219,11 +219,6 @@ class WireProtocolTest {
                 new KeyRead(
                     3, ANN, TWO, new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS), true),
                 new DigestRead(3, ANN, -7),
-                new ReplyBatch(
-                    List.of(
-                        new KeyRead(3, ANN, TWO, ReplicationPolicy.NONE, true),
-                        new DigestRead(3, ANN, -7),
-                        new Stored(4, ANN))),
                 new Stored(4, ANN),
                 new GetRoots(1, 5, 2, REPLIES),
                 new GetBranches(1, 5, 3, List.of(TreeNode.ROOT, new TreeNode(1, 31)), 2, REPLIES),
@@ -280,6 +275,31 @@ class WireProtocolTest {
         new Get(1, 63, 5, CART, 16 << 10, 2, REPLIES),
         new DigestRead(3, ANN, -7, 1 << 20),
         new HintProtocol.GetHints(1, 63, CART, 1 << 14, 2, REPLIES));
+  }
+
+  /** Only earlier versions send these. */
+  private static List<WireMessage> batches() {
+    ActorRef<VnodeProtocol.Reply> ignore = KIT.system().ignoreRef();
+    return List.of(
+        new CommandBatch(
+            List.of(
+                new Get(1, 63, CART, 2, ignore),
+                new Merge(
+                    1,
+                    63,
+                    CART,
+                    Siblings.of(MILK),
+                    new ReplicationPolicy(2, Reconciliation.LAST_WRITE_WINS),
+                    MergeCause.HANDOFF,
+                    Durability.SYNC,
+                    2,
+                    ignore))),
+        new ReplyBatch(List.of(new DigestRead(4, ANN, -2), new Stored(4, ANN))),
+        new ReplyBatch(
+            List.of(
+                new KeyRead(3, ANN, TWO, ReplicationPolicy.NONE, true),
+                new DigestRead(3, ANN, -7),
+                new Stored(4, ANN))));
   }
 
   /** A ref with the same text in each run. No test sends to it. */
@@ -438,22 +458,6 @@ class WireProtocolTest {
     assertThat(buffer.hasRemaining()).isFalse();
   }
 
-  /** The commands get another ref for their responses, so their bytes are compared. */
-  @Test
-  void readsBackBatchOfCommands() {
-    ActorRef<VnodeProtocol.Reply> ignore = KIT.system().ignoreRef();
-    Get whole = new Get(1, 63, CART, 2, ignore);
-    Merge merge =
-        new Merge(
-            2, 63, CART, TWO, ReplicationPolicy.NONE, MergeCause.WRITE, Durability.OS, 2, ignore);
-    byte[] bytes = VNODE.toBinary(new CommandBatch(List.of(whole, merge)));
-    assertThat(HexFormat.of().formatHex(bytes))
-        .startsWith("02016700000046" + HexFormat.of().formatHex(VNODE.toBinary(whole)) + "016d");
-    var read = (CommandBatch) VNODE.fromBinary(bytes, "Q");
-    assertThat(serializerOf(read).manifest(read)).isEqualTo("Q");
-    assertThat(VNODE.toBinary(read)).isEqualTo(bytes);
-  }
-
   @Test
   void rejectsBatchWithOtherMessagesThanThoseOfClients() {
     byte[] alone = VNODE.toBinary(new GetRoots(1, 63, 2, REPLIES));
@@ -493,7 +497,7 @@ class WireProtocolTest {
     Set<String> listed =
         messages().stream().map(each -> each.getClass().getName()).collect(Collectors.toSet());
     LOCAL.forEach(local -> listed.add(local.getClass().getName()));
-    listed.add(CommandBatch.class.getName());
+    batches().forEach(batch -> listed.add(batch.getClass().getName()));
     assertThat(Implementations.of(WireMessage.class)).isEqualTo(listed);
   }
 
@@ -503,16 +507,34 @@ class WireProtocolTest {
         .containsOnly(Refusal.class.getPermittedSubclasses());
   }
 
-  /** A line of the file has serializer, letter and bytes. Lines are added, and never changed. */
   @Test
-  void everyMessageHasGoldenBytes() throws IOException {
-    List<String> written =
-        Stream.concat(messages().stream(), messagesWithOptionalField().stream())
-            .map(WireProtocolTest::goldenLine)
-            .toList();
-    try (InputStream in = getClass().getResourceAsStream("/golden/wire-messages.txt")) {
-      String golden = new String(in.readAllBytes(), StandardCharsets.US_ASCII);
-      assertThat(written).containsExactlyInAnyOrderElementsOf(golden.lines().toList());
+  void writesGoldenBytesOfEveryMessage() throws IOException {
+    assertThat(goldenLines())
+        .containsAll(sent().stream().map(WireProtocolTest::goldenLine).toList());
+  }
+
+  @Test
+  void readsGoldenBytesOfEveryMessage() throws IOException {
+    List<Object> read = new ArrayList<>();
+    for (String line : goldenLines()) {
+      String[] parts = line.split(" ");
+      byte[] bytes = HexFormat.of().parseHex(parts[2]);
+      int serializer = Integer.parseInt(parts[0]);
+      read.add(SerializationExtension.get(SYSTEM).deserialize(bytes, serializer, parts[1]).get());
+    }
+    assertThat(read)
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.concat(sent().stream(), batches().stream()).toList());
+  }
+
+  private static List<WireMessage> sent() {
+    return Stream.concat(messages().stream(), messagesWithOptionalField().stream()).toList();
+  }
+
+  /** A line has serializer, letter and bytes. Lines are added, and never changed. */
+  private static List<String> goldenLines() throws IOException {
+    try (InputStream in = WireProtocolTest.class.getResourceAsStream("/golden/wire-messages.txt")) {
+      return new String(in.readAllBytes(), StandardCharsets.US_ASCII).lines().toList();
     }
   }
 
@@ -547,11 +569,6 @@ class WireProtocolTest {
             new Leaves(1, ANN, List.of(new LeafEntry(Key.of("b", "k"), 9))),
             "l",
             "000000000000000103616e6e010764656661756c740162016b0000000000000009"),
-        Arguments.of(
-            new ReplyBatch(List.of(new DigestRead(4, ANN, -2), new Stored(4, ANN))),
-            "q",
-            "02016400000014000000000000000403616e6efffffffffffffffe"
-                + "01730000000c000000000000000403616e6e"),
         Arguments.of(new Stored(4, ANN), "s", "000000000000000403616e6e"),
         Arguments.of(new DigestRead(4, ANN, -2), "d", "000000000000000403616e6efffffffffffffffe"),
         Arguments.of(
