@@ -2,11 +2,15 @@ package io.gramme.http.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import org.junit.jupiter.api.Test;
 
 @AnalyzeClasses(packages = "io.gramme.http", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -54,4 +58,34 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.apache.pekko..");
+
+  /**
+   * All uses of Pekko's internals in this module and in {@code node}. Each can break with an
+   * upgrade of Pekko, so the list only shrinks. ARCHITECTURE gives the reasons.
+   */
+  @Test
+  void onlyListedClassesUseInternalsOfPekko() {
+    JavaClasses both =
+        new ClassFileImporter()
+            .withImportOption(new DoNotIncludeTests())
+            .importPackages("io.gramme");
+    assertThat(PekkoInternals.usedBy(both))
+        .containsExactly(
+            "ControlMessageSerializer: JacksonCborSerializer",
+            "LevelJournal: LeveldbJournal",
+            "NetworkFaults: RemoteActorRefProvider",
+            "NetworkFaults: RemoteTransport",
+            "PekkoCluster: Cluster.clusterCore",
+            "PekkoCluster: InternalClusterAction",
+            "SelectorExecutor: SerializedSuspendableExecutionContext",
+            "SocketLogic: ChannelRegistration",
+            "SocketLogic: ChannelRegistry",
+            "SocketLogic: SelectionHandler",
+            "Sockets: ActorSystem.actorSelection",
+            "Sockets: ChannelRegistry",
+            "Sockets: SelectionHandler",
+            "SyncedSnapshotStore: LocalSnapshotStore",
+            "TransportDeadline: ActorSystem.actorSelection",
+            "VnodeExecutor: Mailbox");
+  }
 }
