@@ -65,6 +65,8 @@ class PermissionsOfRoutesTest {
           Map.entry("/admin/overview", "observe operate"),
           Map.entry("/admin/bucket-types", "observe operate"),
           Map.entry("/admin/backups", "observe operate"),
+          Map.entry("/admin/restore/properties", "operate"),
+          Map.entry("/admin/restore/keys", "operate"),
           Map.entry("/admin/plan", "observe operate"),
           Map.entry("/admin/ring", "user operate"),
           Map.entry("/admin/ring/create", "observe operate"),

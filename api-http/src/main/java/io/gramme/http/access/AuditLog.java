@@ -147,6 +147,9 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
       add(request, path, now.response().status());
       return deferred;
     }
+    if (deferred instanceof DeferredResponse.LaterAny any)
+      return new DeferredResponse.LaterAny(
+          any.stage().thenApply(next -> changed(request, path, next)));
     return deferred instanceof DeferredResponse.Later<?> later
         ? later(request, path, later)
         : deferred;

@@ -9,6 +9,7 @@ import io.gramme.http.admin.SecurityResource;
 import io.gramme.http.admin.UserResource;
 import io.gramme.http.bucket.ListingResource;
 import io.gramme.http.bucket.PropertiesResource;
+import io.gramme.http.bucket.RestoreResource;
 import io.gramme.http.bucket.TypesResource;
 import io.gramme.http.datatype.DataTypeResource;
 import io.gramme.http.exchange.Limits;
@@ -38,6 +39,7 @@ public record Resources(
     MetricsResource metrics,
     RingResource ring,
     BackupResource backups,
+    RestoreResource restore,
     UserResource users,
     SecurityResource security,
     ReloadResource reload,
@@ -57,18 +59,20 @@ public record Resources(
       Limits limits,
       MemoryBudget memory) {
     PropertiesResource properties = new PropertiesResource(services.buckets(), limits);
+    TypesResource types = new TypesResource(services.buckets(), properties);
     return new Resources(
         services,
         new ObjectResource(services.store(), limits),
         new DataTypeResource(services.store(), limits),
         new ListingResource(services.listing(), limits, memory.responses()),
         properties,
-        new TypesResource(services.buckets(), properties),
+        types,
         new SystemResource(services.admin(), operatorPort, memory, counts),
         new OverviewResource(services.admin(), services.overview(), operatorPort),
         new MetricsResource(services.metrics()),
         new RingResource(services.ring(), limits),
         new BackupResource(services.backups(), limits),
+        new RestoreResource(services.buckets(), properties, types, services.listing()),
         new UserResource(services.security().access(), limits),
         new SecurityResource(services.security(), services.admin(), counts, limits),
         new ReloadResource(services.reload()),

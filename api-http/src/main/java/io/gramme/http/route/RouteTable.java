@@ -75,7 +75,15 @@ public final class RouteTable {
         forOperators("/admin/reload").post(OPERATE, to -> to.reload()::reload),
         forOperators("/admin/backups")
             .get(OBSERVE, to -> to.backups()::state)
-            .post(OPERATE, to -> to.backups()::begin));
+            .post(OPERATE, to -> to.backups()::begin),
+        forOperators("/admin/restore/properties")
+            .get(OPERATE, to -> to.restore()::properties)
+            .post(OPERATE, to -> to.restore()::createType)
+            .put(OPERATE, to -> to.restore()::change)
+            .unless(Resources::incomplete),
+        forOperators("/admin/restore/keys")
+            .get(OPERATE, to -> to.restore()::keys)
+            .unless(Resources::incomplete));
   }
 
   private static List<Row> ofRing() {

@@ -1,0 +1,167 @@
+package io.gramme.http.bucket;
+
+import io.gramme.buckets.BucketProperties;
+import io.gramme.documents.Documents;
+import io.gramme.documents.KeyPresence;
+import io.gramme.http.exchange.BucketPath;
+import io.gramme.http.exchange.DeferredResponse;
+import io.gramme.http.exchange.Request;
+import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Segment;
+import io.gramme.http.object.RefusalResponse;
+import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
+import io.gramme.service.data.Buckets;
+import io.gramme.service.listing.Listing;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * The types and buckets of a ring that receives a restore. An operator can import any record, and
+ * here gives it its properties, without the permissions of clients. These routes therefore show no
+ * names of keys, and change no type or bucket that has keys. Thread-safe.
+ *
+ * <p>Each request has {@code ?type=NAME}, and for a bucket also {@code &bucket=BASE64URL}.
+ */
+public final class RestoreResource {
+
+  /** Shorter than the timeout of the command line. */
+  private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(60);
+
+  private static final Response NO_SUBJECT =
+      Response.text(
+          400,
+          "the query needs type=NAME, and for a bucket also bucket=NAME in the URL form of"
+              + " Base64\n");
+  private static final Response HAS_KEYS =
+      Response.text(
+          409,
+          "the ring stores keys there, so a restore does not change the properties; use the"
+              + " command props\n");
+  private static final Response UNCOVERED =
+      Response.text(503, "some partitions have no verified replica that responds\n")
+          .with("Retry-After", "1");
+
+  /** A type that exists, or one of its buckets. */
+  private record Subject(String type, Optional<BucketPath> bucket, BucketProperties properties) {
+
+    Listing.Subject listed() {
+      return bucket.isPresent()
+          ? new Listing.Keys(bucket.get().toBucket())
+          : new Listing.BucketNames(type);
+    }
+  }
+
+  private final Buckets buckets;
+  private final PropertiesResource properties;
+  private final TypesResource types;
+  private final Listing listing;
+
+  public RestoreResource(
+      Buckets buckets, PropertiesResource properties, TypesResource types, Listing listing) {
+    this.buckets = buckets;
+    this.properties = properties;
+    this.types = types;
+    this.listing = listing;
+  }
+
+  /** {@code GET /admin/restore/properties}: the effective properties. */
+  public DeferredResponse properties(Request request) {
+    return with(
+        request,
+        subject ->
+            DeferredResponse.now(
+                Response.json(200, Map.of("props", subject.properties().asMap()))));
+  }
+
+  /** {@code POST /admin/restore/properties}: creates a type. */
+  public DeferredResponse createType(Request request) {
+    return types.one(request, request.query().first("type").orElse(""));
+  }
+
+  /** {@code PUT /admin/restore/properties}: changes a type or bucket that has no keys. */
+  public DeferredResponse change(Request request) {
+    return with(
+        request,
+        subject ->
+            afterSearch(
+                subject,
+                hasKeys -> hasKeys ? DeferredResponse.now(HAS_KEYS) : change(request, subject)));
+  }
+
+  private DeferredResponse change(Request request, Subject subject) {
+    return subject.bucket().isPresent()
+        ? properties.change(request, subject.bucket().get(), subject.properties())
+        : properties.ofType(request, subject.type(), subject.properties());
+  }
+
+  /** {@code GET /admin/restore/keys}: whether the ring stores any. */
+  public DeferredResponse keys(Request request) {
+    return with(request, subject -> afterSearch(subject, RestoreResource::shown));
+  }
+
+  private static DeferredResponse shown(boolean hasKeys) {
+    return DeferredResponse.now(Response.json(200, Documents.tree(new KeyPresence(hasKeys))));
+  }
+
+  private DeferredResponse with(Request request, Function<Subject, DeferredResponse> action) {
+    String type = request.query().first("type").orElse("");
+    Optional<BucketPath> bucket =
+        request
+            .query()
+            .first("bucket")
+            .map(name -> new BucketPath(BucketPath.Form.TYPED, type, new Segment(decoded(name))));
+    if (!Bucket.isTypeName(type) || bucket.filter(path -> !path.hasValidName()).isPresent())
+      return DeferredResponse.now(NO_SUBJECT);
+    Optional<BucketProperties> current =
+        bucket.isPresent() ? buckets.of(bucket.get().toBucket()) : buckets.ofType(type);
+    return current
+        .map(existing -> action.apply(new Subject(type, bucket, existing)))
+        .orElseGet(() -> DeferredResponse.now(TypesResource.unknown(type)));
+  }
+
+  /** Empty if the text is malformed. */
+  private static Blob decoded(String name) {
+    try {
+      return Blob.wrap(Base64.getUrlDecoder().decode(name));
+    } catch (IllegalArgumentException malformed) {
+      return Blob.EMPTY;
+    }
+  }
+
+  /** Calls the action only if it is certain whether the subject has keys. */
+  private DeferredResponse afterSearch(
+      Subject subject, Function<Boolean, DeferredResponse> action) {
+    long deadlineNanos = System.nanoTime() + SEARCH_TIMEOUT.toNanos();
+    return new DeferredResponse.LaterAny(
+        search(subject.listed(), Listing.Position.START, deadlineNanos)
+            .thenApply(outcome -> response(outcome, action)));
+  }
+
+  /** Reads pages until one has a name, or ends the listing. */
+  private CompletionStage<Listing.Outcome> search(
+      Listing.Subject subject, Listing.Position from, long deadlineNanos) {
+    Duration left = Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime()));
+    return listing
+        .page(subject, from, 1, left)
+        .thenCompose(
+            outcome ->
+                outcome instanceof Listing.Page page && page.names().isEmpty() && !page.isEnd()
+                    ? search(subject, page.next(), deadlineNanos)
+                    : CompletableFuture.completedStage(outcome));
+  }
+
+  private static DeferredResponse response(
+      Listing.Outcome outcome, Function<Boolean, DeferredResponse> action) {
+    if (outcome instanceof Listing.Refused refused)
+      return DeferredResponse.now(new RefusalResponse(refused.why()).response());
+    Listing.Page page = (Listing.Page) outcome;
+    if (!page.names().isEmpty()) return action.apply(true);
+    return page.next().isWhole() ? action.apply(false) : DeferredResponse.now(UNCOVERED);
+  }
+}
