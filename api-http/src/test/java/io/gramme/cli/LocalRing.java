@@ -14,6 +14,7 @@ import io.gramme.cli.session.ObjectResponse;
 import io.gramme.http.app.WholeNode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -97,10 +98,10 @@ final class LocalRing {
     return folder.resolve("backups");
   }
 
-  /** Backs up the members that run. */
-  void backUp() throws Exception {
+  /** Backs up the members that run, as a part of the {@code backup --all} with this start. */
+  void backUp(Instant run) throws Exception {
     for (int member : running.keySet()) {
-      ObjectRequest begin = json("POST", "/admin/backups", "{}");
+      ObjectRequest begin = json("POST", "/admin/backups", "{'run':'" + run + "'}");
       assertThat(CLIENT.exchange(running.get(member).address(), begin).isDone()).isTrue();
       until(() -> !read(member, "/admin/backups").path("state").asText().equals("running"));
       assertThat(read(member, "/admin/backups").path("state").asText()).isEqualTo("done");

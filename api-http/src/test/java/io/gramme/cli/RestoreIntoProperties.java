@@ -6,10 +6,12 @@ import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.storage.files.DurableFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -26,6 +28,12 @@ class RestoreIntoProperties {
 
   /** About the number of moments of a whole restore. */
   private static final int MOMENTS = 160;
+
+  @Tag("cluster")
+  @Example
+  void restoresSameContentsWithOneSeed() throws Exception {
+    restoresSameContents(1);
+  }
 
   @Tag("long")
   @Property(tries = 10, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
@@ -65,16 +73,17 @@ class RestoreIntoProperties {
     expected.forEach((path, content) -> assertThat(restored.get(path)).as(path).isEqualTo(content));
   }
 
-  /** One member misses the later writes, so its backup is older and the others have hints. */
+  /** One member stops after its backup, so the later backups of the run have hints for it. */
   private static void backUpWithHints(LocalRing ring, int down, RandomContents contents)
       throws Exception {
     contents.configure(ring);
     contents.write(ring, WRITES);
     ring.awaitSettled();
-    ring.backUp();
+    Instant run = Instant.now();
+    ring.backUp(run);
     ring.stop(down);
     contents.write(ring, WRITES);
-    ring.backUp();
+    ring.backUp(run);
     ring.start(down);
     ring.awaitSettled();
   }

@@ -1,6 +1,8 @@
 package io.gramme.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,6 +12,8 @@ import io.gramme.http.app.WholeNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -19,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Restores the backups of a ring of two into other rings. The backup of bob is older: ann stores
+ * Restores the backups of a ring of two into other rings. Bob stops after its backup: ann stores
  * hints for it, which are the only replicas of some keys.
  */
 class RestoreIntoTest {
@@ -47,11 +51,13 @@ class RestoreIntoTest {
       for (String article : List.of("bread", "milk", "tea"))
         old.change(LocalRing.put(CART, article));
       old.change(LocalRing.put(PHOTO, "x".repeat(LARGEST_VALUE_BYTES)));
-      old.backUp();
+      old.change(LocalRing.json("POST", "/admin/users", "{'name':'shop'}"));
+      Instant run = Instant.now();
+      old.backUp(run);
       old.stop(1);
       for (int i = 0; i < ORDERS; i++) old.change(LocalRing.put(order(i), "paid"));
       LocalRing.until(() -> old.read("/admin/hints").path("hints").asInt() > 0);
-      old.backUp();
+      old.backUp(run);
       backups = old.backups();
     } finally {
       old.stop();
@@ -70,7 +76,8 @@ class RestoreIntoTest {
     RestoreRun run = restore();
     assertThat(run.exit()).as("%s", run).isZero();
     assertThat(run.out())
-        .contains("Keys in the backups: 27", "Keys sent: 27", "Missing partitions: 0 of 8");
+        .contains("Keys in the backups: 27", "Keys sent: 27", "Missing partitions: 0 of 8")
+        .containsPattern("Users and their grants are not restored.*: shop");
     assertThat(ring.read("/admin/overview").required("imports")).isEmpty();
     assertEverythingIsRestored();
     assertThat(filesAndTimes()).isEqualTo(before);
@@ -79,6 +86,50 @@ class RestoreIntoTest {
     assertThat(again.path("complete").asBoolean()).isTrue();
     assertThat(again.path("changed_properties").asInt(-1)).isZero();
     assertThat(again.at("/backups/1/records").asInt()).isEqualTo(3);
+  }
+
+  /** {@code PermissionsOfRoutesTest} shows that these routes need only {@code operate}. */
+  @Test
+  void usesOnlyRoutesOfOperatorsWhichChangeNothingWithKeys() throws Exception {
+    ring = LocalRing.create(target, 1, 8);
+    RestoreRun run =
+        RestoreRun.with(
+            (moment, path) -> !path.matches("/(admin/restore/|internal/records).*"),
+            () -> fail("a request needs more than the permission operate"),
+            backups,
+            ring.address());
+    assertThat(run.exit()).as("%s", run).isZero();
+    assertEverythingIsRestored();
+
+    String orders = Base64.getUrlEncoder().encodeToString("orders".getBytes(UTF_8));
+    assertThat(expire("type=default&bucket=" + orders)).isEqualTo(409);
+    assertThat(expire("type=tags")).isEqualTo(409);
+    assertThat(expire("type=default&bucket=")).isEqualTo(400);
+    assertThat(expire("type=default&bucket=*")).isEqualTo(400);
+    assertThat(expire("type=none")).isEqualTo(404);
+    assertThat(expire("type=siblings")).isEqualTo(204);
+  }
+
+  private int expire(String query) throws NodeUnreachableException {
+    String path = "/admin/restore/properties?" + query;
+    return ring.send(LocalRing.json("PUT", path, "{'props':{'expires_in':1}}")).status();
+  }
+
+  @Test
+  @Tag("cluster")
+  void verifyFailsWhenAddedReplicasWereNotFilledOrMemberMissedRun() throws Exception {
+    ring = LocalRing.create(target, 2, 8);
+    ring.configure("/buckets/orders", "'n_val':1");
+    for (int i = 0; i < ORDERS; i++) ring.change(LocalRing.put(order(i), "paid"));
+    ring.backUp(Instant.now());
+    ring.stop(1);
+    ring.configure("/buckets/orders", "'n_val':2");
+    ring.backUp(Instant.now());
+    RestoreRun run = RestoreRun.verify(ring.backups());
+    assertThat(run.exit()).as("%s", run).isEqualTo(1);
+    assertThat(run.out())
+        .contains("The backup of bob (ring epoch 1) does not count")
+        .contains("4 of 8 partitions of bucket orders (n_val 2): n_val was raised");
   }
 
   @Test

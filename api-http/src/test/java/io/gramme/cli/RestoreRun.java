@@ -16,7 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.function.BiPredicate;
 import picocli.CommandLine;
 
-/** One run of {@code restore --into} in this process. */
+/** One run of {@code restore --into} or {@code backup verify} in this process. */
 record RestoreRun(int exit, String out, String err) {
 
   private static final int KILLED = 137;
@@ -47,14 +47,23 @@ record RestoreRun(int exit, String out, String err) {
     return of(new DisturbedClient(when, event), backups, address);
   }
 
+  static RestoreRun verify(Path backups) {
+    return run(
+        new Gramme(LocalRing.CLIENT, "unused:1"), List.of("backup", "verify", backups.toString()));
+  }
+
   private static RestoreRun of(NodeClient client, Path backups, String address, String... options) {
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    CommandLine line = new Gramme(client, address).commandLine();
-    line.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
     List<String> words = new ArrayList<>(List.of("restore", "--into", address));
     words.addAll(List.of(options));
     words.addAll(List.of("--from", backups.toString()));
+    return run(new Gramme(client, address), words);
+  }
+
+  private static RestoreRun run(Gramme program, List<String> words) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    CommandLine line = program.commandLine();
+    line.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
     try {
       return new RestoreRun(
           line.execute(words.toArray(String[]::new)), out.toString(), err.toString());

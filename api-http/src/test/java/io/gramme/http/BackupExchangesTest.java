@@ -28,6 +28,8 @@ class BackupExchangesTest {
         "{\"keep\":0}       | 400 | from 1",
         "{\"keep\":\"all\"} | 400 | from 1",
         "{\"keep\":null}    | 400 | from 1",
+        "{\"run\":\"2026-01-02T03:04:05Z\"} | 200 | keep all in 2026-01-02T03:04:05Z",
+        "{\"run\":\"monday\"} | 400 | must be a time",
         "[]                 | 400 | JSON object"
       })
   void returnsStatusForBackupRequest(String body, int status, String text) {
@@ -39,8 +41,11 @@ class BackupExchangesTest {
   @Test
   void returnsCoverageOnlyForNamedMembers() {
     assertThat(server.send("GET /admin/backups HTTP/1.1\n\n").body()).doesNotContain("coverage");
-    assertThat(server.send("GET /admin/backups?of=n2,,n1&unrepaired=n2 HTTP/1.1\n\n").body())
-        .contains("coverage", "[n1, n2] [n2]");
+    assertThat(
+            server
+                .send("GET /admin/backups?of=n2,,n1&unrepaired=n2&unfilled=n1 HTTP/1.1\n\n")
+                .body())
+        .contains("coverage", "[n1, n2] [n2] [n1]");
   }
 
   @Test

@@ -1,14 +1,15 @@
 package io.gramme.http;
 
+import io.gramme.documents.BackupState;
+import io.gramme.documents.CoverageReport;
 import io.gramme.documents.overview.CurrentImport;
-import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.backup.RecordBatch;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -25,24 +26,27 @@ final class FixedBackups implements Backups {
   }
 
   @Override
-  public SortedMap<String, Object> current() {
-    return tree();
+  public BackupState current() {
+    return BackupState.NONE;
   }
 
   @Override
-  public SortedMap<String, Object> tree() {
-    return new TreeMap<>(Map.of("state", "none"));
+  public BackupState withFolder() {
+    return current();
   }
 
   @Override
-  public Optional<SortedMap<String, Object>> coverage(Set<NodeId> members, Set<NodeId> unrepaired) {
-    return Optional.of(new TreeMap<>(Map.of("request", new TreeSet<>(members) + " " + unrepaired)));
+  public Optional<CoverageReport> coverage(Members members) {
+    String request =
+        new TreeSet<>(members.all()) + " " + members.unrepaired() + " " + members.unfilled();
+    return Optional.of(new CoverageReport(false, 0, List.of(), List.of(), List.of(request)));
   }
 
   @Override
-  public AdminResult begin(int keep) {
+  public AdminResult begin(int keep, Optional<Instant> run) {
     if (keep == 13) return AdminResult.refused("a backup of this node is under way");
-    return echo("keep " + (keep == KEEP_ALL ? "all" : keep));
+    return echo(
+        "keep " + (keep == KEEP_ALL ? "all" : keep) + run.map(start -> " in " + start).orElse(""));
   }
 
   @Override

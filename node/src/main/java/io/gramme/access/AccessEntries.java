@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,7 +35,7 @@ import java.util.stream.Stream;
 public record AccessEntries(Map<AccessKey, Siblings> entries)
     implements Catalog<AccessEntries, AccessEntry> {
 
-  static final AccessEntries EMPTY = new AccessEntries(Map.of());
+  public static final AccessEntries EMPTY = new AccessEntries(Map.of());
 
   /** The highest number of users, and of grants that apply to them. */
   static final int MAX_ENTRIES = 10_000;
@@ -136,6 +138,11 @@ public record AccessEntries(Map<AccessKey, Siblings> entries)
   /** The grants of a removed user do not count, because no command can remove them. */
   private long inUse() {
     return catalog().users().values().stream().mapToLong(user -> 1 + user.grants().size()).sum();
+  }
+
+  /** The names of the users that exist. */
+  public SortedSet<String> userNames() {
+    return new TreeSet<>(catalog().users().keySet());
   }
 
   /** Whether removed entries leave room for one. An entry that exists takes hardly more room. */

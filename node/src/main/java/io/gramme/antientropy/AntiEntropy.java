@@ -3,6 +3,7 @@ package io.gramme.antientropy;
 import io.gramme.admission.Admission;
 import io.gramme.antientropy.SessionOutcome.Ending;
 import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.FilledReplicas;
 import io.gramme.buckets.RaisedReplicas;
 import io.gramme.config.NodeSettings.AntiEntropySettings;
 import io.gramme.hints.HintProtocol;
@@ -227,6 +228,8 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
     if (isRaised && isInRing()) sessions.onRaised(RaisedReplicas.between(catalog.get(), now));
     catalog = Optional.of(now);
     if (isFirst || isRaised) sessions.onReplicas(now.maxReplicas(), isRaised);
+    dependencies.raisedFile().store(sessions.raised());
+    publish();
     return this;
   }
 
@@ -235,10 +238,17 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   }
 
   private Behavior<Command> onTickDue(TickDue message) {
-    if (sessions.onTick(dependencies.hasHints().getAsBoolean()))
-      dependencies.view().accept(sessions.view(totals));
+    if (sessions.onTick(dependencies.hasHints().getAsBoolean())) publish();
     dependencies.raisedFile().store(sessions.raised());
     return this;
+  }
+
+  private void publish() {
+    FilledReplicas filled =
+        catalog
+            .map(known -> FilledReplicas.of(known, sessions.raised()))
+            .orElse(FilledReplicas.UNKNOWN);
+    dependencies.view().accept(sessions.view(totals, filled));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.gramme.antientropy;
 
+import io.gramme.buckets.FilledReplicas;
 import io.gramme.buckets.RaisedReplicas;
 import io.gramme.model.NodeId;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.TreeSet;
  *     has not ended
  * @param unverified partitions of this node whose "not found" does not count toward a quorum
  * @param raised the buckets whose new replicas may lack keys
+ * @param filled the replicas that have all keys, by the same catalog
  * @param totals of all sessions since the node started
  */
 public record AntiEntropyView(
@@ -23,12 +25,19 @@ public record AntiEntropyView(
     List<Integer> pendingRepairs,
     SortedSet<Integer> unverified,
     RaisedReplicas raised,
+    FilledReplicas filled,
     Totals totals) {
 
   /** The view before the first comparison. */
   public static final AntiEntropyView NONE =
       new AntiEntropyView(
-          List.of(), 0, List.of(), new TreeSet<>(), RaisedReplicas.NONE, Totals.NONE);
+          List.of(),
+          0,
+          List.of(),
+          new TreeSet<>(),
+          RaisedReplicas.NONE,
+          FilledReplicas.UNKNOWN,
+          Totals.NONE);
 
   public AntiEntropyView {
     pairs = List.copyOf(pairs);

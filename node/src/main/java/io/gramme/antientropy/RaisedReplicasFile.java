@@ -1,29 +1,22 @@
 package io.gramme.antientropy;
 
-import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.buckets.RaisedReplicas;
-import io.gramme.codec.PercentCode;
-import io.gramme.model.Blob;
+import io.gramme.buckets.ReplicaLines;
 import io.gramme.storage.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the {@link RaisedReplicas} of a node over a restart, in a file that earlier versions
- * ignore. Each line has the former number, the type and the bucket. No data depend on the file, so
- * its faults are only warnings. Not thread-safe.
+ * ignore. It has the former numbers. No data depend on the file, so its faults are only warnings.
+ * Not thread-safe.
  */
 public final class RaisedReplicasFile {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaisedReplicasFile.class);
-  private static final Pattern LINE = Pattern.compile("(?m)^([1-9]\\d?) (\\S+) (\\S*)$");
+  private static final ReplicaLines LINES = new ReplicaLines("");
 
   private final DurableFile file;
   private RaisedReplicas stored = RaisedReplicas.NONE;
@@ -34,17 +27,11 @@ public final class RaisedReplicasFile {
   }
 
   RaisedReplicas read() {
-    Map<Scope, Integer> former = new HashMap<>();
     try {
-      Matcher line = LINE.matcher(file.exists() ? file.text() : "");
-      while (line.find())
-        former.put(
-            new Scope(PercentCode.decode(line.group(2)).text(), PercentCode.decode(line.group(3))),
-            Integer.valueOf(line.group(1)));
+      stored = new RaisedReplicas(LINES.parse(file.exists() ? file.text() : ""));
     } catch (IOException | IllegalArgumentException e) {
       LOG.warn("Cannot read the buckets with new replicas from {}: {}", file.path(), e.toString());
     }
-    stored = new RaisedReplicas(former);
     return stored;
   }
 
@@ -52,20 +39,12 @@ public final class RaisedReplicasFile {
   void store(RaisedReplicas raised) {
     if (raised.equals(stored)) return;
     try {
-      file.replace(
-          raised.former().entrySet().stream()
-              .map(each -> line(each.getKey(), each.getValue()))
-              .collect(Collectors.joining()));
+      file.replace(LINES.text(raised.former()));
       stored = raised;
       isFailing = false;
     } catch (IOException e) {
       if (!isFailing) LOG.warn("Cannot write {}, will retry: {}", file.path(), e.toString());
       isFailing = true;
     }
-  }
-
-  private static String line(Scope scope, int replicas) {
-    String type = PercentCode.encode(Blob.utf8(scope.type()));
-    return replicas + " " + type + " " + PercentCode.encode(scope.bucket()) + "\n";
   }
 }

@@ -1,6 +1,7 @@
 package io.gramme.antientropy;
 
 import io.gramme.antientropy.AntiEntropyView.PairView;
+import io.gramme.buckets.FilledReplicas;
 import io.gramme.buckets.RaisedReplicas;
 import io.gramme.config.NodeSettings.AntiEntropySettings;
 import io.gramme.model.Bucket;
@@ -180,7 +181,7 @@ public final class RunningSessions<S> {
     return Optional.ofNullable(sessions.get(number)).map(Running::session);
   }
 
-  AntiEntropyView view(AntiEntropyView.Totals totals) {
+  AntiEntropyView view(AntiEntropyView.Totals totals, FilledReplicas filled) {
     List<PairView> pairs = new ArrayList<>();
     for (PairState each : scheduler.states()) {
       pairs.add(
@@ -198,6 +199,7 @@ public final class RunningSessions<S> {
         verification.pendingRepairs(),
         verification.unverified(),
         raised,
+        filled,
         totals);
   }
 

@@ -22,6 +22,7 @@ import io.gramme.vnode.VnodeProtocol.KeyRead;
 import io.gramme.vnode.Vnodes;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.awaitility.Awaitility;
@@ -77,11 +78,13 @@ class AntiEntropyTest extends TwoReplicasFixture {
     view.set(AntiEntropyView.NONE);
     startAntiEntropy();
     antiEntropy.tell(new AntiEntropy.BucketsChanged(two));
-    Awaitility.await().until(() -> view.get().raised().equals(raised));
+    Awaitility.await().until(() -> view.get().filled().countOf(carts).equals(Optional.of(1)));
+    assertThat(view.get().raised()).isEqualTo(raised);
     assertThat(find(ann, BOBS).siblings().isEmpty()).isTrue();
 
     setPeers(true);
     Awaitility.await().until(() -> view.get().raised().isEmpty());
+    assertThat(view.get().filled().countOf(carts)).contains(2);
     assertThat(find(ann, BOBS).siblings()).isEqualTo(find(bob, BOBS).siblings());
     assertThat(find(bob, BOBS).policy().replicas()).isEqualTo(2);
     Awaitility.await().until(() -> new RaisedReplicasFile(root).read().isEmpty());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.antientropy.AntiEntropyView;
 import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.FilledReplicas;
 import io.gramme.causality.HybridTime;
 import io.gramme.hints.HintsView;
 import io.gramme.liveness.Peers;
@@ -192,6 +193,7 @@ class NodeMetricsTest {
             List.of(4),
             new TreeSet<>(Set.of(1, 2, 3)),
             AntiEntropyView.NONE.raised(),
+            FilledReplicas.UNKNOWN,
             AntiEntropyView.NONE.totals()));
     view.publishTombstones(new TombstonesView(7, now - 20_000, 2, ""));
     assertThat(value(Metric.ANTI_ENTROPY_PAIRS, "agreed")).isEqualTo(2);

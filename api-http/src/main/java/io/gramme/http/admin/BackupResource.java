@@ -1,6 +1,9 @@
 package io.gramme.http.admin;
 
 import io.gramme.codec.MalformedBytesException;
+import io.gramme.documents.BackupState;
+import io.gramme.documents.CoverageReport;
+import io.gramme.documents.Documents;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
@@ -8,10 +11,11 @@ import io.gramme.http.exchange.Response;
 import io.gramme.model.NodeId;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.backup.RecordBatch;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,23 +37,26 @@ public final class BackupResource {
     this.requests = new OperatorRequests(limits);
   }
 
-  /** {@code POST /admin/backups {"keep": 3}}: starts a backup. */
+  /** {@code POST /admin/backups {"keep": 3, "run": "2026-01-02T03:04:05Z"}}: starts a backup. */
   public DeferredResponse begin(Request request) {
     return requests.posted(
-        request, document -> CompletableFuture.completedStage(backups.begin(kept(document))));
+        request,
+        document -> CompletableFuture.completedStage(backups.begin(kept(document), run(document))));
   }
 
   /**
-   * {@code GET /admin/backups}: their state. With {@code ?of=n1,n2&unrepaired=n2}, also what
-   * backups of these members cover.
+   * {@code GET /admin/backups}: their state. With {@code ?of=n1,n2&unrepaired=n2&unfilled=}, also
+   * what backups of these members cover.
    */
   public DeferredResponse state(Request request) {
-    SortedMap<String, Object> tree = new TreeMap<>(backups.tree());
-    if (request.query().first("of").isPresent())
-      backups
-          .coverage(nodes(request, "of"), nodes(request, "unrepaired"))
-          .ifPresent(coverage -> tree.put("coverage", coverage));
-    return DeferredResponse.now(Response.json(200, DeprecatedFields.added(tree)));
+    BackupState state = backups.withFolder();
+    Backups.Members members =
+        new Backups.Members(
+            nodes(request, "of"), nodes(request, "unrepaired"), nodes(request, "unfilled"));
+    Optional<CoverageReport> coverage =
+        request.query().first("of").flatMap(any -> backups.coverage(members));
+    return DeferredResponse.now(
+        Response.json(200, Documents.tree(coverage.map(state::with).orElse(state))));
   }
 
   /** An invalid name is no member, so it covers nothing. */
@@ -58,6 +65,15 @@ public final class BackupResource {
         .filter(NodeId::isValid)
         .map(NodeId::new)
         .collect(Collectors.toSet());
+  }
+
+  private static Optional<Instant> run(Document document) {
+    if (!document.has("run")) return Optional.empty();
+    try {
+      return Optional.of(Instant.ofEpochMilli(Instant.parse(document.text("run")).toEpochMilli()));
+    } catch (DateTimeParseException | ArithmeticException e) {
+      throw new IllegalArgumentException("\"run\" must be a time, as 2026-01-02T03:04:05Z", e);
+    }
   }
 
   private static int kept(Document document) {

@@ -1,5 +1,6 @@
 package io.gramme.http.admin;
 
+import io.gramme.documents.Documents;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Limits;
@@ -58,7 +59,7 @@ record OperatorRequests(Limits limits) {
 
   private static Response shown(AdminResult result) {
     if (result instanceof AdminResult.Done done)
-      return Response.json(200, DeprecatedFields.added(done.tree()));
+      return Response.json(200, Documents.tree(done.document()));
     if (result instanceof AdminResult.Refused refused)
       return Response.json(409, Map.of("refused", refused.reasons()));
     if (result instanceof AdminResult.NotStored notStored) return shown(notStored.why());

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Option;
-import io.gramme.cli.session.AdminFields;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
@@ -12,6 +11,12 @@ import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.cli.terminal.Quantity;
+import io.gramme.documents.BackupState;
+import io.gramme.documents.CoverageReport;
+import io.gramme.documents.Documents;
+import io.gramme.documents.RingStatus;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,11 +36,23 @@ public final class BackupCommand {
 
   private static final int UNAVAILABLE = 503;
 
+  /** The part of {@code /stats} that matters here. */
+  private record Stats(long grammeHints) {}
+
   /** A member with the result of its backup. */
   private record Outcome(MemberBackup member, NodeResponse response) {
 
+    /** The result of a complete backup. */
+    BackupState.Result backup() {
+      return MemberBackup.stateIn(response).result();
+    }
+
     boolean isUnrepaired() {
-      return AdminFields.read(response.tree(), "repair_pending").asBoolean();
+      return backup().repairPending().orElse(false);
+    }
+
+    boolean isUnfilled() {
+      return !backup().replicasFilled().orElse(false);
     }
   }
 
@@ -44,6 +61,7 @@ public final class BackupCommand {
   private final ProgressMeter meter;
   private final boolean isJson;
   private final int keep;
+  private final Instant start = Instant.now().truncatedTo(ChronoUnit.MILLIS);
   private final ObjectNode result = NodeSession.document();
 
   private BackupCommand(NodeSession first, Action.ParsedArguments parsed) {
@@ -84,7 +102,7 @@ public final class BackupCommand {
 
   private NodeResponse.Exit backUpOne() {
     MemberBackup alone = new MemberBackup("", first);
-    return report(new Outcome(alone, alone.run(keep, meter))).response().exit();
+    return report(new Outcome(alone, alone.run(keep, Optional.empty(), meter))).response().exit();
   }
 
   private NodeResponse.Exit backUpAll() {
@@ -96,13 +114,14 @@ public final class BackupCommand {
     }
     result.putArray("warnings");
     List<Outcome> outcomes = new ArrayList<>();
-    warnOfTransfers();
+    boolean isSettled = isSettled();
+    if (!isSettled) warn("partitions are in transfer");
     for (JsonNode each : members.tree()) {
       MemberBackup member = MemberBackup.of(each, first);
       NodeResponse response = backUp(member);
       outcomes.add(report(new Outcome(member, response)));
     }
-    reportCoverage(outcomes);
+    reportCoverage(outcomes, isSettled);
     return outcomes.stream()
         .map(each -> each.response().exit())
         .filter(exit -> exit != NodeResponse.Exit.DONE)
@@ -113,8 +132,9 @@ public final class BackupCommand {
   /** Reads first, because a paused member would begin the backup whenever it continues. */
   private NodeResponse backUp(MemberBackup member) {
     try {
-      warnOfHints(member, member.read("/stats").tree());
-      return member.run(keep, meter);
+      JsonNode stats = member.read("/stats").tree();
+      Documents.tryRead(stats, Stats.class).ifPresent(it -> warnOfHints(member, it.grammeHints()));
+      return member.run(keep, Optional.of(start), meter);
     } catch (NodeUnreachableException e) {
       return NodeResponse.failed(e);
     }
@@ -127,13 +147,12 @@ public final class BackupCommand {
         : members;
   }
 
-  private void warnOfTransfers() {
-    if (!new MemberBackup("", first).ask("/admin/ring").tree().path("settled").asBoolean(true))
-      warn("partitions are in transfer");
+  private boolean isSettled() {
+    NodeResponse ring = new MemberBackup("", first).ask("/admin/ring");
+    return !ring.isDone() || Documents.read(ring.tree(), RingStatus.class).isSettled();
   }
 
-  private void warnOfHints(MemberBackup member, JsonNode stats) {
-    long hints = stats.path("gramme_hints").asLong();
+  private void warnOfHints(MemberBackup member, long hints) {
     if (hints == 0) return;
     String text = " stores " + hints + " hints that can be delivered during the backup";
     warn(member.session().node() + text);
@@ -169,17 +188,17 @@ public final class BackupCommand {
 
   private void print(Outcome outcome) {
     String address = outcome.member().session().node();
-    JsonNode tree = outcome.response().tree();
+    BackupState state = MemberBackup.stateIn(outcome.response());
     console
         .out()
         .printf(
             "%s: %s/%s.backup, %s, of it %s new; writes were held up for %d ms%n",
             address,
-            tree.path("folder").asText(),
-            tree.path("backup").asText(),
-            new Quantity(tree.path("bytes_kept").asLong()).bytes(),
-            new Quantity(tree.path("bytes_written").asLong()).bytes(),
-            AdminFields.read(tree, "writes_paused_micros").asLong() / 1_000);
+            state.folder(),
+            state.result().backup().orElse(""),
+            new Quantity(state.result().bytesKept().orElse(0L)).bytes(),
+            new Quantity(state.progress().bytesWritten().orElse(0L)).bytes(),
+            state.result().writesPausedMicros().orElse(0L) / 1_000);
     if (outcome.isUnrepaired())
       console.errorLine(
           "Warning: "
@@ -187,14 +206,16 @@ public final class BackupCommand {
               + " has lost data and is not repaired yet. Its backup lacks the same data.");
   }
 
-  private void reportCoverage(List<Outcome> outcomes) {
+  private void reportCoverage(List<Outcome> outcomes, boolean isSettled) {
     List<Outcome> done = outcomes.stream().filter(each -> each.response().isDone()).toList();
-    Optional<JsonNode> coverage = coverage(done);
-    coverage.ifPresent(tree -> result.set("coverage", tree));
+    // A member computes the coverage for one ring. Only the backups show where partitions were.
+    boolean isOneRing =
+        isSettled && done.stream().map(each -> each.backup().epoch()).distinct().count() <= 1;
+    Optional<CoverageReport> coverage = isOneRing ? coverage(done) : Optional.empty();
+    coverage.ifPresent(report -> result.set("coverage", Documents.tree(report)));
     if (isJson) return;
     console.out().printf("%d of %d members have a backup.%n", done.size(), outcomes.size());
-    if (coverage.isPresent())
-      coverage.get().path("sentences").forEach(each -> console.line(each.asText()));
+    if (coverage.isPresent()) coverage.get().sentences().forEach(console::line);
     else if (done.isEmpty()) console.line("No partition is covered.");
     else
       console
@@ -206,16 +227,19 @@ public final class BackupCommand {
   }
 
   /** Asks one member after the other, because earlier versions do not compute the coverage. */
-  private static Optional<JsonNode> coverage(List<Outcome> done) {
+  private static Optional<CoverageReport> coverage(List<Outcome> done) {
     String path =
         MemberBackup.PATH
             + "?of="
             + ids(done.stream())
             + "&unrepaired="
-            + ids(done.stream().filter(Outcome::isUnrepaired));
+            + ids(done.stream().filter(Outcome::isUnrepaired))
+            + "&unfilled="
+            + ids(done.stream().filter(Outcome::isUnfilled));
     return done.stream()
-        .map(each -> each.member().ask(path).tree().path("coverage"))
-        .filter(JsonNode::isObject)
+        .map(each -> each.member().ask(path))
+        .filter(NodeResponse::isDone)
+        .flatMap(response -> MemberBackup.stateIn(response).coverage().stream())
         .findFirst();
   }
 

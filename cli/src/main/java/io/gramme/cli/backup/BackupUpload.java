@@ -61,6 +61,7 @@ final class BackupUpload {
     return new UploadReport(
         backups.coverage(),
         backups.leftOutSentences(),
+        backups.users(),
         changes,
         inBackups,
         new UploadReport.Sent(sent, unsent, tooLarge, sender.pendingRepair(), stop));

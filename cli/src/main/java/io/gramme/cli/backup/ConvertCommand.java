@@ -1,8 +1,6 @@
 package io.gramme.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.session.LocalSettings;
@@ -14,6 +12,7 @@ import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.cli.terminal.Quantity;
 import io.gramme.config.NodeSettings;
 import io.gramme.config.SettingRefusedException;
+import io.gramme.documents.Documents;
 import io.gramme.storage.convert.Conversion;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.files.StorageFailedException;
@@ -30,6 +29,11 @@ public final class ConvertCommand {
   private static final int CONFLICT = 409;
   private static final String ROCKSDB = "rocksdb";
   private static final Option TO = new Option("--to", "ENGINE", "The new engine: rocksdb.");
+
+  /** The result of the command. */
+  private record Result(String data, String engine, List<Database> converted) {}
+
+  private record Database(String database, long entries, long bytes, String oldFiles) {}
 
   private ConvertCommand() {}
 
@@ -59,7 +63,8 @@ public final class ConvertCommand {
     try {
       NodeSettings settings = NodeSettings.from(LocalSettings.load());
       Conversion conversion = Conversion.of(settings.dataDirectory(), settings.storage());
-      return NodeResponse.of(tree(conversion, conversion.run(progress -> show(progress, meter))));
+      return NodeResponse.of(
+          Documents.tree(result(conversion, conversion.run(progress -> show(progress, meter)))));
     } catch (SettingRefusedException | DirectoryRefusedException | StorageFailedException e) {
       return new NodeResponse(CONFLICT, NodeSession.document("error", e.getMessage()), "");
     } finally {
@@ -75,31 +80,31 @@ public final class ConvertCommand {
         new ProgressBar(progress.done(), total, ProgressBar.BYTES));
   }
 
-  private static ObjectNode tree(Conversion conversion, List<Conversion.Converted> converted) {
-    String data = conversion.root().toAbsolutePath().toString();
-    ObjectNode tree = NodeSession.document("data", data, "engine", ROCKSDB);
-    ArrayNode all = tree.putArray("converted");
-    for (Conversion.Converted each : converted)
-      all.addObject()
-          .put("database", word(each.part()))
-          .put("entries", each.entries())
-          .put("bytes", each.bytes())
-          .put("old_files", each.old().toAbsolutePath().toString());
-    return tree;
+  private static Result result(Conversion conversion, List<Conversion.Converted> converted) {
+    return new Result(
+        conversion.root().toAbsolutePath().toString(),
+        ROCKSDB,
+        converted.stream().map(ConvertCommand::database).toList());
+  }
+
+  private static Database database(Conversion.Converted converted) {
+    String oldFiles = converted.old().toAbsolutePath().toString();
+    return new Database(word(converted.part()), converted.entries(), converted.bytes(), oldFiles);
   }
 
   private static List<String> lines(JsonNode tree) {
-    String data = tree.path("data").asText();
-    if (tree.path("converted").isEmpty()) return List.of(data + " has RocksDB already.");
+    Result result = Documents.read(tree, Result.class);
+    String data = result.data();
+    if (result.converted().isEmpty()) return List.of(data + " has RocksDB already.");
     List<String> lines = new ArrayList<>();
-    for (JsonNode each : tree.path("converted"))
+    for (Database each : result.converted())
       lines.add(
           "%s: copied and compared %s entries, %s. Old files: %s"
               .formatted(
-                  each.path("database").asText(),
-                  each.path("entries").asText(),
-                  new Quantity(each.path("bytes").asLong()).bytes(),
-                  each.path("old_files").asText()));
+                  each.database(),
+                  each.entries(),
+                  new Quantity(each.bytes()).bytes(),
+                  each.oldFiles()));
     lines.add(data + " has RocksDB now. Start the node: it deletes the old files.");
     return lines;
   }

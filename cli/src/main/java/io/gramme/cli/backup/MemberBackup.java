@@ -2,13 +2,17 @@ package io.gramme.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gramme.cli.session.AdminFields;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.terminal.ProgressBar;
 import io.gramme.cli.terminal.ProgressMeter;
+import io.gramme.documents.BackupState;
+import io.gramme.documents.Documents;
+import io.gramme.documents.InvalidDocumentException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -57,11 +61,13 @@ record MemberBackup(String id, NodeSession session, Duration stallLimit) {
    * Starts a backup, and waits for its end.
    *
    * @param keep the number of backups that stay; 0 for all
+   * @param run the start of the command, if it backs up all members
    * @return the final state of a complete backup, or the failure
    */
-  NodeResponse run(int keep, ProgressMeter meter) {
+  NodeResponse run(int keep, Optional<Instant> run, ProgressMeter meter) {
     ObjectNode options = NodeSession.document();
     if (keep != 0) options.put("keep", keep);
+    run.ifPresent(start -> options.put("run", start.toString()));
     try {
       NodeResponse started = session.post(PATH, options);
       if (!started.isDone()) return started;
@@ -69,6 +75,8 @@ record MemberBackup(String id, NodeSession session, Duration stallLimit) {
       return state.isDone() ? result(state) : state;
     } catch (NodeUnreachableException e) {
       return NodeResponse.failed(e);
+    } catch (InvalidDocumentException e) {
+      return failure(e.getMessage());
     }
   }
 
@@ -76,30 +84,39 @@ record MemberBackup(String id, NodeSession session, Duration stallLimit) {
     long bytes = -1;
     long progressNanos = System.nanoTime();
     while (true) {
-      NodeResponse state = session.get(PATH);
-      JsonNode tree = state.tree();
-      if (!state.isDone() || !tree.path("state").asText().equals("running")) return state;
-      if (tree.path("bytes").asLong() != bytes) progressNanos = System.nanoTime();
-      else if (System.nanoTime() - progressNanos > stallLimit.toNanos()) return state;
-      bytes = tree.path("bytes").asLong();
-      long total = AdminFields.read(tree, "bytes_total").asLong();
-      meter.show(session.node(), bytes, total, ProgressBar.BYTES);
+      NodeResponse response = session.get(PATH);
+      if (!response.isDone()) return response;
+      BackupState state = stateIn(response);
+      if (state.state() != BackupState.State.RUNNING) return response;
+      long now = state.progress().bytes().orElse(0L);
+      if (now != bytes) progressNanos = System.nanoTime();
+      else if (System.nanoTime() - progressNanos > stallLimit.toNanos()) return response;
+      bytes = now;
+      meter.show(
+          session.node(), bytes, state.progress().bytesTotal().orElse(0L), ProgressBar.BYTES);
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }
 
-  private NodeResponse result(NodeResponse state) {
-    JsonNode tree = state.tree();
-    String folder = tree.path("folder").asText();
-    return switch (tree.path("state").asText()) {
-      case "done" ->
-          isOwn(folder) ? state : failure("another node has this address. It wrote to " + folder);
-      case "running" ->
+  /** Reads a successful response of {@link #PATH}. */
+  static BackupState stateIn(NodeResponse response) {
+    return Documents.read(response.tree(), BackupState.class);
+  }
+
+  private NodeResponse result(NodeResponse response) {
+    BackupState state = stateIn(response);
+    String folder = state.folder();
+    return switch (state.state()) {
+      case DONE ->
+          isOwn(folder)
+              ? response
+              : failure("another node has this address. It wrote to " + folder);
+      case RUNNING ->
           failure(
               "the backup has made no progress for %d minutes. Check the disk of %s"
                   .formatted(stallLimit.toMinutes(), folder));
-      case "none" -> failure("the node has restarted during the backup");
-      default -> failure(tree.path("error").asText("the backup failed without a reason"));
+      case NONE -> failure("the node has restarted during the backup");
+      case FAILED -> failure(state.error().orElse("the backup failed without a reason"));
     };
   }
 

@@ -1,10 +1,11 @@
 package io.gramme.cli.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
+import io.gramme.documents.Documents;
+import io.gramme.documents.ImportedRecords;
 import io.gramme.service.backup.RecordBatch;
 import java.util.List;
 import java.util.SortedSet;
@@ -90,8 +91,13 @@ final class RecordSender {
     if (!response.isDone())
       throw RestoreStoppedException.of(
           "The node at " + node + " does not store the records", response);
-    onStored(response.tree());
+    onStored(Documents.read(response.tree(), ImportedRecords.class));
     return true;
+  }
+
+  /** Returns whether the node has an earlier version. Call {@link #begin} first. */
+  boolean isEarlierVersion() {
+    return start.isEmpty();
   }
 
   /** Returns the members that lack replicas until a range repair. */
@@ -114,13 +120,13 @@ final class RecordSender {
     }
   }
 
-  private void onStored(JsonNode response) {
-    String current = response.path("start").asText();
+  private void onStored(ImportedRecords response) {
+    String current = response.start().orElse("");
     if (!start.isEmpty() && !start.equals(current))
       throw new RestoreStoppedException(
           NodeResponse.Exit.REFUSED,
           "The node at " + node + " has started again, so its ring may lack what it received");
     start = current;
-    response.path("pending_repair").forEach(member -> pendingRepair.add(member.asText()));
+    pendingRepair.addAll(response.pendingRepair());
   }
 }

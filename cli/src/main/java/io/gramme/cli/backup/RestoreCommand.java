@@ -224,7 +224,7 @@ public final class RestoreCommand {
   private Upload send(BackupSelection selection) {
     RecordSender sender = new RecordSender(session.node(), session.client());
     sender.begin();
-    RingProperties ring = new RingProperties(session);
+    RingProperties ring = new RingProperties(session, sender.isEarlierVersion());
     try (BackupSet backups = open(selection)) {
       PropertyRestore properties =
           new PropertyRestore(backups.catalog(), ring, has(KEEP_PROPERTIES));

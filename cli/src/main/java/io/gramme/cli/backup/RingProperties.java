@@ -1,6 +1,5 @@
 package io.gramme.cli.backup;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -11,8 +10,12 @@ import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.codec.PercentCode;
+import io.gramme.documents.Documents;
+import io.gramme.documents.KeyPresence;
 import io.gramme.model.Blob;
 import io.gramme.model.Excerpt;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,13 +23,22 @@ import java.util.Optional;
  * The types and buckets of the ring that receives a restore. Each method throws {@link
  * RestoreStoppedException} if its request fails.
  *
+ * <p>The routes below {@code /admin/restore} need only the permission {@code operate}, like the
+ * records. A node of an earlier version has only the routes of clients.
+ *
  * @param session the node of the ring
  */
-record RingProperties(NodeSession session) {
+record RingProperties(NodeSession session, boolean isEarlierVersion) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final String PROPERTIES = "props";
   private static final int NOT_FOUND = 404;
+
+  /** The document of properties. */
+  private record Properties(Map<String, Object> props) {}
+
+  /** A page of a list of buckets or of keys. */
+  private record Page(
+      List<String> buckets, List<String> keys, boolean isComplete, Optional<String> continuation) {}
 
   /** Returns the name of a type or bucket for messages. */
   static String nameOf(Scope scope) {
@@ -37,41 +49,58 @@ record RingProperties(NodeSession session) {
 
   /** Returns the effective properties; empty if the type does not exist. */
   Optional<BucketProperties> read(Scope scope) {
-    NodeResponse response = get(path(scope).propertiesPath());
+    NodeResponse response = get(propertiesPath(scope));
     if (response.status() == NOT_FOUND) return Optional.empty();
-    JsonNode values = done("read the " + nameOf(scope), response).path(PROPERTIES);
+    JsonNode tree = done("read the " + nameOf(scope), response);
     return Optional.of(
-        BucketProperties.DEFAULT_TYPE.with(
-            JSON.convertValue(values, new TypeReference<Map<String, Object>>() {})));
+        BucketProperties.DEFAULT_TYPE.with(JSON.convertValue(tree, Properties.class).props()));
   }
 
   /** Returns whether the ring stores a key in a type that exists, or in one of its buckets. */
   boolean hasKeys(Scope scope) {
     String what = "list the " + nameOf(scope) + " before it changes its properties";
+    if (isEarlierVersion) return listsKeys(scope, what);
+    JsonNode tree = done(what, get("/admin/restore/keys" + query(scope)));
+    return Documents.read(tree, KeyPresence.class).hasKeys();
+  }
+
+  private boolean listsKeys(Scope scope, String what) {
     String path = (scope.isType() ? path(scope).bucketsPath() : path(scope).keysPath()) + "?max=1";
-    JsonNode page = done(what, get(path));
-    while (page.path(scope.isType() ? "buckets" : "keys").isEmpty()) {
-      if (!page.path("complete").asBoolean())
+    Page page = Documents.read(done(what, get(path)), Page.class);
+    while (page.buckets().isEmpty() && page.keys().isEmpty()) {
+      if (!page.isComplete())
         throw new RestoreStoppedException(
             NodeResponse.Exit.UNREACHABLE,
             cannot(what) + ": some partitions have no verified replica that responds");
-      if (!page.hasNonNull("continuation")) return false;
-      String continuation = PercentCode.encode(Blob.utf8(page.path("continuation").asText()));
-      page = done(what, get(path + "&continuation=" + continuation));
+      if (page.continuation().isEmpty()) return false;
+      String continuation = PercentCode.encode(Blob.utf8(page.continuation().get()));
+      page = Documents.read(done(what, get(path + "&continuation=" + continuation)), Page.class);
     }
     return true;
   }
 
   void create(Scope type, Map<String, Object> values) {
-    done("create the " + nameOf(type), send("POST", "/types/" + path(type).type(), body(values)));
+    String path = isEarlierVersion ? "/types/" + path(type).type() : propertiesPath(type);
+    done("create the " + nameOf(type), send("POST", path, body(values)));
   }
 
   void change(Scope scope, Map<String, Object> values) {
-    done("change the " + nameOf(scope), send("PUT", path(scope).propertiesPath(), body(values)));
+    done("change the " + nameOf(scope), send("PUT", propertiesPath(scope), body(values)));
   }
 
   private static JsonNode body(Map<String, Object> values) {
-    return JSON.valueToTree(Map.of(PROPERTIES, values));
+    return JSON.valueToTree(new Properties(values));
+  }
+
+  private String propertiesPath(Scope scope) {
+    return isEarlierVersion
+        ? path(scope).propertiesPath()
+        : "/admin/restore/properties" + query(scope);
+  }
+
+  private static String query(Scope scope) {
+    String bucket = Base64.getUrlEncoder().withoutPadding().encodeToString(scope.bucket().bytes());
+    return "?type=" + path(scope).type() + (scope.isType() ? "" : "&bucket=" + bucket);
   }
 
   private static ObjectPath path(Scope scope) {

@@ -18,17 +18,19 @@ import java.util.TreeSet;
  *
  * @param coverage the partitions that the backups contain
  * @param leftOut a sentence for each backup of a former member that is not sent
+ * @param users the users in the backups, which the ring does not receive
  * @param properties the changes of types and buckets
  * @param inBackups the distinct keys of all backups
  */
 record UploadReport(
     BackupCoverage coverage,
     List<String> leftOut,
+    SortedSet<String> users,
     PropertyRestore.Result properties,
     KeyCounts inBackups,
     Sent sent) {
 
-  /** The maximum number of keys that a report names. */
+  /** The maximum number of keys, and of users, that a report names. */
   static final int MAX_NAMED = 20;
 
   /**
@@ -66,11 +68,20 @@ record UploadReport(
           "Members that receive their replicas later, by a repair: "
               + String.join(", ", sent.pendingRepair()));
     lines.addAll(leftOut);
+    if (!users.isEmpty()) lines.add(usersSentence());
     if (coverage.isComplete()) lines.addAll(coverage.sentences());
     lines.add("Keys in the backups: " + counted(inBackups));
     lines.add("Keys sent: " + counted(sent.keys()));
     lines.add("Missing partitions: " + missingPartitions().size() + " of " + coverage.partitions());
     return lines;
+  }
+
+  private String usersSentence() {
+    int others = users.size() - MAX_NAMED;
+    return "Users and their grants are not restored. Add those that the ring needs: %s%s"
+        .formatted(
+            String.join(", ", users.stream().limit(MAX_NAMED).toList()),
+            others > 0 ? " and " + others + " more" : "");
   }
 
   private static String counted(KeyCounts counts) {
@@ -109,6 +120,7 @@ record UploadReport(
         .map(NodeId::value)
         .forEach(tree.putArray("members_without_backup")::add);
     leftOut.forEach(tree.putArray("left_out")::add);
+    users.forEach(tree.putArray("users_not_restored")::add);
     coverage.sentences().forEach(tree.putArray("coverage_sentences")::add);
     missingPartitions().forEach(tree.putArray("missing_partitions")::add);
     properties.createdTypes().forEach(tree.putArray("created_types")::add);

@@ -1,12 +1,12 @@
 package io.gramme.cli.backup;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.terminal.Quantity;
 import io.gramme.cli.terminal.Table;
+import io.gramme.documents.Documents;
 import io.gramme.model.PrintableText;
 import io.gramme.storage.backup.BackupCoverage;
 import io.gramme.storage.backup.BackupManifest;
@@ -95,7 +95,7 @@ record VerifyReport(
                     .put("missing_partitions", coverage.missingPartitions(bucket)));
     tree.put("keys", counts.keys()).put("deleted", counts.deleted());
     tree.put("keys_in_other_buckets", counts.inOtherBuckets());
-    tree.set("coverage", new ObjectMapper().valueToTree(coverage.tree()));
+    tree.set("coverage", Documents.tree(coverage.report()));
     leftOut.forEach(tree.putArray("left_out")::add);
     if (!problems().isEmpty()) tree.put("error", String.join("; ", problems()));
     return tree;

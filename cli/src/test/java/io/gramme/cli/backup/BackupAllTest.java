@@ -9,6 +9,7 @@ import io.gramme.cli.terminal.Console;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -36,17 +37,36 @@ class BackupAllTest {
   @Test
   void returnsZeroWhenEveryMemberHasBackup() {
     for (int i = 1; i <= 3; i++) endsWith(i, done("n" + i, i == 2));
-    nodes.respond("GET h1:1/admin/backups?of=n1,n2,n3&unrepaired=n2", 200, COVERAGE);
+    nodes.respond(
+        "GET h1:1/admin/backups?of=n1,n2,n3&unrepaired=n2&unfilled=n1,n2,n3", 200, COVERAGE);
     assertThat(run("backup", "--all")).isZero();
     assertThat(out.toString()).endsWith("3 of 3 members have a backup.\nAll is covered.\n");
+    assertThat(
+            nodes.requests().stream()
+                .filter(each -> each.startsWith("POST"))
+                .map(each -> each.split(" ")[2])
+                .distinct())
+        .singleElement()
+        .asString()
+        .startsWith("{\"run\":");
+  }
+
+  @Test
+  void claimsNoCoverageWhenRingChangesBetweenBackups() {
+    for (int i = 1; i <= 3; i++)
+      endsWith(i, done("n" + i, false).replace("}", ",\"epoch\":" + i + "}"));
+    nodes.respond(
+        "GET h1:1/admin/backups?of=n1,n2,n3&unrepaired=&unfilled=n1,n2,n3", 200, COVERAGE);
+    run("backup", "--all");
+    assertThat(out.toString()).contains("backup verify").doesNotContain("All is covered.");
   }
 
   @Test
   void continuesAfterMemberThatDoesNotRespond() {
-    endsWith(1, done("n1", false));
+    endsWith(1, done("n1", false).replace("}", ",\"replicas_filled\":true}"));
     endsWith(3, done("n3", false));
-    nodes.respond("GET h1:1/admin/backups?of=n1,n3&unrepaired=", 200, "{}");
-    nodes.respond("GET h3:1/admin/backups?of=n1,n3&unrepaired=", 200, COVERAGE);
+    nodes.respond("GET h1:1/admin/backups?of=n1,n3&unrepaired=&unfilled=n3", 200, "{}");
+    nodes.respond("GET h3:1/admin/backups?of=n1,n3&unrepaired=&unfilled=n3", 200, COVERAGE);
     assertThat(run("backup", "--all", "--keep", "7")).isEqualTo(3);
     assertThat(out.toString()).contains("/b/n1/", "/b/n3/", "2 of 3 members", "All is covered.");
     assertThat(err.toString()).contains("h2:1 (n2): The node at h2:1 does not answer");
@@ -77,7 +97,8 @@ class BackupAllTest {
   void stopsWaitingForBackupWithoutProgress() {
     endsWith(1, "{\"state\":\"running\",\"bytes\":5,\"folder\":\"/b/n1\"}");
     MemberBackup member = new MemberBackup("n1", new NodeSession(nodes, "h1:1"), Duration.ZERO);
-    assertThat(member.run(0, Console.silent().meter()).text()).contains("no progress", "/b/n1");
+    assertThat(member.run(0, Optional.empty(), Console.silent().meter()).text())
+        .contains("no progress", "/b/n1");
   }
 
   private void endsWith(int member, String state) {

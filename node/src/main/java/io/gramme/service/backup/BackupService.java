@@ -1,6 +1,11 @@
 package io.gramme.service.backup;
 
+import io.gramme.antientropy.AntiEntropyView;
 import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.FilledReplicas;
+import io.gramme.documents.BackupState;
+import io.gramme.documents.Confirmation;
+import io.gramme.documents.CoverageReport;
 import io.gramme.documents.overview.CurrentImport;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
@@ -9,6 +14,7 @@ import io.gramme.service.NodeView;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.backup.BackupAge;
 import io.gramme.storage.backup.BackupCoverage;
+import io.gramme.storage.backup.BackupManifest;
 import io.gramme.storage.backup.BackupManifest.RingInfo;
 import io.gramme.storage.backup.BackupRepository;
 import io.gramme.storage.backup.NodeBackup;
@@ -19,13 +25,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -63,8 +64,6 @@ public final class BackupService implements Backups {
     }
   }
 
-  private static final String STATE = "state";
-
   private final Settings settings;
   private final NodeView view;
   private final Function<RecordBatch, CompletionStage<AdminResult>> recordImport;
@@ -73,7 +72,8 @@ public final class BackupService implements Backups {
   private final ScheduledExecutorService watcher =
       Executors.newSingleThreadScheduledExecutor(BackupService::thread);
   private boolean isUnreadable;
-  private volatile SortedMap<String, Object> last = stateOf("none");
+  private volatile BackupState last = BackupState.NONE;
+  private volatile FilledReplicas lastFilled = FilledReplicas.UNKNOWN;
   private volatile boolean stopped;
   private volatile long bytesPerSecond;
 
@@ -123,56 +123,55 @@ public final class BackupService implements Backups {
   }
 
   @Override
-  public SortedMap<String, Object> current() {
-    return Collections.unmodifiableSortedMap(last);
+  public BackupState current() {
+    return last;
   }
 
   @Override
-  public SortedMap<String, Object> tree() {
-    SortedMap<String, Object> tree = new TreeMap<>(last);
-    tree.put("folder", "");
-    tree.put("backups", List.of());
-    for (NodeBackup backup : settings.backup()) {
-      tree.put("folder", backup.repository().folder().toString());
-      tree.put(
-          "backups",
-          backup.repository().manifests().stream()
-              .map(each -> each.getFileName().toString())
-              .toList());
-    }
-    return tree;
+  public BackupState withFolder() {
+    BackupState state = last;
+    if (settings.backup().isEmpty()) return state;
+    BackupRepository repository = settings.backup().get(0).repository();
+    return state.withFolder(
+        repository.folder().toString(),
+        repository.manifests().stream().map(each -> each.getFileName().toString()).toList());
   }
 
   @Override
-  public Optional<SortedMap<String, Object>> coverage(Set<NodeId> members, Set<NodeId> unrepaired) {
+  public Optional<CoverageReport> coverage(Members members) {
     Optional<Ring> ring = view.ring();
     Optional<BucketCatalog> catalog = view.catalog();
     if (ring.isEmpty() || catalog.isEmpty()) return Optional.empty();
     List<BackupCoverage.Source> sources =
-        members.stream()
-            .map(
-                member ->
-                    new BackupCoverage.Source(
-                        member, ring.get(), unrepaired.contains(member), BackupAge.NEW))
-            .toList();
-    return Optional.of(BackupCoverage.ofUnread(ring.get(), catalog.get(), sources).tree());
+        members.all().stream().map(member -> source(member, members, ring.get())).toList();
+    return Optional.of(BackupCoverage.of(ring.get(), catalog.get(), sources).report());
+  }
+
+  /** The last backup of this node shows an {@code n_val} that has risen since. */
+  private BackupCoverage.Source source(NodeId member, Members members, Ring ring) {
+    boolean isSelf = view.self().filter(self -> self.id().equals(member)).isPresent();
+    boolean isKnown = isSelf || !members.unfilled().contains(member);
+    return new BackupCoverage.Source(
+        member,
+        ring,
+        members.unrepaired().contains(member),
+        isKnown ? lastFilled : FilledReplicas.UNKNOWN,
+        BackupAge.NEW);
   }
 
   @Override
-  public AdminResult begin(int keep) {
+  public AdminResult begin(int keep, Optional<Instant> run) {
     if (settings.backup().isEmpty())
       return AdminResult.refused(
           "no backup directory is configured: set gramme.backup.dir and restart the node");
-    Thread thread = thread(() -> run(settings.backup().get(0), keep));
+    Thread thread = thread(() -> run(settings.backup().get(0), keep, run));
     Optional<Thread> before = running.get();
     boolean isFree = before.isEmpty() || !before.get().isAlive();
     if (!isFree || !running.compareAndSet(before, Optional.of(thread)))
       return AdminResult.refused("another backup of this node is in progress");
-    last = running(view.nowMillis());
+    last = BackupState.running(view.nowMillis(), BackupState.Progress.NONE);
     thread.start();
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("done", "The backup has begun.");
-    return new AdminResult.Done(tree);
+    return new AdminResult.Done(new Confirmation("The backup has begun."));
   }
 
   @Override
@@ -201,17 +200,21 @@ public final class BackupService implements Backups {
     watcher.shutdown();
   }
 
-  private void run(NodeBackup backup, int keep) {
+  private void run(NodeBackup backup, int keep, Optional<Instant> run) {
     long beginMillis = view.nowMillis();
+    // Read before the records, so that the backup claims no keys that arrive after its copy.
+    AntiEntropyView repairs = view.antiEntropy();
     try {
       NodeBackup.Result result =
           backup.run(
-              new NodeBackup.Options(ringInfo(), keep, () -> bytesPerSecond, view.isNewRing()),
+              new NodeBackup.Options(
+                  ringInfo(repairs.filled()), keep, () -> bytesPerSecond, view.isNewRing(), run),
               beginMillis,
-              progress -> last = inFlight(progress, beginMillis),
+              progress -> last = BackupState.running(beginMillis, document(progress)),
               () -> stopped);
       publishNewest(backup.repository());
-      last = done(result, last);
+      lastFilled = repairs.filled();
+      last = last.done(document(result, lastFilled.isKnown() && repairs.raised().isEmpty()));
       LOG.info(
           "Backup {} completed: {} files, {} bytes, {} bytes new; writes were paused for {} µs",
           result.manifest().name(),
@@ -227,55 +230,40 @@ public final class BackupService implements Backups {
     }
   }
 
-  private RingInfo ringInfo() {
+  private RingInfo ringInfo(FilledReplicas filled) {
     Optional<Ring> ring = view.ring();
     return new RingInfo(
         ring.map(known -> known.version().epoch()).orElse(0L),
         ring.map(Ring::partitions).orElse(0),
-        settings.grace().toMillis());
+        settings.grace().toMillis(),
+        filled);
   }
 
   private void failed(RuntimeException why) {
     LOG.warn("Backup failed and was deleted: {}", why.getMessage());
-    SortedMap<String, Object> tree = new TreeMap<>(last);
-    tree.put(STATE, "failed");
-    tree.put("error", String.valueOf(why.getMessage()));
-    last = tree;
+    last = last.failed(String.valueOf(why.getMessage()));
   }
 
-  private static SortedMap<String, Object> stateOf(String state) {
-    return new TreeMap<>(Map.of(STATE, state));
+  private static BackupState.Progress document(NodeBackup.Progress progress) {
+    return new BackupState.Progress(
+        Optional.of((long) progress.files()),
+        Optional.of((long) progress.totalFiles()),
+        Optional.of(progress.bytes()),
+        Optional.of(progress.totalBytes()),
+        Optional.of(progress.written()));
   }
 
-  private static SortedMap<String, Object> running(long beginMillis) {
-    SortedMap<String, Object> tree = stateOf("running");
-    tree.put("begin_millis", beginMillis);
-    return tree;
-  }
-
-  private static SortedMap<String, Object> inFlight(
-      NodeBackup.Progress progress, long beginMillis) {
-    SortedMap<String, Object> tree = running(beginMillis);
-    tree.put("files", progress.files());
-    tree.put("files_total", progress.totalFiles());
-    tree.put("bytes", progress.bytes());
-    tree.put("bytes_total", progress.totalBytes());
-    tree.put("bytes_written", progress.written());
-    return tree;
-  }
-
-  private static SortedMap<String, Object> done(
-      NodeBackup.Result result, SortedMap<String, Object> before) {
-    SortedMap<String, Object> tree = new TreeMap<>(before);
-    tree.put(STATE, "done");
-    tree.put("backup", result.manifest().name());
-    tree.put("epoch", result.manifest().ringInfo().epoch());
-    tree.put("bytes_kept", result.manifest().bytes());
-    tree.put("writes_paused_micros", result.writesPausedMicros());
-    tree.put("compactions_paused_micros", result.compactionsPausedMicros());
-    tree.put("pruned", result.pruned());
-    tree.put("repair_pending", result.manifest().origin().needsRepair());
-    return tree;
+  private static BackupState.Result document(NodeBackup.Result result, boolean areReplicasFilled) {
+    BackupManifest manifest = result.manifest();
+    return new BackupState.Result(
+        Optional.of(manifest.name()),
+        Optional.of(manifest.ringInfo().epoch()),
+        Optional.of(manifest.bytes()),
+        Optional.of(result.writesPausedMicros()),
+        Optional.of(result.compactionsPausedMicros()),
+        Optional.of((long) result.pruned()),
+        Optional.of(manifest.origin().needsRepair()),
+        Optional.of(areReplicasFilled));
   }
 
   /** The backup of this node below a directory for all nodes; empty without a directory. */

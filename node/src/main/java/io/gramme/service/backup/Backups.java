@@ -1,11 +1,13 @@
 package io.gramme.service.backup;
 
+import io.gramme.documents.BackupState;
+import io.gramme.documents.CoverageReport;
 import io.gramme.documents.overview.CurrentImport;
 import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 
 /** Creates backups of a node and imports records from backups of another ring. Thread-safe. */
@@ -15,24 +17,24 @@ public interface Backups {
   int KEEP_ALL = Integer.MAX_VALUE;
 
   /**
-   * The state of the current or last backup, from memory, as a JSON tree: {@code state} (none,
-   * running, done, failed) and its {@code begin_millis}; {@code backup}, {@code files}, {@code
-   * files_total}, {@code bytes}, {@code bytes_total}, {@code bytes_written}, {@code bytes_kept},
-   * {@code writes_paused_micros}, {@code compactions_paused_micros}, {@code pruned}, {@code
-   * repair_pending}; {@code error} if it failed.
+   * The members that have just made a backup.
+   *
+   * @param unrepaired those whose backups have {@code repair_pending}
+   * @param unfilled those whose backups lack {@code replicas_filled}
    */
-  SortedMap<String, Object> current();
+  record Members(Set<NodeId> all, Set<NodeId> unrepaired, Set<NodeId> unfilled) {}
 
-  /** {@link #current} with the {@code folder} and the list of {@code backups} on its disk. */
-  SortedMap<String, Object> tree();
+  /** The state of the current or last backup, from memory. It names no folder. */
+  BackupState current();
+
+  /** {@link #current} with the folder, and the backups on its disk. */
+  BackupState withFolder();
 
   /**
-   * What backups of these members cover, if they were made in the current ring, as a JSON tree;
-   * empty while this node lacks the ring or the bucket properties.
-   *
-   * @param unrepaired those of the members whose backups have {@code repair_pending}
+   * What backups of these members cover, if they were made in the current ring, and after the last
+   * one of this node began; empty while this node lacks the ring or the bucket properties.
    */
-  Optional<SortedMap<String, Object>> coverage(Set<NodeId> members, Set<NodeId> unrepaired);
+  Optional<CoverageReport> coverage(Members members);
 
   /**
    * Starts a backup and returns immediately. Rejected while another backup runs, and if no backup
@@ -40,8 +42,9 @@ public interface Backups {
    *
    * @param keep number of backups to keep, including the new one, at least 1; older ones are
    *     deleted
+   * @param run the start of the command that backs up all members
    */
-  AdminResult begin(int keep);
+  AdminResult begin(int keep, Optional<Instant> run);
 
   /**
    * Imports records into the ring: a quorum of the replicas merges each record, as in a repair. The

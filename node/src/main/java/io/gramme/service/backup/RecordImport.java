@@ -7,6 +7,7 @@ import io.gramme.buckets.BucketProperties;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.coordination.ReplicaSet;
+import io.gramme.documents.ImportedRecords;
 import io.gramme.hints.HintProtocol;
 import io.gramme.hints.HintProtocol.RequireRepair;
 import io.gramme.liveness.NodeRefs;
@@ -116,14 +117,12 @@ public record RecordImport(
     repairs.forEach(hints::tell);
     Optional<Outcome> failed = outcomes.stream().filter(each -> !each.hasQuorum()).findFirst();
     if (failed.isPresent()) return failed.get().failure();
-    TreeMap<String, Object> tree = new TreeMap<>();
-    tree.put("done", "Imported " + outcomes.size() + " records.");
-    tree.put("records", outcomes.size());
-    tree.put(
-        "pending_repair",
-        repairs.stream().map(each -> each.target().value()).distinct().sorted().toList());
-    view.self().ifPresent(self -> tree.put("start", self.directoryId() + "." + self.startCount()));
-    return new AdminResult.Done(tree);
+    return new AdminResult.Done(
+        new ImportedRecords(
+            "Imported " + outcomes.size() + " records.",
+            outcomes.size(),
+            repairs.stream().map(each -> each.target().value()).distinct().sorted().toList(),
+            view.self().map(self -> self.directoryId() + "." + self.startCount())));
   }
 
   /** The response of a replica to a merge. */

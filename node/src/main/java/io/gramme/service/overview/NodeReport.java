@@ -1,5 +1,6 @@
 package io.gramme.service.overview;
 
+import io.gramme.documents.BackupState;
 import io.gramme.documents.overview.DiskSpace;
 import io.gramme.documents.overview.IncomingMoves;
 import io.gramme.documents.overview.Installation;
@@ -165,7 +166,7 @@ public final class NodeReport {
 
   /** The time of the newest backup. Without one, the age counts from the start of the node. */
   private Optional<Long> lastBackupMillis() {
-    if ("".equals(sources.backups().tree().get("folder"))) return Optional.empty();
+    if (sources.backups().withFolder().folder().isEmpty()) return Optional.empty();
     return Optional.of(newestBackupMillis().orElse(startedMillis));
   }
 
@@ -289,17 +290,16 @@ public final class NodeReport {
   }
 
   private LastBackup backup(Disk now) {
-    Map<String, Object> current = sources.backups().current();
+    BackupState current = sources.backups().current();
     LastBackup backup =
         new LastBackup(
-                (String) current.get("state"),
-                Optional.ofNullable((String) current.get("error")),
-                Optional.ofNullable((Long) current.get("bytes")),
-                Optional.ofNullable((Long) current.get("bytes_total")),
+                name(current.state()),
+                current.error(),
+                current.progress().bytes(),
+                current.progress().bytesTotal(),
                 Optional.empty(),
                 now.lastBackupMillis())
-            .estimated(
-                sources.view().nowMillis() - (Long) current.getOrDefault("begin_millis", 0L));
+            .estimated(sources.view().nowMillis() - current.beginMillis().orElse(0L));
     return now.backupError().map(backup::failed).orElse(backup);
   }
 

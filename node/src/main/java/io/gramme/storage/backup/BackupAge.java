@@ -1,28 +1,32 @@
 package io.gramme.storage.backup;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The time of a backup among the others of its ring. One run of {@code backup --all} starts each
- * backup when the one before it ends. A pause thus shows that a member has missed the last run.
+ * The time of a backup among the others of its ring.
+ *
+ * <p>The backups of one {@code backup --all} name their run. They belong together, however long the
+ * run takes, and a backup of an earlier run is outdated, however short ago that was.
+ *
+ * <p>Single backups and those of earlier versions name no run. They belong to the others only if
+ * each begins when the one before it ends.
  *
  * @param takenMillis the start of the backup, in milliseconds since 1970
  * @param behind the time until the start of the newest backup
- * @param pause the longest time since its start in which none of the backups can have run
+ * @param isOutdated whether its member has missed the last backups
  */
-public record BackupAge(long takenMillis, Duration behind, Duration pause) {
+public record BackupAge(long takenMillis, Duration behind, boolean isOutdated) {
 
   /** The age of a backup that has just ended. */
-  public static final BackupAge NEW = new BackupAge(Long.MAX_VALUE, Duration.ZERO, Duration.ZERO);
+  public static final BackupAge NEW = new BackupAge(Long.MAX_VALUE, Duration.ZERO, false);
 
   /** Shorter than the wait of {@code backup --all} for a paused member. */
-  private static final Duration SHORT_PAUSE = Duration.ofSeconds(5);
-
-  /** Longer than the wait of {@code backup --all} for a member that stops during its backup. */
-  private static final Duration LONG_PAUSE = Duration.ofMinutes(2);
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
 
   /** A manifest has no end time. This is a sixteenth of the default rate. */
   private static final long SLOW_BYTES_PER_SECOND = 4 << 20;
@@ -31,34 +35,41 @@ public record BackupAge(long takenMillis, Duration behind, Duration pause) {
 
   /** The age of one of the backups. */
   static BackupAge of(BackupManifest backup, Collection<BackupManifest> all) {
-    List<BackupManifest> since =
-        all.stream()
-            .filter(each -> each.takenMillis() >= backup.takenMillis())
-            .sorted(Comparator.comparingLong(BackupManifest::takenMillis))
-            .toList();
-    long endMillis = backup.takenMillis();
-    long pauseMillis = 0;
-    long newestMillis = backup.takenMillis();
-    for (BackupManifest each : since) {
-      newestMillis = each.takenMillis();
-      pauseMillis = Math.max(pauseMillis, newestMillis - endMillis);
-      long seconds = Math.min(each.bytes() / SLOW_BYTES_PER_SECOND, LONGEST_BACKUP.toSeconds());
-      endMillis = Math.max(endMillis, newestMillis + Duration.ofSeconds(seconds).toMillis());
-    }
+    long newestMillis = all.stream().mapToLong(BackupManifest::takenMillis).max().orElseThrow();
     return new BackupAge(
         backup.takenMillis(),
         Duration.ofMillis(newestMillis - backup.takenMillis()),
-        Duration.ofMillis(pauseMillis));
+        isOfEarlierRun(backup, all) || isBeforePause(backup, all));
   }
 
-  /** Whether the backup may come from an earlier run than the newest. */
-  boolean isOlder() {
-    return pause.compareTo(SHORT_PAUSE) > 0;
+  private static boolean isOfEarlierRun(BackupManifest backup, Collection<BackupManifest> all) {
+    Optional<Instant> own = backup.run();
+    return own.isPresent()
+        && all.stream().flatMap(each -> each.run().stream()).anyMatch(own.get()::isBefore);
   }
 
-  /** Whether it certainly does. */
-  boolean isMuchOlder() {
-    return pause.compareTo(LONG_PAUSE) > 0;
+  /** Whether a time follows its run in which none of the backups can have been in progress. */
+  private static boolean isBeforePause(BackupManifest backup, Collection<BackupManifest> all) {
+    long endMillis = latestEnd(backup);
+    Optional<Instant> run = backup.run();
+    List<BackupManifest> since =
+        all.stream()
+            .filter(
+                each -> each.takenMillis() >= backup.takenMillis() && !isOfEarlierRun(each, all))
+            .sorted(Comparator.comparingLong(BackupManifest::takenMillis))
+            .toList();
+    for (BackupManifest each : since) {
+      boolean isInRun = run.isPresent() && run.equals(each.run());
+      if (!isInRun && each.takenMillis() - endMillis > MAX_PAUSE.toMillis()) return true;
+      endMillis = Math.max(endMillis, latestEnd(each));
+      if (each.run().isPresent()) run = each.run();
+    }
+    return false;
+  }
+
+  private static long latestEnd(BackupManifest backup) {
+    long seconds = Math.min(backup.bytes() / SLOW_BYTES_PER_SECOND, LONGEST_BACKUP.toSeconds());
+    return backup.takenMillis() + Duration.ofSeconds(seconds).toMillis();
   }
 
   /** {@link #behind} as text for operators. */

@@ -2,19 +2,21 @@ package io.gramme.storage.backup;
 
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.buckets.FilledReplicas;
+import io.gramme.documents.CoverageReport;
 import io.gramme.model.Bucket;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,18 +25,19 @@ import java.util.stream.Stream;
  *
  * <p>A backup contains the replicas that its node had in its own ring, without those that it was
  * still receiving. A node with a pending full repair may lack records. Its backup counts only
- * together with those of all other replicas, because then the ring had no more. A replica that a
- * higher {@code n_val} has added counts only if it is known to be filled.
+ * together with those of all other replicas, because then the ring had no more. The same holds for
+ * a replica that a higher {@code n_val} has added, until all backups state that it is filled.
  *
- * <p>A backup does not count if it is much older than the newest or has an older ring, and not for
- * a bucket that is younger than it.
+ * <p>A backup does not count if it is {@linkplain BackupAge outdated} or has an older ring, and not
+ * for a bucket that is younger than it.
  *
  * @param partitions the number of partitions; 0 if there is no ring
  * @param membersWithoutBackup the members and leaving nodes that have no backup
  * @param formerMembers the nodes that have a backup, but are no longer in the ring
  * @param unrepaired the members whose backups may lack records
- * @param older the backups that are older than the others
- * @param gaps the partitions that are not covered, or only by older backups
+ * @param older the backups that are outdated, or have an older ring
+ * @param since the start of the oldest backup that counts, if it is known
+ * @param gaps the partitions that are not covered
  * @param missingByScope the number of those not covered for each type, and for each bucket with
  *     properties
  */
@@ -44,12 +47,14 @@ public record BackupCoverage(
     List<NodeId> formerMembers,
     List<NodeId> unrepaired,
     List<Source> older,
+    Optional<Instant> since,
     List<Gap> gaps,
     Map<Scope, Integer> missingByScope) {
 
   /** The coverage of backups whose nodes had no ring. */
   static final BackupCoverage NO_RING =
-      new BackupCoverage(0, List.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
+      new BackupCoverage(
+          0, List.of(), List.of(), List.of(), List.of(), Optional.empty(), List.of(), Map.of());
 
   /** The maximum number of buckets that a sentence names. It counts the others. */
   private static final int MAX_NAMED = 20;
@@ -59,11 +64,13 @@ public record BackupCoverage(
    *
    * @param ring the ring that the node had at that time
    * @param needsRepair whether a full repair of the node was pending
+   * @param filled what the node knew about the replicas at that time
    */
-  public record Source(NodeId node, Ring ring, boolean needsRepair, BackupAge age) {
+  public record Source(
+      NodeId node, Ring ring, boolean needsRepair, FilledReplicas filled, BackupAge age) {
 
-    boolean hasOlderRingThan(Ring newest) {
-      return ring.version().epoch() < newest.version().epoch();
+    boolean isOutdatedIn(Ring newest) {
+      return age.isOutdated() || ring.version().epoch() < newest.version().epoch();
     }
   }
 
@@ -73,27 +80,21 @@ public record BackupCoverage(
     NO_REPLICA("The backups do not cover %s."),
     /** The backups contain only replicas that a higher {@code n_val} has added. */
     UNFILLED(
-        "The backups do not cover %s: n_val was raised, and nothing shows that the added replicas"
-            + " are filled."),
-    /** Like {@link #UNFILLED} if {@code n_val} was raised, which only the backups show. */
+        "The backups do not cover %s: n_val was raised, and the added replicas were not filled"
+            + " yet."),
+    /** Like {@link #UNFILLED} if {@code n_val} was raised, which is not known. */
     UNCHECKED(
-        "The backups contain only later replicas of %s. If n_val was raised, these can be empty:"
-            + " check with gramme backup verify."),
+        "The backups contain only later replicas of %s. If n_val was raised, these can lack keys,"
+            + " and nothing shows that they are filled."),
     /** The backups with a replica are too old to count. */
     OUTDATED(
         "The backups do not cover %s: those with a replica are older than the bucket, the ring or"
-            + " the last run."),
-    /** The backups with a replica count, but are older than the others. */
-    OLDER("Only older backups cover %s, so the writes since can be missing.");
+            + " the last run.");
 
     private final String sentence;
 
     Cause(String sentence) {
       this.sentence = sentence;
-    }
-
-    boolean isMissing() {
-      return this != OLDER;
     }
   }
 
@@ -120,39 +121,24 @@ public record BackupCoverage(
     missingByScope = Map.copyOf(missingByScope);
   }
 
-  /**
-   * Computes the coverage without reading the backups. Each {@code n_val} that a client has set may
-   * be a raised one.
-   */
-  public static BackupCoverage ofUnread(Ring ring, BucketCatalog catalog, List<Source> sources) {
-    return of(
-        ring,
-        catalog,
-        sources,
-        scope ->
-            maySetReplicas(catalog, scope) || maySetReplicas(catalog, Scope.ofType(scope.type()))
-                ? BucketPast.UNKNOWN
-                : BucketPast.UNCHANGED);
-  }
-
-  /** An entry without values can be a reset. */
-  private static boolean maySetReplicas(BucketCatalog catalog, Scope scope) {
-    BucketCatalog.Entry entry = catalog.entries().get(scope);
-    return entry != null && (entry.values().isEmpty() || entry.values().containsKey("n_val"));
+  /** Computes the coverage of backups that are younger than all buckets. */
+  public static BackupCoverage of(Ring ring, BucketCatalog catalog, List<Source> sources) {
+    return of(ring, catalog, sources, scope -> 0);
   }
 
   /**
    * Computes the coverage.
    *
    * @param ring the newest ring
+   * @param createdMillis see {@link BucketHistory#createdMillis}
    */
   static BackupCoverage of(
-      Ring ring, BucketCatalog catalog, List<Source> sources, Function<Scope, BucketPast> pasts) {
+      Ring ring, BucketCatalog catalog, List<Source> sources, ToLongFunction<Scope> createdMillis) {
     Map<Boolean, List<Source>> isInRing =
         sources.stream()
             .collect(Collectors.partitioningBy(each -> ring.participants().contains(each.node())));
     List<Source> counted = isInRing.get(true);
-    GapSearch search = new GapSearch(ring, catalog, counted, pasts);
+    GapSearch search = new GapSearch(ring, catalog, counted, createdMillis);
     SortedSet<NodeId> without = new TreeSet<>(ring.participants());
     counted.forEach(each -> without.remove(each.node()));
     return new BackupCoverage(
@@ -160,9 +146,11 @@ public record BackupCoverage(
         List.copyOf(without),
         nodes(isInRing.get(false).stream()),
         nodes(counted.stream().filter(Source::needsRepair)),
+        counted.stream().filter(each -> each.isOutdatedIn(ring)).toList(),
         counted.stream()
-            .filter(each -> each.age().isOlder() || each.hasOlderRingThan(ring))
-            .toList(),
+            .filter(each -> !each.isOutdatedIn(ring) && !each.age().equals(BackupAge.NEW))
+            .map(each -> Instant.ofEpochMilli(each.age().takenMillis()))
+            .min(Instant::compareTo),
         search.gaps(),
         search.missingByScope());
   }
@@ -179,7 +167,7 @@ public record BackupCoverage(
   /** The partitions that are missing for any bucket. */
   public SortedSet<Integer> missingPartitions() {
     SortedSet<Integer> missing = new TreeSet<>();
-    for (Gap gap : gaps) if (gap.cause().isMissing()) missing.addAll(gap.partitions());
+    for (Gap gap : gaps) missing.addAll(gap.partitions());
     return missing;
   }
 
@@ -208,7 +196,7 @@ public record BackupCoverage(
               + ".");
     for (Source each : older)
       sentences.add(
-          "The backup of %s (ring epoch %d) is %s older than the newest."
+          "The backup of %s (ring epoch %d) does not count: it is %s older than the newest."
               .formatted(each.node(), each.ring().version().epoch(), each.age().text()));
     for (Gap gap : gaps) sentences.add(sentence(gap));
     if (gaps.isEmpty())
@@ -217,6 +205,8 @@ public record BackupCoverage(
       sentences.add("They lack any write that only members without a backup store.");
     if (isComplete() && !older.isEmpty())
       sentences.add("They lack any later write that only members with an older backup store.");
+    if (isComplete())
+      since.ifPresent(start -> sentences.add("Writes after " + start + " can be missing."));
     return sentences;
   }
 
@@ -234,27 +224,18 @@ public record BackupCoverage(
     return others > 0 ? named + " and " + others + " more" : named;
   }
 
-  /** The coverage as a JSON tree. */
-  public SortedMap<String, Object> tree() {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("complete", isComplete());
-    tree.put("partitions", partitions);
-    tree.put("members_without_backup", membersWithoutBackup.stream().map(NodeId::value).toList());
-    tree.put("gaps", gaps.stream().map(BackupCoverage::tree).toList());
-    tree.put("sentences", sentences());
-    return tree;
+  /** The coverage as a document. */
+  public CoverageReport report() {
+    return new CoverageReport(
+        isComplete(),
+        partitions,
+        membersWithoutBackup.stream().map(NodeId::value).toList(),
+        gaps.stream().map(BackupCoverage::report).toList(),
+        sentences());
   }
 
-  private static SortedMap<String, Object> tree(Gap gap) {
-    return new TreeMap<>(
-        Map.of(
-            "cause",
-            gap.cause().name().toLowerCase(Locale.ROOT),
-            "n_val",
-            gap.replicas(),
-            "buckets",
-            gap.buckets(),
-            "partitions",
-            gap.partitions()));
+  private static CoverageReport.Gap report(Gap gap) {
+    String cause = gap.cause().name().toLowerCase(Locale.ROOT);
+    return new CoverageReport.Gap(cause, gap.replicas(), gap.buckets(), gap.partitions());
   }
 }

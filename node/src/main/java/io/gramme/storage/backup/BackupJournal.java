@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
+import io.gramme.access.AccessEntries;
+import io.gramme.access.AccessKeeper;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.buckets.PlacedEntry;
 import io.gramme.codec.MalformedBytesException;
@@ -18,8 +20,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The ring and the changes of bucket properties in the journal of a backup. */
-record BackupJournal(RingState state, List<PlacedEntry> changes) {
+/** The ring, the users and the changes of bucket properties in the journal of a backup. */
+record BackupJournal(RingState state, AccessEntries access, List<PlacedEntry> changes) {
 
   private static final String FIRST_RING_EVENT = "io.gramme.membership.RingKeeper$Adopted";
 
@@ -47,6 +49,10 @@ record BackupJournal(RingState state, List<PlacedEntry> changes) {
             RingKeeper.PATH,
             RingState.BLANK,
             (state, event) -> state.merge(ringDelta(event).decoded())),
+        journal.fold(
+            AccessKeeper.PATH,
+            AccessEntries.EMPTY,
+            (access, event) -> access.with(decoded(event, AccessKeeper.Adopted.class).entries())),
         journal.fold(
             BucketKeeper.PATH,
             new ArrayList<>(),

@@ -1,8 +1,10 @@
 package io.gramme.storage.backup;
 
+import io.gramme.buckets.FilledReplicas;
+import io.gramme.buckets.ReplicaLines;
 import io.gramme.codec.MalformedBytesException;
 import io.gramme.model.NodeId;
-import io.gramme.storage.DataDirectory;
+import io.gramme.model.Partitions;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.files.Checksum;
 import io.gramme.storage.files.DurableFile;
@@ -28,10 +30,12 @@ import java.util.regex.Pattern;
  * @param origin the source of the data
  * @param ringInfo the ring at the time of the backup
  * @param takenMillis the start of the backup, in milliseconds since 1970
+ * @param run the start of the {@code backup --all} that has requested it, by the clock of the
+ *     command
  * @param files the files in the order of their copies; no name contains a line break
  */
 public record BackupManifest(
-    Origin origin, RingInfo ringInfo, long takenMillis, List<Entry> files) {
+    Origin origin, RingInfo ringInfo, long takenMillis, Optional<Instant> run, List<Entry> files) {
 
   public static final int FORMAT = 1;
 
@@ -50,6 +54,10 @@ public record BackupManifest(
   private static final String FILE = "file=";
   private static final String NEEDS_REPAIR = "owes-repair";
   private static final String SUM = "sha256=";
+
+  // Earlier versions ignore unknown fields, but reject unknown files.
+  private static final String RUN = "run";
+  private static final ReplicaLines FILLED = new ReplicaLines("filled=");
 
   /**
    * The source of the data.
@@ -78,14 +86,20 @@ public record BackupManifest(
    * @param epoch the epoch of the ring, 0 if there was none
    * @param partitions the number of partitions, 0 if there was no ring
    * @param graceMillis the minimum age of reaped tombstones
+   * @param filled what the node knew about the replicas before it copied its records
    */
-  public record RingInfo(long epoch, int partitions, long graceMillis) {
+  public record RingInfo(long epoch, int partitions, long graceMillis, FilledReplicas filled) {
 
     public RingInfo {
       if (epoch < 0 || graceMillis < 0 || partitions < 0)
         throw new IllegalArgumentException("a negative number");
-      if (partitions > DataDirectory.MAX_PARTITIONS)
+      if (partitions > Partitions.MAX_COUNT)
         throw new IllegalArgumentException(partitions + " partitions");
+    }
+
+    /** A ring without knowledge about its replicas. */
+    public RingInfo(long epoch, int partitions, long graceMillis) {
+      this(epoch, partitions, graceMillis, FilledReplicas.UNKNOWN);
     }
   }
 
@@ -151,6 +165,8 @@ public record BackupManifest(
     body.append("\nepoch=").append(ringInfo.epoch());
     body.append("\npartitions=").append(ringInfo.partitions());
     body.append("\ngrace=").append(ringInfo.graceMillis()).append('\n');
+    run.ifPresent(start -> body.append(RUN + "=").append(start.toEpochMilli()).append('\n'));
+    body.append(FILLED.text(ringInfo.filled().counts()));
     for (Entry file : files)
       body.append(FILE)
           .append(file.sha256())
@@ -216,8 +232,10 @@ public record BackupManifest(
         new RingInfo(
             Long.parseLong(field(fields, "epoch")),
             Integer.parseInt(field(fields, "partitions")),
-            Long.parseLong(field(fields, "grace"))),
+            Long.parseLong(field(fields, "grace")),
+            new FilledReplicas(FILLED.parse(body))),
         Long.parseLong(field(fields, "taken")),
+        Optional.ofNullable(fields.get(RUN)).map(Long::parseLong).map(Instant::ofEpochMilli),
         files);
   }
 

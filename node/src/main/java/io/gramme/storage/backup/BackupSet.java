@@ -1,5 +1,6 @@
 package io.gramme.storage.backup;
 
+import io.gramme.access.AccessEntries;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.Reconciliation;
@@ -16,7 +17,6 @@ import io.gramme.storage.records.RecordCursor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
@@ -176,35 +177,37 @@ public final class BackupSet implements AutoCloseable {
     return history.catalog();
   }
 
-  /**
-   * What the backups cover of the newest ring in any of them. If a member has no usable backup, it
-   * reads all records, and throws like {@link #forEach}.
-   */
-  public BackupCoverage coverage() {
-    List<BackupCoverage.Source> sources = new ArrayList<>();
-    Collection<BackupManifest> all = backups().values();
-    for (UnpackedBackup each : opened.values()) {
-      boolean needsRepair = each.backup().origin().needsRepair();
-      BackupAge age = BackupAge.of(each.backup(), all);
-      each.state()
-          .ring()
-          .ifPresent(
-              ring -> sources.add(new BackupCoverage.Source(each.node(), ring, needsRepair, age)));
-    }
-    if (state.ring().isEmpty()) return BackupCoverage.NO_RING;
-    Ring ring = state.ring().get();
-    if (!BackupCoverage.of(ring, catalog(), sources, scope -> BucketPast.UNKNOWN).gaps().isEmpty())
-      opened.values().forEach(this::addRecordsToHistory);
-    return BackupCoverage.of(ring, catalog(), sources, history::of);
+  /** The names of the users. Where the backups differ, their changes are merged. */
+  public SortedSet<String> users() {
+    AccessEntries all = AccessEntries.EMPTY;
+    for (UnpackedBackup each : opened.values()) all = all.with(each.access().encoded());
+    return all.userNames();
   }
 
-  private void addRecordsToHistory(UnpackedBackup backup) {
-    for (int partition = 0; partition < partitions(); partition++) {
-      BucketPast.Replica replica = new BucketPast.Replica(backup.node(), partition);
-      RecordCursor cursor = RecordCursor.ofRecords(backup.records(), partition);
-      for (Optional<RecordCursor.Item> item = cursor.next(); item.isPresent(); item = cursor.next())
-        history.add(replica, item.get().key().bucket(), item.get().record());
-    }
+  /** What the backups cover of the newest ring in any of them. */
+  public BackupCoverage coverage() {
+    List<BackupCoverage.Source> sources =
+        opened.values().stream().flatMap(each -> sourceOf(each).stream()).toList();
+    return state
+        .ring()
+        .map(ring -> BackupCoverage.of(ring, catalog(), sources, history::createdMillis))
+        .orElse(BackupCoverage.NO_RING);
+  }
+
+  private Optional<BackupCoverage.Source> sourceOf(UnpackedBackup unpacked) {
+    BackupManifest backup = unpacked.backup();
+    BackupAge age = BackupAge.of(backup, backups().values());
+    return unpacked
+        .state()
+        .ring()
+        .map(
+            ring ->
+                new BackupCoverage.Source(
+                    unpacked.node(),
+                    ring,
+                    backup.origin().needsRepair(),
+                    backup.ringInfo().filled(),
+                    age));
   }
 
   /**

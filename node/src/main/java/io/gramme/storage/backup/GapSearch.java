@@ -15,12 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Finds the partitions that backups do not cover, by the rules of {@link BackupCoverage}. */
@@ -30,53 +27,57 @@ final class GapSearch {
    * Buckets with equal needs have equal gaps.
    *
    * @param replicas the {@code n_val}
-   * @param old the number of replicas that have all keys without being filled
-   * @param tooOld the positions of the sources that are too old for the bucket
+   * @param known the number of filled replicas, by those sources that know it
+   * @param proven the same, but 1 if {@code n_val} may have risen without the knowledge of a source
+   * @param current the positions of the sources that are recent enough for the bucket
    */
-  private record Need(
-      int replicas,
-      int old,
-      Set<BucketPast.Replica> filled,
-      boolean isChecked,
-      Set<Integer> tooOld) {}
+  private record Need(int replicas, int known, int proven, List<Integer> current) {}
 
   /** A gap without its buckets. */
   private record Lack(Cause cause, int replicas, List<Integer> partitions) {}
 
   private final Ring ring;
+  private final BucketCatalog catalog;
   private final List<Source> sources;
-  private final Map<Need, List<Lack>> known = new HashMap<>();
+  private final Map<Need, List<Lack>> byNeed = new HashMap<>();
   private final Map<Scope, List<Lack>> byScope = new HashMap<>();
 
   /**
    * @param sources the backups of the participants of the ring
    */
   GapSearch(
-      Ring ring, BucketCatalog catalog, List<Source> sources, Function<Scope, BucketPast> pasts) {
+      Ring ring, BucketCatalog catalog, List<Source> sources, ToLongFunction<Scope> createdMillis) {
     this.ring = ring;
+    this.catalog = catalog;
     this.sources = sources;
     for (String type : catalog.types())
-      add(Scope.ofType(type), catalog.ofType(type).orElseThrow().replicas(), pasts);
+      add(Scope.ofType(type), catalog.ofType(type).orElseThrow().replicas(), createdMillis);
     for (Scope scope : catalog.entries().keySet())
-      if (!scope.isType()) add(scope, catalog.replicasOf(bucketOf(scope)), pasts);
+      if (!scope.isType()) add(scope, catalog.replicasOf(bucketOf(scope)), createdMillis);
   }
 
-  private void add(Scope scope, int replicas, Function<Scope, BucketPast> pasts) {
-    BucketPast past = pasts.apply(scope);
-    Set<Integer> tooOld =
-        IntStream.range(0, sources.size())
-            .filter(i -> isTooOld(sources.get(i), past))
-            .boxed()
-            .collect(Collectors.toSet());
-    int old = Math.min(replicas, past.lowestReplicas());
-    Need need = new Need(replicas, old, past.filled(), past.isChecked(), tooOld);
-    byScope.put(scope, known.computeIfAbsent(need, this::lacks));
+  private void add(Scope scope, int replicas, ToLongFunction<Scope> createdMillis) {
+    long since = createdMillis.applyAsLong(scope);
+    List<Integer> current = new ArrayList<>();
+    int known = replicas;
+    boolean isKnownToAll = true;
+    for (int i = 0; i < sources.size(); i++) {
+      Source source = sources.get(i);
+      if (source.isOutdatedIn(ring) || source.age().takenMillis() < since) continue;
+      current.add(i);
+      Optional<Integer> filled = source.filled().countOf(scope);
+      known = Math.min(known, filled.orElse(replicas));
+      isKnownToAll &= filled.isPresent();
+    }
+    int proven = isKnownToAll || !mayHaveRisen(scope) ? known : 1;
+    byScope.put(
+        scope, byNeed.computeIfAbsent(new Need(replicas, known, proven, current), this::lacks));
   }
 
-  private boolean isTooOld(Source source, BucketPast past) {
-    return source.age().isMuchOlder()
-        || source.hasOlderRingThan(ring)
-        || source.age().takenMillis() < past.createdMillis();
+  /** A reset removes the {@code n_val} of a bucket. A type has no reset. */
+  private boolean mayHaveRisen(Scope scope) {
+    BucketCatalog.Entry type = catalog.entries().get(Scope.ofType(scope.type()));
+    return !scope.isType() || type != null && type.values().containsKey("n_val");
   }
 
   /** The gaps of all types, and of the buckets that differ from their type. */
@@ -104,22 +105,13 @@ final class GapSearch {
     Map<Scope, Integer> missing = new HashMap<>();
     byScope.forEach(
         (scope, lacks) ->
-            missing.put(
-                scope,
-                lacks.stream()
-                    .filter(lack -> lack.cause().isMissing())
-                    .mapToInt(lack -> lack.partitions().size())
-                    .sum()));
+            missing.put(scope, lacks.stream().mapToInt(lack -> lack.partitions().size()).sum()));
     return missing;
   }
 
   private List<Lack> lacks(Need need) {
     Map<Cause, List<Integer>> partitions = new HashMap<>();
-    List<Source> current =
-        IntStream.range(0, sources.size())
-            .filter(i -> !need.tooOld().contains(i))
-            .mapToObj(sources::get)
-            .toList();
+    List<Source> current = need.current().stream().map(sources::get).toList();
     for (int partition = 0; partition < ring.partitions(); partition++) {
       Optional<Cause> cause = causeOfGap(need, current, partition);
       if (cause.isPresent())
@@ -132,35 +124,30 @@ final class GapSearch {
   }
 
   private Optional<Cause> causeOfGap(Need need, List<Source> current, int partition) {
-    if (!isCovered(sources, partition, need.replicas())) return Optional.of(Cause.NO_REPLICA);
-    if (!isFilled(sources, need, partition))
-      return Optional.of(need.isChecked() ? Cause.UNFILLED : Cause.UNCHECKED);
-    if (!isFilled(current, need, partition)) return Optional.of(Cause.OUTDATED);
-    List<Source> newest = current.stream().filter(each -> !each.age().isOlder()).toList();
-    return isFilled(newest, need, partition) ? Optional.empty() : Optional.of(Cause.OLDER);
+    int replicas = need.replicas();
+    if (isCovered(current, partition, need.proven(), replicas)) return Optional.empty();
+    if (isCovered(current, partition, need.known(), replicas)) return Optional.of(Cause.UNCHECKED);
+    if (isCovered(current, partition, replicas, replicas)) return Optional.of(Cause.UNFILLED);
+    return Optional.of(
+        isCovered(sources, partition, replicas, replicas) ? Cause.OUTDATED : Cause.NO_REPLICA);
   }
 
-  /** Whether the backups contain a replica that also has the keys of a lower {@code n_val}. */
-  private boolean isFilled(List<Source> some, Need need, int partition) {
-    List<Source> filled =
-        some.stream()
-            .filter(each -> need.filled().contains(new BucketPast.Replica(each.node(), partition)))
-            .toList();
-    return isCovered(some, partition, need.old()) || isCovered(filled, partition, need.replicas());
-  }
-
-  private boolean isCovered(List<Source> some, int partition, int replicas) {
-    List<Source> storing =
-        some.stream()
-            .filter(
-                each -> completeReplicas(each.ring(), partition, replicas).contains(each.node()))
-            .toList();
-    if (storing.stream().anyMatch(each -> !each.needsRepair())) return true;
+  /**
+   * Whether the backups contain a replica with all keys, or else all replicas that the ring has.
+   */
+  private boolean isCovered(List<Source> some, int partition, int filled, int replicas) {
+    if (storing(some, partition, filled).anyMatch(each -> !each.needsRepair())) return true;
     List<NodeId> all =
         completeReplicas(ring, partition, replicas).stream()
             .filter(ring.participants()::contains)
             .toList();
-    return !all.isEmpty() && storing.stream().map(Source::node).toList().containsAll(all);
+    return !all.isEmpty()
+        && storing(some, partition, replicas).map(Source::node).toList().containsAll(all);
+  }
+
+  private static Stream<Source> storing(List<Source> some, int partition, int replicas) {
+    return some.stream()
+        .filter(each -> completeReplicas(each.ring(), partition, replicas).contains(each.node()));
   }
 
   /** During a transfer, these are the old replicas. */

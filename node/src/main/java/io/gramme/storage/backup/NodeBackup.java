@@ -16,8 +16,10 @@ import io.gramme.storage.records.DatabaseSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -48,18 +50,23 @@ public record NodeBackup(
    * @param bytesPerSecond the current maximum speed of reading files, at least 1
    * @param isNewRing whether the ring was created while the node ran. Then its empty start has lost
    *     no records, although its first full repair may be pending
+   * @param run see {@link BackupManifest#run}
    */
   public record Options(
-      RingInfo ringInfo, int backups, LongSupplier bytesPerSecond, boolean isNewRing) {
+      RingInfo ringInfo,
+      int backups,
+      LongSupplier bytesPerSecond,
+      boolean isNewRing,
+      Optional<Instant> run) {
 
     public Options {
       if (backups < 1)
         throw new IllegalArgumentException("backups is " + backups + ", must be at least 1");
     }
 
-    /** The options in a ring that existed before the node started. */
+    /** The options of a single backup, in a ring that existed before the node started. */
     public Options(RingInfo ringInfo, int backups, LongSupplier bytesPerSecond) {
-      this(ringInfo, backups, bytesPerSecond, false);
+      this(ringInfo, backups, bytesPerSecond, false, Optional.empty());
     }
   }
 
@@ -162,7 +169,8 @@ public record NodeBackup(
       Files.copy(root.resolve(FAILED_WRITES), staging.resolve(FAILED_WRITES));
     RepositoryCopy shelving = new RepositoryCopy(staging, listener);
     List<Entry> files = shelving.all(options.bytesPerSecond(), stopped);
-    BackupManifest manifest = new BackupManifest(origin, options.ringInfo(), takenMillis, files);
+    BackupManifest manifest =
+        new BackupManifest(origin, options.ringInfo(), takenMillis, options.run(), files);
     repository.publish(manifest);
     int pruned = repository.prune(manifest, options.backups());
     return new Result(

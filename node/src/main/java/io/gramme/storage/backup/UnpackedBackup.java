@@ -1,5 +1,6 @@
 package io.gramme.storage.backup;
 
+import io.gramme.access.AccessEntries;
 import io.gramme.codec.MalformedBytesException;
 import io.gramme.model.NodeId;
 import io.gramme.ringstate.RingState;
@@ -28,7 +29,8 @@ import java.util.function.LongConsumer;
  * One backup whose databases are open for reading. Engines write logs and manifests when they open,
  * so these files are copies. Tables never change, so they are links into the backup.
  */
-record UnpackedBackup(BackupManifest backup, RingState state, Engine records, Engine hints)
+record UnpackedBackup(
+    BackupManifest backup, RingState state, AccessEntries access, Engine records, Engine hints)
     implements AutoCloseable {
 
   /** Small, because each record is read once, and the databases of all members are open. */
@@ -64,7 +66,7 @@ record UnpackedBackup(BackupManifest backup, RingState state, Engine records, En
       try {
         Engine hints = openDatabase(root, "hints/db");
         history.add(journal.changes(), backup.takenMillis());
-        return new UnpackedBackup(backup, journal.state(), records, hints);
+        return new UnpackedBackup(backup, journal.state(), journal.access(), records, hints);
       } catch (IOException | RuntimeException e) {
         records.close();
         throw e;

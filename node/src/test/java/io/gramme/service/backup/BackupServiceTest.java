@@ -3,6 +3,8 @@ package io.gramme.service.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gramme.documents.BackupState;
+import io.gramme.documents.BackupState.State;
 import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
@@ -46,8 +48,8 @@ class BackupServiceTest {
   void refusesBackupWithoutDirectory() {
     BackupService service = service(List.of(), Long.MAX_VALUE);
     assertThat(view.newestBackup()).isEmpty();
-    assertThat(service.begin(1)).isInstanceOf(AdminResult.Refused.class);
-    assertThat(service.tree()).containsEntry("state", "none").containsEntry("folder", "");
+    assertThat(service.begin(1, Optional.empty())).isInstanceOf(AdminResult.Refused.class);
+    assertThat(service.withFolder()).isEqualTo(BackupState.NONE);
   }
 
   @Test
@@ -56,14 +58,17 @@ class BackupServiceTest {
         DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
       BackupService service = service(what(directory, hints), Long.MAX_VALUE);
       await().until(() -> view.newestBackup().equals(Optional.of(Instant.MIN)));
-      assertThat(service.begin(Backups.KEEP_ALL)).isInstanceOf(AdminResult.Done.class);
-      await().until(() -> !service.tree().get("state").equals("running"));
-      assertThat(service.tree())
-          .containsEntry("state", "done")
-          .containsEntry("repair_pending", true)
-          .containsKeys("writes_paused_micros", "compactions_paused_micros", "bytes_written");
-      Path file = scratch.resolve("backups/ann").resolve(service.tree().get("backup") + ".backup");
-      assertThat(service.tree().get("backups")).isEqualTo(List.of(file.getFileName().toString()));
+      assertThat(service.begin(Backups.KEEP_ALL, Optional.empty()))
+          .isInstanceOf(AdminResult.Done.class);
+      await().until(() -> !service.current().state().equals(State.RUNNING));
+      BackupState state = service.withFolder();
+      assertThat(state.state()).isEqualTo(State.DONE);
+      assertThat(state.result().repairPending()).contains(true);
+      assertThat(state.result().replicasFilled()).as("before the catalog is read").contains(false);
+      assertThat(state.progress().bytesWritten().orElseThrow()).isPositive();
+      Path file =
+          scratch.resolve("backups/ann").resolve(state.result().backup().orElseThrow() + ".backup");
+      assertThat(state.backups()).isEqualTo(List.of(file.getFileName().toString()));
       BackupManifest manifest = BackupManifest.read(file);
       assertThat(manifest.origin().node()).isEqualTo(ANN);
       assertThat(view.newestBackup()).contains(Instant.ofEpochMilli(manifest.takenMillis()));
@@ -76,10 +81,10 @@ class BackupServiceTest {
         DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
       view.publishNewRing();
       BackupService service = service(what(directory, hints), Long.MAX_VALUE);
-      service.begin(1);
-      await().until(() -> service.tree().get("state").equals("done"));
+      service.begin(1, Optional.empty());
+      await().until(() -> service.current().state().equals(State.DONE));
       assertThat(directory.pendingRepairs()).isNotEmpty();
-      assertThat(service.tree()).containsEntry("repair_pending", false);
+      assertThat(service.current().result().repairPending()).contains(false);
     }
   }
 
@@ -127,12 +132,13 @@ class BackupServiceTest {
     try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
         DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
       BackupService service = service(what(directory, hints), 1);
-      service.begin(1);
-      assertThat(service.begin(1))
+      service.begin(1, Optional.empty());
+      assertThat(service.begin(1, Optional.empty()))
           .isEqualTo(AdminResult.refused("another backup of this node is in progress"));
       service.stop();
-      await().until(() -> service.tree().get("state").equals("failed"));
-      assertThat(service.tree()).containsEntry("backups", List.of()).containsKey("error");
+      await().until(() -> service.current().state().equals(State.FAILED));
+      assertThat(service.withFolder().backups()).isEmpty();
+      assertThat(service.current().error()).isPresent();
       assertThat(view.newestBackup()).contains(Instant.MIN);
     }
   }
@@ -143,9 +149,9 @@ class BackupServiceTest {
     try (DataDirectory directory = open(scratch.resolve("data"), EngineChoice.AUTO);
         DataDirectory hints = open(scratch.resolve("data/hints"), EngineChoice.AUTO)) {
       BackupService service = service(what(directory, hints), Long.MAX_VALUE);
-      service.begin(1);
-      await().until(() -> service.tree().get("state").equals("failed"));
-      assertThat(service.tree().get("error")).asString().contains("backups");
+      service.begin(1, Optional.empty());
+      await().until(() -> service.current().state().equals(State.FAILED));
+      assertThat(service.current().error().orElseThrow()).contains("backups");
     }
   }
 

@@ -4,20 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.buckets.FilledReplicas;
 import io.gramme.buckets.PlacedEntry;
-import io.gramme.causality.Dot;
-import io.gramme.causality.DotSequence;
+import io.gramme.buckets.RaisedReplicas;
 import io.gramme.causality.HybridTime;
-import io.gramme.causality.LocalRecord;
-import io.gramme.causality.Reconciliation;
-import io.gramme.causality.ReplicationPolicy;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.Version;
-import io.gramme.causality.VersionVector;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import io.gramme.model.NodeId;
-import io.gramme.model.Value;
 import io.gramme.ring.Memberships;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
@@ -25,8 +18,10 @@ import io.gramme.ring.TransferMark;
 import io.gramme.storage.backup.BackupCoverage.Cause;
 import io.gramme.storage.backup.BackupCoverage.Gap;
 import io.gramme.storage.backup.BackupCoverage.Source;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -90,7 +85,9 @@ class BackupCoverageTest {
   @Test
   void countsUnrepairedBackupOnlyWithAllOtherReplicas() {
     List<Source> all =
-        Stream.of(ANN, BOB, CAT).map(each -> new Source(each, THREE, true, BackupAge.NEW)).toList();
+        Stream.of(ANN, BOB, CAT)
+            .map(each -> new Source(each, THREE, true, FilledReplicas.UNKNOWN, BackupAge.NEW))
+            .toList();
     BackupCoverage ofTwo = coverage(THREE, BucketCatalog.EMPTY, all.subList(0, 2));
     assertThat(ofTwo.missingPartitions()).hasSize(16);
     assertThat(ofTwo.sentences()).anyMatch(each -> each.contains("not repaired yet"));
@@ -119,61 +116,85 @@ class BackupCoverageTest {
   }
 
   @Test
-  void countsAddedReplicaOnlyWhenItHasKeysOfLowerReplicaCount() {
-    BucketHistory history = history(change(scope("cache"), 20, 3), change(scope("cache"), 10, 1));
-    List<Integer> ofCat = THREE.partitionsOf(CAT);
-    history.add(new BucketPast.Replica(ANN, ofCat.get(0)), Bucket.of("cache"), record(15, 3));
-    history.add(new BucketPast.Replica(ANN, ofCat.get(1)), Bucket.of("cache"), record(25, 3));
-    history.add(new BucketPast.Replica(ANN, ofCat.get(2)), Bucket.of("cache"), record(5, 3));
-    assertThat(coverage(history, backups(THREE, ANN, BOB)).gaps())
+  void countsAddedReplicaOnlyWhenNoBackupNamesItUnfilled() {
+    BucketCatalog three = with(CACHE, scope("cache"), 3);
+    FilledReplicas filling = FilledReplicas.of(three, RaisedReplicas.between(CACHE, three));
+    assertThat(coverage(three, List.of(knowing(ANN, filled(three)), knowing(BOB, filling))).gaps())
         .containsExactly(
-            new Gap(Cause.UNFILLED, 3, List.of("bucket cache"), ofCat.subList(1, ofCat.size())));
-    assertThat(coverage(history, backups(THREE, ANN, BOB, CAT)).isComplete()).isTrue();
+            new Gap(Cause.UNFILLED, 3, List.of("bucket cache"), THREE.partitionsOf(CAT)));
+    assertThat(coverage(three, List.of(knowing(ANN, filled(three)))).isComplete()).isTrue();
+    List<Source> all = Stream.of(ANN, BOB, CAT).map(each -> knowing(each, filling)).toList();
+    assertThat(coverage(three, all).isComplete()).isTrue();
   }
 
   @Test
-  void findsRaiseOfTypeAndRaiseThatOnlyRecordsShow() {
+  void doesNotCountReplicaThatWasAddedAfterItsBackup() {
+    BucketCatalog three = with(CACHE, scope("cache"), 3);
+    assertThat(coverage(three, List.of(knowing(ANN, filled(CACHE)))).missingPartitions())
+        .hasSize(16 - THREE.partitionsOf(ANN).size());
+  }
+
+  @Test
+  void appliesRiseOfTypeToBucketWithItsOwnNumber() {
     Scope logs = Scope.ofType("logs");
-    BucketHistory history =
-        history(
-            change(logs, 10, 1),
-            change(logs, 20, 2),
-            change(scope("old"), 10, 3),
-            change(scope("lowered"), 10, 2));
-    history.add(new BucketPast.Replica(ANN, 0), Bucket.of("old"), record(5, 1));
-    assertThat(coverage(history, backups(THREE, ANN, BOB)).gaps())
-        .flatMap(Gap::buckets)
-        .containsExactly("type logs", "bucket old");
+    BucketCatalog one = with(BucketCatalog.EMPTY, logs, 1);
+    BucketCatalog three = with(one, logs, 3);
+    BucketCatalog own = with(three, new Scope("logs", Blob.utf8("audit")), 3);
+    FilledReplicas filling = FilledReplicas.of(own, RaisedReplicas.between(one, three));
+    BackupCoverage coverage = coverage(own, List.of(knowing(ANN, filling), knowing(BOB, filling)));
+    assertThat(coverage.missingPartitions(new Bucket("logs", Blob.utf8("audit"))))
+        .isEqualTo(THREE.partitionsOf(CAT).size());
   }
 
   @Test
-  void claimsNothingAboutAddedReplicasWithoutReadingBackups() {
-    BucketCatalog catalog = with(CACHE, scope("cache"), 3);
-    BackupCoverage coverage = BackupCoverage.ofUnread(THREE, catalog, backups(THREE, ANN, BOB));
+  void claimsNothingAboutLaterReplicasInBackupsOfEarlierVersions() {
+    // A reset and another change leave no trace of the former n_val.
+    Map<String, Object> other = Map.of("allow_mult", true);
+    BucketCatalog catalog =
+        CACHE.with(scope("cache"), new BucketCatalog.Entry(HybridTime.ofMillis(9), "ann", other));
+    BackupCoverage coverage = coverage(catalog, backups(THREE, ANN, BOB));
     assertThat(coverage.gaps())
         .containsExactly(
             new Gap(Cause.UNCHECKED, 3, List.of("bucket cache"), THREE.partitionsOf(CAT)));
-    assertThat(coverage.sentences()).noneMatch(each -> each.contains("cover all"));
-    assertThat(BackupCoverage.ofUnread(THREE, catalog, backups(THREE, ANN, BOB, CAT)).isComplete())
-        .isTrue();
+    assertThat(coverage.isComplete()).isFalse();
+    assertThat(coverage(catalog, backups(THREE, ANN, BOB, CAT)).isComplete()).isTrue();
   }
 
   @Test
-  void namesOlderBackupAndDoesNotCountMuchOlderOne() {
-    BucketHistory history = history(change(scope("cache"), 10, 1));
-    assertThat(coverage(history, withCatAt(998_000)).sentences())
-        .containsExactly("The backups cover all 16 partitions of every bucket.");
-    BackupCoverage older = coverage(history, withCatAt(970_000));
-    assertThat(older.isComplete()).isTrue();
-    assertThat(older.sentences())
-        .contains("The backup of cat (ring epoch 1) is 30 s older than the newest.")
-        .anyMatch(each -> each.matches("Only older backups cover .* of bucket cache .*"))
-        .noneMatch(each -> each.contains("cover all"));
-    BackupCoverage muchOlder = coverage(history, withCatAt(700_000));
-    assertThat(muchOlder.isComplete()).isFalse();
-    assertThat(muchOlder.gaps())
+  void doesNotCountBackupOfEarlierRunHoweverYoung() {
+    BackupCoverage coverage =
+        coverage(
+            history(change(scope("cache"), 10, 1)),
+            sources(inRun(1, CAT, 1_000_000), inRun(2, ANN, 1_000_001), inRun(2, BOB, 999_999)));
+    assertThat(coverage.gaps())
         .containsExactly(
             new Gap(Cause.OUTDATED, 1, List.of("bucket cache"), THREE.partitionsOf(CAT)));
+  }
+
+  @Test
+  void countsAllBackupsOfOneRunHoweverLongItTakes() {
+    BackupCoverage coverage =
+        coverage(
+            history(change(scope("cache"), 10, 1)),
+            sources(manifest(CAT, 999_000, 1), inRun(1, ANN, 1_000_000), inRun(1, BOB, 9_000_000)));
+    assertThat(coverage.sentences())
+        .containsExactly(
+            "The backups cover all 16 partitions of every bucket.",
+            "Writes after 1970-01-01T00:16:39Z can be missing.");
+  }
+
+  @Test
+  void doesNotCountBackupBeforePauseUnlessOneRunHasBoth() {
+    BucketHistory history = history(change(scope("cache"), 10, 1));
+    assertThat(coverage(history, withCatAt(998_000)).isComplete()).isTrue();
+    BackupCoverage older = coverage(history, withCatAt(970_000));
+    assertThat(older.isComplete()).isFalse();
+    assertThat(older.sentences())
+        .contains(
+            "The backup of cat (ring epoch 1) does not count: it is 30 s older than the newest.");
+    List<Source> singlesAfterRun =
+        sources(inRun(1, CAT, 970_000), manifest(ANN, 1_000_000, 1), manifest(BOB, 1_000_000, 1));
+    assertThat(coverage(history, singlesAfterRun).isComplete()).isFalse();
   }
 
   @Test
@@ -207,16 +228,36 @@ class BackupCoverageTest {
   void allowsTimeForLargeBackups() {
     BackupManifest large = manifest(CAT, 0, 100L << 30);
     List<BackupManifest> all = List.of(large, manifest(ANN, 3_600_000, 1));
-    assertThat(BackupAge.of(large, all).isOlder()).isFalse();
+    assertThat(BackupAge.of(large, all).isOutdated()).isFalse();
   }
 
   /** The other backups begin at 1,000,000 ms. */
   private static List<Source> withCatAt(long millis) {
-    List<BackupManifest> all =
-        List.of(manifest(ANN, 1_000_000, 1), manifest(BOB, 1_000_000, 1), manifest(CAT, millis, 1));
-    return all.stream()
-        .map(each -> new Source(each.origin().node(), THREE, false, BackupAge.of(each, all)))
+    return sources(
+        manifest(ANN, 1_000_000, 1), manifest(BOB, 1_000_000, 1), manifest(CAT, millis, 1));
+  }
+
+  private static List<Source> sources(BackupManifest... all) {
+    return Stream.of(all)
+        .map(
+            each ->
+                new Source(
+                    each.origin().node(),
+                    THREE,
+                    false,
+                    each.ringInfo().filled(),
+                    BackupAge.of(each, List.of(all))))
         .toList();
+  }
+
+  private static BackupManifest inRun(long run, NodeId node, long millis) {
+    BackupManifest single = manifest(node, millis, 1);
+    return new BackupManifest(
+        single.origin(),
+        single.ringInfo(),
+        millis,
+        Optional.of(Instant.ofEpochMilli(run)),
+        single.files());
   }
 
   private static BackupManifest manifest(NodeId node, long millis, long bytes) {
@@ -224,15 +265,37 @@ class BackupCoverageTest {
         new BackupManifest.Origin(node, "0".repeat(16), 1, 1, false),
         new BackupManifest.RingInfo(1, 16, 0),
         millis,
+        Optional.empty(),
         List.of(new BackupManifest.Entry("db/1.sst", bytes, "0".repeat(64))));
   }
 
+  /** The nodes of all sources know that all replicas are filled. */
   private static BackupCoverage coverage(Ring ring, BucketCatalog catalog, List<Source> sources) {
-    return BackupCoverage.of(ring, catalog, sources, scope -> BucketPast.UNCHANGED);
+    return BackupCoverage.of(
+        ring,
+        catalog,
+        sources.stream()
+            .map(
+                each ->
+                    new Source(
+                        each.node(), each.ring(), each.needsRepair(), filled(catalog), each.age()))
+            .toList());
+  }
+
+  private static BackupCoverage coverage(BucketCatalog catalog, List<Source> sources) {
+    return BackupCoverage.of(THREE, catalog, sources);
   }
 
   private static BackupCoverage coverage(BucketHistory history, List<Source> sources) {
-    return BackupCoverage.of(THREE, history.catalog(), sources, history::of);
+    return BackupCoverage.of(THREE, history.catalog(), sources, history::createdMillis);
+  }
+
+  private static FilledReplicas filled(BucketCatalog catalog) {
+    return FilledReplicas.of(catalog, RaisedReplicas.NONE);
+  }
+
+  private static Source knowing(NodeId node, FilledReplicas filled) {
+    return new Source(node, THREE, false, filled, BackupAge.NEW);
   }
 
   private static BucketHistory history(PlacedEntry... changes) {
@@ -245,16 +308,6 @@ class BackupCoverageTest {
     return PlacedEntry.of(
         scope,
         new BucketCatalog.Entry(HybridTime.ofMillis(millis), "ann", Map.of("n_val", replicas)));
-  }
-
-  private static LocalRecord record(long millis, int replicas) {
-    Version version =
-        new Version(
-            new Dot(1, 1), HybridTime.ofMillis(millis), VersionVector.EMPTY, Value.text("x"));
-    return new LocalRecord(
-        Siblings.of(version),
-        DotSequence.NONE,
-        new ReplicationPolicy(replicas, Reconciliation.KEEP_SIBLINGS));
   }
 
   private static Ring ring(String... members) {
@@ -274,7 +327,9 @@ class BackupCoverageTest {
   }
 
   private static List<Source> backups(Ring ring, NodeId... nodes) {
-    return Stream.of(nodes).map(node -> new Source(node, ring, false, BackupAge.NEW)).toList();
+    return Stream.of(nodes)
+        .map(node -> new Source(node, ring, false, FilledReplicas.UNKNOWN, BackupAge.NEW))
+        .toList();
   }
 
   private static Scope scope(String bucket) {
