@@ -46,6 +46,13 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
+      <!-- The page for operators loads it from the node. -->
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>preact</artifactId>
+      <version>10.28.0</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <!-- For a test, and in the distribution for scripts/gramme; the node does not use it. -->
       <groupId>io.gramme</groupId>
       <artifactId>gramme-cli</artifactId>

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -70,7 +68,7 @@ class OperatorsPageTest {
       strings = {
         "/ui/nosuch.js",
         "/ui/OperatorsPage.class",
-        "/ui/vendor/SHA256SUMS",
+        "/ui/vendor/preact.js",
         "/ui/vendor/../page.js",
         "/ui/%2e%2e/system/openapi.json",
         "/ui/vendor"
@@ -93,20 +91,6 @@ class OperatorsPageTest {
       for (String path : List.of("/ui", "/ui/", "/ui/page.js"))
         assertThat(without.send("GET " + path + " HTTP/1.1").status()).as(path).isEqualTo(404);
     }
-  }
-
-  /** The libraries are those of their packages, byte for byte. */
-  @Test
-  void librariesHaveTheirChecksums() throws Exception {
-    Path vendor = FILES.resolve("vendor");
-    Stream.Builder<String> sums = Stream.builder();
-    for (Path file : filesIn(vendor)) {
-      if (!file.toString().endsWith(".mjs")) continue;
-      byte[] sum = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file));
-      sums.add(HexFormat.of().formatHex(sum) + "  " + file.getFileName());
-    }
-    assertThat(sums.build())
-        .containsExactlyInAnyOrderElementsOf(Files.readAllLines(vendor.resolve("SHA256SUMS")));
   }
 
   private static List<Path> filesIn(Path folder) throws IOException {

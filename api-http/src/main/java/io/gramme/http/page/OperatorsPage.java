@@ -25,7 +25,12 @@ public final class OperatorsPage {
   private static final String DOCUMENT = "index.html";
 
   /** The names that a file of the page can have. Other resources of this package have others. */
-  private static final Pattern FILE = Pattern.compile("(?:vendor/)?[a-z]+\\.([a-z]+)");
+  private static final Pattern FILE = Pattern.compile("[a-z]+\\.([a-z]+)");
+
+  /** The only library of the page. */
+  private static final String PREACT = "vendor/preact.mjs";
+
+  private static final Pattern VERSION = Pattern.compile("(?m)^version=(\\S+)");
 
   private static final String SCRIPT = "text/javascript; charset=utf-8";
   private static final Map<String, String> TYPES =
@@ -33,7 +38,6 @@ public final class OperatorsPage {
           "html", "text/html; charset=utf-8",
           "css", "text/css; charset=utf-8",
           "js", SCRIPT,
-          "mjs", SCRIPT,
           "svg", "image/svg+xml");
 
   /** The browser runs only the files of this page, and no other site can show it in a frame. */
@@ -72,10 +76,23 @@ public final class OperatorsPage {
   }
 
   private static Optional<Response> read(String name) {
+    if (name.equals(PREACT))
+      return preactInWebJar()
+          .flatMap(OperatorsPage::bytes)
+          .map(bytes -> new Response(200, SCRIPT, HEADERS, bytes));
     Matcher file = FILE.matcher(name);
     if (!file.matches() || !TYPES.containsKey(file.group(1))) return Optional.empty();
     String type = TYPES.get(file.group(1));
     return bytes(name).map(bytes -> new Response(200, type, HEADERS, bytes));
+  }
+
+  /** The paths in a WebJar contain its version. */
+  private static Optional<String> preactInWebJar() {
+    return bytes("/META-INF/maven/org.webjars.npm/preact/pom.properties")
+        .flatMap(properties -> VERSION.matcher(properties.text()).results().findFirst())
+        .map(
+            version ->
+                "/META-INF/resources/webjars/preact/" + version.group(1) + "/dist/preact.mjs");
   }
 
   private static Optional<Blob> bytes(String name) {

@@ -1,0 +1,6 @@
+/** What the page uses of Preact. The node serves the file from its WebJar. */
+declare module '*/preact.mjs' {
+  export type VNode = object;
+  export function h(type: unknown, props: unknown, ...children: unknown[]): VNode;
+  export function render(node: VNode, parent: Element): void;
+}
