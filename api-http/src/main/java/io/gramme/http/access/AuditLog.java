@@ -13,12 +13,15 @@ import io.gramme.http.route.Requirement;
 import io.gramme.http.route.RouteTable;
 import io.gramme.model.Excerpt;
 import io.gramme.model.PrintableText;
+import io.gramme.stats.LastHour;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -63,7 +66,7 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
   private final String node;
   private final LongSupplier millis;
   private final Consumer<String> lines;
-  private final HourCount refusals = new HourCount();
+  private final LastHour<LongAdder> refusals;
 
   /** The time since which the access check reports all refusals; 0 while it does not. */
   private volatile long countedSinceMillis;
@@ -90,6 +93,7 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
     this.node = node;
     this.millis = millis;
     this.lines = lines;
+    this.refusals = new LastHour<>(LongAdder::new, nowNanos());
   }
 
   /** Adds a request that was rejected because of its {@code Host} or {@code Origin}. */
@@ -113,7 +117,7 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
    */
   void refused(
       Request head, Peer peer, Caller caller, Requirement needs, int status, boolean isBinding) {
-    refusals.add(now());
+    refusals.at(nowNanos()).increment();
     Outcome outcome = isBinding ? Outcome.REFUSED : Outcome.WOULD_REFUSE;
     add(entry(head, peer, caller, needs, "", "", outcome, status));
   }
@@ -137,7 +141,11 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
 
   @Override
   public long refusalsInLastHour() {
-    return refusals.total(now());
+    return refusals.all(nowNanos()).stream().mapToLong(LongAdder::sum).sum();
+  }
+
+  private long nowNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(now());
   }
 
   @Override

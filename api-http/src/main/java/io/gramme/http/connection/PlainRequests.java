@@ -1,9 +1,7 @@
 package io.gramme.http.connection;
 
+import io.gramme.stats.LastHour;
 import java.net.InetAddress;
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,18 +17,12 @@ public final class PlainRequests {
   /** The maximum number of addresses in a report. */
   public static final int MAX_ADDRESSES = 100;
 
-  private static final long MINUTE_NANOS = Duration.ofMinutes(1).toNanos();
-  private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
+  private final LastHour<Minute> hour;
 
-  /** The minutes with requests, the newest last. Guarded by this. */
-  private final Deque<Minute> minutes = new ArrayDeque<>();
+  private record Minute(LongAdder requests, Set<InetAddress> clients) {
 
-  private volatile Minute current;
-
-  private record Minute(long startNanos, LongAdder requests, Set<InetAddress> clients) {
-
-    Minute(long startNanos) {
-      this(startNanos, new LongAdder(), ConcurrentHashMap.newKeySet());
+    Minute() {
+      this(new LongAdder(), ConcurrentHashMap.newKeySet());
     }
   }
 
@@ -46,35 +38,20 @@ public final class PlainRequests {
    * @param nowNanos the time as {@link System#nanoTime}, also in the other methods
    */
   public PlainRequests(long nowNanos) {
-    current = new Minute(nowNanos);
-    minutes.add(current);
+    hour = new LastHour<>(Minute::new, nowNanos);
   }
 
   /** Counts a request. */
   public void add(InetAddress client, long nowNanos) {
-    Minute minute = current;
-    if (nowNanos - minute.startNanos() >= MINUTE_NANOS) minute = next(nowNanos);
+    Minute minute = hour.at(nowNanos);
     minute.requests().increment();
     Set<InetAddress> clients = minute.clients();
     if (!clients.contains(client) && clients.size() < MAX_ADDRESSES) clients.add(client);
   }
 
-  private synchronized Minute next(long nowNanos) {
-    if (nowNanos - current.startNanos() >= MINUTE_NANOS) {
-      current = new Minute(nowNanos);
-      minutes.add(current);
-      removeOld(nowNanos);
-    }
-    return current;
-  }
-
-  private void removeOld(long nowNanos) {
-    minutes.removeIf(minute -> nowNanos - minute.startNanos() >= HOUR_NANOS);
-  }
-
   /** The requests of the last hour. */
-  public synchronized Report report(long nowNanos) {
-    removeOld(nowNanos);
+  public Report report(long nowNanos) {
+    List<Minute> minutes = hour.all(nowNanos);
     return new Report(
         minutes.stream().mapToLong(minute -> minute.requests().sum()).sum(),
         minutes.stream()
