@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.message.BasicHeader;
 
 /**
@@ -20,7 +21,6 @@ import org.apache.hc.core5.http.message.BasicHeader;
 final class BucketOperations<T> {
 
   private static final int MAX_MERGES = 3;
-  private static final int CONDITION_FAILED = 412;
   private static final List<Header> SIBLINGS_AS_PARTS =
       List.of(new BasicHeader("Accept", "multipart/mixed, */*;q=0.9"));
 
@@ -108,7 +108,7 @@ final class BucketOperations<T> {
     List<Header> headers = valueHeaders(condition.headers());
     headers.add(new BasicHeader(WriteMark.HEADER, mark.text()));
     Response response = send("PUT", key, readingAndWriting(), headers, body, true);
-    if (response.status() == CONDITION_FAILED)
+    if (response.status() == HttpStatus.SC_PRECONDITION_FAILED)
       return response.isRepeated() && hasSucceeded(mark.isOn(read(key)));
     requireSuccess(response);
     return true;
@@ -118,7 +118,7 @@ final class BucketOperations<T> {
     Response response =
         send(
             "DELETE", key, readingAndWriting(), condition.headers(), PreparedRequest.NO_BODY, true);
-    if (response.status() == CONDITION_FAILED)
+    if (response.status() == HttpStatus.SC_PRECONDITION_FAILED)
       return response.isRepeated() && hasSucceeded(EncodedValues.of(read(key)).values().isEmpty());
     requireAbsent(response);
     return true;
@@ -159,7 +159,7 @@ final class BucketOperations<T> {
     List<Header> accept = List.of(new BasicHeader("Accept", "application/json"));
     Response response =
         requests.sendAnywhere(PreparedRequest.get(path, accept, limits.answerBytes()));
-    if (response.status() != 200) throw response.problem();
+    if (response.status() != HttpStatus.SC_OK) throw response.problem();
     return KeyPage.parse(response.body());
   }
 
@@ -232,7 +232,9 @@ final class BucketOperations<T> {
 
   /** Requires success, or that the key had no value to delete. */
   private static void requireAbsent(Response response) {
-    boolean isAbsent = response.status() == 404 && EncodedValues.of(response).values().isEmpty();
+    boolean isAbsent =
+        response.status() == HttpStatus.SC_NOT_FOUND
+            && EncodedValues.of(response).values().isEmpty();
     if (!isAbsent) requireSuccess(response);
   }
 

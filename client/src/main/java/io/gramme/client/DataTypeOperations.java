@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.message.BasicHeader;
 
 /** Reads and updates one key with a convergent data type. Immutable and thread-safe. */
@@ -35,8 +36,8 @@ record DataTypeOperations(
                     location,
                     PreparedRequest.get(location.dataTypePath(), List.of(), limits.answerBytes())));
     JsonNode document = parsed(response);
-    boolean isAbsent = response.status() == 404 && document.has("type");
-    if (response.status() != 200 && !isAbsent) throw response.problem();
+    boolean isAbsent = response.status() == HttpStatus.SC_NOT_FOUND && document.has("type");
+    if (response.status() != HttpStatus.SC_OK && !isAbsent) throw response.problem();
     String type = document.path("type").asText();
     if (document.has("type") && !List.of(types).contains(type))
       throw new UnreadableValueException(

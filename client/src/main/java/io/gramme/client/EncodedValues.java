@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * The values in the response to a read, not decoded yet.
@@ -27,13 +28,13 @@ record EncodedValues(List<byte[]> values, Context context, long secondsLeft) {
    * @throws GrammeException if it has no values and is not "not found"
    */
   static EncodedValues of(Response response) {
-    if (response.status() == 200)
+    if (response.status() == HttpStatus.SC_OK)
       return new EncodedValues(
           List.of(response.body()), response.context(), left(response.header(EXPIRES_IN)));
     // The status of an unknown bucket type is also 404. It does not mean that the key is absent.
-    if (response.status() == 404 && response.text().equals(NOT_FOUND))
+    if (response.status() == HttpStatus.SC_NOT_FOUND && response.text().equals(NOT_FOUND))
       return new EncodedValues(List.of(), response.context(), 0);
-    if (response.status() == 300) {
+    if (response.status() == HttpStatus.SC_MULTIPLE_CHOICES) {
       if (response.context().isNone())
         throw new MalformedAnswerException("siblings without a context");
       Multipart siblings =

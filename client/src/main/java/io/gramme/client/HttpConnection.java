@@ -18,6 +18,7 @@ import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
@@ -37,7 +38,6 @@ final class HttpConnection extends DefaultBHttpClientConnection {
   private static final Http1Config LIMITS =
       Http1Config.custom().setMaxLineLength(128 << 10).setMaxHeaderCount(4096).build();
 
-  private static final int FIRST_FINAL_STATUS = 200;
   private static final List<String> TLS_VERSIONS = List.of("TLSv1.3", "TLSv1.2");
 
   private final Header host;
@@ -146,7 +146,7 @@ final class HttpConnection extends DefaultBHttpClientConnection {
       flush();
       ClassicHttpResponse response = receiveResponseHeader();
       hasAnswered = true;
-      while (response.getCode() < FIRST_FINAL_STATUS) response = receiveResponseHeader();
+      while (response.getCode() < HttpStatus.SC_SUCCESS) response = receiveResponseHeader();
       byte[] body = PreparedRequest.NO_BODY;
       if (MessageSupport.canResponseHaveBody(prepared.method(), response)) {
         receiveResponseEntity(response);

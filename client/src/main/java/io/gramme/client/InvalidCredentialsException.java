@@ -1,5 +1,7 @@
 package io.gramme.client;
 
+import org.apache.hc.core5.http.HttpStatus;
+
 /**
  * The server does not accept the user, the secret or the certificate of the client, or the client
  * has none: set {@link Credentials}. The request has changed nothing.
@@ -9,6 +11,6 @@ public final class InvalidCredentialsException extends RefusedRequestException {
   private static final long serialVersionUID = 1;
 
   InvalidCredentialsException(String reason) {
-    super(401, reason);
+    super(HttpStatus.SC_UNAUTHORIZED, reason);
   }
 }

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.MessageHeaders;
 
 /**
@@ -52,29 +53,31 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
 
   /** Whether the node could not perform the request, so that another attempt can succeed. */
   boolean isUnavailable() {
-    return status >= 500 && status != 501 || status == 408;
+    return status >= HttpStatus.SC_SERVER_ERROR && status != HttpStatus.SC_NOT_IMPLEMENTED
+        || status == HttpStatus.SC_REQUEST_TIMEOUT;
   }
 
   /** Whether the node did not perform the request, and a later attempt can succeed. */
   boolean isRefusal() {
-    if (status != 503) return false;
+    if (status != HttpStatus.SC_SERVICE_UNAVAILABLE) return false;
     String text = text();
     return isOverloaded() || text.startsWith(NOT_READY) && !text.startsWith(NOT_REACHED);
   }
 
   /** Whether the node has no capacity for the request, also because of a full or failing disk. */
   boolean isOverloaded() {
-    return status == 503 && (text().startsWith(OVERLOADED) || text().startsWith(DISK_ERROR));
+    return status == HttpStatus.SC_SERVICE_UNAVAILABLE
+        && (text().startsWith(OVERLOADED) || text().startsWith(DISK_ERROR));
   }
 
   /** Whether the node does not know the user, or the user has no permission. */
   boolean isDenied() {
-    return status == 401 || lacksPermission();
+    return status == HttpStatus.SC_UNAUTHORIZED || lacksPermission();
   }
 
   /** As in Riak, 403 also means that a request does not fit the datatype of its bucket type. */
   private boolean lacksPermission() {
-    return status == 403 && text().contains(PERMISSION_DENIED);
+    return status == HttpStatus.SC_FORBIDDEN && text().contains(PERMISSION_DENIED);
   }
 
   /** The pause that the node requests, up to one minute; zero if it requests none. */
@@ -95,14 +98,16 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
   /** The exception for a response that does not fit the operation. */
   GrammeException problem() {
     return switch (status) {
-      case 401 -> new InvalidCredentialsException(text());
-      case 403 -> lacksPermission() ? new MissingPermissionException(text()) : refused();
-      case 409 ->
+      case HttpStatus.SC_UNAUTHORIZED -> new InvalidCredentialsException(text());
+      case HttpStatus.SC_FORBIDDEN ->
+          lacksPermission() ? new MissingPermissionException(text()) : refused();
+      case HttpStatus.SC_CONFLICT ->
           text().contains(OTHER_DATA_TYPE) ? refused() : new TooManySiblingsException(text());
-      case 413, 431 -> new TooLargeException(text());
-      case 501 -> new UnsupportedRequestException(text());
+      case HttpStatus.SC_REQUEST_TOO_LONG, HttpStatus.SC_REQUEST_HEADER_FIELDS_TOO_LARGE ->
+          new TooLargeException(text());
+      case HttpStatus.SC_NOT_IMPLEMENTED -> new UnsupportedRequestException(text());
       default ->
-          status >= 300 && status < 500
+          status >= HttpStatus.SC_REDIRECTION && status < HttpStatus.SC_SERVER_ERROR
               ? refused()
               : new MalformedAnswerException("unexpected status " + status);
     };

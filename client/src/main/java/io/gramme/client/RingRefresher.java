@@ -11,6 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.message.BasicHeader;
 
 /**
@@ -133,7 +134,7 @@ final class RingRefresher {
   }
 
   private static RingView parsed(Endpoint node, Response response) {
-    return response.status() == 200
+    return response.status() == HttpStatus.SC_OK
         ? RingDocument.parse(response.body(), node.isHttps())
         : RingView.UNKNOWN;
   }

@@ -3,6 +3,7 @@ package io.gramme.client;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.message.BasicHeader;
 
 /**
@@ -42,7 +43,7 @@ record WriteIdentity(long micros, long nonce, Attempt attempt) {
 
   /** The time that a node requires; empty unless it has rejected a write for its time. */
   static OptionalLong requiredMicros(Response response) {
-    if (response.status() != 503) return OptionalLong.empty();
+    if (response.status() != HttpStatus.SC_SERVICE_UNAVAILABLE) return OptionalLong.empty();
     String text = response.header(TIME_HEADER).orElse("");
     return text.matches("[0-9]{1,18}")
         ? OptionalLong.of(Long.parseLong(text))

@@ -2,6 +2,7 @@ package io.gramme.client;
 
 import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * A random id of one conditional write, stored as metadata of its value. With it, the client checks
@@ -20,9 +21,10 @@ record WriteMark(String text) {
 
   /** Whether this write created one of the values in a response. */
   boolean isOn(Response read) {
-    if (read.status() == 300)
+    if (read.status() == HttpStatus.SC_MULTIPLE_CHOICES)
       return Multipart.parse(read.header("content-type").orElse(""), read.body()).parts().stream()
           .anyMatch(part -> text.equals(part.headers().get(HEADER)));
-    return read.status() == 200 && read.header(HEADER).filter(text::equals).isPresent();
+    return read.status() == HttpStatus.SC_OK
+        && read.header(HEADER).filter(text::equals).isPresent();
   }
 }

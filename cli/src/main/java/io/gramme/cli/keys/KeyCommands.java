@@ -19,6 +19,7 @@ import java.net.URLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.hc.core5.http.HttpStatus;
 
 /** The commands that read, write and delete single keys. */
 public final class KeyCommands {
@@ -58,7 +59,6 @@ public final class KeyCommands {
 
   private static final String TEXT_TYPE = "text/plain";
   private static final String BYTES_TYPE = "application/octet-stream";
-  private static final int MULTIPLE_CHOICES = 300;
 
   private KeyCommands() {}
 
@@ -135,7 +135,7 @@ public final class KeyCommands {
     Optional<String> file = parsed.option(CONTEXT);
     if (file.isPresent() && (response.isDone() || !response.context().isEmpty()))
       LocalFile.of(file.get()).write(response.context() + "\n");
-    if (!response.isDone() && response.status() != MULTIPLE_CHOICES)
+    if (!response.isDone() && response.status() != HttpStatus.SC_MULTIPLE_CHOICES)
       return response.status() == 404 ? notFound(response, objectPath) : response.refusal();
     KeyContents contents = KeyContents.of(response);
     if (parsed.has("--json")) return NodeResponse.of(contents.tree());
@@ -146,7 +146,7 @@ public final class KeyCommands {
     Optional<byte[]> single = contents.single();
     if (single.isEmpty())
       return NodeResponse.text(
-          MULTIPLE_CHOICES,
+          HttpStatus.SC_MULTIPLE_CHOICES,
           objectPath
               + " has "
               + contents.count()

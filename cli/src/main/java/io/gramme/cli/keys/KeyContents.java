@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * The siblings of a key as one document: {@code context}, and {@code siblings} with the {@code
@@ -26,14 +27,13 @@ import java.util.Optional;
  */
 record KeyContents(JsonNode tree) {
 
-  private static final int MULTIPLE_CHOICES = 300;
   private static final String LINE = "\r\n";
 
   /** Converts the response to a read, which has one value or the siblings as parts. */
   static KeyContents of(ObjectResponse response) {
     ObjectNode tree = NodeSession.document("context", response.context());
     ArrayNode siblings = tree.putArray("siblings");
-    if (response.status() == MULTIPLE_CHOICES) {
+    if (response.status() == HttpStatus.SC_MULTIPLE_CHOICES) {
       for (ObjectResponse part : parts(response)) siblings.add(sibling(part));
     } else {
       siblings.add(sibling(response));

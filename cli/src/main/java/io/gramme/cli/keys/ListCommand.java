@@ -20,12 +20,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.hc.core5.http.HttpStatus;
 
 /** The command that lists buckets and keys. It reads pages, so the number of names has no limit. */
 public final class ListCommand {
 
   private static final int PAGE_SIZE = 1_000;
-  private static final int UNAVAILABLE = 503;
   private static final String INCOMPLETE =
       "The list is not complete: some partitions could not be read.";
   private static final String REPLACEMENT = "\uFFFD";
@@ -100,7 +100,8 @@ public final class ListCommand {
       continuation = page.tree().path("continuation").asText("");
     } while (!continuation.isEmpty());
     console.endProgress();
-    if (!isComplete) return incomplete(NodeResponse.text(UNAVAILABLE, INCOMPLETE), output);
+    if (!isComplete)
+      return incomplete(NodeResponse.text(HttpStatus.SC_SERVICE_UNAVAILABLE, INCOMPLETE), output);
     if (isJson) output.println("],\"complete\":true}");
     output.flush();
     reportInvalidNames();

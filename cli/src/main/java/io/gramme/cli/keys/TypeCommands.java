@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.hc.core5.http.HttpStatus;
 
 /** The commands for bucket types and for the properties of types and buckets. */
 public final class TypeCommands {
@@ -43,7 +44,6 @@ public final class TypeCommands {
           "gramme_durability",
           "datatype");
   private static final String CREATE = "create";
-  private static final int CONFLICT = 409;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private TypeCommands() {}
@@ -91,7 +91,7 @@ public final class TypeCommands {
     Optional<String> misspelt = misspeltDataType(properties);
     if (misspelt.isPresent() && !parsed.force())
       return NodeResponse.text(
-          CONFLICT,
+          HttpStatus.SC_CONFLICT,
           misspelt.get()
               + " has no effect; the nearest property is datatype. A type cannot get a datatype"
               + " later, and cannot be deleted. Correct the name, or add --force.");

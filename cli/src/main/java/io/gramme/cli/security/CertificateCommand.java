@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import org.apache.hc.core5.http.HttpStatus;
 
 /** The command that creates a certificate authority, and certificates for nodes and users. */
 public final class CertificateCommand {
@@ -23,7 +24,6 @@ public final class CertificateCommand {
   private static final int AUTHORITY_DAYS = 3650;
   private static final int SUBJECT_DAYS = 365;
   private static final int MAX_DAYS = 36_500;
-  private static final int REFUSED = 409;
 
   private static final Option ADDRESS =
       Option.list(
@@ -66,7 +66,8 @@ public final class CertificateCommand {
           ? createAuthority(authority, parsed)
           : issue(authority, subject(parsed), parsed);
     } catch (IOException | GeneralSecurityException e) {
-      return NodeResponse.text(REFUSED, "no certificate was created in " + folder + ": " + e);
+      return NodeResponse.text(
+          HttpStatus.SC_CONFLICT, "no certificate was created in " + folder + ": " + e);
     }
   }
 
@@ -131,7 +132,8 @@ public final class CertificateCommand {
 
   private static NodeResponse refusal(PemFile key) {
     return NodeResponse.text(
-        REFUSED, key + " exists. To replace it with a new key, add " + REPLACE.name());
+        HttpStatus.SC_CONFLICT,
+        key + " exists. To replace it with a new key, add " + REPLACE.name());
   }
 
   private static NodeResponse result(CertificateAuthority.Issued issued, String done, String next) {

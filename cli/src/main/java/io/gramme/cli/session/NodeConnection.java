@@ -15,6 +15,7 @@ import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
@@ -33,8 +34,6 @@ final class NodeConnection extends DefaultBHttpClientConnection {
 
   /** Includes the TLS handshake. The first one of a process takes long on a busy machine. */
   private static final int CONNECT_MILLIS = 10_000;
-
-  private static final int FIRST_FINAL_STATUS = 200;
 
   private final String address;
 
@@ -88,7 +87,7 @@ final class NodeConnection extends DefaultBHttpClientConnection {
       sendRequestEntity(message);
       flush();
       ClassicHttpResponse response = receiveResponseHeader();
-      while (response.getCode() < FIRST_FINAL_STATUS) response = receiveResponseHeader();
+      while (response.getCode() < HttpStatus.SC_SUCCESS) response = receiveResponseHeader();
       byte[] body = {};
       if (MessageSupport.canResponseHaveBody(request.method(), response)) {
         receiveResponseEntity(response);

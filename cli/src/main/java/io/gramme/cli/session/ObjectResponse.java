@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * The response to a request for a key.
@@ -13,9 +14,6 @@ import java.util.Optional;
  * @param body the body
  */
 public record ObjectResponse(int status, Map<String, String> headers, byte[] body) {
-
-  private static final int FIRST_SUCCESS = 200;
-  private static final int FIRST_REDIRECT = 300;
 
   public ObjectResponse {
     headers = Map.copyOf(headers);
@@ -27,7 +25,7 @@ public record ObjectResponse(int status, Map<String, String> headers, byte[] bod
   }
 
   public boolean isDone() {
-    return status >= FIRST_SUCCESS && status < FIRST_REDIRECT;
+    return status >= HttpStatus.SC_SUCCESS && status < HttpStatus.SC_REDIRECTION;
   }
 
   /** Returns the causal context; empty if the response has none. */
