@@ -45,6 +45,9 @@ final class DocumentationRun {
     assertThat(run.type("rm -rf target/plots target/ring-lab " + room.resolve("hosts")))
         .matches(Outcome::isDone);
     assertThat(run.type("scripts/dev-cluster wipe")).matches(Outcome::isDone);
+    // The archives halve the processor time of each start and command. In the background, they
+    // are not finished while other tests use the processors.
+    assertThat(run.type("scripts/gramme prepare")).matches(Outcome::isDone);
     Outcome started = run.type("scripts/dev-cluster start");
     for (int i = 1; i < MAX_STARTS && !started.isDone(); i++)
       started = run.type("scripts/dev-cluster start");

@@ -23,6 +23,8 @@ record DocumentationShell(Path root, Ports ports, Path room) {
   private static final int FIRST_PORT = 8098;
   private static final Pattern NODE = Pattern.compile("127\\.0\\.0\\.1:(809[89]|810[0-9])");
   private static final Pattern HOST = Pattern.compile("\\b(?:h|10\\.0\\.0\\.1)([1-6]):8098");
+  private static final Pattern RETRY =
+      Pattern.compile("503:? Service Unavailable|-value unsatisfied|not ready: this node");
   private static final long TIMEOUT_SECONDS = 200;
   private static final int DEEPEST_RUN = 3;
 
@@ -45,7 +47,7 @@ record DocumentationShell(Path root, Ports ports, Path room) {
 
     /** Whether the node asks the client to retry, which can happen on a busy machine. */
     boolean isTooEarly() {
-      return text.contains("503 Service Unavailable") || text.contains("-value unsatisfied");
+      return RETRY.matcher(text).find();
     }
 
     @Override
