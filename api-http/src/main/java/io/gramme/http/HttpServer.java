@@ -65,8 +65,7 @@ public record HttpServer(
    */
   public CompletionStage<Binding> bind() {
     Admin admin = services.admin();
-    AuditLog audit =
-        new AuditLog(String.valueOf(admin.self().get("id")), services.store()::nowMillis);
+    AuditLog audit = new AuditLog(admin.self().id(), services.store()::nowMillis);
     writeEvery(audit);
     PlainRequests plain = new PlainRequests(System.nanoTime());
     OperatorPort operators = settings.operators();
@@ -110,7 +109,7 @@ public record HttpServer(
   }
 
   private boolean isMember(String node) {
-    return services.admin().members().stream().anyMatch(member -> node.equals(member.get("id")));
+    return services.admin().members().stream().anyMatch(member -> node.equals(member.id()));
   }
 
   /** Writes the audit log now and then, and at shutdown after the last request. */

@@ -1,5 +1,14 @@
 package io.gramme.http;
 
+import io.gramme.documents.AntiEntropyStatus;
+import io.gramme.documents.Consistency;
+import io.gramme.documents.Documents;
+import io.gramme.documents.HintStatus;
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.NodeSelf;
+import io.gramme.documents.Replica;
+import io.gramme.documents.RingStatus;
+import io.gramme.documents.SlowList;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.service.status.Admin;
@@ -48,13 +57,13 @@ final class FixedAdmin implements Admin {
   }
 
   @Override
-  public SortedMap<String, Object> ring() {
-    return new TreeMap<>(Map.of("epoch", epoch));
+  public Optional<RingStatus> ring() {
+    return Optional.of(document(RingStatus.class, Map.of("epoch", epoch)));
   }
 
   @Override
-  public SortedMap<String, Object> slow() {
-    return new TreeMap<>(Map.of("requests", List.of()));
+  public SlowList slow() {
+    return document(SlowList.class, Map.of());
   }
 
   @Override
@@ -68,8 +77,8 @@ final class FixedAdmin implements Admin {
   }
 
   @Override
-  public SortedMap<String, Object> consistency() {
-    return new TreeMap<>(Map.of("by_n_val", List.of()));
+  public Consistency consistency() {
+    return document(Consistency.class, Map.of());
   }
 
   @Override
@@ -87,18 +96,18 @@ final class FixedAdmin implements Admin {
   }
 
   @Override
-  public List<SortedMap<String, Object>> members() {
-    return List.of(new TreeMap<>(Map.of("id", "ann")));
+  public List<MemberStatus> members() {
+    return List.of(document(MemberStatus.class, Map.of("id", "ann")));
   }
 
   @Override
-  public SortedMap<String, Object> hints() {
-    return new TreeMap<>(Map.of("hints", 0));
+  public HintStatus hints() {
+    return document(HintStatus.class, Map.of());
   }
 
   @Override
-  public SortedMap<String, Object> antiEntropy() {
-    return new TreeMap<>(Map.of("running", 0));
+  public AntiEntropyStatus antiEntropy() {
+    return document(AntiEntropyStatus.class, Map.of());
   }
 
   @Override
@@ -109,7 +118,7 @@ final class FixedAdmin implements Admin {
   }
 
   @Override
-  public Optional<CompletionStage<SortedMap<String, Object>>> replica(Key key) {
+  public Optional<CompletionStage<Replica>> replica(Key key) {
     return Optional.empty();
   }
 
@@ -123,7 +132,12 @@ final class FixedAdmin implements Admin {
   }
 
   @Override
-  public SortedMap<String, Object> self() {
-    return new TreeMap<>(Map.of("id", "ann", "incarnation", 7));
+  public NodeSelf self() {
+    return document(NodeSelf.class, Map.of("id", "ann", "start_count", 7));
+  }
+
+  /** A document whose other fields are empty. */
+  static <T extends Record> T document(Class<T> type, Map<String, ?> fields) {
+    return Documents.read(Documents.tree(fields), type);
   }
 }

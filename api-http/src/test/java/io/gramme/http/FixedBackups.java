@@ -8,9 +8,7 @@ import io.gramme.service.backup.Backups;
 import io.gramme.service.backup.RecordBatch;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,7 +20,7 @@ final class FixedBackups implements Backups {
   private final AtomicReference<String> lastImport = new AtomicReference<>("");
 
   private static AdminResult echo(String what) {
-    return new AdminResult.Done(new TreeMap<>(Map.of("request", what)));
+    return new AdminResult.Done(new Echo(what));
   }
 
   @Override

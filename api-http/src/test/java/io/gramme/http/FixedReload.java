@@ -1,11 +1,10 @@
 package io.gramme.http;
 
+import io.gramme.documents.Reload;
 import io.gramme.http.admin.SettingsReload;
 import io.gramme.http.exchange.Limits;
 import io.gramme.service.AdminResult;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -14,8 +13,6 @@ record FixedReload(Limits limits) implements SettingsReload {
 
   @Override
   public CompletionStage<AdminResult> reload() {
-    return CompletableFuture.completedStage(
-        new AdminResult.Done(
-            new TreeMap<>(Map.of("applied", List.of(), "after_restart", List.of()))));
+    return CompletableFuture.completedStage(new AdminResult.Done(new Reload(List.of(), List.of())));
   }
 }

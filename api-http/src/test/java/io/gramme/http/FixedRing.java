@@ -1,13 +1,13 @@
 package io.gramme.http;
 
+import io.gramme.documents.RingExchange;
+import io.gramme.documents.TransferStatus;
 import io.gramme.model.Endpoint;
 import io.gramme.service.AdminResult;
 import io.gramme.service.ring.MembershipRequest;
 import io.gramme.service.ring.RingAdmin;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -21,8 +21,7 @@ final class FixedRing implements RingAdmin {
           new AdminResult.Refused(List.of("eve is excluded", "eve has no disk")));
     if (text.contains("mute"))
       return CompletableFuture.completedStage(new AdminResult.NoAnswer("the node at mute:1"));
-    return CompletableFuture.completedStage(
-        new AdminResult.Done(new TreeMap<>(Map.of("request", name + " " + text))));
+    return CompletableFuture.completedStage(new AdminResult.Done(new Echo(name + " " + text)));
   }
 
   @Override
@@ -61,8 +60,8 @@ final class FixedRing implements RingAdmin {
   }
 
   @Override
-  public SortedMap<String, Object> transfers() {
-    return new TreeMap<>(Map.of("paused", false));
+  public TransferStatus transfers() {
+    return FixedAdmin.document(TransferStatus.class, Map.of());
   }
 
   @Override
@@ -81,7 +80,7 @@ final class FixedRing implements RingAdmin {
   }
 
   @Override
-  public CompletionStage<AdminResult> accept(Map<String, Object> tree) {
-    return echo("received", tree);
+  public CompletionStage<AdminResult> accept(RingExchange request) {
+    return echo("received", request.charter().orElse(""));
   }
 }

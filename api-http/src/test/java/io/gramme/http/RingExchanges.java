@@ -51,11 +51,16 @@ final class RingExchanges {
         get("/admin/plan", 200, "{\"request\":\"plan \"}"),
         echo("/admin/ring/commit", "{\"plan\":\"abc\"}", "commit abc false"),
         echo("/admin/ring/commit", "{\"plan\":\"abc\",\"force\":true}", "commit abc true"),
-        get("/admin/transfers", 200, "{\"paused\":false}", JSON),
+        get("/admin/transfers", 200, PART + "\"paused\":false", JSON),
         echo("/admin/transfers/pause", "{}", "pause "),
         echo("/admin/transfers/resume", "{}", "resume "),
         get("/internal/ring", 200, "{\"request\":\"shared \"}"),
-        echo("/internal/ring", "{\"a\":1}", "received {a=1}"));
+        echo("/internal/ring", "{\"charter\":\"AQID\",\"later\":1}", "received AQID"),
+        post(
+            "/internal/ring",
+            "{\"newcomer\":7}",
+            400,
+            "the JSON is not the expected document: the field \"newcomer\" is invalid\n"));
   }
 
   static Stream<Exchange> refusals() {

@@ -13,7 +13,8 @@ import java.util.List;
  */
 public final class CommandTraining {
 
-  private static final byte[] RESPONSE = "{\"members\":[{}]}".getBytes(StandardCharsets.UTF_8);
+  private static final String OBJECT = "{\"epoch\":1,\"nodes\":[{}],\"history\":[{}]}";
+  private static final String LIST = "[{}]";
   private static final List<String> COMMANDS =
       List.of("put a/b c", "get a/b", "get a/b --json", "members", "ring", "props a", "ls");
 
@@ -27,8 +28,10 @@ public final class CommandTraining {
         exchange -> {
           exchange.getRequestBody().readAllBytes();
           exchange.getResponseHeaders().add("Content-Type", "application/json");
-          exchange.sendResponseHeaders(200, RESPONSE.length);
-          exchange.getResponseBody().write(RESPONSE);
+          boolean isList = exchange.getRequestURI().getPath().equals("/admin/members");
+          byte[] response = (isList ? LIST : OBJECT).getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(200, response.length);
+          exchange.getResponseBody().write(response);
           exchange.close();
         });
     server.start();

@@ -6,6 +6,7 @@ import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.FilledReplicas;
 import io.gramme.buckets.RaisedReplicas;
 import io.gramme.config.NodeSettings.AntiEntropySettings;
+import io.gramme.documents.AntiEntropyStatus;
 import io.gramme.hints.HintProtocol;
 import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
@@ -109,7 +110,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   private final NodeRefs<VnodeProtocol.Command> peerVnodes;
   private final ActorRef<VnodeProtocol.Reply> replies;
   private final RunningSessions<ActorRef<Session.Command>> sessions;
-  private AntiEntropyView.Totals totals = AntiEntropyView.Totals.NONE;
+  private AntiEntropyStatus.Totals totals = AntiEntropyStatus.Totals.NONE;
   private Peers peers = Peers.NONE;
   private Optional<Ring> ring = Optional.empty();
   private Optional<BucketCatalog> catalog = Optional.empty();
@@ -180,7 +181,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   }
 
   private void count(SessionOutcome outcome) {
-    totals = totals.plus(outcome);
+    totals = totals.plus(outcome.totals());
     node.stats().count(Metric.ANTI_ENTROPY_KEYS_COMPARED, outcome.keysCompared());
     node.stats().count(Metric.ANTI_ENTROPY_KEYS_SENT, outcome.keysSent() + outcome.keysReceived());
     node.stats()

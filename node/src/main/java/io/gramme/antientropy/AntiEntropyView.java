@@ -2,6 +2,7 @@ package io.gramme.antientropy;
 
 import io.gramme.buckets.FilledReplicas;
 import io.gramme.buckets.RaisedReplicas;
+import io.gramme.documents.AntiEntropyStatus.Totals;
 import io.gramme.model.NodeId;
 import java.util.List;
 import java.util.SortedSet;
@@ -61,28 +62,4 @@ public record AntiEntropyView(
       boolean isDue,
       long lastEqualMillis,
       SessionOutcome last) {}
-
-  /** The sums over all sessions. */
-  public record Totals(
-      long sessions,
-      long complete,
-      long keysCompared,
-      long keysSent,
-      long keysReceived,
-      long bytesSent,
-      long bytesReceived) {
-
-    static final Totals NONE = new Totals(0, 0, 0, 0, 0, 0, 0);
-
-    Totals plus(SessionOutcome outcome) {
-      return new Totals(
-          sessions + 1,
-          complete + (outcome.isComplete() ? 1 : 0),
-          keysCompared + outcome.keysCompared(),
-          keysSent + outcome.keysSent(),
-          keysReceived + outcome.keysReceived(),
-          bytesSent + outcome.bytesSent(),
-          bytesReceived + outcome.bytesReceived());
-    }
-  }
 }

@@ -4,6 +4,7 @@ import io.gramme.antientropy.AntiEntropyView.PairView;
 import io.gramme.buckets.FilledReplicas;
 import io.gramme.buckets.RaisedReplicas;
 import io.gramme.config.NodeSettings.AntiEntropySettings;
+import io.gramme.documents.AntiEntropyStatus;
 import io.gramme.model.Bucket;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
@@ -181,7 +182,7 @@ public final class RunningSessions<S> {
     return Optional.ofNullable(sessions.get(number)).map(Running::session);
   }
 
-  AntiEntropyView view(AntiEntropyView.Totals totals, FilledReplicas filled) {
+  AntiEntropyView view(AntiEntropyStatus.Totals totals, FilledReplicas filled) {
     List<PairView> pairs = new ArrayList<>();
     for (PairState each : scheduler.states()) {
       pairs.add(

@@ -1,5 +1,7 @@
 package io.gramme.antientropy;
 
+import io.gramme.documents.AntiEntropyStatus.Totals;
+
 /**
  * The result and the cost of a session.
  *
@@ -50,5 +52,11 @@ public record SessionOutcome(
   /** Whether the session left both replicas equal. */
   public boolean isComplete() {
     return ending == Ending.COMPLETE;
+  }
+
+  /** The share of this session in the sums over all sessions. */
+  Totals totals() {
+    return new Totals(
+        1, isComplete() ? 1 : 0, keysCompared, keysSent, keysReceived, bytesSent, bytesReceived);
   }
 }

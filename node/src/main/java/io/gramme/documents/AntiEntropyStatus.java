@@ -33,7 +33,22 @@ public record AntiEntropyStatus(
       long keysSent,
       long keysReceived,
       long bytesSent,
-      long bytesReceived) {}
+      long bytesReceived) {
+
+    /** The sums before the first session. */
+    public static final Totals NONE = new Totals(0, 0, 0, 0, 0, 0, 0);
+
+    public Totals plus(Totals other) {
+      return new Totals(
+          sessions + other.sessions,
+          complete + other.complete,
+          keysCompared + other.keysCompared,
+          keysSent + other.keysSent,
+          keysReceived + other.keysReceived,
+          bytesSent + other.bytesSent,
+          bytesReceived + other.bytesReceived);
+    }
+  }
 
   /**
    * The tombstones in the partitions that the node owns.

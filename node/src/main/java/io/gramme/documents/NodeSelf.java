@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param ringEpoch 0 without a ring. It is absent until the node has read its journal, so that
  *     other nodes do not count it as one without a ring
  * @param ringRoot the id of the first version of its ring
- * @param formats the numbers of the formats {@code wire} and {@code disk}, and 1 for each feature
+ * @param formats the numbers of the formats {@code wire} and {@code disk}, and 1 for each feature.
+ *     A later version can add values of other types
  * @param version of its program; empty for the first release
  * @param membership its state as a member
  * @param tls absent without a certificate
@@ -25,7 +26,7 @@ public record NodeSelf(
     @JsonUnwrapped NodeIdentity identity,
     Optional<Long> ringEpoch,
     Optional<String> ringRoot,
-    Map<String, Integer> formats,
+    Map<String, Object> formats,
     String version,
     String commit,
     String membership,

@@ -1,6 +1,7 @@
 package io.gramme.hints;
 
 import io.gramme.admission.Admission;
+import io.gramme.documents.HintStatus;
 import io.gramme.hints.HintProtocol.CreateHintedVersion;
 import io.gramme.hints.HintProtocol.StoreHint;
 import io.gramme.hints.HintRules.ClusterView;
@@ -80,7 +81,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
   private final BufferPorts ports;
   private final HintDelivery delivery;
   private long delivered;
-  private HintsView.Target published = HintsView.Target.NONE;
+  private HintStatus.Target published = HintStatus.Target.NONE;
 
   static Behavior<Command> create(Dependencies dependencies) {
     return Behaviors.setup(context -> new HintBuffer(context, dependencies));
@@ -242,8 +243,8 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
     ports.onPeers(tick.peers());
     delivery.onView(tick.view());
     delivery.onTick(usage.hints());
-    HintsView.Target view =
-        new HintsView.Target(
+    HintStatus.Target view =
+        new HintStatus.Target(
             usage.hints(),
             usage.bytes(),
             usage.hints() == 0 ? 0 : delivery.oldestMillis(),

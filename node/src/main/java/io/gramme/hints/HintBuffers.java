@@ -2,6 +2,7 @@ package io.gramme.hints;
 
 import io.gramme.admission.Admission;
 import io.gramme.causality.LocalRecord;
+import io.gramme.documents.HintStatus;
 import io.gramme.hints.HintProtocol.CountHints;
 import io.gramme.hints.HintProtocol.CreateHintedVersion;
 import io.gramme.hints.HintProtocol.GetHints;
@@ -84,7 +85,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   record TargetCounted(NodeId target, boolean isComplete) implements Command {}
 
   /** The state of a target's hints changed. */
-  record TargetChanged(NodeId target, HintsView.Target view) implements Command {}
+  record TargetChanged(NodeId target, HintStatus.Target view) implements Command {}
 
   /**
    * A replica other than the target stored a hint, so the target still lacks the write. The buffer
@@ -120,7 +121,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   private final RangeRepairEffects repairEffects;
   private final RangeRepairs rangeRepairs;
   private final Map<NodeId, ActorRef<HintBuffer.Command>> buffers = new HashMap<>();
-  private final SortedMap<NodeId, HintsView.Target> targets = new TreeMap<>();
+  private final SortedMap<NodeId, HintStatus.Target> targets = new TreeMap<>();
   private final Set<NodeId> uncounted = new HashSet<>();
   private boolean isComplete = true;
   private Peers peers = Peers.NONE;

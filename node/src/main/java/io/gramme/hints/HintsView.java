@@ -1,7 +1,11 @@
 package io.gramme.hints;
 
+import io.gramme.documents.HintStatus;
+import io.gramme.documents.HintStatus.Target;
 import io.gramme.model.NodeId;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -36,31 +40,13 @@ public record HintsView(
     pendingRepairs = Collections.unmodifiableSortedMap(copy);
   }
 
-  /**
-   * The hints of one target.
-   *
-   * @param hints the number of hints, with those being written or removed
-   * @param bytes the size of the hints
-   * @param oldestSinceMillis a time before which no hint was stored, in milliseconds since 1970; 0
-   *     if there are no hints
-   * @param delivered the number of delivered hints since the node started
-   * @param damaged the number of unreadable hints since the start of the node or of the buffer; a
-   *     range repair replaces each
-   * @param isDelivering whether a delivery pass is active
-   * @param lastError the error that stopped the last pass; empty if there was none
-   * @param nextAttemptMillis the earliest start of the next pass, in milliseconds since 1970
-   */
-  public record Target(
-      long hints,
-      long bytes,
-      long oldestSinceMillis,
-      long delivered,
-      long damaged,
-      boolean isDelivering,
-      String lastError,
-      long nextAttemptMillis) {
-
-    static final Target NONE = new Target(0, 0, 0, 0, 0, false, "", 0);
+  /** The same state as a document. */
+  public HintStatus document() {
+    Map<String, Target> byId = new TreeMap<>();
+    targets.forEach((node, target) -> byId.put(node.value(), target));
+    Map<String, List<Integer>> pending = new TreeMap<>();
+    pendingRepairs.forEach((node, numbers) -> pending.put(node.value(), List.copyOf(numbers)));
+    return new HintStatus(isCounted, hints(), bytes, bytesLimit, byId, pending);
   }
 
   public long hints() {

@@ -1,10 +1,15 @@
 package io.gramme.liveness;
 
+import io.gramme.documents.NodeSelf;
 import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -21,6 +26,14 @@ public record FormatVersions(int wire, int disk, Set<String> features) {
   /** The formats of this version in a ring that every version can join. */
   public static final FormatVersions OURS = ours(Feature.FIRST_FORMAT);
 
+  private static final String WIRE = "wire";
+  private static final String DISK = "disk";
+
+  /** Limits of the features of a node, because the journals of all nodes store them. */
+  private static final Pattern FEATURE = Pattern.compile("[a-z0-9_]{1,32}");
+
+  private static final int MAX_FEATURES = 64;
+
   public FormatVersions {
     features = Set.copyOf(features);
   }
@@ -28,6 +41,32 @@ public record FormatVersions(int wire, int disk, Set<String> features) {
   /** The formats of a node without features. */
   public FormatVersions(int wire, int disk) {
     this(wire, disk, Set.of());
+  }
+
+  /** The formats that another node has sent. Missing ones are 0, which is not a valid format. */
+  public static FormatVersions of(NodeSelf peer) {
+    Map<String, Integer> numbers = new TreeMap<>();
+    peer.formats()
+        .forEach(
+            (name, value) -> {
+              if (value instanceof Number number) numbers.put(name, number.intValue());
+            });
+    if (!numbers.containsKey(WIRE) || !numbers.containsKey(DISK)) return new FormatVersions(0, 0);
+    Set<String> features =
+        numbers.keySet().stream()
+            .filter(name -> numbers.get(name) > 0 && !name.equals(WIRE) && !name.equals(DISK))
+            .filter(FEATURE.asMatchPredicate())
+            .limit(MAX_FEATURES)
+            .collect(Collectors.toCollection(HashSet::new));
+    if (peer.tls().isPresent()) features.add(Feature.TLS.text());
+    return new FormatVersions(numbers.get(WIRE), numbers.get(DISK), features);
+  }
+
+  /** The formats as {@link NodeSelf} contains them. */
+  public Map<String, Object> document() {
+    Map<String, Object> numbers = new TreeMap<>(Map.of(WIRE, wire, DISK, disk));
+    features.forEach(feature -> numbers.put(feature, 1));
+    return numbers;
   }
 
   /** The formats of this version in a ring whose features need this format. */

@@ -1,7 +1,9 @@
 package io.gramme.liveness;
 
+import io.gramme.documents.NodeIdentity;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
+import java.util.Optional;
 
 /**
  * A node's description of itself for other nodes.
@@ -20,6 +22,35 @@ public record NodeDescriptor(
   public NodeDescriptor {
     new Member(id, capacity, zone);
     new NodeAddress(startCount, directoryId, http);
+  }
+
+  /**
+   * The descriptor that another node has sent; empty if it is invalid. The check is strict because
+   * the journals and logs of all nodes store it.
+   */
+  public static Optional<NodeDescriptor> of(NodeIdentity sent) {
+    if (!isPrintable(sent.http()) || !isPrintable(sent.directory())) return Optional.empty();
+    try {
+      return Optional.of(
+          new NodeDescriptor(
+              new NodeId(sent.id()),
+              sent.capacity(),
+              sent.zone(),
+              sent.http(),
+              sent.directory(),
+              sent.startCount()));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isPrintable(String text) {
+    return text.chars().allMatch(c -> c > ' ' && c < 0x7f);
+  }
+
+  /** The same values as a document. */
+  public NodeIdentity document() {
+    return new NodeIdentity(id.value(), capacity, zone, http, directoryId, startCount);
   }
 
   /** This node as a member of a ring. */

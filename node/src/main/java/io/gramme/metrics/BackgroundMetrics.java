@@ -108,8 +108,9 @@ record BackgroundMetrics(NodeView view, long nowMillis, Duration uptime) {
     all.add(MetricSample.of(Metric.TRANSFER_ETA_SECONDS, Math.max(0, eta)));
     all.add(
         MetricSample.of(
-            Metric.TRANSFERS_OUTGOING, now.outgoing().notChecked() + now.outgoing().unfinished()));
-    all.add(MetricSample.of(Metric.RECORDS_CLEANED_UP, now.outgoing().cleanedUp()));
+            Metric.TRANSFERS_OUTGOING,
+            now.outgoing().partitionsNotChecked() + now.outgoing().partitionsUnfinished()));
+    all.add(MetricSample.of(Metric.RECORDS_CLEANED_UP, now.outgoing().recordsCleanedUp()));
     return all;
   }
 

@@ -1,12 +1,12 @@
 package io.gramme.node;
 
+import io.gramme.documents.Replica;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.service.status.NodeAdmin;
 import io.gramme.service.status.ReplicaView;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -41,7 +41,7 @@ final class PeerRequests implements NodeAdmin.Requests {
   }
 
   @Override
-  public Optional<CompletionStage<SortedMap<String, Object>>> replica(Key key) {
+  public Optional<CompletionStage<Replica>> replica(Key key) {
     return allowsFaults ? Optional.of(replicas.read(key)) : Optional.empty();
   }
 }

@@ -2,7 +2,6 @@ package io.gramme.service;
 
 import io.gramme.model.JournalError;
 import java.util.List;
-import java.util.SortedMap;
 
 /** The result of an operator's command. */
 public sealed interface AdminResult {
@@ -10,16 +9,9 @@ public sealed interface AdminResult {
   /**
    * The command succeeded.
    *
-   * @param document the response, for {@link io.gramme.documents.Documents#tree}
+   * @param document the response, a record of {@code io.gramme.documents}
    */
-  record Done(Object document) implements AdminResult {
-
-    /** The response of a service that has no record for it. */
-    @SuppressWarnings("unchecked") // The names of a JSON object are texts.
-    public SortedMap<String, Object> tree() {
-      return (SortedMap<String, Object>) document;
-    }
-  }
+  record Done(Record document) implements AdminResult {}
 
   /**
    * The command was rejected and changed nothing.

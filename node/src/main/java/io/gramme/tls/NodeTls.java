@@ -3,6 +3,7 @@ package io.gramme.tls;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.gramme.access.NodeLevel;
 import io.gramme.config.SettingRefusedException;
+import io.gramme.documents.NodeSelf;
 import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
 import java.nio.file.Path;
@@ -253,10 +254,11 @@ public final class NodeTls implements AutoCloseable {
    * @param session of the connection on which the peer has responded
    * @param self the response to {@code GET /internal/self}
    */
-  public void receive(SSLSession session, Map<String, ?> self) {
+  public void receive(SSLSession session, NodeSelf self) {
     Optional<NodeId> peer = certificates.identity(session).flatMap(NodeTls::node);
-    if (peer.filter(it -> it.value().equals(self.get("id"))).isEmpty()) return;
-    TlsReport.read(self)
+    if (peer.filter(it -> it.value().equals(self.id())).isEmpty()) return;
+    self.tls()
+        .flatMap(TlsReport::of)
         .ifPresent(
             report -> {
               if (!membership.isAccepted(peer.get())) return;

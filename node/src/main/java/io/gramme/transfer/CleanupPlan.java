@@ -1,9 +1,9 @@
 package io.gramme.transfer;
 
+import io.gramme.documents.TransferStatus.Outgoing;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.ring.Stage;
-import io.gramme.transfer.TransfersView.Outgoing;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,7 +1,11 @@
 package io.gramme.transfer;
 
+import io.gramme.documents.TransferStatus;
+import io.gramme.documents.TransferStatus.Outgoing;
 import io.gramme.model.NodeId;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * The state of a node's transfers, for operators.
@@ -23,6 +27,12 @@ public record TransfersView(boolean isPaused, List<Incoming> incoming, Outgoing 
   /** The current rate of all incoming partitions together; 0 without a transfer. */
   public long bytesPerSecond() {
     return incoming.stream().mapToLong(Incoming::bytesPerSecond).sum();
+  }
+
+  /** The same state as a document. */
+  public TransferStatus document() {
+    return new TransferStatus(
+        isPaused, incoming.stream().map(Incoming::document).toList(), outgoing);
   }
 
   /** The current step of a transfer. */
@@ -70,15 +80,18 @@ public record TransfersView(boolean isPaused, List<Incoming> incoming, Outgoing 
     public Incoming {
       from = List.copyOf(from);
     }
-  }
 
-  /**
-   * The cleanup of records that this node no longer replicates.
-   *
-   * @param notChecked number of partitions that were not checked since the ring changed
-   * @param unfinished number of partitions that still store such records
-   * @param cleanedUp number of deleted records since the node started
-   * @param lastError reason why records remain; empty if none do
-   */
-  public record Outgoing(int notChecked, int unfinished, long cleanedUp, String lastError) {}
+    private TransferStatus.Incoming document() {
+      return new TransferStatus.Incoming(
+          partition,
+          from.stream().map(NodeId::value).collect(Collectors.joining(",")),
+          to.value(),
+          phase.name().toLowerCase(Locale.ROOT),
+          keys,
+          bytes,
+          bytesPerSecond,
+          etaSeconds,
+          lastError);
+    }
+  }
 }

@@ -6,6 +6,8 @@ import io.gramme.antientropy.AntiEntropyView;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.FilledReplicas;
 import io.gramme.causality.HybridTime;
+import io.gramme.documents.HintStatus;
+import io.gramme.documents.TransferStatus;
 import io.gramme.hints.HintsView;
 import io.gramme.liveness.Peers;
 import io.gramme.model.Bucket;
@@ -162,7 +164,7 @@ class NodeMetricsTest {
   void returnsHintsByTargetWithTheirRemainingTime() {
     long now = System.currentTimeMillis();
     assertThat(value(Metric.HINT_ETA_SECONDS)).isZero();
-    HintsView.Target bob = new HintsView.Target(30, 4_000, now - 90_000, 0, 0, false, "", 0);
+    HintStatus.Target bob = new HintStatus.Target(30, 4_000, now - 90_000, 0, 0, false, "", 0);
     view.publishHints(
         new HintsView(
             true,
@@ -213,7 +215,7 @@ class NodeMetricsTest {
         new TransfersView.Incoming(
             3, List.of(BOB), ANN, TransfersView.Phase.FETCHING, 1, 2, 500, 40, "bob is away");
     view.publishTransfers(
-        new TransfersView(true, List.of(fetching), new TransfersView.Outgoing(1, 2, 9, "")));
+        new TransfersView(true, List.of(fetching), new TransferStatus.Outgoing(1, 2, 9, "")));
     assertThat(value(Metric.TRANSFERS, "fetching")).isEqualTo(1);
     assertThat(value(Metric.TRANSFERS, "complete")).isZero();
     assertThat(value(Metric.TRANSFERS_FAILING)).isEqualTo(1);

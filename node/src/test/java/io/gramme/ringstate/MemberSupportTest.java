@@ -8,13 +8,15 @@ import static io.gramme.ringstate.Nodes.descriptor;
 import static io.gramme.ringstate.Nodes.founded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.documents.Documents;
+import io.gramme.documents.NodeSelf;
 import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.ProbeAnswer;
 import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
 import io.gramme.ring.RingId;
-import io.gramme.service.Introduction;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
 import java.util.List;
@@ -86,7 +88,8 @@ class MemberSupportTest {
   void readsFeaturesOfLaterVersionsAndCertificate() {
     Map<String, Object> formats =
         Map.of("wire", 1, "disk", 1, "later", 1, "access", 0, "in valid", 1, "text", "1");
-    assertThat(Introduction.readFormats(Map.of("formats", formats, "tls", Map.of())).features())
+    JsonNode self = Documents.tree(Map.of("formats", formats, "tls", Map.of()));
+    assertThat(FormatVersions.of(Documents.read(self, NodeSelf.class)).features())
         .containsExactlyInAnyOrder("later", "tls");
   }
 

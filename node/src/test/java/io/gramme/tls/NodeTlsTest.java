@@ -9,6 +9,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gramme.access.NodeLevel;
 import io.gramme.config.SettingRefusedException;
+import io.gramme.documents.Documents;
+import io.gramme.documents.NodeSelf;
 import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
 import java.io.IOException;
@@ -78,13 +80,14 @@ class NodeTlsTest {
     return TestAuthority.session(ann, peer);
   }
 
-  private static Map<String, Object> self(String id) {
+  private static NodeSelf self(String id) {
     return self(id, NEWER);
   }
 
-  private static Map<String, Object> self(String id, RingLevel level) {
+  private static NodeSelf self(String id, RingLevel level) {
     TlsReport report = new TlsReport(level, "gramme:node:" + id, Instant.now(), 0, 1);
-    return Map.of("id", id, "tls", report.tree());
+    return Documents.read(
+        Documents.tree(Map.of("id", id, "tls", report.document())), NodeSelf.class);
   }
 
   @Test

@@ -3,11 +3,11 @@ package io.gramme.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.access.NodeLevel;
+import io.gramme.documents.TlsStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,7 +53,10 @@ class RingLevelTest {
   void reportIsReadAsWritten() {
     TlsReport report =
         new TlsReport(SPEAK, "gramme:node:ann", Instant.parse("2027-12-23T10:00:00Z"), 1, 2);
-    assertThat(TlsReport.read(Map.of("tls", report.tree()))).contains(report);
-    assertThat(TlsReport.read(Map.of("id", "ann"))).isEmpty();
+    assertThat(TlsReport.of(report.document())).contains(report);
+    TlsStatus.Certificate valid = report.document().certificate();
+    assertThat(TlsReport.of(new TlsStatus("loud", "1", valid, 1, 2))).isEmpty();
+    TlsStatus.Certificate invalid = new TlsStatus.Certificate(valid.name(), "soon");
+    assertThat(TlsReport.of(new TlsStatus("speak", "1", invalid, 1, 2))).isEmpty();
   }
 }

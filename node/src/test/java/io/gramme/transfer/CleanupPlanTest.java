@@ -2,13 +2,13 @@ package io.gramme.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.documents.TransferStatus.Outgoing;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import io.gramme.ring.TransferMark;
 import io.gramme.ring.TransferMarks;
-import io.gramme.transfer.TransfersView.Outgoing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -53,7 +53,7 @@ class CleanupPlanTest {
     plan.onRing(settled(), ANN);
     int partition = plan.next(0).getAsInt();
     plan.onChecked(partition, true, "bob is away", 0);
-    assertThat(plan.view(0).unfinished()).isEqualTo(1);
+    assertThat(plan.view(0).partitionsUnfinished()).isEqualTo(1);
     assertThat(plan.view(0).lastError()).isEqualTo("bob is away");
     MOVING.partitionsOf(BOB).stream()
         .filter(other -> other != partition)

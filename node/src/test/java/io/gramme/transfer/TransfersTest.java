@@ -197,14 +197,14 @@ class TransfersTest {
     create(ann, kept, key(0), 1);
     start();
     tell(with(joining, TransferMark.COMPLETE));
-    Awaitility.await().until(() -> view.get().outgoing().cleanedUp() == 50);
-    Awaitility.await().until(() -> view.get().outgoing().notChecked() == 0);
+    Awaitility.await().until(() -> view.get().outgoing().recordsCleanedUp() == 50);
+    Awaitility.await().until(() -> view.get().outgoing().partitionsNotChecked() == 0);
     for (int i = 0; i < 50; i++) {
       assertThat(find(bob, moved, key(i)).siblings().isEmpty()).isFalse();
       assertThat(find(ann, moved, key(i)).siblings().isEmpty()).isTrue();
     }
     assertThat(find(ann, kept, key(0)).siblings().isEmpty()).isFalse();
-    assertThat(view.get().outgoing().unfinished()).isZero();
+    assertThat(view.get().outgoing().partitionsUnfinished()).isZero();
   }
 
   @Test
@@ -219,11 +219,11 @@ class TransfersTest {
     tell(joining);
     setPeers(false);
     tell(with(joining, TransferMark.COMPLETE));
-    Awaitility.await().until(() -> view.get().outgoing().unfinished() == 1);
+    Awaitility.await().until(() -> view.get().outgoing().partitionsUnfinished() == 1);
     assertThat(view.get().outgoing().lastError()).contains("1 records");
     assertThat(find(ann, moved, key(0)).siblings().isEmpty()).isFalse();
     setPeers(true);
-    Awaitility.await().until(() -> view.get().outgoing().cleanedUp() == 1);
+    Awaitility.await().until(() -> view.get().outgoing().recordsCleanedUp() == 1);
   }
 
   private boolean allAre(TransferMark mark) {

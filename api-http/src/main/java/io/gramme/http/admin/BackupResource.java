@@ -3,7 +3,6 @@ package io.gramme.http.admin;
 import io.gramme.codec.MalformedBytesException;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.CoverageReport;
-import io.gramme.documents.Documents;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
@@ -55,8 +54,7 @@ public final class BackupResource {
             nodes(request, "of"), nodes(request, "unrepaired"), nodes(request, "unfilled"));
     Optional<CoverageReport> coverage =
         request.query().first("of").flatMap(any -> backups.coverage(members));
-    return DeferredResponse.now(
-        Response.json(200, Documents.tree(coverage.map(state::with).orElse(state))));
+    return DeferredResponse.now(Response.document(coverage.map(state::with).orElse(state)));
   }
 
   /** An invalid name is no member, so it covers nothing. */

@@ -1,6 +1,7 @@
 package io.gramme.http.admin;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.gramme.documents.ReachedPorts;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
@@ -12,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -58,8 +58,7 @@ public final class ConnectBackResource {
     InetAddress sender = request.client().peer().address();
     return DeferredResponse.later(
         reached(sender, ports.stream().map(Integer::valueOf).toList(), token),
-        reached ->
-            Response.json(200, Map.of("address", sender.getHostAddress(), "reached", reached)));
+        reached -> Response.document(new ReachedPorts(sender.getHostAddress(), reached)));
   }
 
   /** Each port has a thread, because a firewall lets connections wait. */

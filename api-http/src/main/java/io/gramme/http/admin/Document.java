@@ -5,6 +5,7 @@ import io.gramme.access.GrantScope;
 import io.gramme.access.Level;
 import io.gramme.access.Permission;
 import io.gramme.access.Secret;
+import io.gramme.documents.Documents;
 import io.gramme.http.exchange.Warnings;
 import io.gramme.model.Endpoint;
 import io.gramme.model.Excerpt;
@@ -48,6 +49,11 @@ final class Document {
   Map<String, Object> fields() {
     asked.addAll(fields.keySet());
     return fields;
+  }
+
+  /** The whole request, if another node has sent it. */
+  <T extends Record> T as(Class<T> type) {
+    return Documents.read(Documents.tree(fields()), type);
   }
 
   boolean has(String name) {

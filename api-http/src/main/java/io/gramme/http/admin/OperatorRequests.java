@@ -1,6 +1,7 @@
 package io.gramme.http.admin;
 
 import io.gramme.documents.Documents;
+import io.gramme.documents.Rejection;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Limits;
@@ -58,10 +59,9 @@ record OperatorRequests(Limits limits) {
   }
 
   private static Response shown(AdminResult result) {
-    if (result instanceof AdminResult.Done done)
-      return Response.json(200, Documents.tree(done.document()));
+    if (result instanceof AdminResult.Done done) return Response.document(done.document());
     if (result instanceof AdminResult.Refused refused)
-      return Response.json(409, Map.of("refused", refused.reasons()));
+      return Response.json(409, Documents.tree(new Rejection(refused.reasons())));
     if (result instanceof AdminResult.NotStored notStored) return shown(notStored.why());
     AdminResult.NoAnswer noAnswer = (AdminResult.NoAnswer) result;
     return Response.text(

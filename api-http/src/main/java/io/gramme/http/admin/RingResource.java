@@ -1,5 +1,6 @@
 package io.gramme.http.admin;
 
+import io.gramme.documents.RingExchange;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
@@ -58,7 +59,7 @@ public final class RingResource {
 
   /** {@code GET /admin/transfers}. */
   public DeferredResponse transfers(Request request) {
-    return DeferredResponse.now(Response.json(200, DeprecatedFields.added(ring.transfers())));
+    return DeferredResponse.now(Response.document(ring.transfers()));
   }
 
   /** {@code POST /admin/transfers/pause}. */
@@ -78,6 +79,6 @@ public final class RingResource {
 
   /** {@code POST /internal/ring}: merges the ring state of another node. */
   public DeferredResponse accept(Request request) {
-    return requests.posted(request, document -> ring.accept(document.fields()));
+    return requests.posted(request, document -> ring.accept(document.as(RingExchange.class)));
   }
 }

@@ -1,10 +1,10 @@
 package io.gramme.http.admin;
 
+import io.gramme.documents.AccessCounts;
 import io.gramme.http.connection.PlainRequests;
 import io.gramme.http.exchange.Client;
 import io.gramme.tls.CertificateKind;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 
 /**
  * The requests of the last hour that operators see before they change a level. Nodes exchange the
@@ -15,26 +15,22 @@ import java.util.TreeMap;
  */
 public record SecurityCounts(RefusalCounts audit, PlainRequests plain) {
 
-  /** The counts of this node for operators, as a JSON tree. */
-  public Map<String, Object> tree() {
+  /** All counts of this node. */
+  public AccessCounts all() {
     PlainRequests.Report report = plain.report(System.nanoTime());
-    Map<String, Object> tree = new TreeMap<>(refusals());
-    tree.put(
-        "plain_requests", Map.of("last_hour", report.count(), "addresses", report.addresses()));
-    return tree;
+    return counts(Optional.of(new AccessCounts.Unencrypted(report.count(), report.addresses())));
   }
 
   /** The counts for a sender of {@code GET /internal/self}. Only nodes learn the addresses. */
-  public Map<String, Object> treeFor(Client client) {
+  public AccessCounts shownTo(Client client) {
     boolean isNode = client.peer().certificate().flatMap(CertificateKind.NODE::nameIn).isPresent();
-    return isNode ? tree() : refusals();
+    return isNode ? all() : counts(Optional.empty());
   }
 
-  private Map<String, Object> refusals() {
-    Map<String, Object> tree = new TreeMap<>();
-    long refusals = audit.refusalsInLastHour();
-    if (refusals > 0) tree.put("refusals_last_hour", refusals);
-    audit.countedSince().ifPresent(since -> tree.put("refusals_since", since.toString()));
-    return tree;
+  private AccessCounts counts(Optional<AccessCounts.Unencrypted> unencrypted) {
+    return new AccessCounts(
+        Optional.of(audit.refusalsInLastHour()).filter(count -> count > 0),
+        audit.countedSince().map(String::valueOf),
+        unencrypted);
   }
 }

@@ -4,6 +4,8 @@ import io.gramme.access.AccessLevel;
 import io.gramme.access.ClientLevel;
 import io.gramme.access.NodeLevel;
 import io.gramme.access.SecurityLevels;
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.NodeSelf;
 import io.gramme.http.admin.SecurityState.MemberState;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Limits;
@@ -13,8 +15,6 @@ import io.gramme.service.AdminResult;
 import io.gramme.service.status.Admin;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -110,17 +110,16 @@ public final class SecurityResource {
                 SecurityState.next(state.nodes(), NodeLevel.values())
                     .map(services.nodes()::blockers)
                     .orElseGet(() -> CompletableFuture.completedStage(List.of()))
-                    .thenApply(blockers -> new AdminResult.Done(state.tree(blockers))));
+                    .thenApply(blockers -> new AdminResult.Done(state.document(blockers))));
   }
 
   /** Asks all members at the same time. */
   private CompletionStage<SecurityState> state() {
     List<CompletableFuture<MemberState>> members = new ArrayList<>();
-    for (Map<String, Object> member : admin.members())
-      if (!Boolean.TRUE.equals(member.get("self"))) members.add(state(member));
-    Map<String, Object> self = new TreeMap<>(admin.self());
-    self.put("access", counts.tree());
-    MemberState own = new MemberState(String.valueOf(self.get("id")), self);
+    for (MemberStatus member : admin.members()) if (!member.isSelf()) members.add(state(member));
+    NodeSelf self = admin.self();
+    MemberState own =
+        new MemberState(self.id(), true, self.tls().isPresent(), self.tls(), counts.all());
     return CompletableFuture.allOf(members.toArray(CompletableFuture[]::new))
         .thenApply(
             all ->
@@ -132,13 +131,12 @@ public final class SecurityResource {
                         .toList()));
   }
 
-  private CompletableFuture<MemberState> state(Map<String, Object> member) {
-    String id = String.valueOf(member.get("id"));
+  private CompletableFuture<MemberState> state(MemberStatus member) {
+    String id = member.id();
     return services
         .members()
-        .self(String.valueOf(member.get("http")))
-        .thenApply(
-            self -> self.map(tree -> new MemberState(id, tree)).orElseGet(() -> unreachable(id)))
+        .self(member.http())
+        .thenApply(self -> self.map(it -> MemberState.of(id, it)).orElseGet(() -> unreachable(id)))
         .toCompletableFuture();
   }
 

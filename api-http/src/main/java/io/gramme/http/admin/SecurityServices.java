@@ -1,8 +1,8 @@
 package io.gramme.http.admin;
 
+import io.gramme.documents.NodeSelf;
 import io.gramme.service.security.Access;
 import io.gramme.service.security.NodeLevels;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -24,6 +24,6 @@ public record SecurityServices(Access access, NodeLevels nodes, MemberClient mem
      * @param hostPort the HTTP address of the member
      * @return completes within seconds and never fails; empty if the member does not respond
      */
-    CompletionStage<Optional<Map<String, Object>>> self(String hostPort);
+    CompletionStage<Optional<NodeSelf>> self(String hostPort);
   }
 }

@@ -8,13 +8,14 @@ import io.gramme.access.Level;
 import io.gramme.access.NodeLevel;
 import io.gramme.access.Permission;
 import io.gramme.access.SecurityLevels;
+import io.gramme.documents.AccessCounts;
+import io.gramme.documents.NodeSelf;
+import io.gramme.documents.SecurityStatus;
+import io.gramme.documents.SecurityStatus.Step;
+import io.gramme.documents.TlsStatus;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The protection of the ring: its levels, its members, and what prevents the next level.
@@ -25,62 +26,45 @@ import java.util.TreeSet;
  */
 record SecurityState(NodeLevel nodes, AccessCatalog catalog, List<MemberState> members) {
 
-  private static final String LAST_HOUR = "last_hour";
-  private static final String ADDRESSES = "addresses";
-  private static final String REFUSALS_SINCE = "refusals_since";
-
   /**
    * A member of the ring.
    *
    * @param isReachable whether it has described itself
-   * @param self its response to {@code GET /internal/self}; empty if it is unreachable
    * @param hadCertificate whether it had a certificate at its last known start
+   * @param tls empty if it is unreachable or has no certificate
+   * @param counts those of its access check
    */
   record MemberState(
-      String id, boolean isReachable, Map<String, Object> self, boolean hadCertificate) {
+      String id,
+      boolean isReachable,
+      boolean hadCertificate,
+      Optional<TlsStatus> tls,
+      AccessCounts counts) {
 
     /** A member that has described itself. */
-    MemberState(String id, Map<String, Object> self) {
-      this(id, true, self, !object(self, "tls").isEmpty());
+    static MemberState of(String id, NodeSelf self) {
+      AccessCounts counts = self.access().orElse(AccessCounts.NONE);
+      return new MemberState(id, true, self.tls().isPresent(), self.tls(), counts);
     }
 
     static MemberState unreachable(String id, boolean hadCertificate) {
-      return new MemberState(id, false, Map.of(), hadCertificate);
+      return new MemberState(id, false, hadCertificate, Optional.empty(), AccessCounts.NONE);
     }
 
-    /** The state of its certificate and connections. Nodes without a certificate have none. */
-    Map<?, ?> tls() {
-      return object(self, "tls");
+    SecurityStatus.Member document() {
+      return new SecurityStatus.Member(
+          id,
+          isReachable,
+          isReachable ? Optional.of(level().text()) : Optional.empty(),
+          tls.map(TlsStatus::certificate),
+          tls.map(TlsStatus::encryptedPeers),
+          tls.map(TlsStatus::peers),
+          counts.refusalsSince());
     }
 
-    /** The counts of its access check. */
-    Map<?, ?> access() {
-      return object(self, "access");
+    private NodeLevel level() {
+      return tls.flatMap(it -> Level.parse(NodeLevel.class, it.level())).orElse(NodeLevel.OFF);
     }
-
-    Map<String, Object> tree() {
-      Map<String, Object> tree = new LinkedHashMap<>();
-      tree.put("node", id);
-      tree.put("reachable", isReachable);
-      if (isReachable) tree.put("level", level().text());
-      for (String field : List.of("certificate", "encrypted_peers", "peers"))
-        if (tls().containsKey(field)) tree.put(field, tls().get(field));
-      Object since = access().get(REFUSALS_SINCE);
-      if (since != null) tree.put(REFUSALS_SINCE, since);
-      return tree;
-    }
-
-    NodeLevel level() {
-      return Level.parse(NodeLevel.class, String.valueOf(tls().get("level"))).orElse(NodeLevel.OFF);
-    }
-  }
-
-  private static Map<?, ?> object(Map<?, ?> tree, String name) {
-    return tree.get(name) instanceof Map<?, ?> object ? object : Map.of();
-  }
-
-  private static long number(Map<?, ?> tree, String name) {
-    return tree.get(name) instanceof Number number ? number.longValue() : 0;
   }
 
   SecurityLevels levels() {
@@ -131,7 +115,7 @@ record SecurityState(NodeLevel nodes, AccessCatalog catalog, List<MemberState> m
 
   /** The requests of the last hour that were rejected, or would have been. */
   private long refusals() {
-    return members.stream().mapToLong(each -> number(each.access(), "refusals_last_hour")).sum();
+    return members.stream().mapToLong(each -> each.counts().refusalsLastHour().orElse(0L)).sum();
   }
 
   /**
@@ -139,23 +123,22 @@ record SecurityState(NodeLevel nodes, AccessCatalog catalog, List<MemberState> m
    *
    * @param nodeBlockers the reasons why the ring cannot change to the next level of the nodes
    */
-  TreeMap<String, Object> tree(List<String> nodeBlockers) {
-    TreeMap<String, Object> tree = new TreeMap<>();
-    tree.put("nodes", nodes().text());
-    tree.put("clients", levels().clients().text());
-    tree.put("access", levels().access().text());
-    tree.put("members", members.stream().map(MemberState::tree).toList());
-    Map<String, Object> steps = new LinkedHashMap<>();
-    next(nodes(), NodeLevel.values())
-        .ifPresent(level -> steps.put("nodes", step(level, nodeBlockers)));
-    next(levels().clients(), ClientLevel.values())
-        .ifPresent(level -> steps.put("clients", step(level, blockers(level))));
-    next(levels().access(), AccessLevel.values())
-        .ifPresent(level -> steps.put("access", step(level, blockers(level, false))));
-    tree.put("next", steps);
-    tree.put("plain_requests", plainRequests());
-    tree.put("refusals_last_hour", refusals());
-    return tree;
+  SecurityStatus document(List<String> nodeBlockers) {
+    SecurityStatus.Steps steps =
+        new SecurityStatus.Steps(
+            next(nodes, NodeLevel.values()).map(level -> new Step(level.text(), nodeBlockers)),
+            next(levels().clients(), ClientLevel.values())
+                .map(level -> new Step(level.text(), blockers(level))),
+            next(levels().access(), AccessLevel.values())
+                .map(level -> new Step(level.text(), blockers(level, false))));
+    return new SecurityStatus(
+        nodes.text(),
+        levels().clients().text(),
+        levels().access().text(),
+        members.stream().map(MemberState::document).toList(),
+        steps,
+        plainRequests(),
+        refusals());
   }
 
   /** The next higher level; empty for the highest. */
@@ -165,19 +148,11 @@ record SecurityState(NodeLevel nodes, AccessCatalog catalog, List<MemberState> m
         : Optional.empty();
   }
 
-  private static Map<String, Object> step(Level level, List<String> blockers) {
-    return Map.of("level", level.text(), "blocked_by", blockers);
-  }
-
-  private Map<String, Object> plainRequests() {
-    long total = 0;
-    TreeSet<String> addresses = new TreeSet<>();
-    for (MemberState member : members) {
-      Map<?, ?> plain = object(member.access(), "plain_requests");
-      total += number(plain, LAST_HOUR);
-      if (plain.get(ADDRESSES) instanceof List<?> list)
-        list.forEach(each -> addresses.add(String.valueOf(each)));
-    }
-    return Map.of(LAST_HOUR, total, ADDRESSES, List.copyOf(addresses));
+  private AccessCounts.Unencrypted plainRequests() {
+    List<AccessCounts.Unencrypted> all =
+        members.stream().flatMap(each -> each.counts().plainRequests().stream()).toList();
+    return new AccessCounts.Unencrypted(
+        all.stream().mapToLong(AccessCounts.Unencrypted::lastHour).sum(),
+        all.stream().flatMap(each -> each.addresses().stream()).distinct().sorted().toList());
   }
 }

@@ -21,7 +21,7 @@ public final class UserResource {
 
   /** {@code GET /admin/users}: all users with their grants. */
   public DeferredResponse all(Request request) {
-    return DeferredResponse.now(Response.json(200, access.users()));
+    return DeferredResponse.now(Response.document(access.users()));
   }
 
   /**

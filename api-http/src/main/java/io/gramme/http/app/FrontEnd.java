@@ -8,16 +8,13 @@ import io.gramme.http.OperatorPort;
 import io.gramme.http.admin.SecurityServices;
 import io.gramme.http.metrics.Metrics;
 import io.gramme.http.probe.HttpPeerProbe;
-import io.gramme.http.probe.HttpPeerProbe.PeerResponse;
 import io.gramme.http.probe.PeerClocks;
 import io.gramme.http.route.Services;
 import io.gramme.node.Node;
 import io.gramme.node.NodeServices;
 import io.gramme.tls.Certificates;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,12 +51,6 @@ record FrontEnd(
           .requireFree();
   }
 
-  private CompletionStage<Optional<Map<String, Object>>> self(String hostPort) {
-    return peers
-        .get(hostPort, "/internal/self")
-        .thenApply(response -> response.filter(PeerResponse::isOk).map(PeerResponse::tree));
-  }
-
   /**
    * Opens the ports of a node that has just started. If it cannot listen, the node stops.
    *
@@ -83,7 +74,7 @@ record FrontEnd(
                 nodeServices.overview(),
                 nodeServices.ringAdmin(),
                 nodeServices.backups(),
-                new SecurityServices(nodeServices.access(), nodeServices.nodeLevels(), this::self),
+                new SecurityServices(nodeServices.access(), nodeServices.nodeLevels(), peers::self),
                 reload,
                 metrics),
             certificates,

@@ -151,7 +151,7 @@ public final class Main {
                 reload.current(),
                 new Node.PeerClients(
                     new RingProbe(probe, clocks, versions), client, client, client, clock, tls));
-        LogSettings.name(String.valueOf(node.services().admin().self().get("id")));
+        LogSettings.name(node.services().admin().self().id());
         frontEnd.open(node);
         reason = node.whenEnded().toCompletableFuture().join();
       }

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigValue;
 import io.gramme.config.BackupSettings;
 import io.gramme.config.NodeSettings;
 import io.gramme.config.SettingRefusedException;
+import io.gramme.documents.Reload;
 import io.gramme.http.HttpSettings;
 import io.gramme.http.admin.SettingsReload;
 import io.gramme.http.exchange.Limits;
@@ -13,8 +14,6 @@ import io.gramme.node.Node;
 import io.gramme.service.AdminResult;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -105,10 +104,7 @@ final class ReloadedSettings implements SettingsReload {
     if (!applied.isEmpty()) node.ifPresent(it -> it.apply(settings, backupRate));
     List<String> later = differences(merged, next);
     LOG.info("Settings reloaded. Applied: {}; after a restart: {}", applied, later);
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("applied", applied);
-    tree.put("after_restart", later);
-    return new AdminResult.Done(tree);
+    return new AdminResult.Done(new Reload(applied, later));
   }
 
   private static void check(Config config) {

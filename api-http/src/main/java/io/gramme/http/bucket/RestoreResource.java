@@ -1,7 +1,6 @@
 package io.gramme.http.bucket;
 
 import io.gramme.buckets.BucketProperties;
-import io.gramme.documents.Documents;
 import io.gramme.documents.KeyPresence;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
@@ -106,7 +105,7 @@ public final class RestoreResource {
   }
 
   private static DeferredResponse shown(boolean hasKeys) {
-    return DeferredResponse.now(Response.json(200, Documents.tree(new KeyPresence(hasKeys))));
+    return DeferredResponse.now(Response.document(new KeyPresence(hasKeys)));
   }
 
   private DeferredResponse with(Request request, Function<Subject, DeferredResponse> action) {

@@ -1,5 +1,6 @@
 package io.gramme.http.exchange;
 
+import io.gramme.documents.Documents;
 import io.gramme.model.Blob;
 import io.gramme.model.Excerpt;
 import java.util.ArrayList;
@@ -39,6 +40,11 @@ public record Response(int status, String contentType, List<Header> headers, Bod
   /** A JSON document of maps, lists, texts, numbers and booleans. */
   public static Response json(int status, Object document) {
     return new Response(status, JSON, List.of(), new Json(document).body());
+  }
+
+  /** 200, with a document of {@code /admin} or {@code /internal}. */
+  public static Response document(Object document) {
+    return json(200, Documents.tree(document));
   }
 
   /** 204, without a body. */

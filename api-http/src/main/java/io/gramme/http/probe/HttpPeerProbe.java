@@ -1,8 +1,12 @@
 package io.gramme.http.probe;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import io.gramme.documents.OperatorAddress;
+import io.gramme.documents.Documents;
+import io.gramme.documents.NodeSelf;
 import io.gramme.http.exchange.Json;
+import io.gramme.http.exchange.Status;
 import io.gramme.model.Blob;
 import io.gramme.model.NodeId;
 import io.gramme.tls.NodeTls;
@@ -14,8 +18,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,8 +41,6 @@ public final class HttpPeerProbe implements AutoCloseable {
 
   private static final int MAX_BYTES = 64 * 1024;
   private static final int MAX_RING_BYTES = 1024 * 1024;
-  private static final int OK = 200;
-  private static final int NOT_FOUND = 404;
   private static final String SELF = "/internal/self";
   private static final String PING = "/ping";
   private static final int REQUEST_TIMEOUT_FACTOR = 4;
@@ -118,17 +118,18 @@ public final class HttpPeerProbe implements AutoCloseable {
    * The response of a peer.
    *
    * @param status the HTTP status code
-   * @param tree the JSON object in the body; empty if address is none
+   * @param tree the JSON object in the body; a missing node if there is none
    */
-  public record PeerResponse(int status, Map<String, Object> tree) {
+  public record PeerResponse(int status, JsonNode tree) {
 
-    public PeerResponse {
-      tree = Collections.unmodifiableMap(new LinkedHashMap<>(tree));
+    /** The document of a request that the peer has performed; empty if it is invalid. */
+    public <T extends Record> Optional<T> document(Class<T> type) {
+      return isOk() ? Documents.tryRead(tree, type) : Optional.empty();
     }
 
     /** Whether the peer has performed the request. */
     public boolean isOk() {
-      return status == OK;
+      return status == Status.OK;
     }
   }
 
@@ -138,12 +139,21 @@ public final class HttpPeerProbe implements AutoCloseable {
    * @param asker the id of this node, so that the peer can probe it in return
    * @param hostPort the address of the peer, for example {@code 10.0.0.7:8098} or {@code
    *     [::1]:8098}
-   * @return completes within the timeout and never fails: the JSON object of the peer, at most 64
-   *     KiB; empty if the peer does not respond with one
+   * @return completes within the timeout and never fails: the response of the peer, at most 64 KiB;
+   *     empty if the peer does not respond with one
    */
-  public CompletionStage<Optional<Map<String, Object>>> probe(String hostPort, NodeId asker) {
+  public CompletionStage<Optional<NodeSelf>> probe(String hostPort, NodeId asker) {
     return sendTo(hostPort, SELF + "?from=" + asker, HttpRequest.Builder::GET, timeout, MAX_BYTES)
-        .thenApply(response -> response.filter(PeerResponse::isOk).map(PeerResponse::tree));
+        .thenApply(HttpPeerProbe::selfIn);
+  }
+
+  /** Reads how a node describes itself, as {@link #get} does. The node does not probe in return. */
+  public CompletionStage<Optional<NodeSelf>> self(String hostPort) {
+    return get(hostPort, SELF).thenApply(HttpPeerProbe::selfIn);
+  }
+
+  private static Optional<NodeSelf> selfIn(Optional<PeerResponse> response) {
+    return response.flatMap(it -> it.document(NodeSelf.class));
   }
 
   /**
@@ -162,12 +172,11 @@ public final class HttpPeerProbe implements AutoCloseable {
    * Sends a POST request with a JSON document, as {@link #get} does.
    *
    * @param path the path with the query
-   * @param document a tree of JSON values
    * @return as for {@link #get}
    */
   public CompletionStage<Optional<PeerResponse>> post(
-      String hostPort, String path, Map<String, Object> document) {
-    byte[] body = new Json(document).bytes().bytes();
+      String hostPort, String path, Record document) {
+    byte[] body = new Json(Documents.tree(document)).bytes().bytes();
     return send(
         hostPort,
         path,
@@ -194,7 +203,7 @@ public final class HttpPeerProbe implements AutoCloseable {
     return sendTo(hostPort, path, form, requestTimeout(), MAX_RING_BYTES)
         .thenCompose(
             response ->
-                response.filter(it -> it.status() == NOT_FOUND).isEmpty()
+                response.filter(it -> it.status() == Status.NOT_FOUND).isEmpty()
                     ? CompletableFuture.completedFuture(response)
                     : sendToOperatorPort(hostPort, path, form, response));
   }
@@ -207,7 +216,8 @@ public final class HttpPeerProbe implements AutoCloseable {
     return sendTo(hostPort, SELF, HttpRequest.Builder::GET, requestTimeout(), MAX_BYTES)
         .thenCompose(
             self ->
-                self.flatMap(it -> OperatorAddress.of(hostPort, it.tree()))
+                selfIn(self)
+                    .flatMap(it -> it.operatorAddress(hostPort))
                     .map(address -> sendTo(address, path, form, requestTimeout(), MAX_RING_BYTES))
                     .orElseGet(() -> CompletableFuture.completedFuture(notFound)));
   }
@@ -267,9 +277,10 @@ public final class HttpPeerProbe implements AutoCloseable {
                 return Optional.empty();
               }
               Optional<PeerResponse> read = read(response.statusCode(), response.body());
+              Optional<NodeSelf> self = path.startsWith(SELF) ? selfIn(read) : Optional.empty();
               scheme.onResponse(
-                  hostPort, response.statusCode(), read.map(PeerResponse::tree).orElse(Map.of()));
-              if (path.startsWith(SELF)) read.ifPresent(self -> receive(response, self));
+                  hostPort, response.statusCode(), self.flatMap(NodeSelf::tls).isPresent());
+              self.ifPresent(it -> receive(response, it));
               return read;
             });
   }
@@ -294,15 +305,16 @@ public final class HttpPeerProbe implements AutoCloseable {
   }
 
   /** Reads the level of the peer. A response over http has no session and does not count. */
-  private void receive(HttpResponse<?> response, PeerResponse self) {
-    tls.ifPresent(
-        it -> response.sslSession().ifPresent(session -> it.receive(session, self.tree())));
+  private void receive(HttpResponse<?> response, NodeSelf self) {
+    tls.ifPresent(it -> response.sslSession().ifPresent(session -> it.receive(session, self)));
   }
 
   /** Parses a response. A status of 404 is valid even if the body is not JSON. */
   private static Optional<PeerResponse> read(int status, Optional<Blob> body) {
-    Optional<Map<String, Object>> tree = body.flatMap(Json::object);
-    return (status == NOT_FOUND ? tree.or(() -> Optional.of(Map.of())) : tree)
+    Optional<JsonNode> tree = body.map(Blob::bytes).flatMap(Documents::parse);
+    return (status == Status.NOT_FOUND
+            ? tree.or(() -> Optional.of(MissingNode.getInstance()))
+            : tree)
         .map(fields -> new PeerResponse(status, fields));
   }
 

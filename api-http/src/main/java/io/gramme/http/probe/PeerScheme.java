@@ -1,8 +1,8 @@
 package io.gramme.http.probe;
 
 import io.gramme.access.NodeLevel;
+import io.gramme.http.exchange.Status;
 import io.gramme.tls.NodeTls;
-import io.gramme.tls.TlsReport;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,8 @@ final class PeerScheme {
   private static final long PROBLEM_NANOS = Duration.ofSeconds(10).toNanos();
 
   /** The responses to a request of a node that needs a certificate. */
-  private static final Set<Integer> REFUSALS = Set.of(401, 403, 426);
+  private static final Set<Integer> REFUSALS =
+      Set.of(Status.UNAUTHORIZED, Status.FORBIDDEN, Status.UPGRADE_REQUIRED);
 
   private static final String SEE = "; see docs/SECURING.md";
 
@@ -72,11 +73,11 @@ final class PeerScheme {
   }
 
   /** A node without a certificate has received a response. */
-  void onResponse(String hostPort, int status, Map<String, Object> tree) {
+  void onResponse(String hostPort, int status, boolean peerHasCertificate) {
     if (tls.isPresent()) return;
     if (REFUSALS.contains(status))
       add(hostPort, "it accepts only nodes with a certificate, in gramme.tls.dir");
-    if (tree.containsKey(TlsReport.FIELD))
+    if (peerHasCertificate)
       add(hostPort, "it has a certificate, in gramme.tls.dir, and this node has none");
   }
 

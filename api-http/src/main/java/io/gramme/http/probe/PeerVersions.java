@@ -1,9 +1,8 @@
 package io.gramme.http.probe;
 
-import io.gramme.documents.OperatorAddress;
+import io.gramme.documents.NodeSelf;
 import io.gramme.http.OperatorPort;
 import io.gramme.model.NodeId;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -23,13 +22,9 @@ public record PeerVersions(OperatorPort operators, Set<NodeId> older) {
     this(operators, ConcurrentHashMap.newKeySet());
   }
 
-  /**
-   * Examines the response of a peer.
-   *
-   * @param self the response to {@code GET /internal/self}
-   */
-  void check(NodeId peer, Map<String, Object> self) {
-    if (self.containsKey(OperatorAddress.FIELD)) {
+  /** Examines the response of a peer. */
+  void check(NodeId peer, NodeSelf self) {
+    if (self.operatorPort().isPresent()) {
       older.remove(peer);
     } else if (operators.isOpen() && older.add(peer)) {
       LOG.warn(

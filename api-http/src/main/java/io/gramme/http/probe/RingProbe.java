@@ -1,17 +1,16 @@
 package io.gramme.http.probe;
 
+import io.gramme.documents.NodeSelf;
+import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.PeerProbe;
 import io.gramme.liveness.ProbeAnswer;
 import io.gramme.model.NodeId;
 import io.gramme.model.ReapMark;
 import io.gramme.ring.RingId;
-import io.gramme.service.Introduction;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 import org.apache.pekko.actor.AddressFromURIString;
 
 /**
@@ -36,72 +35,47 @@ public record RingProbe(HttpPeerProbe http, PeerClocks clocks, PeerVersions vers
             });
   }
 
-  private void update(NodeId peer, long startNanos, Map<String, Object> self) {
-    if (self.get("clock_millis") instanceof Number millis)
-      clocks.addSample(peer.value(), startNanos, millis.longValue(), jump(self));
+  private void update(NodeId peer, long startNanos, NodeSelf self) {
+    self.clockMillis()
+        .ifPresent(
+            millis -> clocks.addSample(peer.value(), startNanos, millis, self.clockJumpMillis()));
     versions.check(peer, self);
   }
 
-  /**
-   * The difference between the peer's wall clock and the time that it uses. Earlier versions have
-   * none.
-   */
-  private static long jump(Map<String, Object> self) {
-    return self.get("clock_jump_millis") instanceof Number jump ? jump.longValue() : 0;
-  }
-
   /** Converts a response. Empty if the node is still starting, or if it is not a Gramme node. */
-  static Optional<ProbeAnswer> read(Map<String, Object> self) {
-    if (self.get("id") instanceof String id
-        && self.get("start_count") instanceof Number starts
-        && self.get("address") instanceof String address
-        && AddressFromURIString.unapply(address).isDefined()
-        && self.get("cluster_id") instanceof String clusterId
-        && self.get("cluster_size") instanceof Number size
-        && self.get("http") instanceof String http
-        && self.get("directory") instanceof String directory
-        && self.get("ring_epoch") instanceof Number epoch) {
-      try {
-        return Optional.of(
-            new ProbeAnswer(
-                new NodeId(id),
-                starts.longValue(),
-                address,
-                clusterId,
-                size.intValue(),
-                http,
-                directory,
-                epoch.longValue(),
-                self.get("ring_root") instanceof String root ? new RingId(root) : RingId.NONE,
-                Introduction.readFormats(self),
-                version(self),
-                gone(self),
-                mark(self),
-                Boolean.TRUE.equals(self.get("emptied"))));
-      } catch (IllegalArgumentException e) {
-        return Optional.empty();
-      }
+  static Optional<ProbeAnswer> read(NodeSelf self) {
+    NodeSelf.Cluster cluster = self.cluster();
+    if (cluster.address().filter(it -> AddressFromURIString.unapply(it).isDefined()).isEmpty()
+        || cluster.clusterId().isEmpty()
+        || cluster.clusterSize().isEmpty()
+        || self.ringEpoch().isEmpty()) return Optional.empty();
+    try {
+      return Optional.of(
+          new ProbeAnswer(
+              new NodeId(self.id()),
+              self.identity().startCount(),
+              cluster.address().get(),
+              cluster.clusterId().get(),
+              cluster.clusterSize().get(),
+              self.identity().http(),
+              self.identity().directory(),
+              self.ringEpoch().get(),
+              self.ringRoot().map(RingId::new).orElse(RingId.NONE),
+              FormatVersions.of(self),
+              self.version().matches("[-+.\\w]{1,32}") ? self.version() : "",
+              Set.copyOf(cluster.clusterGone().orElse(List.of())),
+              mark(cluster),
+              cluster.emptied().orElse(false)));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
     }
-    return Optional.empty();
-  }
-
-  /** The version of the peer's program. Earlier versions do not send it. */
-  private static String version(Map<String, Object> self) {
-    return self.get("version") instanceof String text && text.matches("[-+.\\w]{1,32}") ? text : "";
   }
 
   /** The reap mark of the peer. Earlier versions have none. */
-  private static ReapMark mark(Map<String, Object> self) {
-    return self.get("reap_mark") instanceof Number stored
-            && self.get("reap_mark_agreed") instanceof Number agreed
-        ? new ReapMark(stored.longValue(), agreed.longValue())
-        : ReapMark.UNKNOWN;
-  }
-
-  /** The removed addresses of the Pekko cluster. Earlier versions do not send them. */
-  private static Set<String> gone(Map<String, Object> self) {
-    return self.get("cluster_gone") instanceof List<?> addresses
-        ? addresses.stream().map(String::valueOf).collect(Collectors.toSet())
-        : Set.of();
+  private static ReapMark mark(NodeSelf.Cluster cluster) {
+    return cluster
+        .reapMark()
+        .flatMap(stored -> cluster.reapMarkAgreed().map(agreed -> new ReapMark(stored, agreed)))
+        .orElse(ReapMark.UNKNOWN);
   }
 }

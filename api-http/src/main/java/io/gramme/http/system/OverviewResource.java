@@ -1,6 +1,5 @@
 package io.gramme.http.system;
 
-import io.gramme.documents.Documents;
 import io.gramme.documents.overview.ClusterOverview;
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.http.exchange.DeferredResponse;
@@ -73,6 +72,6 @@ public final class OverviewResource {
   }
 
   private static Response json(Record document) {
-    return Response.json(200, Documents.tree(document));
+    return Response.document(document);
   }
 }

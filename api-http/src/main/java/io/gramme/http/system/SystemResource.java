@@ -1,8 +1,7 @@
 package io.gramme.http.system;
 
 import io.gramme.coordination.Refusal;
-import io.gramme.documents.OperatorAddress;
-import io.gramme.http.admin.DeprecatedFields;
+import io.gramme.documents.NodeSelf;
 import io.gramme.http.admin.SecurityCounts;
 import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.DeferredResponse;
@@ -141,32 +140,32 @@ public final class SystemResource {
 
   /** {@code /admin/ring}. */
   public DeferredResponse ring(Request request) {
-    return DeferredResponse.now(Response.json(200, admin.ring()));
+    return DeferredResponse.now(Response.document(admin.ring()));
   }
 
   /** {@code /admin/members}. */
   public DeferredResponse members(Request request) {
-    return DeferredResponse.now(Response.json(200, admin.members()));
+    return DeferredResponse.now(Response.document(admin.members()));
   }
 
   /** {@code /admin/hints}. */
   public DeferredResponse hints(Request request) {
-    return DeferredResponse.now(Response.json(200, DeprecatedFields.added(admin.hints())));
+    return DeferredResponse.now(Response.document(admin.hints()));
   }
 
   /** {@code /admin/anti-entropy}. */
   public DeferredResponse antiEntropy(Request request) {
-    return DeferredResponse.now(Response.json(200, DeprecatedFields.added(admin.antiEntropy())));
+    return DeferredResponse.now(Response.document(admin.antiEntropy()));
   }
 
   /** {@code /admin/slow}. */
   public DeferredResponse slow(Request request) {
-    return DeferredResponse.now(Response.json(200, admin.slow()));
+    return DeferredResponse.now(Response.document(admin.slow()));
   }
 
   /** {@code /admin/consistency}. */
   public DeferredResponse consistency(Request request) {
-    return DeferredResponse.now(Response.json(200, admin.consistency()));
+    return DeferredResponse.now(Response.document(admin.consistency()));
   }
 
   /**
@@ -175,7 +174,7 @@ public final class SystemResource {
    */
   public DeferredResponse self(Request request) {
     return DeferredResponse.now(
-        isConnected(request, admin) ? Response.json(200, itself(request)) : CUT_OFF);
+        isConnected(request, admin) ? Response.document(itself(request)) : CUT_OFF);
   }
 
   /** Whether no test has cut the connection to the node that sends a request. */
@@ -189,12 +188,8 @@ public final class SystemResource {
         .orElse(true);
   }
 
-  private SortedMap<String, Object> itself(Request request) {
-    SortedMap<String, Object> tree = new TreeMap<>(admin.self());
-    tree.put(OperatorAddress.FIELD, operatorPort);
-    Map<String, Object> access = counts.treeFor(request.client());
-    if (!access.isEmpty()) tree.put("access", access);
-    return tree;
+  private NodeSelf itself(Request request) {
+    return admin.self().with(operatorPort, counts.shownTo(request.client()));
   }
 
   /**
@@ -229,7 +224,7 @@ public final class SystemResource {
     }
     return admin
         .replica(key)
-        .map(stage -> DeferredResponse.later(stage, tree -> Response.json(200, tree)))
+        .map(stage -> DeferredResponse.later(stage, Response::document))
         .orElseGet(() -> DeferredResponse.now(Response.noSuchResource()));
   }
 

@@ -11,6 +11,8 @@ import io.gramme.access.Permission;
 import io.gramme.access.Secret;
 import io.gramme.access.SecurityLevels;
 import io.gramme.access.User;
+import io.gramme.documents.UserList;
+import io.gramme.http.Echo;
 import io.gramme.model.Network;
 import io.gramme.service.AdminResult;
 import io.gramme.service.security.Access;
@@ -20,8 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -101,13 +101,16 @@ public final class FixedAccess implements Access {
   }
 
   @Override
-  public SortedMap<String, Object> users() {
-    return new TreeMap<>(Map.of("users", List.copyOf(catalog.users().keySet())));
+  public UserList users() {
+    return new UserList(
+        catalog.users().keySet().stream()
+            .map(name -> new UserList.User(name, List.of(), 1, false, List.of()))
+            .toList());
   }
 
   private static CompletionStage<AdminResult> done(Object... request) {
     return CompletableFuture.completedStage(
-        new AdminResult.Done(new TreeMap<>(Map.of("request", List.of(request).toString()))));
+        new AdminResult.Done(new Echo(List.of(request).toString())));
   }
 
   @Override

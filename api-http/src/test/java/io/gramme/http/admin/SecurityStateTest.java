@@ -7,10 +7,15 @@ import io.gramme.access.ClientLevel;
 import io.gramme.access.GrantScope;
 import io.gramme.access.NodeLevel;
 import io.gramme.access.Permission;
+import io.gramme.documents.AccessCounts;
+import io.gramme.documents.Documents;
+import io.gramme.documents.NodeSelf;
+import io.gramme.documents.TlsStatus;
 import io.gramme.http.access.FixedAccess;
 import io.gramme.http.admin.SecurityState.MemberState;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -21,11 +26,13 @@ class SecurityStateTest {
   private final FixedAccess access = new FixedAccess();
 
   private static MemberState member(String id, long refusals) {
+    TlsStatus.Certificate certificate = new TlsStatus.Certificate("gramme:node:" + id, "");
     return new MemberState(
         id,
-        Map.of(
-            "tls", Map.of("level", "accept", "certificate", Map.of("name", "gramme:node:" + id)),
-            "access", Map.of("refusals_last_hour", refusals)));
+        true,
+        true,
+        Optional.of(new TlsStatus("accept", "0", certificate, 0, 0)),
+        new AccessCounts(Optional.of(refusals), Optional.empty(), Optional.empty()));
   }
 
   private SecurityState state(MemberState... members) {
@@ -38,7 +45,7 @@ class SecurityStateTest {
     assertThat(
             state(
                     ANN,
-                    new MemberState("bob", Map.of()),
+                    MemberState.of("bob", Documents.read(Documents.tree(Map.of()), NodeSelf.class)),
                     MemberState.unreachable("cat", false),
                     MemberState.unreachable("dan", true))
                 .blockers(ClientLevel.REQUIRE))

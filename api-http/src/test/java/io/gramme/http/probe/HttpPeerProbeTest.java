@@ -3,6 +3,7 @@ package io.gramme.http.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.gramme.documents.NodeSelf;
 import io.gramme.model.NodeId;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,12 +19,11 @@ import org.junit.jupiter.api.Test;
 
 class HttpPeerProbeTest {
 
-  private static Optional<Map<String, Object>> probe(String hostPort) throws Exception {
+  private static Optional<NodeSelf> probe(String hostPort) throws Exception {
     return probe(hostPort, Duration.ofMinutes(1));
   }
 
-  private static Optional<Map<String, Object>> probe(String hostPort, Duration timeout)
-      throws Exception {
+  private static Optional<NodeSelf> probe(String hostPort, Duration timeout) throws Exception {
     try (HttpPeerProbe probe = new HttpPeerProbe(timeout, Map.of(), Optional.empty())) {
       return probe
           .probe(hostPort, new NodeId("ann"))
@@ -32,8 +32,7 @@ class HttpPeerProbeTest {
     }
   }
 
-  private static Optional<Map<String, Object>> probePeerThatReturns(int status, String body)
-      throws Exception {
+  private static Optional<NodeSelf> probePeerThatReturns(int status, String body) throws Exception {
     HttpServer peer =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     peer.createContext(
@@ -56,15 +55,17 @@ class HttpPeerProbeTest {
   }
 
   @Test
-  void returnsJsonObjectOfPeer() throws Exception {
+  void returnsDocumentOfPeer() throws Exception {
     assertThat(probePeerThatReturns(200, "{\"id\":\"ann\",\"incarnation\":7}"))
-        .contains(Map.of("id", "ann", "incarnation", 7));
+        .map(NodeSelf::id)
+        .contains("ann");
   }
 
   @Test
   void returnsNothingForInvalidResponse() throws Exception {
     assertThat(probePeerThatReturns(200, "[1,2]")).isEmpty();
     assertThat(probePeerThatReturns(200, "not json")).isEmpty();
+    assertThat(probePeerThatReturns(200, "{\"id\":7}")).isEmpty();
     assertThat(probePeerThatReturns(503, "{\"id\":\"ann\"}")).isEmpty();
     assertThat(probePeerThatReturns(200, "{\"id\":\"" + "x".repeat(70_000) + "\"}")).isEmpty();
   }

@@ -2,6 +2,9 @@ package io.gramme.http.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.documents.AccessCounts;
+import io.gramme.documents.Documents;
+import io.gramme.documents.NodeSelf;
 import io.gramme.http.OperatorPort;
 import io.gramme.model.Host;
 import io.gramme.model.NodeId;
@@ -11,8 +14,9 @@ import org.junit.jupiter.api.Test;
 class PeerVersionsTest {
 
   private static final NodeId BOB = new NodeId("bob");
-  private static final Map<String, Object> OLDER = Map.of("id", "bob");
-  private static final Map<String, Object> TODAY = Map.of("id", "bob", "operator_port", 0);
+  private static final NodeSelf OLDER =
+      Documents.read(Documents.tree(Map.of("id", "bob")), NodeSelf.class);
+  private static final NodeSelf TODAY = OLDER.with(0, AccessCounts.NONE);
 
   @Test
   void reportsOlderPeerUntilItIsUpgraded() {

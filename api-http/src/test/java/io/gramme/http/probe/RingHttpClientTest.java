@@ -2,8 +2,9 @@ package io.gramme.http.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
-import io.gramme.http.exchange.Json;
+import io.gramme.documents.Documents;
 import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.model.Endpoint;
@@ -135,7 +136,9 @@ class RingHttpClientTest {
   void sendsDescriptorOfJoiningNode() {
     assertThat(stage(new Change.Join(ANN.member()))).isInstanceOf(SeedClient.Staged.class);
     assertThat(stage(new Change.Replace(BOB, ANN.member()))).isInstanceOf(SeedClient.Staged.class);
-    String self = new Json(Introduction.treeOf(ANN)).bytes().text();
+    String self =
+        "{'capacity':100,'directory':'d1','http':'h1:8098','id':'ann','start_count':7,'zone':'east'}"
+            .replace('\'', '"');
     assertThat(requests)
         .containsExactly(
             "POST /internal/ring {\"newcomer\":" + self + "}",
@@ -173,7 +176,11 @@ class RingHttpClientTest {
   @Test
   void readsIntroductionOfNode() {
     Introduction ann = new Introduction(ANN, 0, FormatVersions.OURS);
-    nextBody = new Json(ann.tree()).bytes().text();
+    ObjectNode self = (ObjectNode) Documents.tree(ANN.document());
+    nextBody =
+        self.put("ring_epoch", 0)
+            .set("formats", Documents.tree(ann.formats().document()))
+            .toString();
     assertThat(of(client.meet(endpoint))).contains(ann);
     nextBody = "{\"id\":\"ann\"}";
     assertThat(of(client.meet(endpoint))).isEmpty();

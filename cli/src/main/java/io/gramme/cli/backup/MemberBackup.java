@@ -10,6 +10,7 @@ import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.Documents;
 import io.gramme.documents.InvalidDocumentException;
+import io.gramme.documents.MemberStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -38,7 +39,7 @@ record MemberBackup(String id, NodeSession session, Duration stallLimit) {
    * @param first the node that has listed it
    */
   static MemberBackup of(JsonNode member, NodeSession first) {
-    String address = first.briefWith(member).node();
+    String address = first.briefWith(Documents.read(member, MemberStatus.class)).node();
     return new MemberBackup(member.path("id").asText(), new NodeSession(first.client(), address));
   }
 

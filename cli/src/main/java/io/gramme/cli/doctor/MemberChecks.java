@@ -5,6 +5,10 @@ import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.config.ListeningAddress;
+import io.gramme.documents.Documents;
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.NodeSelf;
+import io.gramme.documents.ReachedPorts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,19 +61,18 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
   private Map<String, String> members() {
     Map<String, String> others = new LinkedHashMap<>();
     try {
-      JsonNode members = session.brief().get("/admin/members").tree();
-      String self = "";
-      for (JsonNode each : members) if (each.path("self").asBoolean()) self = id(each);
-      for (JsonNode each : members)
-        if (!each.path("self").asBoolean()) others.put(each.path("http").asText(), self);
+      List<MemberStatus> members = members(session.brief());
+      String self =
+          members.stream()
+              .filter(MemberStatus::isSelf)
+              .map(MemberStatus::id)
+              .findFirst()
+              .orElse("");
+      for (MemberStatus each : members) if (!each.isSelf()) others.put(each.http(), self);
     } catch (NodeUnreachableException e) {
       // The node is starting. The seeds remain.
     }
     return others;
-  }
-
-  private static String id(JsonNode member) {
-    return member.path("id").asText();
   }
 
   /**
@@ -80,13 +83,15 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
     NodeSession other = new NodeSession(session.client(), address).brief();
     try {
       long before = clock.getAsLong();
-      NodeResponse response = other.get("/internal/self");
+      JsonNode response = other.get("/internal/self").tree();
       long after = clock.getAsLong();
       List<Diagnosis> all = new ArrayList<>();
-      all.add(clock(address, response.tree().path("clock_millis").asLong(after), before, after));
+      Optional<Long> peer =
+          Documents.tryRead(response, NodeSelf.class).flatMap(NodeSelf::clockMillis);
+      all.add(clock(address, peer.orElse(after), before, after));
       if (!self.isEmpty())
-        for (JsonNode each : members(other))
-          if (id(each).equals(self)) all.add(reachability(address, each));
+        for (MemberStatus each : members(other))
+          if (each.id().equals(self)) all.add(reachability(address, each));
       if (!listeners.ports().isEmpty()) connectBack(other, listeners).ifPresent(all::add);
       return all;
     } catch (NodeUnreachableException e) {
@@ -105,13 +110,14 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
         new NodeSession(session.client(), other.node())
             .get("/admin/connect-back?" + listeners.query());
     if (response.status() == NOT_FOUND) return Optional.empty();
-    if (!response.isDone())
+    Optional<ReachedPorts> ports = Documents.tryRead(response.tree(), ReachedPorts.class);
+    if (!response.isDone() || ports.isEmpty())
       return Optional.of(
           Diagnosis.good(
               PORTS, other.node() + " has not checked them: " + response.reasons().get(0)));
     List<Integer> missing = new ArrayList<>(listeners.ports());
-    response.tree().path("reached").forEach(port -> missing.remove((Integer) port.asInt()));
-    String host = response.tree().path("address").asText();
+    missing.removeAll(ports.get().reached());
+    String host = ports.get().address();
     return Optional.of(
         Diagnosis.of(
             PORTS,
@@ -127,12 +133,14 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
     return ports.size() == 1 ? "" : " and " + (ports.size() - 1) + " other ports";
   }
 
-  private static JsonNode members(NodeSession other) throws NodeUnreachableException {
-    return other.get("/admin/members").tree();
+  /** The members of a node; none if it rejects the request. */
+  private static List<MemberStatus> members(NodeSession node) throws NodeUnreachableException {
+    JsonNode members = node.get("/admin/members").tree();
+    return members.isArray() ? Documents.readList(members, MemberStatus.class) : List.of();
   }
 
-  private static Diagnosis reachability(String address, JsonNode self) {
-    boolean isReachable = self.path("reachable").asBoolean();
+  private static Diagnosis reachability(String address, MemberStatus self) {
+    boolean isReachable = self.isReachable();
     return Diagnosis.of(
         MEMBERS,
         address + (isReachable ? " reaches this node" : " does not reach this node"),

@@ -1,189 +1,141 @@
 package io.gramme.cli.ring;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gramme.cli.session.AdminFields;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cli.terminal.Quantity;
 import io.gramme.cli.terminal.Table;
+import io.gramme.documents.Documents;
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.NodeSelf;
+import io.gramme.documents.Plan;
+import io.gramme.documents.RingStatus;
+import io.gramme.documents.StagedList;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
-/**
- * Formats the JSON of the admin interface as lines for a terminal.
- *
- * @param tree the JSON
- */
-record AdminView(JsonNode tree) {
+/** Formats the documents of one node as lines for a terminal. */
+final class AdminView {
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
 
-  List<String> ring() {
-    if (tree.path("epoch").isMissingNode())
+  private AdminView() {}
+
+  static List<String> ring(RingStatus ring) {
+    if (!ring.exists())
       return List.of(
           "This node has no ring yet, or has not read it. The command status shows the next step.");
     List<String> lines = new ArrayList<>();
-    lines.add("epoch       " + text(tree, "epoch"));
-    lines.add("id          " + text(tree, "id"));
-    lines.add(
-        "partitions  " + text(tree, "partitions") + ", " + text(tree, "replicas") + " replicas");
-    lines.add("moving      " + transferCounts(tree.path("stages")));
+    lines.add("epoch       " + ring.epoch());
+    lines.add("id          " + ring.id());
+    lines.add("partitions  " + ring.partitions() + ", " + ring.replicas() + " replicas");
+    lines.add("moving      " + moving(ring.stages()));
     Table nodes = Table.of("node", "zone", "capacity", "address", "partitions", "ideal");
-    for (JsonNode each : tree.path("nodes"))
+    for (RingStatus.Share each : ring.nodes())
       nodes =
           nodes.row(
-              text(each, "id"),
-              orDash(each, "zone"),
-              text(each, "capacity"),
-              orDash(each, "http"),
-              text(each, "partitions"),
-              text(each, "ideal"));
+              each.id(),
+              orDash(each.zone()),
+              each.capacity(),
+              orDash(each.http()),
+              each.partitions(),
+              each.ideal());
     section(lines, "", nodes.lines());
-    section(lines, "Placement rules that are broken:", indented(tree.path("violations")));
-    Table history = Table.of("epoch", "id", "author", "committed", "members", "");
-    for (JsonNode each : tree.path("history"))
-      history =
-          history.row(
-              text(each, "epoch"),
-              text(each, "id"),
-              text(each, "author"),
-              time(each.path("time_millis").asLong()),
-              joined(each.path("members")),
-              each.path("superseded").asBoolean() ? "superseded" : "");
-    section(lines, "History:", history.lines());
+    section(lines, "Placement rules that are broken:", indented(ring.violations()));
+    section(lines, "History:", history(ring.history()));
     return lines;
   }
 
-  private static String transferCounts(JsonNode stages) {
-    long pending = stages.path("pending").asLong();
-    long joint = stages.path("joint").asLong();
-    return pending + joint == 0
+  private static String moving(RingStatus.Stages stages) {
+    return stages.moving() == 0
         ? "nothing"
-        : pending + " partitions are fetched, " + joint + " are about to change hands";
+        : stages.pending()
+            + " partitions are fetched, "
+            + stages.joint()
+            + " are about to change hands";
   }
 
-  List<String> members() {
-    if (tree.isEmpty()) return List.of("This node has no ring yet: create one, or join one.");
-    Table table =
-        Table.of(
-            "node", "reachable", "zone", "capacity", "partitions", "address", "version", "remark");
-    for (JsonNode each : tree) {
-      boolean isSelf = each.path("self").asBoolean();
+  private static List<String> history(List<RingStatus.Version> versions) {
+    Table table = Table.of("epoch", "id", "author", "committed", "members", "");
+    for (RingStatus.Version each : versions)
       table =
           table.row(
-              text(each, "id"),
-              isSelf ? "itself" : each.path("reachable").asBoolean() ? "yes" : "NO",
-              orDash(each, "zone"),
-              text(each, "capacity"),
-              text(each, "partitions"),
-              orDash(each, "http"),
-              orDash(each, "version"),
-              text(each, "remark"));
-    }
+              each.epoch(),
+              each.id(),
+              each.author(),
+              time(each.timeMillis()),
+              String.join(" ", each.members()),
+              each.isSuperseded() ? "superseded" : "");
     return table.lines();
   }
 
-  List<String> changes() {
-    Table table = Table.of("change", "staged by", "at");
-    for (JsonNode each : tree.path("changes"))
+  static List<String> members(List<MemberStatus> members) {
+    if (members.isEmpty()) return List.of("This node has no ring yet: create one, or join one.");
+    Table table =
+        Table.of(
+            "node", "reachable", "zone", "capacity", "partitions", "address", "version", "remark");
+    for (MemberStatus each : members)
       table =
           table.row(
-              text(each, "text"), text(each, "author"), time(each.path("time_millis").asLong()));
+              each.id(),
+              each.isSelf() ? "itself" : each.isReachable() ? "yes" : "NO",
+              orDash(each.zone()),
+              each.capacity(),
+              each.partitions(),
+              orDash(each.http()),
+              orDash(each.version()),
+              each.remark());
+    return table.lines();
+  }
+
+  static List<String> changes(StagedList staged) {
+    Table table = Table.of("change", "staged by", "at");
+    for (StagedList.Change each : staged.changes())
+      table = table.row(each.text(), each.author(), time(each.timeMillis()));
     return table.rows().isEmpty() ? List.of("Nothing is staged.") : table.lines();
   }
 
-  List<String> plan() {
+  static List<String> plan(Plan plan) {
     List<String> lines = new ArrayList<>();
-    lines.add("Plan " + text(tree, "plan") + " for epoch " + text(tree, "epoch"));
-    section(lines, "Changes:", indented(tree.path("changes")));
-    lines.add(
-        "Moves "
-            + tree.path("moves").size()
-            + " partitions, "
-            + bytes(tree, "bytes")
-            + ", in about "
-            + new Quantity(tree.path("eta_seconds").asLong()).time()
-            + ".");
+    lines.add("Plan " + plan.plan() + " for epoch " + plan.epoch());
+    section(lines, "Changes:", indented(plan.changes()));
+    String moved = plan.moves().size() + " partitions, " + bytes(plan.bytes());
+    lines.add("Moves " + moved + ", in about " + new Quantity(plan.etaSeconds()).time() + ".");
     Table nodes = Table.of("node", "partitions", "then", "ideal", "receives", "gives");
-    for (JsonNode each : tree.path("nodes"))
+    for (Plan.Balance each : plan.nodes())
       nodes =
           nodes.row(
-              text(each, "id"),
-              text(each, "partitions"),
-              AdminFields.read(each, "partitions_after").asText(),
-              AdminFields.read(each, "ideal_after").asText(),
-              bytes(each, "bytes_in"),
-              bytes(each, "bytes_out"));
+              each.id(),
+              each.partitions(),
+              each.partitionsAfter(),
+              each.idealAfter(),
+              bytes(each.bytesIn()),
+              bytes(each.bytesOut()));
     section(lines, "", nodes.lines());
-    section(lines, "Placement rules that it breaks:", indented(tree.path("violations")));
-    section(lines, "Warnings:", indented(tree.path("warnings")));
-    section(lines, "It may not be committed:", indented(tree.path("refusals")));
-    section(lines, "With --force:", indented(tree.path("risks")));
-    if (tree.path("refusals").isEmpty())
-      lines.add("Next: " + Program.NAME + " commit " + text(tree, "plan"));
+    section(lines, "Placement rules that it breaks:", indented(plan.violations()));
+    section(lines, "Warnings:", indented(plan.warnings()));
+    section(lines, "It may not be committed:", indented(plan.refusals()));
+    section(lines, "With --force:", indented(plan.risks()));
+    if (plan.refusals().isEmpty()) lines.add("Next: " + Program.NAME + " commit " + plan.plan());
     return lines;
   }
 
-  List<String> transfers() {
-    Table table =
-        Table.of("to", "partition", "from", "stage", "keys", "bytes", "rate", "left", "last error");
-    List<String> notes = new ArrayList<>();
-    for (JsonNode node : tree.path("nodes")) {
-      String id = text(node, "id");
-      if (node.has("error")) notes.add(id + ": " + text(node, "error"));
-      if (node.path("answer").path("paused").asBoolean()) notes.add(id + " is paused.");
-      for (JsonNode each : node.path("answer").path("transfers"))
-        table =
-            table.row(
-                id,
-                text(each, "partition"),
-                orDash(each, "from"),
-                text(each, "stage"),
-                text(each, "keys"),
-                bytes(each, "bytes"),
-                bytes(each, "bytes_per_second") + "/s",
-                duration(each.path("eta_seconds")),
-                text(each, "last_error"));
-    }
-    List<String> lines = new ArrayList<>(table.lines());
-    if (lines.isEmpty() && notes.isEmpty()) lines.add("Nothing moves.");
-    lines.addAll(notes);
-    return lines;
-  }
-
-  List<String> confirmations() {
+  /** Formats the result of {@link StatusCommands#status}. */
+  static List<String> status(JsonNode tree) {
+    NodeSelf self = Documents.read(tree.path("self"), NodeSelf.class);
+    List<String> reasons = texts(tree.path("health").path("reasons"));
+    List<String> warnings = texts(tree.path("health").path("warnings"));
     List<String> lines = new ArrayList<>();
-    for (JsonNode node : tree.path("nodes"))
-      lines.add(
-          text(node, "id")
-              + ": "
-              + (node.has("error") ? text(node, "error") : text(node.path("answer"), "done")));
-    return lines;
-  }
-
-  List<String> status() {
-    JsonNode self = tree.path("self");
-    JsonNode reasons = tree.path("health").path("reasons");
-    JsonNode warnings = tree.path("health").path("warnings");
-    List<String> lines = new ArrayList<>();
-    lines.add("id       " + text(self, "id"));
-    lines.add("address  " + orDash(self, "http"));
-    lines.add("epoch    " + orDash(self, "ring_epoch"));
+    lines.add("id       " + self.id());
+    lines.add("address  " + orDash(self.identity().http()));
+    lines.add("epoch    " + self.ringEpoch().map(String::valueOf).orElse("-"));
     lines.add("ready    " + (!reasons.isEmpty() ? "no" : warnings.isEmpty() ? "yes" : "in part"));
     lines.addAll(indented(reasons));
     lines.addAll(indented(warnings));
     return lines;
-  }
-
-  private static String duration(JsonNode seconds) {
-    return seconds.isNumber() && seconds.asLong() >= 0
-        ? new Quantity(seconds.asLong()).time()
-        : "-";
   }
 
   private static void section(List<String> lines, String heading, List<String> body) {
@@ -194,29 +146,20 @@ record AdminView(JsonNode tree) {
     lines.add("");
   }
 
-  private static List<String> indented(JsonNode texts) {
-    return StreamSupport.stream(texts.spliterator(), false)
-        .map(each -> "  " + (each.isTextual() ? each.asText() : text(each, "text")))
-        .toList();
+  private static List<String> indented(List<String> texts) {
+    return texts.stream().map(each -> "  " + each).toList();
   }
 
-  private static String joined(JsonNode texts) {
-    return StreamSupport.stream(texts.spliterator(), false)
-        .map(JsonNode::asText)
-        .collect(Collectors.joining(" "));
+  private static List<String> texts(JsonNode list) {
+    return list.valueStream().map(JsonNode::asText).toList();
   }
 
-  private static String text(JsonNode tree, String name) {
-    return tree.path(name).asText();
-  }
-
-  private static String orDash(JsonNode tree, String name) {
-    String text = text(tree, name);
+  private static String orDash(String text) {
     return text.isEmpty() ? "-" : text;
   }
 
-  private static String bytes(JsonNode tree, String name) {
-    return new Quantity(tree.path(name).asLong()).bytes();
+  private static String bytes(long bytes) {
+    return new Quantity(bytes).bytes();
   }
 
   private static String time(long millis) {

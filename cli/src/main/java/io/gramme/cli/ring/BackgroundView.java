@@ -1,77 +1,98 @@
 package io.gramme.cli.ring;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.gramme.cli.session.AdminFields;
-import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.terminal.Quantity;
 import io.gramme.cli.terminal.Table;
+import io.gramme.documents.AntiEntropyStatus;
+import io.gramme.documents.Confirmation;
+import io.gramme.documents.HintStatus;
+import io.gramme.documents.TransferStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Formats the state of background work as lines for a terminal.
- *
- * @param tree the responses of all members, as {@link NodeSession#sendToAll} returns them
- */
-record BackgroundView(JsonNode tree) {
+/** Formats the background work of all members as lines for a terminal. */
+final class BackgroundView {
+
+  private BackgroundView() {}
+
+  static List<String> transfers(List<MemberResponse<TransferStatus>> members) {
+    Table table =
+        Table.of("to", "partition", "from", "stage", "keys", "bytes", "rate", "left", "last error");
+    List<String> notes = new ArrayList<>();
+    for (MemberResponse<TransferStatus> member : members) {
+      member.failure().ifPresent(notes::add);
+      if (member.document().isEmpty()) continue;
+      TransferStatus status = member.document().get();
+      if (status.isPaused()) notes.add(member.id() + " is paused.");
+      for (TransferStatus.Incoming each : status.transfers())
+        table = table.row(transfer(member.id(), each));
+    }
+    return lines(table, notes, "Nothing moves.");
+  }
+
+  private static Object[] transfer(String node, TransferStatus.Incoming transfer) {
+    return new Object[] {
+      node,
+      transfer.partition(),
+      transfer.from().isEmpty() ? "-" : transfer.from(),
+      transfer.stage(),
+      transfer.keys(),
+      new Quantity(transfer.bytes()).bytes(),
+      new Quantity(transfer.bytesPerSecond()).bytes() + "/s",
+      transfer.etaSeconds() < 0 ? "-" : new Quantity(transfer.etaSeconds()).time(),
+      transfer.lastError()
+    };
+  }
+
+  /** Formats the responses to a pause or a resume. */
+  static List<String> confirmations(List<MemberResponse<Confirmation>> members) {
+    return members.stream()
+        .map(it -> it.id() + ": " + it.document().map(Confirmation::done).orElse(it.error()))
+        .toList();
+  }
 
   /** Formats the hints and the range repairs that wait for unreachable nodes. */
-  List<String> hints() {
+  static List<String> hints(List<MemberResponse<HintStatus>> members) {
     Table table = Table.of("at", "for", "hints", "bytes", "oldest", "delivering", "last error");
     List<String> notes = new ArrayList<>();
-    for (JsonNode node : tree.path("nodes")) {
-      String id = node.path("id").asText();
-      if (node.has("error")) notes.add(id + ": " + node.path("error").asText());
-      JsonNode response = node.path("answer");
-      for (Map.Entry<String, JsonNode> each : AdminFields.read(response, "targets").properties())
-        if (isShown(each.getValue())) table = table.row(hint(id, each.getKey(), each.getValue()));
-      for (Map.Entry<String, JsonNode> each :
-          AdminFields.read(response, "partitions_pending_repair").properties())
+    for (MemberResponse<HintStatus> member : members) {
+      member.failure().ifPresent(notes::add);
+      if (member.document().isEmpty()) continue;
+      HintStatus status = member.document().get();
+      for (Map.Entry<String, HintStatus.Target> each : status.targets().entrySet())
+        if (isShown(each.getValue()))
+          table = table.row(hint(member.id(), each.getKey(), each.getValue()));
+      for (Map.Entry<String, List<Integer>> each : status.partitionsPendingRepair().entrySet())
         notes.add(
             "%s has %d partitions to repair with %s."
-                .formatted(id, each.getValue().size(), each.getKey()));
+                .formatted(member.id(), each.getValue().size(), each.getKey()));
     }
     return lines(table, notes, "No hints are kept.");
   }
 
   /** Hides targets without hints. A node reports them for some time after the delivery. */
-  private static boolean isShown(JsonNode usage) {
-    return usage.path("hints").asLong() > 0 || !usage.path("last_error").asText().isEmpty();
+  private static boolean isShown(HintStatus.Target target) {
+    return target.hints() > 0 || !target.lastError().isEmpty();
   }
 
-  private static Object[] hint(String node, String target, JsonNode usage) {
-    long since = usage.path("oldest_since_millis").asLong();
-    String age =
-        since == 0
-            ? "-"
-            : new Quantity(
-                    Math.max(
-                        0,
-                        Duration.between(Instant.ofEpochMilli(since), Instant.now()).toSeconds()))
-                .time();
+  private static Object[] hint(String node, String id, HintStatus.Target target) {
+    long since = target.oldestSinceMillis();
+    long seconds = Duration.between(Instant.ofEpochMilli(since), Instant.now()).toSeconds();
     return new Object[] {
       node,
-      target,
-      usage.path("hints").asText(),
-      new Quantity(usage.path("bytes").asLong()).bytes(),
-      age,
-      usage.path("delivering").asBoolean() ? "yes" : "no",
-      usage.path("last_error").asText()
+      id,
+      target.hints(),
+      new Quantity(target.bytes()).bytes(),
+      since == 0 ? "-" : new Quantity(Math.max(0, seconds)).time(),
+      target.isDelivering() ? "yes" : "no",
+      target.lastError()
     };
   }
 
-  /** Returns the number of hints on all members. */
-  long hintCount() {
-    long count = 0;
-    for (JsonNode node : tree.path("nodes")) count += node.path("answer").path("hints").asLong();
-    return count;
-  }
-
   /** Formats the state of anti-entropy and of admission control. */
-  List<String> antiEntropy() {
+  static List<String> antiEntropy(List<MemberResponse<AntiEntropyStatus>> members) {
     Table table =
         Table.of(
             "node",
@@ -84,26 +105,26 @@ record BackgroundView(JsonNode tree) {
             "slices/s",
             "why");
     List<String> notes = new ArrayList<>();
-    for (JsonNode node : tree.path("nodes")) {
-      String id = node.path("id").asText();
-      if (node.has("error")) {
-        notes.add(id + ": " + node.path("error").asText());
-      } else {
-        JsonNode response = node.path("answer");
-        table =
-            table.row(
-                id,
-                response.path("running").asText(),
-                String.valueOf(AdminFields.read(response, "partitions_unverified").size()),
-                response.path("totals").path("sessions").asText(),
-                response.path("totals").path("keys_compared").asText(),
-                new Quantity(response.path("totals").path("bytes_sent").asLong()).bytes(),
-                response.path("tombstones").path("count").asText(),
-                response.path("admission").path("slices_per_second").asText(),
-                AdminFields.read(response.path("admission"), "reason").asText());
-      }
+    for (MemberResponse<AntiEntropyStatus> member : members) {
+      member.failure().ifPresent(notes::add);
+      if (member.document().isPresent())
+        table = table.row(comparisons(member.id(), member.document().get()));
     }
     return lines(table, notes, "This node has no ring yet: create one, or join one.");
+  }
+
+  private static Object[] comparisons(String node, AntiEntropyStatus status) {
+    return new Object[] {
+      node,
+      status.running(),
+      status.partitionsUnverified().size(),
+      status.totals().sessions(),
+      status.totals().keysCompared(),
+      new Quantity(status.totals().bytesSent()).bytes(),
+      status.tombstones().count(),
+      status.admission().map(it -> String.valueOf(it.slicesPerSecond())).orElse(""),
+      status.admission().map(AntiEntropyStatus.Admission::reason).orElse("")
+    };
   }
 
   private static List<String> lines(Table table, List<String> notes, String emptyText) {

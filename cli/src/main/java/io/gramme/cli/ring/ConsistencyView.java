@@ -1,21 +1,15 @@
 package io.gramme.cli.ring;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.terminal.Table;
+import io.gramme.documents.Consistency;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Formats the share of stale reads as lines for a terminal.
- *
- * @param tree the responses of all members, as {@link NodeSession#sendToAll} returns them
- */
-record ConsistencyView(JsonNode tree) {
+/** Formats the share of stale reads of all members as lines for a terminal. */
+record ConsistencyView(List<MemberResponse<Consistency>> members) {
 
   private static final double PERCENT = 100;
 
@@ -35,9 +29,10 @@ record ConsistencyView(JsonNode tree) {
     private double samples;
     private double[] stale = {};
 
-    void add(double count, JsonNode shares) {
+    void add(double count, List<Double> shares) {
       if (stale.length == 0) stale = new double[shares.size()];
-      for (int i = 0; i < stale.length; i++) stale[i] += count * shares.path(i).asDouble();
+      for (int i = 0; i < Math.min(stale.length, shares.size()); i++)
+        stale[i] += count * shares.get(i);
       samples += count;
     }
 
@@ -49,14 +44,15 @@ record ConsistencyView(JsonNode tree) {
   List<String> lines() {
     Map<Quorum, Sum> sums = new TreeMap<>();
     List<String> notes = new ArrayList<>();
-    JsonNode afterMillis = MissingNode.getInstance();
-    for (JsonNode node : tree.path("nodes")) {
-      if (node.has("error"))
-        notes.add(node.path("id").asText() + ": " + node.path("error").asText());
-      JsonNode answer = node.path("answer");
-      if (afterMillis.isEmpty()) afterMillis = answer.path("after_millis");
-      for (JsonNode bucket : answer.path("by_n_val")) add(bucket, sums);
+    List<Long> afterMillis = List.of();
+    for (MemberResponse<Consistency> member : members) {
+      member.failure().ifPresent(notes::add);
+      if (member.document().isEmpty()) continue;
+      Consistency document = member.document().get();
+      if (afterMillis.isEmpty()) afterMillis = document.afterMillis();
+      for (Consistency.Estimate estimate : document.byNVal()) add(estimate, sums);
     }
+
     List<String> lines = new ArrayList<>();
     if (sums.isEmpty() && notes.isEmpty())
       lines.add("There are no samples yet: each node samples one of 16 requests.");
@@ -68,18 +64,17 @@ record ConsistencyView(JsonNode tree) {
     return lines;
   }
 
-  private static void add(JsonNode bucket, Map<Quorum, Sum> sums) {
-    double samples = Math.min(bucket.path("reads").asDouble(), bucket.path("writes").asDouble());
-    for (JsonNode each : bucket.path("quorums")) {
-      Quorum quorum =
-          new Quorum(bucket.path("n_val").asInt(), each.path("r").asInt(), each.path("w").asInt());
-      sums.computeIfAbsent(quorum, any -> new Sum()).add(samples, each.path("stale"));
+  private static void add(Consistency.Estimate estimate, Map<Quorum, Sum> sums) {
+    double samples = Math.min(estimate.reads(), estimate.writes());
+    for (Consistency.Quorums each : estimate.quorums()) {
+      Quorum quorum = new Quorum(estimate.nVal(), each.r(), each.w());
+      sums.computeIfAbsent(quorum, any -> new Sum()).add(samples, each.stale());
     }
   }
 
-  private static Table table(Map<Quorum, Sum> sums, JsonNode afterMillis) {
+  private static Table table(Map<Quorum, Sum> sums, List<Long> afterMillis) {
     List<String> headings = new ArrayList<>(List.of("n_val", "r", "w"));
-    for (JsonNode each : afterMillis) headings.add(each.asText() + " ms");
+    for (long each : afterMillis) headings.add(each + " ms");
     Table table = Table.of(headings.toArray(String[]::new));
     for (Map.Entry<Quorum, Sum> each : sums.entrySet()) {
       Quorum quorum = each.getKey();

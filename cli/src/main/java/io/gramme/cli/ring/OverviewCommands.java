@@ -145,7 +145,7 @@ public final class OverviewCommands {
     public List<String> lines(JsonNode tree) {
       ClusterOverview overview = Documents.read(tree, ClusterOverview.class);
       if (!overview.headline().isEmpty()) return new OverviewView(overview).lines();
-      List<String> lines = new ArrayList<>(new AdminView(tree).status());
+      List<String> lines = new ArrayList<>(AdminView.status(tree));
       Documents.read(tree, Addition.class).cluster().map(Summary::lines).ifPresent(lines::addAll);
       return lines;
     }

@@ -1,8 +1,9 @@
 package io.gramme.cli.ring;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.NodeSession;
+import io.gramme.documents.Documents;
+import io.gramme.documents.Reload;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,13 +20,13 @@ public final class ReloadCommand {
         "reload",
         List.of(),
         (session, parsed) -> session.post("/admin/reload", NodeSession.document()),
-        ReloadCommand::lines);
+        tree -> lines(Documents.read(tree, Reload.class)));
   }
 
-  private static List<String> lines(JsonNode tree) {
+  private static List<String> lines(Reload reload) {
     List<String> lines = new ArrayList<>();
-    tree.path("applied").forEach(name -> lines.add("applied        " + name.asText()));
-    tree.path("after_restart").forEach(name -> lines.add("needs restart  " + name.asText()));
+    reload.applied().forEach(name -> lines.add("applied        " + name));
+    reload.afterRestart().forEach(name -> lines.add("needs restart  " + name));
     return lines.isEmpty() ? List.of("No setting has changed.") : lines;
   }
 }

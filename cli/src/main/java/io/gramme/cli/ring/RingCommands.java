@@ -6,6 +6,9 @@ import io.gramme.cli.session.Action.Argument;
 import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
+import io.gramme.documents.Documents;
+import io.gramme.documents.Plan;
+import io.gramme.documents.StagedList;
 import java.util.List;
 
 /** The commands that change a ring, in the order of their use. */
@@ -135,7 +138,7 @@ public final class RingCommands {
         "changes",
         List.of(),
         (session, parsed) -> session.get(STAGED),
-        tree -> new AdminView(tree).changes());
+        tree -> AdminView.changes(Documents.read(tree, StagedList.class)));
   }
 
   private static Action clear() {
@@ -155,7 +158,7 @@ public final class RingCommands {
         "plan",
         List.of(),
         (session, parsed) -> session.get(PLAN),
-        tree -> new AdminView(tree).plan());
+        tree -> AdminView.plan(Documents.read(tree, Plan.class)));
   }
 
   private static Action commit() {
@@ -169,7 +172,7 @@ public final class RingCommands {
               if (parsed.arguments().isEmpty()) {
                 NodeResponse plan = session.get(PLAN);
                 if (!plan.isDone()) return plan;
-                id = plan.tree().path("plan").asText();
+                id = Documents.read(plan.tree(), Plan.class).plan();
               } else {
                 id = parsed.first();
               }

@@ -1,9 +1,8 @@
 package io.gramme.cli.ring;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.terminal.Quantity;
 import io.gramme.cli.terminal.Table;
+import io.gramme.documents.SlowList;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,21 +10,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * Formats slow requests as lines for a terminal.
- *
- * @param tree the responses of all members, as {@link NodeSession#sendToAll} returns them
- */
-record SlowView(JsonNode tree) {
+/** Formats the slow requests of all members as lines for a terminal. */
+record SlowView(List<MemberResponse<SlowList>> members) {
 
   private static final int MAX_ROWS = 30;
   private static final long MILLIS_PER_SECOND = 1_000;
 
   /** A slow request, and the node that received it. */
-  private record Row(String node, JsonNode request) {
+  private record Row(String node, SlowList.Request request) {
 
     long atMillis() {
-      return request.path("at_millis").asLong();
+      return request.atMillis();
     }
   }
 
@@ -37,11 +32,12 @@ record SlowView(JsonNode tree) {
   List<String> lines(long nowMillis) {
     List<Row> rows = new ArrayList<>();
     List<String> notes = new ArrayList<>();
-    for (JsonNode node : tree.path("nodes")) {
-      String id = node.path("id").asText();
-      if (node.has("error")) notes.add(id + ": " + node.path("error").asText());
-      for (JsonNode request : node.path("answer").path("requests")) rows.add(new Row(id, request));
+    for (MemberResponse<SlowList> member : members) {
+      member.failure().ifPresent(notes::add);
+      for (SlowList.Request request : member.document().map(SlowList::requests).orElse(List.of()))
+        rows.add(new Row(member.id(), request));
     }
+
     rows.sort(Comparator.comparingLong(Row::atMillis).reversed());
     Table table = Table.of("node", "ago", "operation", "type", "ms", "waited for, in ms");
     for (Row row : rows.subList(0, Math.min(MAX_ROWS, rows.size())))
@@ -55,25 +51,23 @@ record SlowView(JsonNode tree) {
   }
 
   private static Object[] cells(Row row, long nowMillis) {
-    JsonNode request = row.request();
+    SlowList.Request request = row.request();
     long seconds = Math.max(0, nowMillis - row.atMillis()) / MILLIS_PER_SECOND;
     return new Object[] {
       row.node(),
       new Quantity(seconds).time(),
-      request.path("operation").asText() + (request.path("refused").asBoolean() ? ", refused" : ""),
-      request.path("type").asText(),
-      rounded(request.path("took_millis")),
+      request.operation() + (request.isRefused() ? ", refused" : ""),
+      request.type(),
+      rounded(request.tookMillis()),
       waits(request)
     };
   }
 
   /** The causes, the longest first, with the name of the slowest peer. */
-  private static String waits(JsonNode request) {
-    String peer = request.path("slowest_peer").asText();
-    return request.path("waited_millis").properties().stream()
-        .sorted(
-            Comparator.comparingDouble((Map.Entry<String, JsonNode> it) -> it.getValue().asDouble())
-                .reversed())
+  private static String waits(SlowList.Request request) {
+    String peer = request.slowestPeer().orElse("");
+    return request.waitedMillis().entrySet().stream()
+        .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
         .map(
             it -> {
               boolean isNamed = it.getKey().equals("peer") && !peer.isEmpty();
@@ -82,7 +76,7 @@ record SlowView(JsonNode tree) {
         .collect(Collectors.joining(", "));
   }
 
-  private static String rounded(JsonNode millis) {
-    return String.format(Locale.ROOT, "%.0f", millis.asDouble());
+  private static String rounded(double millis) {
+    return String.format(Locale.ROOT, "%.0f", millis);
   }
 }

@@ -7,6 +7,15 @@ import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.WatchLoop;
+import io.gramme.documents.AntiEntropyStatus;
+import io.gramme.documents.Confirmation;
+import io.gramme.documents.Consistency;
+import io.gramme.documents.Documents;
+import io.gramme.documents.HintStatus;
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.RingStatus;
+import io.gramme.documents.SlowList;
+import io.gramme.documents.TransferStatus;
 import java.util.List;
 
 /** The commands that show the state of a ring, and that pause and resume its transfers. */
@@ -27,14 +36,14 @@ public final class StatusCommands {
             "ring",
             List.of(),
             (session, parsed) -> session.get("/admin/ring"),
-            tree -> new AdminView(tree).ring()),
+            tree -> AdminView.ring(Documents.read(tree, RingStatus.class))),
         Action.of(
                 "members",
                 "Shows the members, and which of them the node reaches.",
                 "members",
                 List.of(),
                 (session, parsed) -> session.get("/admin/members"),
-                tree -> new AdminView(tree).members())
+                tree -> AdminView.members(Documents.readList(tree, MemberStatus.class)))
             .withLoop(WatchLoop.endless()),
         Action.of(
                 "transfers",
@@ -42,7 +51,7 @@ public final class StatusCommands {
                 "transfers",
                 List.of(),
                 StatusCommands::transfers,
-                tree -> new AdminView(tree).transfers())
+                tree -> BackgroundView.transfers(MemberResponse.all(tree, TransferStatus.class)))
             .withExample("transfers --watch")
             .withLoop(new WatchLoop(StatusCommands::movingPartitions, "partitions")),
         Action.of(
@@ -51,16 +60,17 @@ public final class StatusCommands {
                 "hints",
                 List.of(),
                 (session, parsed) -> session.sendToAll("GET", "/admin/hints"),
-                tree -> new BackgroundView(tree).hints())
+                tree -> BackgroundView.hints(MemberResponse.all(tree, HintStatus.class)))
             .withExample("hints --watch")
-            .withLoop(new WatchLoop(tree -> new BackgroundView(tree).hintCount(), "hints")),
+            .withLoop(new WatchLoop(StatusCommands::storedHints, "hints")),
         Action.of(
                 "anti-entropy",
                 "Shows the comparison of replicas, and the limit of background work per node.",
                 "anti-entropy",
                 List.of(),
                 (session, parsed) -> session.sendToAll("GET", "/admin/anti-entropy"),
-                tree -> new BackgroundView(tree).antiEntropy())
+                tree ->
+                    BackgroundView.antiEntropy(MemberResponse.all(tree, AntiEntropyStatus.class)))
             .withLoop(WatchLoop.endless()),
         Action.of(
                 "slow",
@@ -68,7 +78,9 @@ public final class StatusCommands {
                 "slow",
                 List.of(),
                 (session, parsed) -> session.sendToAll("GET", "/admin/slow"),
-                tree -> new SlowView(tree).lines(System.currentTimeMillis()))
+                tree ->
+                    new SlowView(MemberResponse.all(tree, SlowList.class))
+                        .lines(System.currentTimeMillis()))
             .withLoop(WatchLoop.endless()),
         Action.of(
             "consistency",
@@ -76,21 +88,21 @@ public final class StatusCommands {
             "consistency",
             List.of(),
             (session, parsed) -> session.sendToAll("GET", "/admin/consistency"),
-            tree -> new ConsistencyView(tree).lines()),
+            tree -> new ConsistencyView(MemberResponse.all(tree, Consistency.class)).lines()),
         Action.of(
             "pause",
             "Pauses the transfers of all members until resume, also across restarts.",
             "pause",
             List.of(),
             (session, parsed) -> session.sendToAll("POST", TRANSFERS + "/pause"),
-            tree -> new AdminView(tree).confirmations()),
+            tree -> BackgroundView.confirmations(MemberResponse.all(tree, Confirmation.class))),
         Action.of(
             "resume",
             "Resumes the transfers of all members.",
             "resume",
             List.of(),
             (session, parsed) -> session.sendToAll("POST", TRANSFERS + "/resume"),
-            tree -> new AdminView(tree).confirmations()));
+            tree -> BackgroundView.confirmations(MemberResponse.all(tree, Confirmation.class))));
   }
 
   /** Reads the transfers of all members. With {@code --watch}, the ring's stages show the end. */
@@ -107,7 +119,13 @@ public final class StatusCommands {
 
   private static long movingPartitions(JsonNode tree) {
     JsonNode stages = tree.path("stages");
-    return stages.path("pending").asLong() + stages.path("joint").asLong();
+    return stages.isMissingNode() ? 0 : Documents.read(stages, RingStatus.Stages.class).moving();
+  }
+
+  private static long storedHints(JsonNode tree) {
+    return MemberResponse.all(tree, HintStatus.class).stream()
+        .mapToLong(member -> member.document().map(HintStatus::hints).orElse(0L))
+        .sum();
   }
 
   /** Reads the description of one node, and whether it is ready. */

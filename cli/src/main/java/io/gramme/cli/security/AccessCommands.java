@@ -13,6 +13,9 @@ import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.terminal.LocalFile;
 import io.gramme.cli.terminal.Program;
+import io.gramme.documents.Documents;
+import io.gramme.documents.SecurityStatus;
+import io.gramme.documents.UserList;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +72,7 @@ public final class AccessCommands {
                     "nodes: accept, speak, require. clients: accept, require. access: off, watch,"
                         + " enforce.")),
             AccessCommands::showOrSetLevel,
-            tree -> new SecurityView(tree).levels())
+            tree -> new SecurityView(Documents.read(tree, SecurityStatus.class)).lines())
         .withExample("secure nodes speak")
         .withExample("secure access watch")
         .with(FORCE);
@@ -206,7 +209,9 @@ public final class AccessCommands {
   }
 
   private static List<String> userLines(JsonNode tree) {
-    return tree.has("users") ? new SecurityView(tree).users() : Action.confirmation(tree);
+    return tree.has("users")
+        ? new UserView(Documents.read(tree, UserList.class)).lines()
+        : Action.confirmation(tree);
   }
 
   private static NodeResponse changeGrant(NodeSession session, ParsedArguments parsed, String path)

@@ -1,7 +1,8 @@
 package io.gramme.cli.session;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gramme.documents.OperatorAddress;
+import io.gramme.documents.Documents;
+import io.gramme.documents.NodeSelf;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -86,9 +87,10 @@ public record HttpNodeClient(
   private String operatorAddress(String node) throws NodeUnreachableException {
     JsonNode self =
         NodeResponse.of(send(node, node, ObjectRequest.of("GET", "/internal/self"))).tree();
-    Map<String, Integer> port =
-        Map.of(OperatorAddress.FIELD, self.path(OperatorAddress.FIELD).asInt());
-    String address = OperatorAddress.of(node, port).orElse(node);
+    String address =
+        Documents.tryRead(self, NodeSelf.class)
+            .flatMap(it -> it.operatorAddress(node))
+            .orElse(node);
     operatorAddresses.put(node, address);
     return address;
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.documents.InvalidDocumentException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,6 +98,8 @@ public record NodeResponse(int status, JsonNode tree, String text) {
    */
   public static NodeResponse failed(Exception e) {
     if (e instanceof NodeUnreachableException) return text(UNAVAILABLE, e.getMessage());
+    if (e instanceof InvalidDocumentException)
+      return text(CONFLICT, "Cannot read the response of the node: " + e.getMessage());
     if (e instanceof IllegalArgumentException) return text(BAD_REQUEST, e.getMessage());
     if (e instanceof UncheckedIOException) return text(CONFLICT, e.getCause().getMessage());
     throw new IllegalStateException(e);

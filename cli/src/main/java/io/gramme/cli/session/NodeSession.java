@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.terminal.Console;
+import io.gramme.documents.Documents;
+import io.gramme.documents.MemberStatus;
 import java.time.Duration;
 
 /**
@@ -35,16 +37,12 @@ public record NodeSession(NodeClient client, String node, Console console) {
     return new NodeSession(client.within(BRIEF), node, console);
   }
 
-  /**
-   * A brief session with a member.
-   *
-   * @param member an element of {@code GET /admin/members}
-   */
-  public NodeSession briefWith(JsonNode member) {
+  /** A brief session with a member. */
+  public NodeSession briefWith(MemberStatus member) {
     // The node can have another address on this host.
-    if (member.path("self").asBoolean()) return brief();
-    Duration timeout = member.path("reachable").asBoolean() ? BRIEF : UNREACHABLE;
-    return new NodeSession(client.within(timeout), member.path("http").asText(), console);
+    if (member.isSelf()) return brief();
+    Duration timeout = member.isReachable() ? BRIEF : UNREACHABLE;
+    return new NodeSession(client.within(timeout), member.http(), console);
   }
 
   public NodeResponse get(String path) throws NodeUnreachableException {
@@ -93,8 +91,8 @@ public record NodeSession(NodeClient client, String node, Console console) {
     var nodes = all.putArray("nodes");
     boolean isComplete = true;
     boolean isUserMissing = false;
-    for (JsonNode member : members.tree()) {
-      ObjectNode entry = nodes.addObject().put("id", member.path("id").asText());
+    for (MemberStatus member : Documents.readList(members.tree(), MemberStatus.class)) {
+      ObjectNode entry = nodes.addObject().put("id", member.id());
       try {
         JsonNode body = method.equals("POST") ? document() : MissingNode.getInstance();
         NodeSession other = briefWith(member);

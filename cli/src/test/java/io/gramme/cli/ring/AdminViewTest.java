@@ -3,27 +3,40 @@ package io.gramme.cli.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gramme.cli.terminal.Quantity;
+import io.gramme.documents.Documents;
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.Plan;
+import io.gramme.documents.RingStatus;
+import io.gramme.documents.StagedList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AdminViewTest {
 
-  private static AdminView of(String json) throws JsonProcessingException {
-    return new AdminView(new ObjectMapper().readTree(json.replace('\'', '"')));
+  private static JsonNode tree(String json) throws JsonProcessingException {
+    return new ObjectMapper().readTree(json.replace('\'', '"'));
+  }
+
+  private static <T extends Record> T of(Class<T> type, String json)
+      throws JsonProcessingException {
+    return Documents.read(tree(json), type);
   }
 
   @Test
   void showsMovesAndNextCommandOfPlan() throws JsonProcessingException {
-    AdminView plan =
+    Plan plan =
         of(
+            Plan.class,
             "{'plan':'f00','epoch':2,'changes':['n4 joins'],'moves':[{},{}],'bytes':2048,"
                 + "'eta_seconds':3,'nodes':[{'id':'n1','partitions':22,'partitions_after':16,"
                 + "'ideal_after':16.0,'bytes_in':0,'bytes_out':2048}],'violations':[],"
                 + "'refusals':[],'risks':[]}");
-    assertThat(plan.plan())
+    assertThat(AdminView.plan(plan))
         .containsExactly(
             "Plan f00 for epoch 2",
             "",
@@ -40,8 +53,9 @@ class AdminViewTest {
 
   @Test
   void showsRefusalsAndRisksWhenPlanIsRefused() throws JsonProcessingException {
-    AdminView plan = of("{'plan':'f00','epoch':2,'refusals':['n2 is away'],'risks':['old data']}");
-    assertThat(plan.plan())
+    Plan plan =
+        of(Plan.class, "{'plan':'f00','epoch':2,'refusals':['n2 is away'],'risks':['old data']}");
+    assertThat(AdminView.plan(plan))
         .containsSequence("It may not be committed:", "  n2 is away")
         .containsSequence("With --force:", "  old data")
         .noneMatch(line -> line.startsWith("Next"));
@@ -49,24 +63,25 @@ class AdminViewTest {
 
   @Test
   void showsWhatToDoWhenResultIsEmpty() throws JsonProcessingException {
-    assertThat(of("{}").ring())
+    assertThat(AdminView.ring(of(RingStatus.class, "{}")))
         .containsExactly(
             "This node has no ring yet, or has not read it. The command status shows the next step.");
-    assertThat(of("[]").members()).hasSize(1);
-    assertThat(of("{'changes':[]}").changes()).containsExactly("Nothing is staged.");
-    assertThat(of("{'nodes':[]}").transfers()).containsExactly("Nothing moves.");
+    assertThat(AdminView.members(List.of())).hasSize(1);
+    assertThat(AdminView.changes(new StagedList(List.of()))).containsExactly("Nothing is staged.");
+    assertThat(BackgroundView.transfers(List.of())).containsExactly("Nothing moves.");
   }
 
   @Test
   void showsPartitionsAndHistoryOfRing() throws JsonProcessingException {
-    AdminView ring =
+    RingStatus ring =
         of(
+            RingStatus.class,
             "{'epoch':2,'id':'b','partitions':64,'replicas':3,"
                 + "'stages':{'pending':4,'joint':1,'settled':59},"
                 + "'nodes':[{'id':'n1','zone':'','capacity':100,'http':'h1:1','partitions':32,"
                 + "'ideal':32.0}],'history':[{'epoch':1,'id':'a','author':'n1','time_millis':0,"
                 + "'members':['n1','n2'],'superseded':true}]}");
-    assertThat(ring.ring())
+    assertThat(AdminView.ring(ring))
         .contains(
             "moving      4 partitions are fetched, 1 are about to change hands",
             "node  zone  capacity  address  partitions  ideal",
@@ -76,12 +91,12 @@ class AdminViewTest {
 
   @Test
   void marksMemberWhenItIsUnreachable() throws JsonProcessingException {
-    AdminView members =
-        of(
+    JsonNode members =
+        tree(
             "[{'id':'n1','self':true,'capacity':100,'partitions':3},"
                 + "{'id':'n2','reachable':false,'capacity':100,'partitions':3,'version':'0.2',"
                 + "'remark':'speaks wire format 9'}]");
-    assertThat(members.members())
+    assertThat(AdminView.members(Documents.readList(members, MemberStatus.class)))
         .containsExactly(
             "node  reachable  zone  capacity  partitions  address  version  remark",
             "n1    itself        -       100           3        -        -",
@@ -90,7 +105,9 @@ class AdminViewTest {
 
   @Test
   void showsReasonsWhenNodeIsNotReady() throws JsonProcessingException {
-    assertThat(of("{'self':{'id':'n1','http':'h1:1'},'health':{'reasons':['no ring']}}").status())
+    assertThat(
+            AdminView.status(
+                tree("{'self':{'id':'n1','http':'h1:1'},'health':{'reasons':['no ring']}}")))
         .containsExactly("id       n1", "address  h1:1", "epoch    -", "ready    no", "  no ring");
   }
 

@@ -1,7 +1,6 @@
 package io.gramme.service.overview;
 
 import io.gramme.buckets.BucketCatalog;
-import io.gramme.documents.Documents;
 import io.gramme.documents.MemberStatus;
 import io.gramme.documents.NodeIdentity;
 import io.gramme.documents.NodeSelf;
@@ -109,11 +108,8 @@ public final class OverviewService implements Overview {
 
   /** The members of the ring; without a ring, this node. */
   private List<MemberStatus> members() {
-    List<MemberStatus> members =
-        Documents.readList(Documents.tree(admin.members()), MemberStatus.class);
-    return members.isEmpty()
-        ? List.of(alone(Documents.read(Documents.tree(admin.self()), NodeSelf.class)))
-        : members;
+    List<MemberStatus> members = admin.members();
+    return members.isEmpty() ? List.of(alone(admin.self())) : members;
   }
 
   private static MemberStatus alone(NodeSelf self) {

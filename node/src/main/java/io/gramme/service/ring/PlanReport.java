@@ -1,52 +1,44 @@
 package io.gramme.service.ring;
 
+import io.gramme.documents.Plan;
 import io.gramme.ring.plan.Balance;
 import io.gramme.ring.plan.Change;
 import io.gramme.ring.plan.MembershipPlan;
 import io.gramme.ring.plan.Move;
 import io.gramme.ring.plan.PlanProblem;
 import io.gramme.service.status.RingReport;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
-/** The JSON tree of a membership plan, for operators. */
+/** Describes a membership plan for operators. */
 record PlanReport(MembershipPlan plan) {
 
   /** The plan with its moves, balance and problems. */
-  SortedMap<String, Object> tree() {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("plan", plan.id().hex());
-    tree.put("epoch", plan.target().epoch());
-    tree.put("changes", plan.staged().stream().map(Change::toString).toList());
-    tree.put("moves", plan.moves().stream().map(PlanReport::move).toList());
-    tree.put("bytes", plan.bytes());
-    tree.put("nodes", plan.balances().stream().map(PlanReport::balance).toList());
-    tree.put("eta_seconds", plan.etaSeconds());
-    tree.put("violations", RingReport.avoidable(plan.violations()));
-    tree.put("refusals", plan.problems().stream().map(PlanProblem::toString).toList());
-    tree.put("risks", plan.risks());
-    tree.put("warnings", plan.warnings());
-    return tree;
+  Plan document() {
+    return new Plan(
+        plan.id().hex(),
+        plan.target().epoch(),
+        plan.staged().stream().map(Change::toString).toList(),
+        plan.moves().stream().map(PlanReport::move).toList(),
+        plan.bytes(),
+        plan.balances().stream().map(PlanReport::balance).toList(),
+        plan.etaSeconds(),
+        RingReport.avoidable(plan.violations()),
+        plan.problems().stream().map(PlanProblem::toString).toList(),
+        plan.risks(),
+        plan.warnings());
   }
 
-  private static SortedMap<String, Object> move(Move move) {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("partition", move.partition());
-    tree.put("from", move.from().value());
-    tree.put("to", move.to().value());
-    tree.put("bytes", move.bytes());
-    return tree;
+  private static Plan.Move move(Move move) {
+    return new Plan.Move(move.partition(), move.from().value(), move.to().value(), move.bytes());
   }
 
-  private static SortedMap<String, Object> balance(Balance balance) {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("id", balance.node().value());
-    tree.put("partitions", balance.ownedBefore());
-    tree.put("ideal", RingReport.rounded(balance.idealBefore()));
-    tree.put("partitions_after", balance.ownedAfter());
-    tree.put("ideal_after", RingReport.rounded(balance.idealAfter()));
-    tree.put("bytes_in", balance.bytesIn());
-    tree.put("bytes_out", balance.bytesOut());
-    return tree;
+  private static Plan.Balance balance(Balance balance) {
+    return new Plan.Balance(
+        balance.node().value(),
+        balance.ownedBefore(),
+        RingReport.rounded(balance.idealBefore()),
+        balance.ownedAfter(),
+        RingReport.rounded(balance.idealAfter()),
+        balance.bytesIn(),
+        balance.bytesOut());
   }
 }

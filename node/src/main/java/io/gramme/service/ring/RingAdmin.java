@@ -1,10 +1,10 @@
 package io.gramme.service.ring;
 
+import io.gramme.documents.RingExchange;
+import io.gramme.documents.TransferStatus;
 import io.gramme.model.Endpoint;
 import io.gramme.service.AdminResult;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -43,8 +43,8 @@ public interface RingAdmin {
    */
   CompletionStage<AdminResult> commit(String plan, boolean force);
 
-  /** The transfers to this node, as a JSON tree. */
-  SortedMap<String, Object> transfers();
+  /** The transfers to this node. */
+  TransferStatus transfers();
 
   /** Pauses the transfers to this node, also across restarts, until {@link #resume}. */
   CompletionStage<AdminResult> pause();
@@ -52,15 +52,13 @@ public interface RingAdmin {
   /** Resumes the transfers to this node. */
   CompletionStage<AdminResult> resume();
 
-  /** Returns the ring for a node without one: {@code charter}, in base64. */
+  /** Returns the ring for a node without one. */
   CompletionStage<AdminResult> ringSnapshot();
 
   /**
-   * Processes a request of another node. It has either {@code charter}, a ring with this node as a
-   * member, in base64, or {@code newcomer}, a node that joins. With {@code replaces}, the new node
-   * replaces that member.
+   * Processes a request of another node: a ring with this node as a member, or a node that joins.
    *
    * @throws IllegalArgumentException if the request is invalid, with a message for the sender
    */
-  CompletionStage<AdminResult> accept(Map<String, Object> tree);
+  CompletionStage<AdminResult> accept(RingExchange request);
 }

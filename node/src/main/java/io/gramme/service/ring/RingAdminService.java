@@ -2,6 +2,10 @@ package io.gramme.service.ring;
 
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.config.NodeSettings.NewRingSettings;
+import io.gramme.documents.Confirmation;
+import io.gramme.documents.RingCommitted;
+import io.gramme.documents.RingExchange;
+import io.gramme.documents.TransferStatus;
 import io.gramme.documents.overview.RaisedBucket;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.model.Endpoint;
@@ -15,19 +19,14 @@ import io.gramme.ring.plan.PlanProblem;
 import io.gramme.ringstate.RingProtocol;
 import io.gramme.ringstate.SeedClient;
 import io.gramme.service.AdminResult;
-import io.gramme.service.Introduction;
 import io.gramme.service.NodeView;
 import io.gramme.service.overview.BucketQuorums;
 import io.gramme.service.overview.BucketRisks;
 import io.gramme.service.status.RingReport;
 import io.gramme.tls.NodeTls;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -160,8 +159,8 @@ public final class RingAdminService implements RingAdmin {
                         .thenApply(reply -> reply.result(known -> foundMember(member))));
   }
 
-  private SortedMap<String, Object> foundMember(NodeDescriptor member) {
-    return message(
+  private Confirmation foundMember(NodeDescriptor member) {
+    return new Confirmation(
         "node "
             + dependencies.self().id()
             + " has found node "
@@ -221,8 +220,8 @@ public final class RingAdminService implements RingAdmin {
         .thenApply(reply -> reply.result(staged -> staged("staged: " + change)));
   }
 
-  private static SortedMap<String, Object> staged(String what) {
-    return message(what + "; nothing moves yet; " + NEXT);
+  private static Confirmation staged(String what) {
+    return new Confirmation(what + "; nothing moves yet; " + NEXT);
   }
 
   @Override
@@ -234,14 +233,15 @@ public final class RingAdminService implements RingAdmin {
   public CompletionStage<AdminResult> clear() {
     return keeper
         .order(RingProtocol.Clear::new)
-        .thenApply(reply -> reply.result(staged -> message("nothing is staged any more")));
+        .thenApply(reply -> reply.result(staged -> new Confirmation("nothing is staged any more")));
   }
 
   @Override
   public CompletionStage<AdminResult> plan() {
     return keeper
         .ask(RingProtocol.GetPlan::new)
-        .thenApplyAsync(reply -> reply.result(outcome -> new PlanReport(checked(outcome)).tree()));
+        .thenApplyAsync(
+            reply -> reply.result(outcome -> new PlanReport(checked(outcome)).document()));
   }
 
   /** The ring keeper has no bucket properties, so this service adds their problems. */
@@ -282,26 +282,18 @@ public final class RingAdminService implements RingAdmin {
   private CompletionStage<AdminResult> commit(RingId id, boolean force) {
     return keeper
         .order((deadline, replyTo) -> new RingProtocol.Commit(id, force, deadline, replyTo))
-        .thenApply(
-            reply ->
-                reply.result(
-                    outcome -> {
-                      RingProtocol.RingAdopted now = (RingProtocol.RingAdopted) outcome;
-                      SortedMap<String, Object> tree =
-                          message(
-                              "epoch "
-                                  + now.epoch()
-                                  + " is in force, and partitions begin to move; watch: "
-                                  + "scripts/gramme transfers");
-                      tree.put("epoch", now.epoch());
-                      tree.put("id", now.ring().hex());
-                      return tree;
-                    }));
+        .thenApply(reply -> reply.result(outcome -> committed((RingProtocol.RingAdopted) outcome)));
+  }
+
+  private static RingCommitted committed(RingProtocol.RingAdopted now) {
+    String next = "partitions begin to move; watch: scripts/gramme transfers";
+    return new RingCommitted(
+        "epoch " + now.epoch() + " is in force, and " + next, now.epoch(), now.ring().hex());
   }
 
   @Override
-  public SortedMap<String, Object> transfers() {
-    return dependencies.transfers().tree();
+  public TransferStatus transfers() {
+    return dependencies.transfers().status();
   }
 
   @Override
@@ -332,38 +324,32 @@ public final class RingAdminService implements RingAdmin {
         .thenApply(
             reply ->
                 reply.result(
-                    outcome -> {
-                      byte[] snapshot = ((RingProtocol.SnapshotRead) outcome).snapshot();
-                      SortedMap<String, Object> tree = new TreeMap<>();
-                      tree.put("charter", Base64.getEncoder().encodeToString(snapshot));
-                      return tree;
-                    }));
+                    outcome ->
+                        RingExchange.ofSnapshot(((RingProtocol.SnapshotRead) outcome).snapshot())));
   }
 
   @Override
-  public CompletionStage<AdminResult> accept(Map<String, Object> tree) {
-    if (tree.get("charter") instanceof String text) {
-      byte[] snapshot = Base64.getDecoder().decode(text);
+  public CompletionStage<AdminResult> accept(RingExchange request) {
+    Optional<byte[]> snapshot = request.snapshot();
+    if (snapshot.isPresent()) {
       return keeper
-          .ask(replyTo -> new RingProtocol.Adopt(snapshot, replyTo))
-          .thenApply(reply -> reply.result(taken -> message("this node has accepted the ring")))
+          .ask(replyTo -> new RingProtocol.Adopt(snapshot.get(), replyTo))
+          .thenApply(
+              reply -> reply.result(taken -> new Confirmation("this node has accepted the ring")))
           // Only the node that creates a ring sends a charter.
           .thenCompose(this::opened);
     }
-    Optional<NodeDescriptor> newNode =
-        tree.get("newcomer") instanceof Map<?, ?> descriptor
-            ? Introduction.readDescriptor(descriptor)
-            : Optional.empty();
+    Optional<NodeDescriptor> newNode = request.newcomer().flatMap(NodeDescriptor::of);
     if (newNode.isEmpty())
       throw new IllegalArgumentException("the request has no charter and no newcomer");
     NodeDescriptor descriptor = newNode.get();
-    Object old = tree.get("replaces");
-    if (old != null && !(old instanceof String id && NodeId.isValid(id)))
+    Optional<String> old = request.replaces();
+    if (!old.map(NodeId::isValid).orElse(true))
       throw new IllegalArgumentException("\"replaces\" is not a node id");
     Change change =
-        old == null
+        old.isEmpty()
             ? new Change.Join(descriptor.member())
-            : new Change.Replace(new NodeId(old.toString()), descriptor.member());
+            : new Change.Replace(new NodeId(old.get()), descriptor.member());
     // The new node must also accept TLS and the formats of the ring, and its request does not show
     // that.
     boolean needsContact =
@@ -383,12 +369,6 @@ public final class RingAdminService implements RingAdmin {
   }
 
   private static AdminResult done(String message) {
-    return new AdminResult.Done(message(message));
-  }
-
-  private static SortedMap<String, Object> message(String message) {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("done", message);
-    return tree;
+    return new AdminResult.Done(new Confirmation(message));
   }
 }

@@ -1,5 +1,6 @@
 package io.gramme.service.ring;
 
+import io.gramme.documents.RingCreated;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.model.Endpoint;
 import io.gramme.model.NodeId;
@@ -8,8 +9,6 @@ import io.gramme.service.AdminResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -51,7 +50,8 @@ record RingCreator(
             reply ->
                 reply.outcome().filter(RingProtocol.RingAdopted.class::isInstance).isPresent()
                     ? sendRing(descriptors)
-                    : CompletableFuture.completedStage(reply.result(other -> new TreeMap<>())));
+                    : CompletableFuture.completedStage(
+                        reply.result(other -> created(List.of(), List.of()))));
   }
 
   /** Gossip would also distribute the ring, but the operator sees the result of this request. */
@@ -81,22 +81,16 @@ record RingCreator(
         .orElseGet(() -> CompletableFuture.completedStage(false));
   }
 
-  private static SortedMap<String, Object> created(
-      List<NodeDescriptor> others, List<Boolean> accepted) {
+  private static RingCreated created(List<NodeDescriptor> others, List<Boolean> accepted) {
     List<String> notNotified = new ArrayList<>();
     for (int i = 0; i < others.size(); i++)
       if (!accepted.get(i)) notNotified.add(others.get(i).id().value());
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("not_notified", notNotified);
-    tree.put(
-        "done",
-        "a ring of "
-            + (others.size() + 1)
-            + " nodes is created"
-            + (notNotified.isEmpty()
-                ? ""
-                : "; " + String.join(", ", notNotified) + " will receive it soon"));
-    return tree;
+    String late =
+        notNotified.isEmpty()
+            ? ""
+            : "; " + String.join(", ", notNotified) + " will receive it soon";
+    return new RingCreated(
+        "a ring of " + (others.size() + 1) + " nodes is created" + late, notNotified);
   }
 
   private static <T> CompletionStage<List<T>> all(List<CompletionStage<T>> stages) {

@@ -5,7 +5,6 @@ import io.gramme.ringstate.RingProtocol;
 import io.gramme.service.AdminResult;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -30,7 +29,7 @@ record RingKeeperClient(ActorRef<RingProtocol.Command> keeper, Scheduler schedul
   record Reply(Optional<RingProtocol.Outcome> outcome) {
 
     /** The result for the operator. The function describes a success. */
-    AdminResult result(Function<RingProtocol.Outcome, SortedMap<String, Object>> success) {
+    AdminResult result(Function<RingProtocol.Outcome, Record> success) {
       if (outcome.isEmpty()) return new AdminResult.NoAnswer(KEEPER);
       if (outcome.get() instanceof RingProtocol.Refused refused)
         return new AdminResult.Refused(refused.reasons());

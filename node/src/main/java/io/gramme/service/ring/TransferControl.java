@@ -1,6 +1,6 @@
 package io.gramme.service.ring;
 
-import java.util.SortedMap;
+import io.gramme.documents.TransferStatus;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -9,8 +9,8 @@ import java.util.concurrent.CompletionStage;
  */
 public interface TransferControl {
 
-  /** The current transfers, as a JSON tree: {@code paused} and a list {@code transfers}. */
-  SortedMap<String, Object> tree();
+  /** The current transfers. */
+  TransferStatus status();
 
   /**
    * Pauses or resumes the transfers, also across restarts.

@@ -6,13 +6,13 @@ import io.gramme.access.GrantScope;
 import io.gramme.access.Permission;
 import io.gramme.access.SecurityLevels;
 import io.gramme.access.User;
+import io.gramme.documents.UserList;
 import io.gramme.model.Network;
 import io.gramme.service.AdminResult;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -83,8 +83,8 @@ public interface Access {
   /** Finds the user whose name is in a valid client certificate. */
   Identification certified(String name, InetAddress address);
 
-  /** All users with their grants, as the JSON tree of {@code GET /admin/users}. */
-  SortedMap<String, Object> users();
+  /** All users with their grants. */
+  UserList users();
 
   /**
    * Adds a user. If the node creates its secret, the result has it as {@code secret}. The node does

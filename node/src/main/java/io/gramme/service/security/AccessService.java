@@ -12,6 +12,9 @@ import io.gramme.access.Secret;
 import io.gramme.access.SecurityLevels;
 import io.gramme.access.User;
 import io.gramme.catalog.CatalogKeeper;
+import io.gramme.documents.ChangedUser;
+import io.gramme.documents.Confirmation;
+import io.gramme.documents.UserList;
 import io.gramme.model.Blob;
 import io.gramme.model.Deadline;
 import io.gramme.model.Excerpt;
@@ -22,11 +25,11 @@ import io.gramme.service.NodeView;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -43,7 +46,6 @@ public final class AccessService implements Access {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final int KEY_BYTES = 32;
-  private static final String SECRET = "secret";
 
   private final NodeView view;
   private final ActorRef<AccessKeeper.Change> keeper;
@@ -110,36 +112,26 @@ public final class AccessService implements Access {
   }
 
   @Override
-  public SortedMap<String, Object> users() {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put(
-        "users",
-        new TreeMap<>(catalog().users()).values().stream().map(AccessService::tree).toList());
-    return tree;
+  public UserList users() {
+    return new UserList(
+        new TreeMap<>(catalog().users()).values().stream().map(AccessService::listed).toList());
   }
 
-  private static SortedMap<String, Object> tree(User user) {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("name", user.name());
-    tree.put("from", user.from().stream().map(Network::toString).toList());
-    tree.put("secrets", user.secrets().size());
-    tree.put("password", user.password().isSet());
-    tree.put(
-        "grants",
+  private static UserList.User listed(User user) {
+    return new UserList.User(
+        user.name(),
+        user.from().stream().map(Network::toString).toList(),
+        user.secrets().size(),
+        user.password().isSet(),
         user.grants().entrySet().stream()
-            .map(grant -> grantTree(grant.getKey(), grant.getValue()))
-            .sorted((a, b) -> a.get("on").toString().compareTo(b.get("on").toString()))
+            .map(grant -> listed(grant.getKey(), grant.getValue()))
+            .sorted(Comparator.comparing(UserList.Grant::on))
             .toList());
-    return tree;
   }
 
-  private static SortedMap<String, Object> grantTree(GrantScope on, Set<Permission> permissions) {
-    return new TreeMap<>(
-        Map.of(
-            "on",
-            on.toString(),
-            "permissions",
-            permissions.stream().sorted().map(Permission::text).toList()));
+  private static UserList.Grant listed(GrantScope on, Set<Permission> permissions) {
+    return new UserList.Grant(
+        on.toString(), permissions.stream().sorted().map(Permission::text).toList());
   }
 
   @Override
@@ -214,20 +206,19 @@ public final class AccessService implements Access {
 
   @Override
   public CompletionStage<AdminResult> setLevels(SecurityLevels levels) {
-    return change(new AccessChange.SetLevels(levels), ChangeId.NONE, new TreeMap<>());
+    return change(
+        new AccessChange.SetLevels(levels),
+        ChangeId.NONE,
+        new Confirmation("the levels are stored"));
   }
 
-  private static SortedMap<String, Object> named(String name, Optional<String> secret) {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("name", name);
-    secret.ifPresent(text -> tree.put(SECRET, text));
-    return tree;
+  private static ChangedUser named(String name, Optional<String> secret) {
+    return new ChangedUser(name, secret, Optional.empty());
   }
 
   /** With a secret that this node has created, each copy of a request is another change. */
-  private CompletionStage<AdminResult> change(
-      AccessChange change, ChangeId sent, SortedMap<String, Object> success) {
-    ChangeId id = success.containsKey(SECRET) ? ChangeId.NONE : sent;
+  private CompletionStage<AdminResult> change(AccessChange change, ChangeId sent, Record success) {
+    ChangeId id = withSecret(success).isPresent() ? ChangeId.NONE : sent;
     Deadline deadline = Deadline.after(TIMEOUT, System::nanoTime);
     return AskPattern.<AccessKeeper.Change, CatalogKeeper.Outcome>ask(
             keeper,
@@ -238,8 +229,7 @@ public final class AccessService implements Access {
   }
 
   /** The result for the operator. There is no outcome after a timeout. */
-  private static AdminResult result(
-      CatalogKeeper.Outcome outcome, SortedMap<String, Object> success) {
+  private static AdminResult result(CatalogKeeper.Outcome outcome, Record success) {
     if (outcome instanceof CatalogKeeper.Done) return new AdminResult.Done(success);
     if (outcome instanceof AccessKeeper.Refused refused)
       return AdminResult.refused(refused.reason());
@@ -256,12 +246,18 @@ public final class AccessService implements Access {
   }
 
   /** A secret that this node has created is only in this result, and the user can exist. */
-  private static AdminResult unconfirmed(String silent, SortedMap<String, Object> success) {
-    if (!success.containsKey(SECRET)) return new AdminResult.NoAnswer(silent);
-    success.put(
-        "warning",
-        silent + " did not respond in time, and may reject this secret for some seconds");
-    return new AdminResult.Done(success);
+  private static AdminResult unconfirmed(String silent, Record success) {
+    String warning =
+        silent + " did not respond in time, and may reject this secret for some seconds";
+    return withSecret(success)
+        .<AdminResult>map(user -> new AdminResult.Done(user.withWarning(warning)))
+        .orElseGet(() -> new AdminResult.NoAnswer(silent));
+  }
+
+  private static Optional<ChangedUser> withSecret(Record success) {
+    return success instanceof ChangedUser user && user.secret().isPresent()
+        ? Optional.of(user)
+        : Optional.empty();
   }
 
   private byte[] bytes(int count) {

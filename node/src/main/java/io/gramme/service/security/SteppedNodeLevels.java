@@ -1,6 +1,7 @@
 package io.gramme.service.security;
 
 import io.gramme.access.NodeLevel;
+import io.gramme.documents.Confirmation;
 import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -128,7 +128,8 @@ public final class SteppedNodeLevels implements NodeLevels {
       if (view.peers().isReachable(member) && !hasAdopted(member, changed))
         missing.add(member.value());
     if (missing.isEmpty())
-      return CompletableFuture.completedStage(new AdminResult.Done(new TreeMap<>()));
+      return CompletableFuture.completedStage(
+          new AdminResult.Done(new Confirmation("all members apply the level")));
     if (checksLeft == 0)
       return CompletableFuture.completedStage(new AdminResult.NoAnswer(String.join(", ", missing)));
     Executor later =

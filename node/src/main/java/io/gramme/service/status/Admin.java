@@ -1,5 +1,13 @@
 package io.gramme.service.status;
 
+import io.gramme.documents.AntiEntropyStatus;
+import io.gramme.documents.Consistency;
+import io.gramme.documents.HintStatus;
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.NodeSelf;
+import io.gramme.documents.Replica;
+import io.gramme.documents.RingStatus;
+import io.gramme.documents.SlowList;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.stats.FailedRequests;
@@ -45,8 +53,8 @@ public interface Admin {
   /** Statistics under the names of Riak. The values are numbers, texts or lists. */
   SortedMap<String, Object> stats();
 
-  /** The current ring, as a JSON tree of maps, lists, texts and numbers. */
-  SortedMap<String, Object> ring();
+  /** The current ring; empty if this node has none. */
+  Optional<RingStatus> ring();
 
   /**
    * The epoch of the current ring, 0 without a ring. It is cheap, because every response has it.
@@ -56,14 +64,14 @@ public interface Admin {
   /** {@code host:port} of the HTTP interfaces of this node and of the ring members. */
   Set<String> addresses();
 
-  /** The hints that this node stores, as a JSON tree. */
-  SortedMap<String, Object> hints();
+  /** The hints that this node stores. */
+  HintStatus hints();
 
-  /** The state of anti-entropy, as a JSON tree. */
-  SortedMap<String, Object> antiEntropy();
+  /** The state of anti-entropy. */
+  AntiEntropyStatus antiEntropy();
 
-  /** The latest slow requests of this node, as a JSON tree. */
-  SortedMap<String, Object> slow();
+  /** The latest slow requests of this node. */
+  SlowList slow();
 
   /** The same requests. The front end adds those that waited for their socket. */
   SlowRequests slowRequests();
@@ -71,11 +79,11 @@ public interface Admin {
   /** The failed requests of this node. The front end adds those that fail in its own code. */
   FailedRequests failedRequests();
 
-  /** How often reads miss the latest write, as a JSON tree. */
-  SortedMap<String, Object> consistency();
+  /** How often reads miss the latest write. */
+  Consistency consistency();
 
-  /** The state of every member from the view of this node, as a JSON tree. */
-  List<SortedMap<String, Object>> members();
+  /** The state of every member from the view of this node. */
+  List<MemberStatus> members();
 
   /**
    * A peer has probed this node, which then probes the peer.
@@ -92,13 +100,13 @@ public interface Admin {
   boolean cutOff(Set<NodeId> peers);
 
   /**
-   * Reads a key from this node's replica, as a JSON tree: its dots, whether it is deleted, and a
-   * digest of its bytes. Fault tests compare replicas with it.
+   * Reads a key from this node's replica: its dots, whether it is deleted, and a digest of its
+   * bytes. Fault tests compare replicas with it.
    *
    * @return empty if the settings do not allow it
    */
-  Optional<CompletionStage<SortedMap<String, Object>>> replica(Key key);
+  Optional<CompletionStage<Replica>> replica(Key key);
 
-  /** The answer to a probe of another node, as a JSON tree. */
-  SortedMap<String, Object> self();
+  /** The answer to a probe of another node. */
+  NodeSelf self();
 }

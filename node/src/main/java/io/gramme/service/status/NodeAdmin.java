@@ -1,5 +1,13 @@
 package io.gramme.service.status;
 
+import io.gramme.documents.AntiEntropyStatus;
+import io.gramme.documents.Consistency;
+import io.gramme.documents.HintStatus;
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.NodeSelf;
+import io.gramme.documents.Replica;
+import io.gramme.documents.RingStatus;
+import io.gramme.documents.SlowList;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.liveness.Peers;
 import io.gramme.liveness.ProbeAnswer;
@@ -9,7 +17,6 @@ import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.ringstate.MembershipStatus;
-import io.gramme.service.Introduction;
 import io.gramme.service.NodeView;
 import io.gramme.service.QuorumReach;
 import io.gramme.stats.DeprecatedMetrics;
@@ -21,9 +28,7 @@ import io.gramme.stats.SlowRequests;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.commit.WriteWatch;
 import io.gramme.storage.commit.WriterStats;
-import io.gramme.tls.TlsReport;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,7 +60,7 @@ public final class NodeAdmin implements Admin {
     boolean cutOff(Set<NodeId> peers);
 
     /** Reads a key from this node's replica; empty if the settings do not allow it. */
-    Optional<CompletionStage<SortedMap<String, Object>>> replica(Key key);
+    Optional<CompletionStage<Replica>> replica(Key key);
   }
 
   /**
@@ -85,7 +90,7 @@ public final class NodeAdmin implements Admin {
   }
 
   @Override
-  public Optional<CompletionStage<SortedMap<String, Object>>> replica(Key key) {
+  public Optional<CompletionStage<Replica>> replica(Key key) {
     return requests.replica(key);
   }
 
@@ -207,8 +212,8 @@ public final class NodeAdmin implements Admin {
   }
 
   @Override
-  public SortedMap<String, Object> ring() {
-    return new RingReport(view).ring();
+  public Optional<RingStatus> ring() {
+    return view.ring().map(new RingReport(view)::status);
   }
 
   @Override
@@ -225,8 +230,8 @@ public final class NodeAdmin implements Admin {
   }
 
   @Override
-  public List<SortedMap<String, Object>> members() {
-    List<SortedMap<String, Object>> members = new ArrayList<>();
+  public List<MemberStatus> members() {
+    List<MemberStatus> members = new ArrayList<>();
     view.ring()
         .ifPresent(
             ring -> {
@@ -235,26 +240,25 @@ public final class NodeAdmin implements Admin {
     return members;
   }
 
-  private SortedMap<String, Object> describe(Ring ring, NodeId id) {
-    SortedMap<String, Object> tree = new TreeMap<>();
+  private MemberStatus describe(Ring ring, NodeId id) {
     boolean isSelf = id.equals(directory.nodeId());
     Optional<Member> member =
         ring.version().members().stream().filter(each -> each.id().equals(id)).findFirst();
-    tree.put("id", id.value());
-    tree.put("capacity", member.map(Member::capacity).orElse(0));
-    tree.put("zone", ring.zoneOf(id));
-    tree.put("partitions", member.isPresent() ? ring.partitionsOf(id).size() : 0);
-    tree.put("self", isSelf);
-    tree.put("reachable", isSelf || view.peers().isReachable(id));
-    tree.put("http", isSelf ? descriptor.http() : new RingReport(view).http(id));
-    tree.put("version", isSelf ? BuildVersion.OURS.number() : versionOf(id));
-    tree.put("remark", remark(id, member.isPresent()));
-    tree.put(
-        "address",
+    Optional<String> address =
         isSelf
-            ? view.self().map(self -> self.address()).orElse("")
-            : view.peers().peer(id).map(Peers.Peer::address).orElse(""));
-    return tree;
+            ? view.self().map(self -> self.address())
+            : view.peers().peer(id).map(Peers.Peer::address);
+    return new MemberStatus(
+        id.value(),
+        member.map(Member::capacity).orElse(0),
+        ring.zoneOf(id),
+        member.isPresent() ? ring.partitionsOf(id).size() : 0,
+        isSelf,
+        isSelf || view.peers().isReachable(id),
+        isSelf ? descriptor.http() : new RingReport(view).http(id),
+        isSelf ? BuildVersion.OURS.number() : versionOf(id),
+        remark(id, member.isPresent()),
+        address.orElse(""));
   }
 
   /** The version of a peer's program; empty if it is unknown, or earlier than this field. */
@@ -271,20 +275,18 @@ public final class NodeAdmin implements Admin {
   }
 
   @Override
-  public SortedMap<String, Object> hints() {
-    return new BackgroundReport(view).hints();
+  public HintStatus hints() {
+    return view.hints().document();
   }
 
   @Override
-  public SortedMap<String, Object> antiEntropy() {
-    SortedMap<String, Object> tree = new BackgroundReport(view).antiEntropy();
-    tree.put("owed_because", List.copyOf(new LinkedHashSet<>(directory.repairReasons().values())));
-    return tree;
+  public AntiEntropyStatus antiEntropy() {
+    return new AntiEntropyReport(view, directory.repairReasons().values()).document();
   }
 
   @Override
-  public SortedMap<String, Object> slow() {
-    return new SlowReport(stats.slow()).tree(view.nowMillis(), System.nanoTime());
+  public SlowList slow() {
+    return new SlowReport(stats.slow()).document(view.nowMillis(), System.nanoTime());
   }
 
   @Override
@@ -298,34 +300,40 @@ public final class NodeAdmin implements Admin {
   }
 
   @Override
-  public SortedMap<String, Object> consistency() {
-    return new ConsistencyReport(stats.replicas()).tree();
+  public Consistency consistency() {
+    return new ConsistencyReport(stats.replicas()).document();
   }
 
   @Override
-  public SortedMap<String, Object> self() {
-    SortedMap<String, Object> tree =
-        new Introduction(descriptor, ringEpoch(), view.formats()).tree();
-    tree.put("version", BuildVersion.OURS.number());
-    tree.put("commit", BuildVersion.OURS.commit());
-    tree.put("membership", view.membershipStatus().kind().name().toLowerCase(Locale.ROOT));
-    // Without this field, other nodes do not count this node as one without a ring.
-    if (!view.isStateRead()) tree.remove("ring_epoch");
-    if (!view.state().isBlank()) tree.put("ring_root", view.state().root().hex());
-    view.self()
-        .ifPresent(
-            self -> {
-              tree.put("address", self.address());
-              tree.put("cluster_id", self.clusterId());
-              tree.put("cluster_size", self.clusterSize());
-              tree.put("cluster_gone", List.copyOf(new TreeSet<>(self.downAddresses())));
-              tree.put("reap_mark", self.mark().stored());
-              tree.put("reap_mark_agreed", self.mark().agreed());
-              tree.put("emptied", self.isEmptied());
-            });
-    view.tls().ifPresent(tls -> tree.put(TlsReport.FIELD, tls.report().tree()));
-    tree.put("clock_millis", System.currentTimeMillis());
-    tree.put("clock_jump_millis", view.time().jumpMillis());
-    return tree;
+  public NodeSelf self() {
+    return new NodeSelf(
+        descriptor.document(),
+        view.isStateRead() ? Optional.of(ringEpoch()) : Optional.empty(),
+        Optional.of(view.state()).filter(it -> !it.isBlank()).map(it -> it.root().hex()),
+        view.formats().document(),
+        BuildVersion.OURS.number(),
+        BuildVersion.OURS.commit(),
+        view.membershipStatus().kind().name().toLowerCase(Locale.ROOT),
+        cluster(),
+        view.tls().map(tls -> tls.report().document()),
+        Optional.of(System.currentTimeMillis()),
+        view.time().jumpMillis(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private NodeSelf.Cluster cluster() {
+    return view.self()
+        .map(
+            self ->
+                new NodeSelf.Cluster(
+                    Optional.of(self.address()),
+                    Optional.of(self.clusterId()),
+                    Optional.of(self.clusterSize()),
+                    Optional.of(self.downAddresses().stream().sorted().toList()),
+                    Optional.of(self.mark().stored()),
+                    Optional.of(self.mark().agreed()),
+                    Optional.of(self.isEmptied())))
+        .orElse(NodeSelf.Cluster.NONE);
   }
 }

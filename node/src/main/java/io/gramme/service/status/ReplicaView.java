@@ -2,6 +2,7 @@ package io.gramme.service.status;
 
 import io.gramme.causality.Siblings;
 import io.gramme.codec.ByteWriter;
+import io.gramme.documents.Replica;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
@@ -11,9 +12,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -33,52 +33,40 @@ public record ReplicaView(
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int MIN_BUFFER_BYTES = 256;
 
-  /**
-   * Reads the key. The stage completes within seconds, never exceptionally.
-   *
-   * @return a JSON tree: {@code partition}, {@code preference} (all members in order), and either
-   *     {@code refused} with a reason or {@code held}, {@code deleted}, {@code dots} and {@code
-   *     digest} (SHA-256 of the siblings' bytes, hexadecimal)
-   */
-  public CompletionStage<SortedMap<String, Object>> read(Key key) {
+  /** Reads the key. The stage completes within seconds, never exceptionally. */
+  public CompletionStage<Replica> read(Key key) {
     Optional<Ring> ring = view.ring();
     if (ring.isEmpty())
-      return CompletableFuture.completedStage(refused("this node has no ring yet"));
+      return CompletableFuture.completedStage(new Replica.NoRing("this node has no ring yet"));
     int partition = ring.get().partitionOf(key);
+    List<String> preference =
+        ring.get().preferenceList(partition).stream().map(NodeId::value).toList();
     return AskPattern.<VnodeProtocol.Command, VnodeProtocol.Reply>ask(
             vnodes,
             replyTo -> new VnodeProtocol.Get(0, partition, key, deadlineMillis(), replyTo),
             TIMEOUT,
             scheduler)
         .handle(
-            (reply, failure) -> {
-              SortedMap<String, Object> tree =
-                  failure == null ? described(reply) : refused("no answer");
-              tree.put("partition", partition);
-              tree.put(
-                  "preference",
-                  ring.get().preferenceList(partition).stream().map(NodeId::value).toList());
-              return tree;
-            });
+            (reply, failure) ->
+                failure == null
+                    ? replica(partition, preference, reply)
+                    : new Replica.Unread(partition, preference, "no answer"));
   }
 
   private long deadlineMillis() {
     return view.nowMillis() + TIMEOUT.toMillis();
   }
 
-  private static SortedMap<String, Object> described(VnodeProtocol.Reply reply) {
-    if (reply instanceof VnodeProtocol.KeyRead read) return described(read.siblings());
-    return refused(
-        reply instanceof VnodeProtocol.Refused refused ? refused.why().name() : "unexpected reply");
-  }
-
-  private static SortedMap<String, Object> described(Siblings siblings) {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("held", !siblings.isEmpty());
-    tree.put("deleted", siblings.isDeleted());
-    tree.put("dots", siblings.versions().stream().map(each -> each.dot().toString()).toList());
-    tree.put("digest", digest(siblings));
-    return tree;
+  private static Replica replica(
+      int partition, List<String> preference, VnodeProtocol.Reply reply) {
+    if (reply instanceof VnodeProtocol.Refused refused)
+      return new Replica.Unread(partition, preference, refused.why().name());
+    if (!(reply instanceof VnodeProtocol.KeyRead read))
+      return new Replica.Unread(partition, preference, "unexpected reply");
+    Siblings siblings = read.siblings();
+    List<String> dots = siblings.versions().stream().map(each -> each.dot().toString()).toList();
+    return new Replica.Content(
+        partition, preference, !siblings.isEmpty(), siblings.isDeleted(), dots, digest(siblings));
   }
 
   private static String digest(Siblings siblings) {
@@ -90,11 +78,5 @@ public record ReplicaView(
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java platform has SHA-256", e);
     }
-  }
-
-  private static SortedMap<String, Object> refused(String why) {
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("refused", why);
-    return tree;
   }
 }

@@ -1,5 +1,6 @@
 package io.gramme.service.status;
 
+import io.gramme.documents.SlowList;
 import io.gramme.stats.Delays;
 import io.gramme.stats.SlowRequest;
 import io.gramme.stats.SlowRequests;
@@ -9,7 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -25,38 +26,31 @@ record SlowReport(SlowRequests slow) {
    * @param nowMillis the current time, in milliseconds since 1970
    * @param nowNanos the current time, as {@link System#nanoTime}
    */
-  SortedMap<String, Object> tree(long nowMillis, long nowNanos) {
+  SlowList document(long nowMillis, long nowNanos) {
     List<Delays.Period> delays = slow.delays().latest();
-    List<SortedMap<String, Object>> requests = new ArrayList<>();
+    List<SlowList.Request> requests = new ArrayList<>();
     for (SlowRequest each : slow.latest()) {
       long agoMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - each.endNanos());
-      requests.add(tree(each, nowMillis - agoMillis, delays));
+      requests.add(request(each, nowMillis - agoMillis, delays));
     }
     Collections.reverse(requests);
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("threshold_millis", slow.threshold().toMillis());
-    tree.put("total", slow.total());
-    tree.put("requests", requests);
-    return tree;
+    return new SlowList(slow.threshold().toMillis(), slow.total(), requests);
   }
 
-  private static SortedMap<String, Object> tree(
+  private static SlowList.Request request(
       SlowRequest request, long atMillis, List<Delays.Period> delays) {
     Map<Wait, Long> waits = request.waits(delays);
-    SortedMap<String, Object> millis = new TreeMap<>();
+    Map<String, Double> millis = new TreeMap<>();
     waits.forEach((wait, nanos) -> millis.put(name(wait), millis(nanos)));
-    SortedMap<String, Object> tree = new TreeMap<>();
-    tree.put("at_millis", atMillis);
-    tree.put("operation", request.operation());
-    tree.put("type", request.type());
-    tree.put("refused", request.isRefused());
-    tree.put("took_millis", millis(request.endNanos() - request.startNanos()));
-    tree.put("waited_millis", millis);
-    waits.entrySet().stream()
-        .max(Map.Entry.comparingByValue())
-        .ifPresent(longest -> tree.put("longest_wait", name(longest.getKey())));
-    if (!request.slowestPeer().isEmpty()) tree.put("slowest_peer", request.slowestPeer());
-    return tree;
+    return new SlowList.Request(
+        atMillis,
+        request.operation(),
+        request.type(),
+        request.isRefused(),
+        millis(request.endNanos() - request.startNanos()),
+        millis,
+        waits.entrySet().stream().max(Map.Entry.comparingByValue()).map(it -> name(it.getKey())),
+        Optional.of(request.slowestPeer()).filter(peer -> !peer.isEmpty()));
   }
 
   private static String name(Wait wait) {

@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import io.gramme.config.NodeSettings.NewRingSettings;
+import io.gramme.documents.Documents;
+import io.gramme.documents.NodeIdentity;
+import io.gramme.documents.RingCommitted;
+import io.gramme.documents.RingExchange;
+import io.gramme.documents.TransferStatus;
 import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.liveness.Peers;
@@ -23,14 +28,12 @@ import io.gramme.service.AdminResult;
 import io.gramme.service.Introduction;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
+import io.gramme.transfer.TransfersView;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -108,8 +111,8 @@ class RingAdminServiceTest {
     }
 
     @Override
-    public SortedMap<String, Object> tree() {
-      return new TreeMap<>();
+    public TransferStatus status() {
+      return TransfersView.NONE.document();
     }
 
     @Override
@@ -133,7 +136,7 @@ class RingAdminServiceTest {
   }
 
   private static Object done(CompletionStage<AdminResult> stage) {
-    return ((AdminResult.Done) of(stage)).tree().get("done");
+    return Documents.tree(((AdminResult.Done) of(stage)).document()).path("done").asText();
   }
 
   @Test
@@ -272,28 +275,31 @@ class RingAdminServiceTest {
     assertThat(commit.plan()).isEqualTo(PLAN);
     assertThat(commit.force()).isTrue();
     commit.replyTo().tell(new RingProtocol.RingAdopted(PLAN, 4));
-    assertThat(((AdminResult.Done) of(committed)).tree())
-        .containsEntry("epoch", 4L)
-        .containsEntry("id", PLAN.hex());
+    RingCommitted shown = (RingCommitted) ((AdminResult.Done) of(committed)).document();
+    assertThat(shown.epoch()).isEqualTo(4);
+    assertThat(shown.id()).isEqualTo(PLAN.hex());
     assertThatThrownBy(() -> service.commit("no plan", false))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
   void forwardsRequestsOfOtherNodesToKeeper() {
-    String text = Base64.getEncoder().encodeToString(new byte[] {7});
-    service.accept(Map.of("charter", text));
+    service.accept(RingExchange.ofSnapshot(new byte[] {7}));
     assertThat(keeper.expectMessageClass(RingProtocol.Adopt.class).snapshot()).containsExactly(7);
-    service.accept(Map.of("newcomer", Introduction.treeOf(BOB)));
+    service.accept(RingExchange.ofNewNode(BOB.document(), Optional.empty()));
     assertThat(keeper.expectMessageClass(RingProtocol.StageNewcomer.class).change())
         .isEqualTo(new Change.Join(BOB.member()));
-    service.accept(Map.of("newcomer", Introduction.treeOf(BOB), "replaces", "cat"));
+    service.accept(RingExchange.ofNewNode(BOB.document(), Optional.of("cat")));
     assertThat(keeper.expectMessageClass(RingProtocol.StageNewcomer.class).change())
         .isEqualTo(new Change.Replace(new NodeId("cat"), BOB.member()));
-    assertThatThrownBy(() -> service.accept(Map.of("newcomer", 7)))
-        .isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> service.accept(Map.of("charter", "!")))
-        .isInstanceOf(IllegalArgumentException.class);
+    for (RingExchange invalid :
+        List.of(
+            new RingExchange(Optional.empty(), Optional.empty(), Optional.empty()),
+            new RingExchange(Optional.of("!"), Optional.empty(), Optional.empty()),
+            RingExchange.ofNewNode(new NodeIdentity("bob", 0, "", "", "", 0), Optional.empty()),
+            RingExchange.ofNewNode(BOB.document(), Optional.of("c t"))))
+      assertThatThrownBy(() -> service.accept(invalid))
+          .isInstanceOf(IllegalArgumentException.class);
   }
 
   /** Whether an operator names the new node, or it asks for itself. */
@@ -304,7 +310,7 @@ class RingAdminServiceTest {
     List<CompletionStage<AdminResult>> refused =
         List.of(
             service.stage(new MembershipRequest.Join(new Endpoint(BOB.http()))),
-            service.accept(Map.of("newcomer", Introduction.treeOf(BOB))));
+            service.accept(RingExchange.ofNewNode(BOB.document(), Optional.empty())));
     for (var each : refused) assertThat(of(each)).asString().contains("upgrade it");
     keeper.expectNoMessage();
   }

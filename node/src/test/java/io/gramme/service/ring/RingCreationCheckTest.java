@@ -2,6 +2,10 @@ package io.gramme.service.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.documents.Documents;
+import io.gramme.documents.NodeSelf;
 import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.model.Endpoint;
@@ -96,32 +100,49 @@ class RingCreationCheckTest {
             "node ann is not in the list of members: send the command to a listed node");
   }
 
-  @Test
-  void parsesOwnTree() {
-    Introduction bob = node("bob", 3, 2);
-    assertThat(Introduction.read(bob.tree())).contains(bob);
-    assertThat(Introduction.read(Map.of("id", "bob"))).isEmpty();
-    assertThat(Introduction.readDescriptor(Introduction.treeOf(bob.descriptor())))
-        .contains(bob.descriptor());
+  private static ObjectNode self(Introduction node) {
+    ObjectNode self = (ObjectNode) Documents.tree(node.descriptor().document());
+    self.set("formats", Documents.tree(node.formats().document()));
+    return self.put("ring_epoch", node.ringEpoch());
+  }
+
+  private static Optional<Introduction> read(JsonNode self) {
+    return Documents.tryRead(self, NodeSelf.class).flatMap(Introduction::of);
   }
 
   @Test
-  void rejectsInvalidTree() {
-    Map<String, Object> tree = node("bob").tree();
-    for (var wrong :
-        Map.<String, Object>of("id", "a b", "capacity", 0, "zone", "a b", "start_count", "x")
-            .entrySet()) {
-      Map<String, Object> damaged = new java.util.HashMap<>(tree);
-      damaged.put(wrong.getKey(), wrong.getValue());
-      assertThat(Introduction.read(damaged)).as(wrong.getKey()).isEmpty();
-    }
+  void readsIntroductionOfNodeThatHasReadItsRing() {
+    Introduction bob = node("bob", 3, 2);
+    assertThat(read(self(bob))).contains(bob);
+    assertThat(read(self(bob).without("ring_epoch"))).isEmpty();
+    assertThat(read(self(bob).retain("id", "ring_epoch"))).isEmpty();
+  }
+
+  @Test
+  void rejectsInvalidIntroduction() {
+    Map.of(
+            "id",
+            "a b",
+            "capacity",
+            0,
+            "zone",
+            "a b",
+            "start_count",
+            "x",
+            "http",
+            "h\n:1",
+            "directory",
+            "a b")
+        .forEach(
+            (name, wrong) ->
+                assertThat(read(self(node("bob")).set(name, Documents.tree(wrong))))
+                    .as(name)
+                    .isEmpty());
   }
 
   @Test
   void returnsNoFormatWhenItIsMissing() {
-    Map<String, Object> tree = new java.util.HashMap<>(node("bob").tree());
-    tree.remove("formats");
-    Introduction silent = Introduction.read(tree).orElseThrow();
+    Introduction silent = read(self(node("bob")).without("formats")).orElseThrow();
     assertThat(RingCreationCheck.problem(contact("h2", silent), FormatVersions.OURS)).isPresent();
   }
 }

@@ -13,6 +13,8 @@ import io.gramme.access.Secret;
 import io.gramme.access.SecurityLevels;
 import io.gramme.access.User;
 import io.gramme.catalog.CatalogKeeper;
+import io.gramme.documents.ChangedUser;
+import io.gramme.documents.UserList;
 import io.gramme.model.Network;
 import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
@@ -96,10 +98,10 @@ class AccessServiceTest {
   @Test
   void listsUsersWithoutTheirSecrets() {
     publish(shop(List.of(ELSEWHERE)));
-    assertThat(service.users())
-        .hasToString(
-            "{users=[{from=[10.1.0.0/16], grants=[{on=siblings/carts*, permissions=[get, put]}],"
-                + " name=shop, password=false, secrets=1}]}");
+    UserList.Grant carts = new UserList.Grant("siblings/carts*", List.of("get", "put"));
+    assertThat(service.users().users())
+        .containsExactly(
+            new UserList.User("shop", List.of("10.1.0.0/16"), 1, false, List.of(carts)));
   }
 
   @Test
@@ -109,7 +111,7 @@ class AccessServiceTest {
     AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
     User added = ((AccessChange.AddUser) change.change()).user();
     change.replyTo().tell(new CatalogKeeper.Done());
-    String secret = (String) ((AdminResult.Done) now(result)).tree().get("secret");
+    String secret = changed(result).secret().orElseThrow();
     assertThat(secret).hasSize(43);
     assertThat(added.accepts(secret)).isTrue();
     assertThat(added.toString()).doesNotContain(secret);
@@ -122,9 +124,9 @@ class AccessServiceTest {
         service.addSecret("shop", Optional.empty(), ChangeId.NONE);
     AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
     change.replyTo().tell(new CatalogKeeper.Unconfirmed(Set.of(new NodeId("bob"))));
-    var shown = ((AdminResult.Done) now(result)).tree();
-    assertThat((String) shown.get("secret")).hasSize(43);
-    assertThat((String) shown.get("warning")).startsWith("node bob did not respond");
+    ChangedUser shown = changed(result);
+    assertThat(shown.secret().orElseThrow()).hasSize(43);
+    assertThat(shown.warning().orElseThrow()).startsWith("node bob did not respond");
   }
 
   @Test
@@ -135,7 +137,8 @@ class AccessServiceTest {
     AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
     assertThat(change.change()).isEqualTo(new AccessChange.AddSecret("shop", Secret.of(secret)));
     change.replyTo().tell(new CatalogKeeper.Done());
-    assertThat(now(result)).hasToString("Done[document={name=shop}]");
+    assertThat(changed(result))
+        .isEqualTo(new ChangedUser("shop", Optional.empty(), Optional.empty()));
   }
 
   @Test
@@ -149,7 +152,8 @@ class AccessServiceTest {
     AccessKeeper.Change change = keeper.expectMessageClass(AccessKeeper.Change.class);
     User added = ((AccessChange.AddUser) change.change()).user();
     change.replyTo().tell(new CatalogKeeper.Done());
-    assertThat(now(result)).hasToString("Done[document={name=ops}]");
+    assertThat(changed(result))
+        .isEqualTo(new ChangedUser("ops", Optional.empty(), Optional.empty()));
     assertThat(added.password().accepts("chosen:text")).isTrue();
   }
 
@@ -168,5 +172,9 @@ class AccessServiceTest {
     Set<NodeId> silent = Set.of(new NodeId("cat"), new NodeId("bob"));
     change.replyTo().tell(new CatalogKeeper.Unconfirmed(silent));
     assertThat(now(result)).isEqualTo(new AdminResult.NoAnswer("node bob, cat"));
+  }
+
+  private static ChangedUser changed(CompletionStage<AdminResult> result) {
+    return (ChangedUser) ((AdminResult.Done) now(result)).document();
   }
 }

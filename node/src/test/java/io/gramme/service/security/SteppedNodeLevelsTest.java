@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.gramme.access.NodeLevel;
+import io.gramme.documents.Documents;
+import io.gramme.documents.NodeSelf;
 import io.gramme.liveness.Peers;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
@@ -93,7 +95,10 @@ class SteppedNodeLevelsTest {
   private void report(RingLevel level, int encryptedPeers) {
     TlsReport report =
         new TlsReport(level, "gramme:node:bob", Instant.now().plusSeconds(9), encryptedPeers, 1);
-    tls.receive(TestAuthority.session(ann, bob), Map.of("id", "bob", "tls", report.tree()));
+    tls.receive(
+        TestAuthority.session(ann, bob),
+        Documents.read(
+            Documents.tree(Map.of("id", "bob", "tls", report.document())), NodeSelf.class));
   }
 
   private List<String> blockers(NodeLevel next) {

@@ -3,6 +3,11 @@ package io.gramme.service.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.buckets.BucketCatalog;
+import io.gramme.documents.Documents;
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.NodeIdentity;
+import io.gramme.documents.Replica;
+import io.gramme.documents.RingStatus;
 import io.gramme.liveness.FormatVersions;
 import io.gramme.liveness.NodeAddress;
 import io.gramme.liveness.NodeDescriptor;
@@ -31,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -68,7 +72,7 @@ class NodeAdminTest {
     }
 
     @Override
-    public Optional<CompletionStage<SortedMap<String, Object>>> replica(Key key) {
+    public Optional<CompletionStage<Replica>> replica(Key key) {
       return Optional.empty();
     }
   }
@@ -150,33 +154,29 @@ class NodeAdminTest {
 
   @Test
   void omitsEpochBeforeRingIsRead() {
-    assertThat(admin.self()).doesNotContainKey("ring_epoch");
+    assertThat(admin.self().ringEpoch()).isEmpty();
     view.publishState(RingState.BLANK);
-    assertThat(admin.self()).containsEntry("ring_epoch", 0L);
+    assertThat(admin.self().ringEpoch()).contains(0L);
     publishRing();
-    assertThat(admin.self())
-        .containsEntry("ring_epoch", 1L)
-        .containsEntry("http", "h1:8098")
-        .containsEntry("zone", "east")
-        .containsEntry("directory", directory.directoryId());
-    assertThat(Introduction.read(admin.self())).isPresent();
+    assertThat(admin.self().ringEpoch()).contains(1L);
+    assertThat(admin.self().identity())
+        .isEqualTo(
+            new NodeIdentity(
+                "ann", 100, "east", "h1:8098", directory.directoryId(), directory.startCount()));
+    assertThat(Introduction.of(admin.self())).isPresent();
   }
 
   @Test
   void reportsSharesStagesAndHistory() {
+    assertThat(Documents.tree(admin.ring())).hasToString("{}");
     publishRing();
-    assertThat(admin.ring())
-        .containsEntry("epoch", 1L)
-        .containsEntry("settled", true)
-        .containsEntry("stages", Map.of("pending", 0L, "joint", 0L, "settled", 16L))
-        .containsEntry("members", List.of("ann", "bob"));
-    assertThat((List<?>) admin.ring().get("nodes"))
-        .first()
-        .asInstanceOf(org.assertj.core.api.InstanceOfAssertFactories.MAP)
-        .containsEntry("id", "ann")
-        .containsEntry("http", "h1:8098")
-        .containsEntry("ideal", 8.0);
-    assertThat((List<?>) admin.ring().get("history")).hasSize(1);
+    RingStatus ring = admin.ring().orElseThrow();
+    assertThat(ring.epoch()).isOne();
+    assertThat(ring.isSettled()).isTrue();
+    assertThat(ring.stages()).isEqualTo(new RingStatus.Stages(0, 0, 16));
+    assertThat(ring.members()).containsExactly("ann", "bob");
+    assertThat(ring.nodes()).startsWith(new RingStatus.Share("ann", 100, "", "h1:8098", 8, 8.0));
+    assertThat(ring.history()).hasSize(1);
   }
 
   @Test
@@ -230,14 +230,14 @@ class NodeAdminTest {
   @Test
   void reportsClock() {
     long before = System.currentTimeMillis();
-    assertThat((Long) admin.self().get("clock_millis"))
+    assertThat(admin.self().clockMillis().orElseThrow())
         .isBetween(before, System.currentTimeMillis());
   }
 
   @Test
   void reportsPeerWithOtherFormat() {
     publishRing();
-    assertThat(admin.members()).extracting(member -> member.get("remark")).containsOnly("");
+    assertThat(admin.members()).extracting(MemberStatus::remark).containsOnly("");
     ProbeAnswer bob =
         new ProbeAnswer(
             BOB,
@@ -255,10 +255,7 @@ class NodeAdminTest {
             ReapMark.UNKNOWN,
             false);
     view.publishProbeAnswers(new TreeMap<>(Map.of(BOB, bob)));
-    assertThat(admin.members().get(1))
-        .containsEntry("id", "bob")
-        .extractingByKey("remark")
-        .asString()
-        .contains("99");
+    assertThat(admin.members().get(1).id()).isEqualTo("bob");
+    assertThat(admin.members().get(1).remark()).contains("99");
   }
 }

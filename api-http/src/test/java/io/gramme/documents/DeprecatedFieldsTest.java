@@ -1,4 +1,4 @@
-package io.gramme.http.admin;
+package io.gramme.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,22 +32,28 @@ class DeprecatedFieldsTest {
   @MethodSource("aliases")
   void returnsTheSameValueUnderBothNames(Map.Entry<String, String> alias) {
     String field = last(alias.getKey());
-    Map<String, Object> both = Map.of(field, 7, alias.getValue(), 7);
-    if (field.equals(alias.getKey())) {
-      assertThat(DeprecatedFields.added(Map.of(field, 7))).isEqualTo(both);
-    } else {
-      String parent = alias.getKey().replace("." + field, "");
-      assertThat(DeprecatedFields.added(Map.of(parent, Map.of(field, 7))))
-          .isEqualTo(Map.of(parent, both));
-      assertThat(DeprecatedFields.added(Map.of(parent, List.of(Map.of(field, 7)))))
-          .isEqualTo(Map.of(parent, List.of(both)));
+    for (boolean isInList : List.of(false, true)) {
+      JsonNode both = at(alias.getKey(), isInList, Map.of(field, 7, alias.getValue(), 7));
+      assertThat(DeprecatedFields.added(at(alias.getKey(), isInList, Map.of(field, 7))))
+          .isEqualTo(both);
+      assertThat(
+              DeprecatedFields.renamed(at(alias.getKey(), isInList, Map.of(alias.getValue(), 7))))
+          .isEqualTo(both);
     }
+  }
+
+  /** A document with these fields in the place of the last name of a path. */
+  private static JsonNode at(String path, boolean isInList, Map<String, Integer> fields) {
+    Object content = isInList ? List.of(fields) : fields;
+    int dot = path.indexOf('.');
+    return new ObjectMapper()
+        .valueToTree(dot < 0 ? fields : Map.of(path.substring(0, dot), content));
   }
 
   @Test
   void changesNoNodeIds() {
-    Map<String, Object> targets = Map.of("targets", Map.of("files_total", 1, "not_notified", 2));
-    assertThat(DeprecatedFields.added(targets).get("targets")).isEqualTo(targets.get("targets"));
+    JsonNode hints = at("targets.id", false, Map.of("files_total", 1, "not_notified", 2));
+    assertThat(DeprecatedFields.added(hints).get("targets")).isEqualTo(hints.get("targets"));
   }
 
   @ParameterizedTest
