@@ -14,6 +14,7 @@ import io.gramme.cli.terminal.Quantity;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.CoverageReport;
 import io.gramme.documents.Documents;
+import io.gramme.documents.MemberStatus;
 import io.gramme.documents.RingStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -116,7 +117,7 @@ public final class BackupCommand {
     List<Outcome> outcomes = new ArrayList<>();
     boolean isSettled = isSettled();
     if (!isSettled) warn("partitions are in transfer");
-    for (JsonNode each : members.tree()) {
+    for (MemberStatus each : Documents.readList(members.tree(), MemberStatus.class)) {
       MemberBackup member = MemberBackup.of(each, first);
       NodeResponse response = backUp(member);
       outcomes.add(report(new Outcome(member, response)));

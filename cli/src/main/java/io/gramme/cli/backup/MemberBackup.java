@@ -1,6 +1,5 @@
 package io.gramme.cli.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
@@ -35,12 +34,11 @@ record MemberBackup(String id, NodeSession session, Duration stallLimit) {
   }
 
   /**
-   * @param member an entry of {@code /admin/members}
-   * @param first the node that has listed it
+   * @param first the node that has listed the member
    */
-  static MemberBackup of(JsonNode member, NodeSession first) {
-    String address = first.briefWith(Documents.read(member, MemberStatus.class)).node();
-    return new MemberBackup(member.path("id").asText(), new NodeSession(first.client(), address));
+  static MemberBackup of(MemberStatus member, NodeSession first) {
+    String address = first.briefWith(member).node();
+    return new MemberBackup(member.id(), new NodeSession(first.client(), address));
   }
 
   /** Reads a document with a short timeout. */

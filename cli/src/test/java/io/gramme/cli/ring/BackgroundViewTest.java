@@ -27,6 +27,14 @@ class BackgroundViewTest {
   }
 
   @Test
+  void failsAndNamesFieldWhenResponseIsInvalid() {
+    runner.nodes.respond("GET h1:8098/admin/hints", 200, "{\"hints\":\"many\"}");
+    runner.nodes.respond("GET h2:1/admin/hints", 200, "{\"hints\":0}");
+    assertThat(runner.run("hints")).isOne();
+    assertThat(runner.err()).contains("the field \"hints\" is invalid");
+  }
+
+  @Test
   void endsWatchWhenNoHintsRemain() {
     for (String node : new String[] {"h1:8098", "h2:1"})
       runner.nodes.respond("GET " + node + "/admin/hints", 200, "{\"hints\":0,\"targets\":{}}");
