@@ -75,6 +75,23 @@ class PipeliningTest {
   }
 
   @Test
+  void announcesEndOfConnectionWhenItDropsPipelinedRequests() {
+    String padded =
+        "GET /types HTTP/1.1\r\nHost: localhost\r\nX: " + "x".repeat(1_000) + "\r\n\r\n";
+    try (RunningServer small = RunningServer.with("gramme.http.bytes-in-flight-limit = 2 KiB");
+        RawConnection connection = small.connect()) {
+      connection.write(padded.repeat(60));
+      RawResponse response;
+      do {
+        response = connection.read(false);
+        assertThat(response.status()).isEqualTo(200);
+      } while (response.find("Connection").isEmpty());
+      assertThat(response.header("Connection")).isEqualTo("close");
+      assertThat(connection.isAtEnd()).isTrue();
+    }
+  }
+
+  @Test
   void respondsToEarlierRequestsBeforeRejection() {
     try (RawConnection connection = server.connect()) {
       connection.write(PING + PING + "nonsense\r\n\r\n" + PING);

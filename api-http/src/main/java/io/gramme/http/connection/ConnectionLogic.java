@@ -121,14 +121,13 @@ final class ConnectionLogic extends GraphStageLogic {
   /** Performs the next event, or requests more bytes from the client. */
   private void readOn() {
     if (isReady()) readNext();
-    // The library then announces the end of the connection in its last response.
-    if (reader.isClosed()) complete(ports.toLibrary);
+    if (reader.isClosed()) requests.noMore();
   }
 
   private void readNext() {
     Optional<Event> event = reader.next();
     if (event.isPresent()) perform(event.get());
-    else if (reader.isClosed()) return;
+    else if (reader.isClosed()) complete(ports.toLibrary);
     else if (isClosed(ports.fromClient)) endOfInput();
     else awaitBytes();
     updatePhase();
@@ -208,7 +207,7 @@ final class ConnectionLogic extends GraphStageLogic {
    */
   private void dropWaiting() {
     reader.close();
-    complete(ports.toLibrary);
+    requests.noMore();
   }
 
   private void push(ByteString bytes) {

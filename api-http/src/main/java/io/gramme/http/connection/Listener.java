@@ -162,7 +162,7 @@ public final class Listener {
     ConnectionStage stage =
         new ConnectionStage(connections, connection, requests, responder, settings, plain);
     Flow<HttpRequest, HttpResponse, NotUsed> responses =
-        Flow.of(HttpRequest.class).mapAsync(1, requests::respond).map(requests::trackEnd);
+        Flow.of(HttpRequest.class).mapAsync(1, requests::respond).map(requests::prepared);
     library
         .atop(BidiFlow.fromGraph(stage))
         .join(encryption.map(it -> decrypted(connection, it, first, bytes)).orElse(bytes))

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RequestEntity;
@@ -27,6 +28,9 @@ import org.apache.pekko.util.ByteString;
  */
 final class PendingRequests {
 
+  private static final HttpHeader CLOSE =
+      org.apache.pekko.http.javadsl.model.headers.Connection.create("close");
+
   /** Responds to a request. The argument is the body that the library returned. */
   private record Pending(
       boolean isHead, Function<RequestEntity, CompletionStage<HttpResponse>> response) {}
@@ -37,6 +41,7 @@ final class PendingRequests {
   private Optional<CompletableFuture<HttpResponse>> current = Optional.empty();
   private boolean isHead;
   private boolean isLastResponseWhole;
+  private boolean isEnding;
 
   PendingRequests(Client client, Responder responder) {
     this.client = client;
@@ -63,6 +68,11 @@ final class PendingRequests {
   private void add(Pending request) {
     isLastResponseWhole = false;
     requests.add(request);
+  }
+
+  /** Reports that no request follows, so that the last response announces the end. */
+  void noMore() {
+    isEnding = true;
   }
 
   /** Whether the library has received all bytes of the last response. */
@@ -96,9 +106,15 @@ final class PendingRequests {
     current.ifPresent(waiting -> waiting.complete(response));
   }
 
-  /** Wraps a response, to detect the end of its body. */
-  HttpResponse trackEnd(HttpResponse response) {
+  /** The response as the library receives it. */
+  HttpResponse prepared(HttpResponse response) {
     current = Optional.empty();
+    boolean isLast = isEnding && requests.isEmpty();
+    return trackEnd(isLast ? response.addHeader(CLOSE) : response);
+  }
+
+  /** Wraps a response, to detect the end of its body. */
+  private HttpResponse trackEnd(HttpResponse response) {
     ResponseEntity entity = response.entity();
     isLastResponseWhole = isHead || entity instanceof HttpEntity.Strict;
     if (isLastResponseWhole) return response;
