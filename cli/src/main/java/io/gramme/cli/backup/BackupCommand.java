@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * Backs up one node, or all members one after the other, and waits for the results. A member that
@@ -34,8 +35,6 @@ public final class BackupCommand {
   static final Option KEEP =
       new Option(
           "--keep", "N", "Remove all but the newest N backups of each node (default: keep all).");
-
-  private static final int UNAVAILABLE = 503;
 
   /** The part of {@code /stats} that matters here. */
   private record Stats(long grammeHints) {}
@@ -144,7 +143,8 @@ public final class BackupCommand {
   private NodeResponse members() {
     NodeResponse members = new MemberBackup("", first).ask("/admin/members");
     return members.isDone() && members.tree().isEmpty()
-        ? NodeResponse.text(UNAVAILABLE, "The node at " + first.node() + " has no ring")
+        ? NodeResponse.text(
+            HttpStatus.SC_SERVICE_UNAVAILABLE, "The node at " + first.node() + " has no ring")
         : members;
   }
 

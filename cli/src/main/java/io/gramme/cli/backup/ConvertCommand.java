@@ -19,6 +19,7 @@ import io.gramme.storage.files.StorageFailedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * The command {@code convert}: converts the data directory of a stopped node to RocksDB. {@code
@@ -26,7 +27,6 @@ import java.util.Locale;
  */
 public final class ConvertCommand {
 
-  private static final int CONFLICT = 409;
   private static final String ROCKSDB = "rocksdb";
   private static final Option TO = new Option("--to", "ENGINE", "The new engine: rocksdb.");
 
@@ -66,7 +66,8 @@ public final class ConvertCommand {
       return NodeResponse.of(
           Documents.tree(result(conversion, conversion.run(progress -> show(progress, meter)))));
     } catch (SettingRefusedException | DirectoryRefusedException | StorageFailedException e) {
-      return new NodeResponse(CONFLICT, NodeSession.document("error", e.getMessage()), "");
+      return new NodeResponse(
+          HttpStatus.SC_CONFLICT, NodeSession.document("error", e.getMessage()), "");
     } finally {
       meter.end();
     }

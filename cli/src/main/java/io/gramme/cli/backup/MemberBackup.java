@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * The requests that back up one node. Each failure is a response, and each wait has a limit.
@@ -27,7 +28,6 @@ record MemberBackup(String id, NodeSession session, Duration stallLimit) {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final Duration STALL_LIMIT = Duration.ofMinutes(10);
-  private static final int CONFLICT = 409;
 
   MemberBackup(String id, NodeSession session) {
     this(id, session, STALL_LIMIT);
@@ -125,7 +125,7 @@ record MemberBackup(String id, NodeSession session, Duration stallLimit) {
   }
 
   private static NodeResponse failure(String reason) {
-    return NodeResponse.text(CONFLICT, reason);
+    return NodeResponse.text(HttpStatus.SC_CONFLICT, reason);
   }
 
   /** The name of the node in errors. */

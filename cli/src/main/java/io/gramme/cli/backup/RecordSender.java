@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * Sends records of backups to one start of one node. After another start, the address can belong to
@@ -21,7 +22,6 @@ final class RecordSender {
 
   private static final int ATTEMPTS = 20;
   private static final long PAUSE_MILLIS = 100;
-  private static final int TOO_LARGE = 413;
 
   private final String node;
   private final NodeClient client;
@@ -87,7 +87,7 @@ final class RecordSender {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS * attempt));
       response = exchange(request);
     }
-    if (response.status() == TOO_LARGE) return false;
+    if (response.status() == HttpStatus.SC_REQUEST_TOO_LONG) return false;
     if (!response.isDone())
       throw RestoreStoppedException.of(
           "The node at " + node + " does not store the records", response);

@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * The types and buckets of the ring that receives a restore. Each method throws {@link
@@ -31,7 +32,6 @@ import java.util.Optional;
 record RingProperties(NodeSession session, boolean isEarlierVersion) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int NOT_FOUND = 404;
 
   /** The document of properties. */
   private record Properties(Map<String, Object> props) {}
@@ -50,7 +50,7 @@ record RingProperties(NodeSession session, boolean isEarlierVersion) {
   /** Returns the effective properties; empty if the type does not exist. */
   Optional<BucketProperties> read(Scope scope) {
     NodeResponse response = get(propertiesPath(scope));
-    if (response.status() == NOT_FOUND) return Optional.empty();
+    if (response.status() == HttpStatus.SC_NOT_FOUND) return Optional.empty();
     JsonNode tree = done("read the " + nameOf(scope), response);
     return Optional.of(
         BucketProperties.DEFAULT_TYPE.with(JSON.convertValue(tree, Properties.class).props()));

@@ -19,13 +19,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.hc.core5.http.HttpStatus;
 
 /** The command {@code backup verify}: reads backups without a node, and changes nothing in them. */
 final class VerifyCommand {
 
   static final String EXAMPLE = "backup verify /var/backups/gramme";
 
-  private static final int CONFLICT = 409;
   private static final Action.Option WORK =
       new Action.Option(
           "--work",
@@ -69,7 +69,7 @@ final class VerifyCommand {
       return NodeResponse.printed(report.problems().isEmpty() ? Exit.DONE : Exit.REFUSED);
     } catch (DirectoryRefusedException | StorageFailedException | StoreDamagedException e) {
       console.endProgress();
-      return NodeResponse.text(CONFLICT, e.getMessage());
+      return NodeResponse.text(HttpStatus.SC_CONFLICT, e.getMessage());
     }
   }
 

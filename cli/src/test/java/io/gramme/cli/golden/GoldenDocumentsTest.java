@@ -3,6 +3,7 @@ package io.gramme.cli.golden;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.gramme.documents.AntiEntropyStatus;
+import io.gramme.documents.BackupState;
 import io.gramme.documents.ChangedUser;
 import io.gramme.documents.Confirmation;
 import io.gramme.documents.Consistency;
@@ -40,6 +41,7 @@ class GoldenDocumentsTest {
         arguments("admin-transfers", TransferStatus.class),
         arguments("admin-hints", HintStatus.class),
         arguments("admin-anti-entropy", AntiEntropyStatus.class),
+        arguments("admin-backups", BackupState.class),
         arguments("admin-slow", SlowList.class),
         arguments("admin-consistency", Consistency.class),
         arguments("admin-security", SecurityStatus.class),
