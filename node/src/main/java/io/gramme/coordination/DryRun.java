@@ -39,7 +39,9 @@ record DryRun(NodeConditions conditions) {
         ReadRound.begin(plan.within(conditions.reachable()), conditions.reachable());
     Deque<ReadEffect> effects = new ArrayDeque<>(step.effects());
     while (!effects.isEmpty()) {
-      ReadEffect effect = effects.remove();
+      ReadEffect effect =
+          effects.stream().filter(it -> isDoubtful(it, plan)).findFirst().orElse(effects.peek());
+      effects.remove(effect);
       if (effect instanceof ReadEffect.Reply reply)
         return !(reply.outcome() instanceof ReadOutcome.Refused);
       if (effect instanceof ReadEffect.Ask ask) {
@@ -54,6 +56,17 @@ record DryRun(NodeConditions conditions) {
       effects.addAll(step.effects());
     }
     return false;
+  }
+
+  /**
+   * Whether the "not found" of the asked node does not count. Such nodes respond first, which is
+   * the worst order: with {@code basic_quorum}, a majority that is faster would end the read
+   * before.
+   */
+  private boolean isDoubtful(ReadEffect effect, ReadPlan plan) {
+    return effect instanceof ReadEffect.AskFallback
+        || effect instanceof ReadEffect.Ask ask
+            && !conditions.isVerified(ask.primary(), plan.partition());
   }
 
   /**

@@ -30,7 +30,6 @@ record DiskFindings(ClusterState cluster) {
   private Problem problem(MemberState member, WriteFault fault, String what) {
     boolean isStalled = fault.isStalled();
     String error = isStalled ? "" : " Error: " + PrintableText.of(fault.error());
-    String others = cluster.members().size() == 1 ? "" : " They depend on the other members.";
     return new Problem(
         Severity.CRITICAL,
         isStalled ? "disk_stalled" : "disk_failing",
@@ -39,10 +38,19 @@ record DiskFindings(ClusterState cluster) {
         "The disk of "
             + member.id()
             + (isStalled ? " does not respond." : " rejects " + what + "."),
-        member.id() + " stores no " + what + "." + others + error,
+        member.id() + " stores no " + what + "." + effect() + error,
         "Repair the disk on "
             + member.host()
             + "; dmesg shows its errors. If the problem remains after that, restart the node:",
         member.installation().restart());
+  }
+
+  /** The requests that fail, with their buckets. */
+  private String effect() {
+    return cluster
+        .ring()
+        .filter(RingHealth::isAffected)
+        .map(ring -> " " + new ClientEffect(cluster, ring))
+        .orElse(cluster.members().size() == 1 ? "" : " They depend on the other members.");
   }
 }

@@ -13,13 +13,17 @@ import io.gramme.coordination.RequestPlanner.Plan;
 import io.gramme.coordination.WriteOptions;
 import io.gramme.coordination.WriteOutcome;
 import io.gramme.coordination.WritePlan;
+import io.gramme.datatypes.Operation;
+import io.gramme.datatypes.OperationFormat;
 import io.gramme.documents.overview.ClusterOverview;
 import io.gramme.documents.overview.Problem;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
+import io.gramme.model.DataType;
 import io.gramme.model.Key;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
+import io.gramme.model.Payload;
 import io.gramme.model.Value;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
@@ -52,6 +56,7 @@ class BucketSentencesProperties {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final Pattern SENTENCE =
       Pattern.compile("((?:Reads|Writes|Listings)[a-z ]*?) in ([^.]*)\\.");
+  private static final Map<String, Object> COUNTERS = BucketProperties.ownOf(DataType.COUNTER);
   private static final Bucket PLAIN = Bucket.of("plain");
   private static final Bucket OWN = Bucket.of("own");
   private static final Bucket INHERITING = new Bucket("typed", Blob.utf8("inheriting"));
@@ -59,6 +64,7 @@ class BucketSentencesProperties {
 
   private final List<NodeId> running = new ArrayList<>();
   private final Set<NodeId> full = new HashSet<>();
+  private final Set<NodeId> failing = new HashSet<>();
   private final Map<NodeId, List<Integer>> unverified = new HashMap<>();
   private Overviews overviews;
   private RoundsInRandomOrder rounds;
@@ -67,17 +73,23 @@ class BucketSentencesProperties {
   void sentencesNameExactlyTheRequestsThatFail(@ForAll Random random) {
     overviews = new Overviews(ring(random));
     overviews.with(Scope.of(OWN), properties(random));
-    overviews.with(Scope.ofType("typed"), properties(random));
+    Map<String, Object> typed = properties(random);
+    if (random.nextBoolean()) typed.putAll(COUNTERS);
+    overviews.with(Scope.ofType("typed"), typed);
     overviews.with(Scope.of(OVERRIDING), properties(random));
     addFaults(random);
-    rounds = new RoundsInRandomOrder(running, full, random);
+    rounds = new RoundsInRandomOrder(running, full, failing, random);
     ClusterOverview document = overviews.document();
     boolean isAnyFailing = false;
     for (Bucket bucket : List.of(PLAIN, OWN, INHERITING, OVERRIDING)) {
       Set<String> failures = failures(bucket);
       isAnyFailing |= !failures.isEmpty();
       assertThat(stated(document, bucket))
-          .as("%s in %s: %s", bucket, overviews.ring, document.problems())
+          .as(
+              "%s in %s: %s",
+              overviews.catalog.of(bucket).map(BucketProperties::asMap),
+              overviews.ring,
+              document.problems())
           .isEqualTo(failures);
     }
     assertThat(document.headline().contains("Requests for some keys")).isEqualTo(isAnyFailing);
@@ -118,6 +130,7 @@ class BucketSentencesProperties {
   private void addFaults(Random random) {
     running.clear();
     full.clear();
+    failing.clear();
     unverified.clear();
     for (NodeId node : new TreeSet<>(overviews.ring.participants())) {
       if (!running.isEmpty() && random.nextInt(4) == 0) {
@@ -128,6 +141,9 @@ class BucketSentencesProperties {
       if (random.nextInt(8) == 0) {
         full.add(node);
         overviews.withFullDisk(node.value());
+      } else if (random.nextInt(8) == 0) {
+        failing.add(node);
+        overviews.withFailingDisk(node.value());
       }
       boolean isNewDisk = random.nextInt(8) == 0;
       unverified.put(
@@ -160,11 +176,18 @@ class BucketSentencesProperties {
   }
 
   private String name(Bucket bucket) {
-    BucketProperties own = overviews.catalog.of(bucket).orElseThrow();
-    if (own.equals(BucketProperties.DEFAULT_TYPE) || own.equals(BucketProperties.NEW_TYPE))
-      return "buckets with default quorums";
-    boolean isInherited = own.equals(overviews.catalog.ofType(bucket.type()).orElseThrow());
+    Map<String, Object> own = quorums(overviews.catalog.of(bucket).orElseThrow());
+    if (own.equals(quorums(BucketProperties.DEFAULT_TYPE))) return "buckets with default quorums";
+    boolean isInherited =
+        own.equals(quorums(overviews.catalog.ofType(bucket.type()).orElseThrow()));
     return BucketQuorums.name(isInherited ? Scope.ofType(bucket.type()) : Scope.of(bucket)) + " (";
+  }
+
+  private static Map<String, Object> quorums(BucketProperties properties) {
+    Map<String, Object> all = properties.asMap();
+    all.keySet().removeAll(Set.of("allow_mult", "dvv_enabled"));
+    all.keySet().removeAll(COUNTERS.keySet());
+    return all;
   }
 
   /** Sends requests for one key of each partition. */
@@ -218,7 +241,11 @@ class BucketSentencesProperties {
   }
 
   private boolean writeFails(RequestPlanner planner, Key key) {
-    return !(planner.write(key, Context.NONE, Value.text("milk"), WriteOptions.defaults(TIMEOUT))
+    Payload payload =
+        planner.bucket().dataType().isPresent()
+            ? OperationFormat.encode(DataType.COUNTER, new Operation.Increment(1))
+            : Value.text("milk");
+    return !(planner.write(key, Context.NONE, payload, WriteOptions.defaults(TIMEOUT))
             instanceof Plan<WritePlan> write)
         || running.stream()
             .anyMatch(node -> rounds.write(write.plan(), node) instanceof WriteOutcome.Refused);

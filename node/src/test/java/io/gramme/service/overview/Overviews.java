@@ -75,6 +75,10 @@ final class Overviews {
     return reporting(node, "disk", Map.of("free_bytes", 1, "min_free_bytes", 2));
   }
 
+  Overviews withFailingDisk(String node) {
+    return reporting(node, "write_fault", Map.of("kind", "failing", "error", "I/O error"));
+  }
+
   Overviews withUnverified(String node, List<Integer> partitions) {
     return reporting(
         node, "unverified", Map.of("partitions", partitions.size(), "numbers", partitions));

@@ -30,9 +30,11 @@ import java.util.function.Predicate;
  * Runs requests as a client sends them: to any running node, which forwards writes. The responses
  * of the replicas arrive in a random order.
  *
- * @param full the running nodes that reject writes and hints
+ * @param full the running nodes that reject writes and hints before they begin
+ * @param failing those on whose disk they fail
  */
-record RoundsInRandomOrder(List<NodeId> running, Set<NodeId> full, Random random) {
+record RoundsInRandomOrder(
+    List<NodeId> running, Set<NodeId> full, Set<NodeId> failing, Random random) {
 
   private static final RecordRules RULES = new RecordRules(20, 5, 1_000);
   private static final Siblings MILK =
@@ -45,7 +47,10 @@ record RoundsInRandomOrder(List<NodeId> running, Set<NodeId> full, Random random
         ReadRound.begin(plan.within(reach().reachable()), reach(), anyNode());
     List<ReadEffect> open = new ArrayList<>(step.effects());
     while (true) {
-      ReadEffect effect = open.remove(random.nextInt(open.size()));
+      List<ReadEffect> first = open.stream().filter(it -> isDoubtful(it, isVerified)).toList();
+      List<ReadEffect> choice = first.isEmpty() ? open : first;
+      ReadEffect effect = choice.get(random.nextInt(choice.size()));
+      open.remove(effect);
       if (effect instanceof ReadEffect.Reply reply) return reply.outcome();
       if (effect instanceof ReadEffect.AskFallback ask) {
         step = step.next().onAnswer(ask.fallback(), Siblings.NONE, false);
@@ -62,13 +67,21 @@ record RoundsInRandomOrder(List<NodeId> running, Set<NodeId> full, Random random
     }
   }
 
+  /** With {@code basic_quorum}, a read may fail only if these nodes respond before the others. */
+  private static boolean isDoubtful(ReadEffect effect, Predicate<NodeId> isVerified) {
+    if (effect instanceof ReadEffect.Ask ask) return !isVerified.test(ask.primary());
+    if (effect instanceof ReadEffect.AskForDigest ask) return !isVerified.test(ask.primary());
+    return effect instanceof ReadEffect.AskFallback;
+  }
+
   WriteOutcome write(WritePlan all, NodeId node) {
     WritePlan plan = all.within(reach().reachable());
     return write(plan, node, CoordinatorChoice.candidates(plan, node, "", reach().reachable()));
   }
 
   private WriteOutcome write(WritePlan plan, NodeId self, List<NodeId> candidates) {
-    Step<WriteRound, WriteEffect> step = WriteRound.begin(plan, self, RULES, candidates);
+    var constants = new WriteRound.Constants(plan, self, RULES, failing.contains(self));
+    Step<WriteRound, WriteEffect> step = WriteRound.begin(constants, candidates);
     List<WriteEffect> open = new ArrayList<>(step.effects());
     while (true) {
       WriteEffect effect = open.remove(random.nextInt(open.size()));
@@ -84,7 +97,9 @@ record RoundsInRandomOrder(List<NodeId> running, Set<NodeId> full, Random random
       return round.onForwardAnswered(sent.to(), write(plan, sent.to(), List.of(sent.to())));
     if (effect instanceof WriteEffect.CreateVersion
         || effect instanceof WriteEffect.CreateHintedVersion)
-      return full.contains(self) ? store(round, self) : round.onVersionCreated(MILK, reach());
+      return full.contains(self) || failing.contains(self)
+          ? store(round, self)
+          : round.onVersionCreated(MILK, reach());
     if (effect instanceof WriteEffect.Replicate sent) return store(round, sent.to());
     if (effect instanceof WriteEffect.SendHint sent) return store(round, sent.fallback());
     if (effect instanceof WriteEffect.StoreLocalHint) return store(round, self);
@@ -92,6 +107,7 @@ record RoundsInRandomOrder(List<NodeId> running, Set<NodeId> full, Random random
   }
 
   private Step<WriteRound, WriteEffect> store(WriteRound round, NodeId node) {
+    if (failing.contains(node)) return round.onRefused(node, Reason.STORE_FAILED);
     return full.contains(node) ? round.onRefused(node, Reason.DISK_FULL) : round.onStored(node);
   }
 
