@@ -60,9 +60,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataDirectory implements AutoCloseable {
 
-  /** The maximum number of partitions of a ring. */
-  public static final int MAX_PARTITIONS = 65_536;
-
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
   /** The environment of a directory, which tests replace. */

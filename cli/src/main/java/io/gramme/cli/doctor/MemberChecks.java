@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * The checks of other members for {@code gramme doctor}: whether they respond, whether they reach
@@ -31,7 +32,6 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
   private static final String CLOCK = "clock";
   private static final String MEMBERS = "members";
   private static final String PORTS = "ports";
-  private static final int NOT_FOUND = 404;
   private static final String OPEN_PORTS =
       "Open the HTTP port and the 16 ports from gramme.artery.base-port on in the firewall.";
 
@@ -109,7 +109,7 @@ record MemberChecks(NodeSession session, LongSupplier clock) {
     NodeResponse response =
         new NodeSession(session.client(), other.node())
             .get("/admin/connect-back?" + listeners.query());
-    if (response.status() == NOT_FOUND) return Optional.empty();
+    if (response.status() == HttpStatus.SC_NOT_FOUND) return Optional.empty();
     Optional<ReachedPorts> ports = Documents.tryRead(response.tree(), ReachedPorts.class);
     if (!response.isDone() || ports.isEmpty())
       return Optional.of(

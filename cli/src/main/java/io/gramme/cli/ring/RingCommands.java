@@ -10,6 +10,7 @@ import io.gramme.documents.Documents;
 import io.gramme.documents.Plan;
 import io.gramme.documents.StagedList;
 import java.util.List;
+import org.apache.hc.core5.http.HttpStatus;
 
 /** The commands that change a ring, in the order of their use. */
 public final class RingCommands {
@@ -19,7 +20,6 @@ public final class RingCommands {
   /** The deprecated route, which released nodes have. */
   private static final String FOUND = "/admin/ring/found";
 
-  private static final int NOT_FOUND = 404;
   private static final String JOIN = "/admin/ring/join";
   private static final String STAGED = "/admin/ring/changes";
   private static final String PLAN = "/admin/plan";
@@ -62,7 +62,9 @@ public final class RingCommands {
                   ? session
                   : new NodeSession(session.client(), parsed.first(), session.console());
           NodeResponse response = first.post(CREATE, document);
-          return response.status() == NOT_FOUND ? first.post(FOUND, document) : response;
+          return response.status() == HttpStatus.SC_NOT_FOUND
+              ? first.post(FOUND, document)
+              : response;
         },
         Action::confirmation);
   }

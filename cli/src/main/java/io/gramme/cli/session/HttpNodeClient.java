@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * Sends each request over a connection of its own.
@@ -22,7 +23,6 @@ public record HttpNodeClient(
     Connections connections, Duration timeout, Map<String, String> operatorAddresses)
     implements NodeClient {
 
-  private static final int NOT_FOUND = 404;
   private static final List<String> OPERATOR_PATHS =
       List.of("/admin/", "/internal/", "/metrics", "/stats");
 
@@ -73,7 +73,7 @@ public record HttpNodeClient(
     String known = operatorAddresses.getOrDefault(node, node);
     try {
       ObjectResponse response = send(node, known, request);
-      if (response.status() != NOT_FOUND || !known.equals(node)) return response;
+      if (response.status() != HttpStatus.SC_NOT_FOUND || !known.equals(node)) return response;
       String address = operatorAddress(node);
       return address.equals(node) ? response : send(node, address, request);
     } catch (NodeUnreachableException e) {

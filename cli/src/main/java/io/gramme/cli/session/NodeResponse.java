@@ -10,6 +10,7 @@ import io.gramme.documents.InvalidDocumentException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * The response of a node, or the result of a command in the same form.
@@ -20,14 +21,6 @@ import java.util.List;
  * @param text the body
  */
 public record NodeResponse(int status, JsonNode tree, String text) {
-
-  private static final int OK = 200;
-  private static final int FIRST_REDIRECT = 300;
-  private static final int BAD_REQUEST = 400;
-  private static final int UNAUTHORIZED = 401;
-  private static final int CONFLICT = 409;
-  private static final int UPGRADE_REQUIRED = 426;
-  private static final int UNAVAILABLE = 503;
 
   /** The exit codes: done, refused or not found, usage error, no answer from a node. */
   public enum Exit {
@@ -68,21 +61,21 @@ public record NodeResponse(int status, JsonNode tree, String text) {
 
   /** Returns a successful result. */
   public static NodeResponse of(JsonNode tree) {
-    return new NodeResponse(OK, tree, "");
+    return new NodeResponse(HttpStatus.SC_OK, tree, "");
   }
 
   /** Returns the success of a command that has printed its result. */
   public static NodeResponse printed() {
-    return text(OK, "");
+    return text(HttpStatus.SC_OK, "");
   }
 
   /** Returns the end of a command that has printed its result, and the reasons of a failure. */
   public static NodeResponse printed(Exit exit) {
     return switch (exit) {
       case DONE -> printed();
-      case REFUSED -> printed(CONFLICT, "");
-      case USAGE -> printed(BAD_REQUEST, "");
-      case UNREACHABLE -> printed(UNAVAILABLE, "");
+      case REFUSED -> printed(HttpStatus.SC_CONFLICT, "");
+      case USAGE -> printed(HttpStatus.SC_BAD_REQUEST, "");
+      case UNREACHABLE -> printed(HttpStatus.SC_SERVICE_UNAVAILABLE, "");
     };
   }
 
@@ -97,11 +90,15 @@ public record NodeResponse(int status, JsonNode tree, String text) {
    * @throws IllegalStateException for every other exception
    */
   public static NodeResponse failed(Exception e) {
-    if (e instanceof NodeUnreachableException) return text(UNAVAILABLE, e.getMessage());
+    if (e instanceof NodeUnreachableException)
+      return text(HttpStatus.SC_SERVICE_UNAVAILABLE, e.getMessage());
     if (e instanceof InvalidDocumentException)
-      return text(CONFLICT, "Cannot read the response of the node: " + e.getMessage());
-    if (e instanceof IllegalArgumentException) return text(BAD_REQUEST, e.getMessage());
-    if (e instanceof UncheckedIOException) return text(CONFLICT, e.getCause().getMessage());
+      return text(
+          HttpStatus.SC_CONFLICT, "Cannot read the response of the node: " + e.getMessage());
+    if (e instanceof IllegalArgumentException)
+      return text(HttpStatus.SC_BAD_REQUEST, e.getMessage());
+    if (e instanceof UncheckedIOException)
+      return text(HttpStatus.SC_CONFLICT, e.getCause().getMessage());
     throw new IllegalStateException(e);
   }
 
@@ -117,14 +114,14 @@ public record NodeResponse(int status, JsonNode tree, String text) {
   }
 
   public boolean isDone() {
-    return status >= OK && status < FIRST_REDIRECT;
+    return status >= HttpStatus.SC_OK && status < HttpStatus.SC_REDIRECTION;
   }
 
   public Exit exit() {
     if (isDone()) return Exit.DONE;
     return switch (status) {
-      case BAD_REQUEST -> Exit.USAGE;
-      case UNAVAILABLE -> Exit.UNREACHABLE;
+      case HttpStatus.SC_BAD_REQUEST -> Exit.USAGE;
+      case HttpStatus.SC_SERVICE_UNAVAILABLE -> Exit.UNREACHABLE;
       default -> Exit.REFUSED;
     };
   }
@@ -148,8 +145,9 @@ public record NodeResponse(int status, JsonNode tree, String text) {
     if (reasons.isEmpty() && tree.path("error").isTextual())
       reasons.add(tree.path("error").asText());
     if (reasons.isEmpty()) reasons.add(text.isBlank() ? "HTTP status " + status : text.strip());
-    if (status == UNAUTHORIZED) reasons.add("Name a user with --user NAME --secret-file FILE.");
-    if (status == UPGRADE_REQUIRED)
+    if (status == HttpStatus.SC_UNAUTHORIZED)
+      reasons.add("Name a user with --user NAME --secret-file FILE.");
+    if (status == HttpStatus.SC_UPGRADE_REQUIRED)
       reasons.add("Use https with --node https://HOST:PORT --ca FILE.");
     return reasons;
   }

@@ -8,6 +8,7 @@ import io.gramme.cli.terminal.Console;
 import io.gramme.documents.Documents;
 import io.gramme.documents.MemberStatus;
 import java.time.Duration;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * The node that a command uses, and the console of the command.
@@ -17,9 +18,6 @@ import java.time.Duration;
  * @param console the console for progress, explanations and input
  */
 public record NodeSession(NodeClient client, String node, Console console) {
-
-  private static final int UNAUTHORIZED = 401;
-  private static final int UNAVAILABLE = 503;
 
   /** The timeout of a request that a node answers from memory. A paused node never does. */
   private static final Duration BRIEF = Duration.ofSeconds(10);
@@ -98,9 +96,11 @@ public record NodeSession(NodeClient client, String node, Console console) {
         NodeSession other = briefWith(member);
         NodeResponse one = other.client().send(other.node(), method, path, body);
         if (one.isDone()) entry.set("answer", one.tree());
-        else entry.put("error", one.status() == UNAUTHORIZED ? "needs a user" : reasons(one));
+        else
+          entry.put(
+              "error", one.status() == HttpStatus.SC_UNAUTHORIZED ? "needs a user" : reasons(one));
         isComplete &= one.isDone();
-        isUserMissing |= one.status() == UNAUTHORIZED;
+        isUserMissing |= one.status() == HttpStatus.SC_UNAUTHORIZED;
       } catch (NodeUnreachableException e) {
         entry.put("error", e.getMessage());
         isComplete = false;
@@ -109,8 +109,8 @@ public record NodeSession(NodeClient client, String node, Console console) {
     if (isComplete) return NodeResponse.of(all);
     return isUserMissing
         ? new NodeResponse(
-            UNAUTHORIZED, all, "Other members do not know the operator of this node.")
-        : new NodeResponse(UNAVAILABLE, all, "not every member answered");
+            HttpStatus.SC_UNAUTHORIZED, all, "Other members do not know the operator of this node.")
+        : new NodeResponse(HttpStatus.SC_SERVICE_UNAVAILABLE, all, "not every member answered");
   }
 
   private static String reasons(NodeResponse response) {
