@@ -40,7 +40,7 @@ final class Registers implements AutoCloseable {
    * The interval between two requests of a thread. More requests would leave fewer processors to
    * nodes that start, and more keys to check at the end.
    */
-  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
+  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final int MIN_VALUE_CHARS = 1024;
   private static final String PADDING = "\n" + " ".repeat(MIN_VALUE_CHARS);

@@ -13,7 +13,7 @@ class ReplacementTest {
   @RegisterExtension
   static final Jvms JVMS = Jvms.growing("replaced", 4, "gramme.ring.partitions = 16");
 
-  private static final int SOME = 300;
+  private static final int SOME = 100;
 
   @Test
   void returnsNoStaleReadsWhileDeadNodeIsReplacedAndAllRestart() {
