@@ -102,7 +102,7 @@ class ContractTest {
     assertThat(write.nodes("asked")).contains("n1", "n2").doesNotContain("n3");
     assertThat(write.details("asked"))
         .as("%s", write)
-        .anyMatch(each -> each.contains("keep a hint for n3"));
+        .anyMatch(each -> each.contains("store a hint for n3"));
     assertThat(explained(second.client(), path).nodes("answered"))
         .contains("n1", "n2")
         .doesNotContain("n3");
