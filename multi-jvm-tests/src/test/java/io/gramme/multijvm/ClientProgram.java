@@ -84,6 +84,8 @@ final class ClientProgram implements AutoCloseable {
     endings =
         List.of(
             address + ": java.net.SocketException: Connection reset",
+            // The JDK has another text if the client is writing at that moment.
+            address + ": java.io.IOException: Connection reset by peer",
             address + ": org.apache.hc.core5.http.NoHttpResponseException");
   }
 
