@@ -21,6 +21,8 @@
     <module>client</module>
     <module>node</module>
     <module>cli</module>
+    <module>api</module>
+    <module>api-pb</module>
     <module>api-http</module>
     <module>bench</module>
     <module>ycsb</module>
@@ -46,6 +48,7 @@
     <jmh.version>1.37</jmh.version>
     <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
+    <protobuf.version>4.32.1</protobuf.version>
 
     <junit.version>5.14.4</junit.version>
     <!-- Later versions print notices into every run. -->

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>io.gramme</groupId>
-      <artifactId>gramme-node</artifactId>
+      <artifactId>gramme-api-pb</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

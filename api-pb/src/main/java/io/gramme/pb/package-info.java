@@ -1,0 +1,2 @@
+/** The port for Riak's Protocol Buffers clients. */
+package io.gramme.pb;

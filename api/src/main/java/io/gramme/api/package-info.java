@@ -1,0 +1,2 @@
+/** What the HTTP port and the Protocol Buffers port share, so that no rule exists twice. */
+package io.gramme.api;
