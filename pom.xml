@@ -57,6 +57,7 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.0</awaitility.version>
     <selenium.version>4.55.0</selenium.version>
+    <riak-client.version>2.1.1</riak-client.version>
 
     <!-- The newest that runs on Java 17; the profile below has the one for later JDKs. -->
     <google-java-format.version>1.28.0</google-java-format.version>
@@ -195,6 +196,18 @@
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
         <version>${selenium.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.basho.riak</groupId>
+        <artifactId>riak-client</artifactId>
+        <version>${riak-client.version}</version>
+        <exclusions>
+          <!-- Only the build of the client uses it. -->
+          <exclusion>
+            <groupId>org.twdata.maven</groupId>
+            <artifactId>mojo-executor</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
     </dependencies>
   </dependencyManagement>
