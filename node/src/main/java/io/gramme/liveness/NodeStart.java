@@ -1,9 +1,11 @@
 package io.gramme.liveness;
 
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * One start of a node. The roles of a member of the Pekko cluster identify it.
@@ -15,9 +17,20 @@ public record NodeStart(NodeId id, long startCount) {
   private static final String NODE_ROLE = "node-";
   private static final String START_ROLE = "inc-";
 
-  /** The cluster roles of this start. */
-  public List<String> roles() {
+  /**
+   * The role of a member that reads writes with an identity. Peers can reach a new start before it
+   * answers a probe, and it may have another version than the last one.
+   */
+  static final String IDENTITIES_ROLE = Feature.WRITE_IDENTITIES.text();
+
+  /** The cluster roles that identify this start, in each version. */
+  List<String> roles() {
     return List.of(NODE_ROLE + id, roleOf(startCount));
+  }
+
+  /** The cluster roles of this start in this version. */
+  public List<String> ownRoles() {
+    return Stream.concat(roles().stream(), Stream.of(IDENTITIES_ROLE)).toList();
   }
 
   /** The cluster role that names a start. */

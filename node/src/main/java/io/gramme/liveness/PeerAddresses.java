@@ -1,6 +1,7 @@
 package io.gramme.liveness;
 
 import io.gramme.liveness.Peers.Peer;
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,13 +21,14 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
 
   static final PeerAddresses NONE = new PeerAddresses(Map.of());
 
-  static final long NEVER = Long.MIN_VALUE / 2;
+  private static final long NEVER = Long.MIN_VALUE / 2;
 
   /**
    * One peer.
    *
    * @param address of its actors
    * @param startCount the number of the start with that address
+   * @param acceptsIdentities whether that start reads writes with an identity
    * @param answeredMillis the time of the last answer of that start, by a monotonic clock
    * @param missedProbes the number of probes since then without an answer
    * @param suspectedMillis the time since which the cluster suspects the peer; {@link
@@ -35,6 +37,7 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
   record Entry(
       String address,
       long startCount,
+      boolean acceptsIdentities,
       long answeredMillis,
       int missedProbes,
       long suspectedMillis) {
@@ -47,8 +50,9 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
     /** The validity of an answer from a peer that no member of the cluster monitors. */
     private static final long VALID_MILLIS = 2_500;
 
-    static Entry of(String address, long startCount, long answeredMillis) {
-      return new Entry(address, startCount, answeredMillis, 0, NOT_SUSPECTED);
+    /** A start that has not answered a probe. */
+    static Entry reported(String address, long startCount, boolean acceptsIdentities) {
+      return new Entry(address, startCount, acceptsIdentities, NEVER, 0, NOT_SUSPECTED);
     }
 
     /**
@@ -87,11 +91,22 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
       return isSuspected == (suspectedMillis != NOT_SUSPECTED)
           ? this
           : new Entry(
-              address, startCount, answeredMillis, 0, isSuspected ? nowMillis : NOT_SUSPECTED);
+              address,
+              startCount,
+              acceptsIdentities,
+              answeredMillis,
+              0,
+              isSuspected ? nowMillis : NOT_SUSPECTED);
     }
 
     private Entry missed() {
-      return new Entry(address, startCount, answeredMillis, missedProbes + 1, suspectedMillis);
+      return new Entry(
+          address,
+          startCount,
+          acceptsIdentities,
+          answeredMillis,
+          missedProbes + 1,
+          suspectedMillis);
     }
   }
 
@@ -102,15 +117,22 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
     long suspectedMillis = isSame ? before.suspectedMillis() : Entry.NOT_SUSPECTED;
     return with(
         answer.id(),
-        new Entry(answer.address(), answer.startCount(), nowMillis, 0, suspectedMillis));
+        new Entry(
+            answer.address(),
+            answer.startCount(),
+            answer.formats().supports(Feature.WRITE_IDENTITIES),
+            nowMillis,
+            0,
+            suspectedMillis));
   }
 
   /** Adds a peer that the Pekko cluster reports. It may not have answered a probe yet. */
-  PeerAddresses reported(NodeId id, String address, long startCount) {
-    Entry before = byId.get(id);
+  PeerAddresses reported(NodeStart start, String address, boolean acceptsIdentities) {
+    long startCount = start.startCount();
+    Entry before = byId.get(start.id());
     boolean isSame =
         before != null && before.startCount() == startCount && before.address().equals(address);
-    return isSame ? this : with(id, Entry.of(address, startCount, NEVER));
+    return isSame ? this : with(start.id(), Entry.reported(address, startCount, acceptsIdentities));
   }
 
   /** Adds probes that these peers have not answered. */

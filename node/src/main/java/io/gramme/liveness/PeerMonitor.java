@@ -21,7 +21,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -337,15 +336,16 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     Member member = message.event().member();
     NodeStart.of(member.getRoles())
         .filter(reported -> PekkoCluster.isPresent(member.status()))
-        .ifPresent(reported -> onReported(reported, member.address()));
+        .ifPresent(reported -> onReported(reported, member));
     publishSoon();
     return this;
   }
 
-  private void onReported(NodeStart reported, Address address) {
+  private void onReported(NodeStart reported, Member member) {
     boolean isSelf = reported.id().equals(dependencies.bootstrapSelf().self());
     cluster.removeEarlierStarts(reported, isSelf);
-    update(peerTable.reported(reported, address.toString()));
+    boolean acceptsIdentities = member.hasRole(NodeStart.IDENTITIES_ROLE);
+    update(peerTable.reported(reported, member.address().toString(), acceptsIdentities));
   }
 
   /** Checks whether the suspected peers still listen. */

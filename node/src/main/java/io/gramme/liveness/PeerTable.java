@@ -1,6 +1,5 @@
 package io.gramme.liveness;
 
-import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import java.util.Collections;
 import java.util.HashSet;
@@ -88,13 +87,10 @@ record PeerTable(
   }
 
   /** Adds a start of a node that the Pekko cluster reports. */
-  PeerTable reported(NodeStart reported, String address) {
+  PeerTable reported(NodeStart reported, String address, boolean acceptsIdentities) {
     if (endpoints.of(reported.id()).isEmpty() || isRejected(reported.id())) return this;
     return new PeerTable(
-        endpoints,
-        addresses.reported(reported.id(), address, reported.startCount()),
-        lastAnswers,
-        formats);
+        endpoints, addresses.reported(reported, address, acceptsIdentities), lastAnswers, formats);
   }
 
   private boolean isRejected(NodeId id) {
@@ -139,16 +135,7 @@ record PeerTable(
                 entry.address(),
                 entry.isReachable(reports.apply(entry), nowMillis),
                 false,
-                acceptsIdentities(id)));
-  }
-
-  /**
-   * A peer that has not answered yet counts as one that does. An earlier version drops such a
-   * write, which costs a timeout. A write without its identity could take effect twice.
-   */
-  private boolean acceptsIdentities(NodeId peer) {
-    ProbeAnswer last = lastAnswers.get(peer);
-    return last == null || last.formats().supports(Feature.WRITE_IDENTITIES);
+                entry.acceptsIdentities()));
   }
 
   /**

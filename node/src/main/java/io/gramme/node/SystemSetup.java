@@ -57,7 +57,8 @@ final class SystemSetup {
     own.put(FrameSize.SETTING, frames.bytes());
     own.put("pekko.remote.artery.advanced.test-mode", settings.faults());
     own.put(
-        "pekko.cluster.roles", new NodeStart(directory.nodeId(), directory.startCount()).roles());
+        "pekko.cluster.roles",
+        new NodeStart(directory.nodeId(), directory.startCount()).ownRoles());
     own.put("pekko.persistence.journal.leveldb.dir", root.resolve("journal").toString());
     own.put(
         "pekko.persistence.journal.leveldb.native", directory.engineKind().usesNativeJournal(root));

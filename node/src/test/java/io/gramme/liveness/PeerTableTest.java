@@ -37,18 +37,19 @@ class PeerTableTest {
   @Test
   void ignoresAnswersOfUnknownNodes() {
     assertThat(TABLE.answered(answer(ANN, 1), 5)).isEqualTo(TABLE);
-    assertThat(TABLE.reported(new NodeStart(ANN, 7), "pekko://gramme@a:1")).isEqualTo(TABLE);
+    assertThat(TABLE.reported(new NodeStart(ANN, 7), "pekko://gramme@a:1", true)).isEqualTo(TABLE);
     assertThat(peers(TABLE.answered(answer(BOB, 1), 5))).containsExactly(BOB);
   }
 
   @Test
-  void omitsIdentitiesOnlyForPeerThatReportedEarlierVersion() {
+  void omitsIdentitiesExactlyWhileLatestStartOfPeerHasEarlierVersion() {
     PeerTable released = TABLE.answered(answer(BOB, 1), 5);
     PeerTable current = TABLE.answered(new ProbeAnswer(BOB, 1, address(BOB), "", 0), 5);
-    PeerTable unknown = TABLE.reported(new NodeStart(BOB, 2), "pekko://gramme@bob:2");
-    assertThat(List.of(released, current, unknown))
+    PeerTable upgraded = released.reported(new NodeStart(BOB, 20), address(BOB), true);
+    PeerTable goneBack = current.reported(new NodeStart(BOB, 20), address(BOB), false);
+    assertThat(List.of(released, current, upgraded, goneBack))
         .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().acceptsIdentities())
-        .containsExactly(false, true, true);
+        .containsExactly(false, true, true, false);
   }
 
   /** Operators must see a peer with another version, but no message must reach it. */
@@ -61,7 +62,7 @@ class PeerTableTest {
     assertThat(after.lastAnswers()).containsEntry(BOB, unsupported);
     assertThat(before.newRefusals(after)).singleElement().asString().contains("wire format 9");
     assertThat(after.newRefusals(after.answered(unsupported, 7))).isEmpty();
-    assertThat(peers(after.reported(new NodeStart(BOB, 8), "pekko://gramme@b:1"))).isEmpty();
+    assertThat(peers(after.reported(new NodeStart(BOB, 8), "pekko://gramme@b:1", true))).isEmpty();
     assertThat(after.ofParticipants(List.of(unsupported))).isEmpty();
   }
 
@@ -124,7 +125,7 @@ class PeerTableTest {
     PeerTable ring =
         PeerTable.NONE.withEndpoints(new PeerEndpoints(RingId.NONE, 1, 21, many, Map.of(), true));
     assertThat(ring.nodesToProbe(0, false, PRESENT, 0)).hasSize(20);
-    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), address(id));
+    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), address(id), true);
     Set<NodeId> probed = new HashSet<>();
     for (int turn = 0; turn < 5; turn++) {
       assertThat(ring.nodesToProbe(turn, true, PRESENT, 0)).hasSize(8);
@@ -136,13 +137,13 @@ class PeerTableTest {
   /** Other members monitor the peer, but only this node cannot reach it. */
   @Test
   void presentPeerIsUnreachableAfterTwoMissedProbes() {
-    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), address(BOB));
+    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), address(BOB), true);
     assertThat(table.peers(PRESENT, 9).reachable()).containsExactly(BOB);
     PeerTable once = table.missed(ROUND, Set.of(BOB, CAT));
     assertThat(once.peers(PRESENT, 9).reachable()).containsExactly(BOB);
     PeerTable twice = once.missed(ROUND, Set.of(BOB));
     assertThat(twice.peers(PRESENT, 9).reachable()).isEmpty();
-    PeerTable reportedAgain = twice.reported(new NodeStart(BOB, 1), address(BOB));
+    PeerTable reportedAgain = twice.reported(new NodeStart(BOB, 1), address(BOB), true);
     assertThat(reportedAgain.peers(PRESENT, 9).reachable()).isEmpty();
     assertThat(twice.answered(answer(BOB, 1), 9).peers(PRESENT, 9).reachable())
         .containsExactly(BOB);
@@ -150,7 +151,7 @@ class PeerTableTest {
 
   @Test
   void isolatedNodeDoesNotCountMissedProbes() {
-    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), address(BOB));
+    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), address(BOB), true);
     for (int round = 0; round < 5; round++) table = table.missed(ROUND, ROUND);
     assertThat(table.peers(PRESENT, 9).reachable()).containsExactly(BOB);
   }
@@ -183,7 +184,7 @@ class PeerTableTest {
     for (int i = 0; i < 100; i++) many.put(new NodeId("n" + i), "n" + i + ":1");
     PeerTable ring =
         PeerTable.NONE.withEndpoints(new PeerEndpoints(RingId.NONE, 1, 101, many, Map.of(), true));
-    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), address(id));
+    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), address(id), true);
     NodeId suspected = new NodeId("n50");
     Function<PeerAddresses.Entry, ClusterReport> reports =
         entry ->

@@ -76,7 +76,7 @@ class PekkoClusterTest {
       reports.add(
           new PekkoCluster(kit.system())
               .reports()
-              .apply(PeerAddresses.Entry.of(address, startCount, PeerAddresses.NEVER)));
+              .apply(PeerAddresses.Entry.reported(address, startCount, true)));
     return reports;
   }
 

@@ -40,7 +40,7 @@ public final class SimulatedPeers {
     addresses.forEach(
         (id, address) -> {
           if (table.endpoints().of(id).isPresent())
-            known.putIfAbsent(id, PeerAddresses.Entry.of(address, 1, PeerAddresses.NEVER));
+            known.putIfAbsent(id, PeerAddresses.Entry.reported(address, 1, true));
         });
     table = new PeerTable(table.endpoints(), new PeerAddresses(known), answers, table.formats());
   }
