@@ -4,6 +4,7 @@ import io.gramme.bench.fuzz.Fuzz;
 import io.gramme.bench.load.Bench;
 import io.gramme.bench.load.Beside;
 import io.gramme.bench.load.ClientBench;
+import io.gramme.bench.load.PortBench;
 import io.gramme.bench.options.CannotStartException;
 import io.gramme.bench.ringlab.RingLab;
 import java.util.Arrays;
@@ -28,6 +29,7 @@ public final class Measure {
           "measure-coordination", MeasureCoordination::new,
           "measure-engines", MeasureEngines::new,
           "measure-healing", MeasureHealing::new,
+          "port-bench", PortBench::new,
           "ring-lab", RingLab::new);
 
   private Measure() {}

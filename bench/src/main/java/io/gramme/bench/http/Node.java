@@ -1,7 +1,9 @@
 package io.gramme.bench.http;
 
+import java.net.InetSocketAddress;
+
 /**
- * The HTTP address of a node.
+ * The address of a port of a node, by default that of HTTP.
  *
  * @param host a name or an address
  * @param port 1 to 65535
@@ -28,6 +30,11 @@ public record Node(String host, int port) {
       // The exception below names the whole text.
     }
     throw new IllegalArgumentException("not host:port: " + text);
+  }
+
+  /** The socket address, with the host resolved. */
+  public InetSocketAddress address() {
+    return new InetSocketAddress(host, port);
   }
 
   @Override

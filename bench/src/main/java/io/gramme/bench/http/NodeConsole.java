@@ -68,6 +68,14 @@ public final class NodeConsole {
     return document("/internal/self").path("id").asText();
   }
 
+  /** The address of the node's Protocol Buffers port, on the host of this console. */
+  public Node protocolBuffersPort() throws OperationFailedException, InterruptedException {
+    int port = document("/internal/self").path("pb_port").asInt();
+    if (port == 0)
+      throw new OperationFailedException(url + " has no Protocol Buffers port (gramme.pb.port)");
+    return new Node(URI.create(url).getHost(), port);
+  }
+
   /** A counter in {@code /stats}; 0 if it does not exist. */
   public long figure(String name) throws OperationFailedException, InterruptedException {
     return document("/stats").path(name).asLong();

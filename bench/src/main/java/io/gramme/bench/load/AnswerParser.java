@@ -1,5 +1,6 @@
 package io.gramme.bench.load;
 
+import io.gramme.bench.load.Conversation.Progress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -9,16 +10,6 @@ import java.nio.charset.StandardCharsets;
  * Not thread-safe.
  */
 final class AnswerParser {
-
-  /** The state after a piece. */
-  enum Progress {
-    /** The response is incomplete. */
-    MORE,
-    /** The response is complete. {@link #next} prepares for the next one. */
-    WHOLE,
-    /** The response is invalid, and the connection cannot be reused. */
-    MALFORMED
-  }
 
   private static final byte[] LENGTH = bytes("content-length:");
   private static final byte[] CODING = bytes("transfer-encoding:");

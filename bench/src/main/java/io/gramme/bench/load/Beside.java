@@ -30,15 +30,13 @@ public final class Beside extends ScenarioCommand {
   @Option(names = "--set-this", description = "FIELD=VALUE in the scenarios of this tree only")
   private Map<String, String> ownFields = new LinkedHashMap<>();
 
-  @Option(names = "--turns", description = "measured turns of each tree per scenario")
-  private int turns = 10;
+  @Mixin private final TurnCount count = new TurnCount(10);
 
   @Option(names = "--within", description = "the allowed increase of CPU time in percent")
   private double within = 3;
 
   @Override
   int run(Scenarios scenarios) throws IOException, InterruptedException {
-    if (turns < 2) throw new IllegalArgumentException("--turns must be at least 2");
     return new Run(
             side(access.grantedTo(nodes()), scenarios.with(ownFields)),
             side(others.stream().map(LoadedNode::parse).toList(), scenarios))
@@ -50,15 +48,23 @@ public final class Beside extends ScenarioCommand {
         new PausedCluster(targets), new Preparation(targets, REQUEST_TIMEOUT), scenarios);
   }
 
+  /**
+   * One turn of a tree.
+   *
+   * @param anonymousBytes the memory of all its nodes afterwards
+   */
+  private record Turn(Measurement load, long anonymousBytes) {}
+
   private record Side(PausedCluster cluster, Preparation preparation, Scenarios scenarios) {
 
     /** Runs a scenario with the fields of this side. */
-    Measurement measure(Scenario common) throws IOException, InterruptedException {
+    Turn measure(Scenario common) throws IOException, InterruptedException {
       Scenario scenario = scenarios.named(common.name()).get(0);
       cluster.resume();
       try {
         preparation.prepare(scenario);
-        return new LoadRun(cluster.targets(), scenario, REQUEST_TIMEOUT, () -> false).measure();
+        LoadRun run = new LoadRun(cluster.targets(), scenario, REQUEST_TIMEOUT, () -> false);
+        return new Turn(run.measure(), cluster.anonymousBytes());
       } finally {
         cluster.pause();
       }
@@ -101,51 +107,33 @@ public final class Beside extends ScenarioCommand {
     private boolean compare(Scenario scenario) throws IOException, InterruptedException {
       // The first turn of each tree stores the keys and compiles the code of the scenario.
       runOnBoth(scenario);
-      List<Measurement> own = new ArrayList<>();
-      List<Measurement> others = new ArrayList<>();
-      List<Double> cpu = new ArrayList<>();
-      List<Double> throughput = new ArrayList<>();
-      List<Double> memory = new ArrayList<>();
-      for (int turn = 0; turn < turns; turn++) {
-        boolean isFirst = turn % 2 == 0;
-        Measurement first = (isFirst ? thisTree : other).measure(scenario);
-        Measurement second = (isFirst ? other : thisTree).measure(scenario);
-        Measurement thisTurn = isFirst ? first : second;
-        Measurement otherTurn = isFirst ? second : first;
-        own.add(thisTurn);
-        others.add(otherTurn);
-        cpu.add(ratio(thisTurn.serverMicrosPerOperation(), otherTurn.serverMicrosPerOperation()));
-        throughput.add(ratio(thisTurn.operationsPerSecond(), otherTurn.operationsPerSecond()));
-        memory.add((double) thisTree.cluster().anonymousBytes() / other.cluster().anonymousBytes());
-      }
-      Ratio cost = Ratio.of(cpu);
+      Turns<Turn> turns =
+          Turns.take(count, () -> thisTree.measure(scenario), () -> other.measure(scenario));
+      ToDoubleFunction<Turn> cpu = turn -> turn.load().serverMicrosPerOperation();
+      ToDoubleFunction<Turn> p99 = turn -> turn.load().all().p99();
+      Ratio cost = turns.ratio(cpu);
       boolean isAbove = cost.isAbove(within / 100);
       out.printf(
           Locale.ROOT,
           "| %s | %d | %s | %s | %s | %.0f | %.0f | %.1f | %.1f | %d and %d | %s |%n",
           scenario.name(),
-          turns,
+          count.value(),
           cost,
-          Ratio.of(throughput),
-          Ratio.of(memory),
-          mean(own, Measurement::serverMicrosPerOperation),
-          mean(others, Measurement::serverMicrosPerOperation),
-          mean(own, turn -> turn.all().p99()),
-          mean(others, turn -> turn.all().p99()),
-          own.stream().mapToLong(Measurement::failed).sum(),
-          others.stream().mapToLong(Measurement::failed).sum(),
+          turns.ratio(turn -> turn.load().operationsPerSecond()),
+          turns.ratio(Turn::anonymousBytes),
+          turns.ownMean(cpu),
+          turns.otherMean(cpu),
+          turns.ownMean(p99),
+          turns.otherMean(p99),
+          failed(turns.own()),
+          failed(turns.other()),
           isAbove ? "costs more" : "");
       out.flush();
       return isAbove;
     }
 
-    private static double mean(List<Measurement> turns, ToDoubleFunction<Measurement> figure) {
-      return turns.stream().mapToDouble(figure).average().orElseThrow();
-    }
-
-    private static double ratio(double thisTurn, double otherTurn) throws IOException {
-      if (thisTurn > 0 && otherTurn > 0) return thisTurn / otherTurn;
-      throw new IOException("a turn has no CPU time or no successful request; use a longer length");
+    private static long failed(List<Turn> turns) {
+      return turns.stream().mapToLong(turn -> turn.load().failed()).sum();
     }
   }
 }

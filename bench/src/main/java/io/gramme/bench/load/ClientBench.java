@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /**
  * Compares the Java client with its HTTP library, used directly. Both send the same requests in
@@ -23,12 +23,10 @@ public final class ClientBench extends ScenarioCommand {
   /** Each scenario is divided into this number of rows. */
   private static final int ROWS = 4;
 
-  @Option(names = "--turns", description = "processes of each kind per scenario")
-  private int turns = 4;
+  @Mixin private final TurnCount count = new TurnCount(4);
 
   @Override
   int run(Scenarios scenarios) throws IOException, InterruptedException {
-    if (turns < 2) throw new IllegalArgumentException("--turns must be at least 2");
     return new Run(nodes()).run(scenarios);
   }
 
@@ -80,21 +78,13 @@ public final class ClientBench extends ScenarioCommand {
 
     private void compare(Scenario scenario) throws IOException, InterruptedException {
       preparation.prepare(scenario);
-      List<List<Part>> client = new ArrayList<>();
-      List<List<Part>> library = new ArrayList<>();
-      for (int turn = 0; turn < turns; turn++) {
-        boolean isClientFirst = turn % 2 == 0;
-        (isClientFirst ? client : library).add(measure(isClientFirst, scenario));
-        (isClientFirst ? library : client).add(measure(!isClientFirst, scenario));
-      }
+      Turns<List<Part>> turns =
+          Turns.take(count, () -> measure(true, scenario), () -> measure(false, scenario));
       double seconds = scenario.length().toMillis() / 1000.0 / ROWS;
       for (int row = 0; row < ROWS; row++) {
-        List<Double> ratios = new ArrayList<>();
-        for (int turn = 0; turn < turns; turn++)
-          ratios.add(
-              client.get(turn).get(row).perSecond() / library.get(turn).get(ROWS - 1).perSecond());
-        Part one = mean(client, row);
-        Part other = mean(library, row);
+        int part = row;
+        Part one = mean(turns.own(), row);
+        Part other = mean(turns.other(), row);
         out.printf(
             "| %s | %.0f to %.0f | %.0f | %.0f | %s | %.0f | %.0f |%n",
             scenario.name(),
@@ -102,7 +92,9 @@ public final class ClientBench extends ScenarioCommand {
             (row + 1) * seconds,
             one.perSecond(),
             other.perSecond(),
-            Ratio.of(ratios),
+            turns.ratio(
+                client -> client.get(part).perSecond(),
+                library -> library.get(ROWS - 1).perSecond()),
             one.cpuMicros(),
             other.cpuMicros());
       }

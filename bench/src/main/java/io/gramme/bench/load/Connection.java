@@ -1,6 +1,8 @@
 package io.gramme.bench.load;
 
+import io.gramme.bench.load.Conversation.Progress;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -15,11 +17,9 @@ final class Connection {
 
   private final LoadedNode node;
   private final Selector selector;
-  private final RequestWriter writer;
-  private final ByteBuffer head = ByteBuffer.allocateDirect(RequestWriter.MAX_HEAD_BYTES);
-  private final Bodies bodies;
-  private final ByteBuffer[] parts;
-  private final AnswerParser parser = new AnswerParser();
+  private final InetSocketAddress address;
+  private final Conversation conversation;
+  private ByteBuffer[] parts = {};
   private SocketChannel channel;
   private ClientSocket socket;
   private SelectionKey key;
@@ -31,15 +31,15 @@ final class Connection {
   /**
    * Creates a closed connection.
    *
+   * @param address the port of the node for the protocol of the conversation
    * @param selector reports when the socket is ready
-   * @param writer writes the requests
    */
-  Connection(LoadedNode node, Selector selector, RequestWriter writer, Bodies bodies) {
+  Connection(
+      LoadedNode node, InetSocketAddress address, Selector selector, Conversation conversation) {
     this.node = node;
+    this.address = address;
     this.selector = selector;
-    this.writer = writer;
-    this.bodies = bodies;
-    this.parts = new ByteBuffer[] {head, Bodies.NONE};
+    this.conversation = conversation;
   }
 
   /**
@@ -56,7 +56,7 @@ final class Connection {
         node.access().isEmpty()
             ? new ClientSocket.Plain(channel)
             : new TlsSocket(channel, node.access().get().newEngine());
-    boolean connected = channel.connect(node.address());
+    boolean connected = channel.connect(address);
     int interest = connected ? SelectionKey.OP_READ : SelectionKey.OP_CONNECT;
     key = channel.register(selector, interest, this);
     return connected;
@@ -100,11 +100,7 @@ final class Connection {
     intended = intendedNanos;
     sent = nowNanos;
     busy = true;
-    parser.next();
-    head.clear();
-    writer.write(next, head);
-    head.flip();
-    parts[1] = next.kind().reads() ? Bodies.NONE : bodies.next();
+    parts = conversation.begin(next);
     write();
   }
 
@@ -119,24 +115,23 @@ final class Connection {
    * Reads from the socket.
    *
    * @param piece a buffer that all connections share
-   * @return {@link AnswerParser.Progress#MALFORMED} also for data without a request
+   * @return {@link Progress#MALFORMED} also for data without a request
    * @throws IOException also if the node has closed the connection
    */
-  AnswerParser.Progress read(ByteBuffer piece) throws IOException {
+  Progress read(ByteBuffer piece) throws IOException {
     piece.clear();
     socket.read(piece);
     if (ClientSocket.hasRemaining(parts)) write();
     piece.flip();
-    if (!busy)
-      return piece.hasRemaining() ? AnswerParser.Progress.MALFORMED : AnswerParser.Progress.MORE;
-    AnswerParser.Progress progress = parser.read(piece);
-    if (piece.hasRemaining()) return AnswerParser.Progress.MALFORMED;
-    if (progress == AnswerParser.Progress.WHOLE) busy = false;
+    if (!busy) return piece.hasRemaining() ? Progress.MALFORMED : Progress.MORE;
+    Progress progress = conversation.read(piece);
+    if (piece.hasRemaining()) return Progress.MALFORMED;
+    if (progress == Progress.WHOLE) busy = false;
     return progress;
   }
 
-  /** The last response. */
-  AnswerParser answer() {
-    return parser;
+  /** The conversation, which has the outcome of the last response. */
+  Conversation conversation() {
+    return conversation;
   }
 }

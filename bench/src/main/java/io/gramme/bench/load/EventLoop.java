@@ -2,6 +2,7 @@ package io.gramme.bench.load;
 
 import io.gramme.bench.load.Outcomes.Failure;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -31,7 +32,6 @@ final class EventLoop implements AutoCloseable {
   private final ArrayDeque<Connection> idle = new ArrayDeque<>();
   private final ArrayDeque<Connection> broken = new ArrayDeque<>();
   private final ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES);
-  private final Scenario scenario;
   private final long timeoutNanos;
   private final RequestSequence work;
   private final ArrivalSchedule schedule;
@@ -58,8 +58,9 @@ final class EventLoop implements AutoCloseable {
       ArrivalSchedule schedule,
       Outcomes outcomes)
       throws IOException {
+    List<InetSocketAddress> addresses = new ArrayList<>();
+    for (LoadedNode node : nodes) addresses.add(node.address(scenario.protocol()));
     this.selector = Selector.open();
-    this.scenario = scenario;
     this.timeoutNanos = timeoutNanos;
     this.work = work;
     this.schedule = schedule;
@@ -67,8 +68,13 @@ final class EventLoop implements AutoCloseable {
     Bodies bodies = scenario.bodies();
     for (int i = 0; i < scenario.connections(); i++) {
       LoadedNode node = nodes.get(i % nodes.size());
-      RequestWriter writer = new RequestWriter(scenario, bodies.length(), node.access());
-      var connection = new Connection(node, selector, writer, bodies);
+      Conversation conversation =
+          switch (scenario.protocol()) {
+            case HTTP -> new HttpConversation(scenario, bodies, node.access());
+            case PB -> new FrameConversation(scenario, bodies);
+          };
+      var connection =
+          new Connection(node, addresses.get(i % nodes.size()), selector, conversation);
       all.add(connection);
       if (connection.open()) idle.add(connection);
     }
@@ -171,7 +177,7 @@ final class EventLoop implements AutoCloseable {
       case WHOLE -> {
         inFlight--;
         count(connection);
-        if (connection.answer().closes()) reopen(connection);
+        if (connection.conversation().closes()) reopen(connection);
         else idle.add(connection);
       }
     }
@@ -179,24 +185,11 @@ final class EventLoop implements AutoCloseable {
 
   private void count(Connection connection) {
     Request request = connection.request();
-    Request.Kind kind = request.kind();
     long nanos = System.nanoTime() - connection.intended();
-    AnswerParser answer = connection.answer();
-    boolean isSuccess = answer.status() == kind.status();
-    if (!isSuccess) {
-      outcomes.failed(kind, answer.status(), nanos);
-    } else if (kind == Request.Kind.READ && hasWrongLength(answer)) {
-      isSuccess = false;
-      outcomes.failed(kind, Failure.WRONG_LENGTH, nanos);
-    } else {
-      outcomes.succeeded(kind, nanos);
-    }
-    work.ended(request, isSuccess);
-  }
-
-  /** The length of a set depends on its context. */
-  private boolean hasWrongLength(AnswerParser answer) {
-    return !scenario.hasSets() && answer.length() != scenario.valueBytes();
+    Optional<String> error = connection.conversation().error();
+    if (error.isEmpty()) outcomes.succeeded(request.kind(), nanos);
+    else outcomes.failed(request.kind(), error.get(), nanos);
+    work.ended(request, error.isEmpty());
   }
 
   /** Reopens a broken connection and counts its request as failed. */
@@ -204,7 +197,7 @@ final class EventLoop implements AutoCloseable {
     if (connection.isBusy()) {
       inFlight--;
       long nanos = System.nanoTime() - connection.intended();
-      outcomes.failed(connection.request().kind(), failure, nanos);
+      outcomes.failed(connection.request().kind(), failure.text(), nanos);
       work.ended(connection.request(), false);
     } else {
       idle.remove(connection);
@@ -252,7 +245,7 @@ final class EventLoop implements AutoCloseable {
       long waited = now - schedule.due(now);
       Optional<Request> next = work.next();
       if (next.isEmpty()) return;
-      outcomes.failed(next.get().kind(), Failure.NEVER_SENT, waited);
+      outcomes.failed(next.get().kind(), Failure.NEVER_SENT.text(), waited);
       schedule.take();
     }
   }

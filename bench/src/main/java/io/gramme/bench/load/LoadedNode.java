@@ -2,7 +2,10 @@ package io.gramme.bench.load;
 
 import io.gramme.bench.http.Node;
 import io.gramme.bench.http.NodeConsole;
+import io.gramme.bench.http.OperationFailedException;
+import io.gramme.bench.options.Protocol;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -69,15 +72,29 @@ record LoadedNode(Node node, long pid, Optional<SecureAccess> access) {
   /** Whether the port accepts connections. */
   boolean answers() {
     try (Socket socket = new Socket()) {
-      socket.connect(address(), CONNECT_MILLIS);
+      socket.connect(node.address(), CONNECT_MILLIS);
       return true;
     } catch (IOException e) {
       return false;
     }
   }
 
-  /** The socket address. */
-  InetSocketAddress address() {
-    return new InetSocketAddress(node.host(), node.port());
+  /**
+   * The socket address for a protocol.
+   *
+   * @throws IOException if the node has no such port
+   */
+  InetSocketAddress address(Protocol protocol) throws IOException {
+    if (protocol == Protocol.HTTP) return node.address();
+    if (access.isPresent())
+      throw new IllegalArgumentException("the protocol pb needs a cluster without certificates");
+    try {
+      return console().protocolBuffersPort().address();
+    } catch (OperationFailedException e) {
+      throw new IOException(e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
   }
 }

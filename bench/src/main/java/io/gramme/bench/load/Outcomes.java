@@ -18,16 +18,12 @@ final class Outcomes {
 
   private static final int DIGITS = 3;
 
-  private static final int STATUSES = 600;
-
   private Histogram reads = latencies();
   private Histogram writes = latencies();
   private long successes;
+  private SortedMap<String, Long> errors = new TreeMap<>();
 
-  /** The numbers of errors, by status, then by failure. */
-  private long[] errors = new long[STATUSES + Failure.values().length];
-
-  /** Failures without a status. */
+  /** Failures that a node does not name. */
   enum Failure {
     /** The node closed the connection, or it broke. */
     BROKEN_CONNECTION,
@@ -37,12 +33,12 @@ final class Outcomes {
     TIMED_OUT,
     /** The value had another length than expected. */
     WRONG_LENGTH,
-    /** The response was not valid HTTP. */
+    /** The response was not valid in its protocol. */
     MALFORMED_ANSWER,
     /** In an open loop, no connection was available for the request before the end. */
     NEVER_SENT;
 
-    private String text() {
+    String text() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
   }
@@ -69,41 +65,25 @@ final class Outcomes {
     took(kind, nanos);
   }
 
-  /** Counts a response with an unexpected status. */
-  synchronized void failed(Request.Kind kind, int status, long nanos) {
-    errors[status]++;
-    took(kind, nanos);
-  }
-
-  /** Counts a request without a valid response. */
-  synchronized void failed(Request.Kind kind, Failure failure, long nanos) {
-    failed(failure);
+  /** Counts a failed request by its status, the text of its error, or that of a failure. */
+  synchronized void failed(Request.Kind kind, String error, long nanos) {
+    errors.merge(error, 1L, Long::sum);
     took(kind, nanos);
   }
 
   /** Counts a failure without a request. */
   synchronized void failed(Failure failure) {
-    errors[STATUSES + failure.ordinal()]++;
+    errors.merge(failure.text(), 1L, Long::sum);
   }
 
   /** Returns the outcomes since the last call, and starts a new interval. */
   synchronized Interval take() {
-    Interval taken = new Interval(reads, writes, successes, named(errors));
+    Interval taken = new Interval(reads, writes, successes, errors);
     reads = latencies();
     writes = latencies();
     successes = 0;
-    errors = new long[errors.length];
+    errors = new TreeMap<>();
     return taken;
-  }
-
-  private static SortedMap<String, Long> named(long[] errors) {
-    SortedMap<String, Long> named = new TreeMap<>();
-    for (int i = 0; i < errors.length; i++) {
-      if (errors[i] == 0) continue;
-      String error = i < STATUSES ? String.valueOf(i) : Failure.values()[i - STATUSES].text();
-      named.put(error, errors[i]);
-    }
-    return named;
   }
 
   private void took(Request.Kind kind, long nanos) {

@@ -8,24 +8,18 @@ package io.gramme.bench.load;
  */
 record Request(Kind kind, int key) {
 
-  /** The operation of a request, with the expected status. */
+  /** The operation of a request. */
   enum Kind {
     /** Reads an existing key. */
-    READ(200),
+    READ,
     /** Reads a key that does not exist. */
-    READ_ABSENT(404),
+    READ_ABSENT,
     /** Writes a key. */
-    WRITE(204);
+    WRITE;
 
-    private final int status;
-
-    Kind(int status) {
-      this.status = status;
-    }
-
-    /** The expected status. */
-    int status() {
-      return status;
+    /** The first letter of its keys, which a number follows. */
+    char keyPrefix() {
+      return this == READ_ABSENT ? 'a' : 'k';
     }
 
     /** Whether the operation is a read. */

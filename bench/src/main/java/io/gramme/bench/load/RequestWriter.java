@@ -47,7 +47,7 @@ final class RequestWriter {
   void write(Request request, ByteBuffer out) {
     boolean reads = request.kind().reads();
     out.put(reads ? get : put);
-    out.put((byte) (request.kind() == Request.Kind.READ_ABSENT ? 'a' : 'k'));
+    out.put((byte) request.kind().keyPrefix());
     number(request.key(), out);
     out.put(reads ? afterGet : afterPut);
   }

@@ -1,7 +1,9 @@
 package io.gramme.bench.load;
 
+import io.gramme.bench.options.Protocol;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,6 +15,7 @@ import java.util.stream.IntStream;
  *
  * @param name its name in the file of scenarios
  * @param title a description for the results
+ * @param protocol selects the port of the nodes
  * @param warmup the duration of the load before the measurement; can be zero
  * @param length the duration of the measurement, above zero
  * @param rate requests per second of an open loop; 0 for a closed loop
@@ -31,6 +34,7 @@ import java.util.stream.IntStream;
 record Scenario(
     String name,
     String title,
+    Protocol protocol,
     Duration warmup,
     Duration length,
     double rate,
@@ -85,6 +89,7 @@ record Scenario(
     return new Scenario(
         name,
         title,
+        Protocol.HTTP,
         warmup,
         length,
         0,
@@ -101,12 +106,39 @@ record Scenario(
         properties);
   }
 
+  /** The same load through the port of a protocol. */
+  Scenario through(Protocol other) {
+    return new Scenario(
+        name,
+        title,
+        other,
+        warmup,
+        length,
+        rate,
+        connections,
+        keys,
+        theta,
+        valueBytes,
+        elements,
+        added,
+        reads,
+        absent,
+        readQuery,
+        writeQuery,
+        properties);
+  }
+
+  /** The elements that each write adds to a set. */
+  List<String> addedElements() {
+    return IntStream.range(0, added).mapToObj(i -> "element " + i).toList();
+  }
+
   /** The bodies of the writes: random bytes, or an operation that adds elements. */
   Bodies bodies() {
     if (!hasSets()) return Bodies.random(valueBytes);
     return Bodies.always(
-        IntStream.range(0, added)
-            .mapToObj(i -> "\"element " + i + "\"")
+        addedElements().stream()
+            .map(element -> "\"" + element + "\"")
             .collect(Collectors.joining(",", "{\"add_all\":[", "]}"))
             .getBytes(StandardCharsets.US_ASCII));
   }

@@ -3,6 +3,7 @@ package io.gramme.bench.load;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import io.gramme.bench.options.Protocol;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,6 +96,7 @@ final class Scenarios {
     return new Scenario(
         name,
         all.getString("title"),
+        protocol(all.getString("protocol")),
         all.getDuration("warmup"),
         all.getDuration("length"),
         all.getDouble("rate"),
@@ -109,6 +111,12 @@ final class Scenarios {
         all.getString("read-query"),
         all.getString("write-query"),
         strings(all.getConfig("properties")));
+  }
+
+  private static Protocol protocol(String name) {
+    for (Protocol protocol : Protocol.values())
+      if (protocol.name().equalsIgnoreCase(name)) return protocol;
+    throw new IllegalArgumentException("invalid protocol: " + name + "; use http or pb");
   }
 
   private static SortedMap<String, String> strings(Config properties) {

@@ -2,7 +2,7 @@ package io.gramme.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.bench.load.AnswerParser.Progress;
+import io.gramme.bench.load.Conversation.Progress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

@@ -18,7 +18,7 @@ class LoadRunTest {
   private static final String DEFAULTS =
       """
       defaults {
-        title = "", warmup = 0s, length = 500ms, rate = 0, connections = 4, keys = 100, theta = 0
+        title = "", protocol = http, warmup = 0s, length = 500ms, rate = 0, connections = 4, keys = 100, theta = 0
         value-bytes = 100, elements = 0, added = 1, reads = 0.5
         absent = 0, read-query = "", write-query = "", properties {}
       }

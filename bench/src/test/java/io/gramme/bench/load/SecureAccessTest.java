@@ -36,7 +36,7 @@ class SecureAccessTest {
       Scenarios.of(
               """
               defaults {
-                title = "", warmup = 0s, length = 2s, rate = 0, connections = 4, keys = 100
+                title = "", protocol = http, warmup = 0s, length = 2s, rate = 0, connections = 4, keys = 100
                 theta = 0, value-bytes = 50000, elements = 0, added = 1
                 reads = 0.5, absent = 0, read-query = "", write-query = "", properties {}
               }
@@ -76,7 +76,7 @@ class SecureAccessTest {
         SecureAccess.read(folder.resolve("ca.pem"), "dev", folder.resolve("user"));
     try (FakeNode node = new FakeNode(manner, server().getServerSocketFactory());
         ServerSocket relay = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-      new Thread(() -> forward(relay, node.target().address()), "relay").start();
+      new Thread(() -> forward(relay, node.target().node().address()), "relay").start();
       Measurement it =
           new LoadRun(
                   List.of(LoadedNode.parse("127.0.0.1:" + relay.getLocalPort()).with(access)),

@@ -1,0 +1,64 @@
+package io.gramme.bench.load;
+
+import io.gramme.bench.load.Outcomes.Failure;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/** The requests of a scenario over HTTP. */
+final class HttpConversation implements Conversation {
+
+  private final Scenario scenario;
+  private final Bodies bodies;
+  private final RequestWriter writer;
+  private final ByteBuffer head = ByteBuffer.allocateDirect(RequestWriter.MAX_HEAD_BYTES);
+  private final ByteBuffer[] parts = {head, Bodies.NONE};
+  private final AnswerParser parser = new AnswerParser();
+  private Request.Kind kind = Request.Kind.READ;
+
+  HttpConversation(Scenario scenario, Bodies bodies, Optional<SecureAccess> access) {
+    this.scenario = scenario;
+    this.bodies = bodies;
+    this.writer = new RequestWriter(scenario, bodies.length(), access);
+  }
+
+  @Override
+  public ByteBuffer[] begin(Request request) {
+    kind = request.kind();
+    parser.next();
+    writer.write(request, head.clear());
+    head.flip();
+    parts[1] = kind.reads() ? Bodies.NONE : bodies.next();
+    return parts;
+  }
+
+  @Override
+  public Progress read(ByteBuffer piece) {
+    return parser.read(piece);
+  }
+
+  @Override
+  public Optional<String> error() {
+    if (parser.status() != expectedStatus()) return Optional.of(String.valueOf(parser.status()));
+    return hasWrongLength() ? Optional.of(Failure.WRONG_LENGTH.text()) : Optional.empty();
+  }
+
+  @Override
+  public boolean closes() {
+    return parser.closes();
+  }
+
+  private int expectedStatus() {
+    return switch (kind) {
+      case READ -> 200;
+      case READ_ABSENT -> 404;
+      case WRITE -> 204;
+    };
+  }
+
+  /** The length of a set depends on its context. */
+  private boolean hasWrongLength() {
+    return kind == Request.Kind.READ
+        && !scenario.hasSets()
+        && parser.length() != scenario.valueBytes();
+  }
+}
