@@ -1,13 +1,14 @@
 package io.gramme.http;
 
-import io.gramme.http.access.AccessCheck;
-import io.gramme.http.access.AuditLog;
+import io.gramme.api.access.AccessCheck;
+import io.gramme.api.access.AuditLog;
+import io.gramme.api.access.PlainRequests;
+import io.gramme.api.limits.MemoryBudget;
+import io.gramme.api.limits.RequestsInFlight;
+import io.gramme.api.socket.ServerTls;
 import io.gramme.http.admin.SecurityCounts;
 import io.gramme.http.connection.Binding;
 import io.gramme.http.connection.Listener;
-import io.gramme.http.connection.PlainRequests;
-import io.gramme.http.connection.ServerTls;
-import io.gramme.http.exchange.MemoryBudget;
 import io.gramme.http.route.CurrentResources;
 import io.gramme.http.route.HostNames;
 import io.gramme.http.route.Resources;

@@ -2,11 +2,11 @@ package io.gramme.http;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import io.gramme.api.limits.Limits;
 import io.gramme.config.ConfigReader;
 import io.gramme.config.HeapFraction;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.http.connection.ListenerSettings;
-import io.gramme.http.exchange.Limits;
 import io.gramme.http.parser.HeadLimits;
 import io.gramme.http.route.HostNames;
 import io.gramme.model.Host;

@@ -1,7 +1,7 @@
 package io.gramme.http;
 
+import io.gramme.api.limits.ByteBudget;
 import io.gramme.http.exchange.Body;
-import io.gramme.http.exchange.ByteBudget;
 import io.gramme.model.Blob;
 import java.time.Duration;
 import java.util.ArrayDeque;

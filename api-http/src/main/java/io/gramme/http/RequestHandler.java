@@ -1,11 +1,12 @@
 package io.gramme.http;
 
-import io.gramme.http.access.AccessCheck;
-import io.gramme.http.access.AuditLog;
+import io.gramme.api.access.AccessCheck;
+import io.gramme.api.access.AuditLog;
+import io.gramme.api.limits.ByteBudget;
+import io.gramme.api.limits.MemoryBudget;
+import io.gramme.api.limits.RequestsInFlight;
 import io.gramme.http.connection.Responder;
-import io.gramme.http.exchange.ByteBudget;
 import io.gramme.http.exchange.DeferredResponse;
-import io.gramme.http.exchange.MemoryBudget;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Status;

@@ -1,6 +1,6 @@
 package io.gramme.http;
 
-import io.gramme.http.exchange.ByteBudget;
+import io.gramme.api.limits.ByteBudget;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;

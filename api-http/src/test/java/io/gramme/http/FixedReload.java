@@ -1,8 +1,8 @@
 package io.gramme.http;
 
+import io.gramme.api.limits.Limits;
 import io.gramme.documents.Reload;
 import io.gramme.http.admin.SettingsReload;
-import io.gramme.http.exchange.Limits;
 import io.gramme.service.AdminResult;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

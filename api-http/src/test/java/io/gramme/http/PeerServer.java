@@ -2,12 +2,12 @@ package io.gramme.http;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.gramme.api.access.Peer;
+import io.gramme.api.access.PlainRequests;
+import io.gramme.api.socket.ServerTls;
 import io.gramme.http.connection.Binding;
 import io.gramme.http.connection.Listener;
-import io.gramme.http.connection.PlainRequests;
 import io.gramme.http.connection.Responder;
-import io.gramme.http.connection.ServerTls;
-import io.gramme.http.exchange.Peer;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.stats.SlowRequests;

@@ -1,10 +1,10 @@
 package io.gramme.http.admin;
 
+import io.gramme.api.limits.Limits;
 import io.gramme.codec.MalformedBytesException;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.CoverageReport;
 import io.gramme.http.exchange.DeferredResponse;
-import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.NodeId;

@@ -1,10 +1,10 @@
 package io.gramme.http.admin;
 
+import io.gramme.api.limits.Limits;
 import io.gramme.documents.Documents;
 import io.gramme.documents.Rejection;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Json;
-import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Warnings;

@@ -1,8 +1,8 @@
 package io.gramme.http.admin;
 
+import io.gramme.api.limits.Limits;
 import io.gramme.documents.RingExchange;
 import io.gramme.http.exchange.DeferredResponse;
-import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.service.ring.RingAdmin;

@@ -1,7 +1,7 @@
 package io.gramme.http.admin;
 
+import io.gramme.api.access.PlainRequests;
 import io.gramme.documents.AccessCounts;
-import io.gramme.http.connection.PlainRequests;
 import io.gramme.http.exchange.Client;
 import io.gramme.tls.CertificateKind;
 import java.util.Optional;

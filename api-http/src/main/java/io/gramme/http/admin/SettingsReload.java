@@ -1,6 +1,6 @@
 package io.gramme.http.admin;
 
-import io.gramme.http.exchange.Limits;
+import io.gramme.api.limits.Limits;
 import io.gramme.service.AdminResult;
 import java.util.concurrent.CompletionStage;
 

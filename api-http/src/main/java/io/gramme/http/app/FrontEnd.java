@@ -1,12 +1,12 @@
 package io.gramme.http.app;
 
+import io.gramme.api.metrics.Metrics;
 import io.gramme.config.ListeningAddress;
 import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpServer;
 import io.gramme.http.HttpSettings;
 import io.gramme.http.OperatorPort;
 import io.gramme.http.admin.SecurityServices;
-import io.gramme.http.metrics.Metrics;
 import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.http.probe.PeerClocks;
 import io.gramme.http.route.Services;

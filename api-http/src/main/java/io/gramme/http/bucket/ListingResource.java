@@ -1,9 +1,9 @@
 package io.gramme.http.bucket;
 
+import io.gramme.api.limits.ByteBudget;
+import io.gramme.api.limits.Limits;
 import io.gramme.coordination.Refusal;
-import io.gramme.http.exchange.ByteBudget;
 import io.gramme.http.exchange.DeferredResponse;
-import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Segment;

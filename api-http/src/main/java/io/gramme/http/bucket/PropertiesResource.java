@@ -1,12 +1,12 @@
 package io.gramme.http.bucket;
 
+import io.gramme.api.limits.Limits;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.buckets.PropertyRules;
 import io.gramme.buckets.PropertyRules.Problem;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Json;
-import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.DataType;

@@ -1,6 +1,6 @@
 package io.gramme.http.bucket;
 
-import io.gramme.http.exchange.ByteBudget;
+import io.gramme.api.limits.ByteBudget;
 import io.gramme.http.exchange.ListDocument;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Status;

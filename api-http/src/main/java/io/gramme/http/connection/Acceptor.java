@@ -1,5 +1,7 @@
 package io.gramme.http.connection;
 
+import io.gramme.api.socket.OpenFiles;
+import io.gramme.api.socket.Sockets;
 import io.gramme.http.connection.FirstRequest.Kind;
 import io.gramme.http.parser.Head;
 import io.gramme.http.parser.RejectedException;

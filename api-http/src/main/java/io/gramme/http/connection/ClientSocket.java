@@ -1,5 +1,6 @@
 package io.gramme.http.connection;
 
+import io.gramme.api.socket.TlsChannel;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
 

@@ -1,7 +1,9 @@
 package io.gramme.http.connection;
 
+import io.gramme.api.access.Peer;
+import io.gramme.api.access.PlainRequests;
+import io.gramme.api.socket.SocketWait;
 import io.gramme.http.exchange.Client;
-import io.gramme.http.exchange.Peer;
 import io.gramme.stats.SlowRequests;
 import java.net.InetAddress;
 import java.util.Optional;

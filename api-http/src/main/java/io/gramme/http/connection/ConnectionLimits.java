@@ -1,5 +1,6 @@
 package io.gramme.http.connection;
 
+import io.gramme.api.socket.OpenFiles;
 import io.gramme.http.connection.Order.Receiver;
 import java.util.Iterator;
 import java.util.LinkedHashSet;

@@ -1,5 +1,6 @@
 package io.gramme.http.connection;
 
+import io.gramme.api.socket.ConnectionAbortedException;
 import io.gramme.http.connection.Connection.Phase;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.parser.Head;

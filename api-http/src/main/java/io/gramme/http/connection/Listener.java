@@ -1,5 +1,10 @@
 package io.gramme.http.connection;
 
+import io.gramme.api.access.PlainRequests;
+import io.gramme.api.socket.ServerTls;
+import io.gramme.api.socket.SocketStage;
+import io.gramme.api.socket.Sockets;
+import io.gramme.api.socket.TlsChannel;
 import io.gramme.stats.SlowRequests;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,5 +1,6 @@
 package io.gramme.http.connection;
 
+import io.gramme.api.socket.Sockets;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;

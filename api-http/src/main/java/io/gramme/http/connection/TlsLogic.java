@@ -1,5 +1,8 @@
 package io.gramme.http.connection;
 
+import io.gramme.api.socket.ConnectionAbortedException;
+import io.gramme.api.socket.ServerTls;
+import io.gramme.api.socket.TlsChannel;
 import io.gramme.http.connection.Connection.Phase;
 import javax.net.ssl.SSLException;
 import org.apache.pekko.Done;

@@ -1,5 +1,7 @@
 package io.gramme.http.connection;
 
+import io.gramme.api.socket.ServerTls;
+import io.gramme.api.socket.TlsChannel;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.BidiShape;
 import org.apache.pekko.stream.Inlet;

@@ -1,5 +1,7 @@
 package io.gramme.http.datatype;
 
+import io.gramme.api.limits.Limits;
+import io.gramme.api.text.Tag;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.causality.Context;
 import io.gramme.coordination.ReadOptions;
@@ -9,13 +11,11 @@ import io.gramme.coordination.WriteOutcome;
 import io.gramme.datatypes.Operation;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
-import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Segment;
 import io.gramme.http.object.Parameters;
 import io.gramme.http.object.RefusalResponse;
-import io.gramme.http.object.Tag;
 import io.gramme.http.object.WriteHeader;
 import io.gramme.model.DataType;
 import io.gramme.model.Key;

@@ -1,5 +1,6 @@
 package io.gramme.http.exchange;
 
+import io.gramme.api.access.Peer;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

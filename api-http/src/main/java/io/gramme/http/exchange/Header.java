@@ -1,5 +1,7 @@
 package io.gramme.http.exchange;
 
+import io.gramme.api.text.HeaderText;
+
 /**
  * One header line.
  *

@@ -1,5 +1,6 @@
 package io.gramme.http.metrics;
 
+import io.gramme.api.metrics.Metrics;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;

@@ -1,8 +1,8 @@
 /**
  * The metrics of a node over HTTP: {@code /metrics}.
  *
- * <p>Main types: {@link io.gramme.http.metrics.Metrics}, {@link
- * io.gramme.http.metrics.RequestMetrics}. Rule: a request only updates a counter and a latency. All
+ * <p>Main types: {@link io.gramme.api.metrics.Metrics}, {@link
+ * io.gramme.api.metrics.RequestMetrics}. Rule: a request only updates a counter and a latency. All
  * other metrics are read by a scrape.
  */
 package io.gramme.http.metrics;

@@ -1,5 +1,6 @@
 package io.gramme.http.object;
 
+import io.gramme.api.text.Tag;
 import io.gramme.http.exchange.Body;
 import io.gramme.http.exchange.EntityTags;
 import io.gramme.http.exchange.GzipEncoding;

@@ -1,5 +1,7 @@
 package io.gramme.http.object;
 
+import io.gramme.api.limits.Limits;
+import io.gramme.api.text.Tag;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
@@ -12,7 +14,6 @@ import io.gramme.coordination.WriteOutcome;
 import io.gramme.http.exchange.Accept;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
-import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Segment;

@@ -1,12 +1,12 @@
 package io.gramme.http.object;
 
+import io.gramme.api.limits.Limits;
 import io.gramme.causality.WriteIdentity;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOptions.Flag;
 import io.gramme.coordination.Trace;
 import io.gramme.coordination.WriteOptions;
 import io.gramme.coordination.WriteOptions.SyncOnWrite;
-import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Query;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;

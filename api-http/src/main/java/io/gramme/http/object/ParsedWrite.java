@@ -1,9 +1,9 @@
 package io.gramme.http.object;
 
+import io.gramme.api.limits.Limits;
 import io.gramme.causality.Context;
 import io.gramme.codec.MalformedBytesException;
 import io.gramme.http.exchange.BucketPath;
-import io.gramme.http.exchange.Limits;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.Excerpt;

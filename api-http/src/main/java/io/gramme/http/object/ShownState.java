@@ -1,5 +1,6 @@
 package io.gramme.http.object;
 
+import io.gramme.api.text.Tag;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
 import io.gramme.http.exchange.GzipEncoding;

@@ -1,6 +1,6 @@
 package io.gramme.http.route;
 
-import io.gramme.http.exchange.Limits;
+import io.gramme.api.limits.Limits;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

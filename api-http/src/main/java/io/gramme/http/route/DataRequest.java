@@ -1,5 +1,7 @@
 package io.gramme.http.route;
 
+import io.gramme.api.metrics.Operation;
+import io.gramme.api.metrics.RequestMetrics;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.http.bucket.PropertiesResource;
 import io.gramme.http.bucket.TypesResource;
@@ -10,8 +12,6 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Route;
 import io.gramme.http.exchange.Segment;
-import io.gramme.http.metrics.Operation;
-import io.gramme.http.metrics.RequestMetrics;
 import io.gramme.model.Bucket;
 import io.gramme.service.listing.Listing;
 import java.util.Map;

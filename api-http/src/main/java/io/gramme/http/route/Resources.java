@@ -1,5 +1,7 @@
 package io.gramme.http.route;
 
+import io.gramme.api.limits.Limits;
+import io.gramme.api.limits.MemoryBudget;
 import io.gramme.http.admin.BackupResource;
 import io.gramme.http.admin.ConnectBackResource;
 import io.gramme.http.admin.ReloadResource;
@@ -12,8 +14,6 @@ import io.gramme.http.bucket.PropertiesResource;
 import io.gramme.http.bucket.RestoreResource;
 import io.gramme.http.bucket.TypesResource;
 import io.gramme.http.datatype.DataTypeResource;
-import io.gramme.http.exchange.Limits;
-import io.gramme.http.exchange.MemoryBudget;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.metrics.MetricsResource;
 import io.gramme.http.object.ObjectResource;

@@ -1,16 +1,17 @@
 package io.gramme.http.route;
 
-import static io.gramme.http.route.Requirement.ANY_USER;
-import static io.gramme.http.route.Requirement.NOTHING;
+import static io.gramme.api.access.Requirement.ANY_USER;
+import static io.gramme.api.access.Requirement.NOTHING;
 import static io.gramme.http.route.Row.forClients;
 import static io.gramme.http.route.Row.forOperators;
 
 import io.gramme.access.GrantScope;
 import io.gramme.access.Permission;
+import io.gramme.api.access.Requirement;
+import io.gramme.api.access.Requirement.Sender;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Route;
 import io.gramme.http.page.OperatorsPage;
-import io.gramme.http.route.Requirement.Sender;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.gramme.http.route;
 
+import io.gramme.api.access.Requirement;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;

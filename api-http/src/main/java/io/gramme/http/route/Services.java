@@ -1,8 +1,8 @@
 package io.gramme.http.route;
 
+import io.gramme.api.metrics.Metrics;
 import io.gramme.http.admin.SecurityServices;
 import io.gramme.http.admin.SettingsReload;
-import io.gramme.http.metrics.Metrics;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;

@@ -1,12 +1,12 @@
 package io.gramme.http.system;
 
+import io.gramme.api.limits.MemoryBudget;
 import io.gramme.coordination.Refusal;
 import io.gramme.documents.NodeSelf;
 import io.gramme.http.admin.SecurityCounts;
 import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Json;
-import io.gramme.http.exchange.MemoryBudget;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.RefusalResponse;

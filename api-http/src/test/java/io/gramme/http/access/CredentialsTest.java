@@ -2,6 +2,7 @@ package io.gramme.http.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.api.access.Credentials;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,8 +1,8 @@
 package io.gramme.http.access;
 
+import io.gramme.api.access.Peer;
 import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.Header;
-import io.gramme.http.exchange.Peer;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.RequestTarget;
 import io.gramme.model.Blob;

@@ -2,8 +2,8 @@ package io.gramme.http.bucket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.api.limits.ByteBudget;
 import io.gramme.http.bucket.WholeList.Gathered;
-import io.gramme.http.exchange.ByteBudget;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.gramme.api.socket.ServerTls;
+import io.gramme.api.socket.TlsChannel;
 import io.gramme.cli.TestCertificates;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.tls.Certificates;

@@ -2,6 +2,8 @@ package io.gramme.http.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.api.metrics.Metrics;
+import io.gramme.api.metrics.Operation;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Response;
 import io.gramme.metrics.MetricSample;

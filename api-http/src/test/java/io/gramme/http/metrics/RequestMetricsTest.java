@@ -2,6 +2,8 @@ package io.gramme.http.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.api.metrics.Operation;
+import io.gramme.api.metrics.RequestMetrics;
 import io.gramme.causality.Context;
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;

@@ -1,0 +1,68 @@
+package io.gramme.api.access;
+
+import io.gramme.access.GrantScope;
+import io.gramme.access.Permission;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What the sender of a request needs.
+ *
+ * @param sender the kind of sender
+ * @param permissions the permissions of a user, all of them. For {@link Sender#NODE} and {@link
+ *     Sender#MEMBER}, they replace the certificate of a node; without any, only nodes may send the
+ *     request
+ * @param on the scope of the permissions
+ */
+public record Requirement(Sender sender, List<Permission> permissions, GrantScope on) {
+
+  /** The kinds of senders. */
+  public enum Sender {
+    /** Every client, without credentials. */
+    ANYONE,
+    /** A user with the permissions. */
+    USER,
+    /** A node, also one that is not a member of the ring. */
+    NODE,
+    /** A node of the ring. */
+    MEMBER
+  }
+
+  public static final Requirement NOTHING =
+      new Requirement(Sender.ANYONE, List.of(), GrantScope.ANY);
+
+  /** Any user, without a permission. */
+  public static final Requirement ANY_USER =
+      new Requirement(Sender.USER, List.of(), GrantScope.ANY);
+
+  public Requirement {
+    permissions = List.copyOf(permissions);
+  }
+
+  /** A user with these permissions. */
+  static Requirement of(GrantScope on, Permission... permissions) {
+    return new Requirement(Sender.USER, List.of(permissions), on);
+  }
+
+  /** A node with its certificate, or a user with all of the permissions, if there are any. */
+  static Requirement of(Sender nodes, Permission... instead) {
+    return new Requirement(nodes, List.of(instead), GrantScope.ANY);
+  }
+
+  /** Whether a user can never send the request. */
+  public boolean isOnlyForNodes() {
+    return isForNodes() && permissions.isEmpty();
+  }
+
+  /** Whether the certificate of a node is sufficient. */
+  public boolean isForNodes() {
+    return sender == Sender.NODE || sender == Sender.MEMBER;
+  }
+
+  /** The names of the permissions, for logs. */
+  public String names() {
+    return isOnlyForNodes()
+        ? "certificate of a node"
+        : permissions.stream().map(Permission::text).collect(Collectors.joining(","));
+  }
+}

@@ -1,0 +1,34 @@
+package io.gramme.api.limits;
+
+import java.time.Duration;
+
+/**
+ * The limits of single requests.
+ *
+ * @param maxValueBytes the maximum size of a value
+ * @param maxMetadataBytes the maximum size of all names and texts that are stored with a value
+ * @param maxPropertiesBytes the maximum size of a document that changes properties
+ * @param maxRingBytes the maximum size of a request that changes or contains the ring
+ * @param maxProperties the maximum number of properties of a bucket
+ * @param maxListingBytes the maximum size of all names in a list that is sent in one piece
+ * @param defaultTimeout the timeout of requests without one
+ * @param maxTimeout the maximum timeout; longer ones are reduced to it
+ * @param isSandboxed whether browsers must not run scripts in stored values
+ */
+public record Limits(
+    int maxValueBytes,
+    int maxMetadataBytes,
+    int maxPropertiesBytes,
+    int maxRingBytes,
+    int maxProperties,
+    int maxListingBytes,
+    Duration defaultTimeout,
+    Duration maxTimeout,
+    boolean isSandboxed) {
+
+  public Limits {
+    if (maxValueBytes < 1) throw new IllegalArgumentException("max-value-bytes below 1");
+    if (defaultTimeout.isNegative() || defaultTimeout.compareTo(maxTimeout) > 0)
+      throw new IllegalArgumentException("default-timeout above max-timeout, or negative");
+  }
+}

@@ -1,0 +1,41 @@
+package io.gramme.api.limits;
+
+/**
+ * The limit of the memory that clients can occupy with requests and responses.
+ *
+ * <p>The following count if they have more than 16 KiB:
+ *
+ * <ul>
+ *   <li>the body of a request, until the response exists: a value, properties, a document about the
+ *       ring, records of a restore;
+ *   <li>a response, until the client has received it: a value, siblings, properties, a document of
+ *       {@code /admin}, a list;
+ *   <li>a list that is sent in one piece, from its first name, as JSON text;
+ *   <li>the documents of a streamed list that the client has not received.
+ * </ul>
+ *
+ * <p>Half is for requests and half is for responses. Slow readers therefore do not block writes.
+ * Above the limit, a client receives 503 with {@code Retry-After}. The limit is {@code
+ * gramme.http.bytes-in-flight-limit}. {@code auto} is an eighth of the maximum heap, and at least 8
+ * MiB. {@link io.gramme.config.HeapFraction} lists the other uses of the heap.
+ *
+ * @param requests the half for requests
+ * @param responses the half for responses
+ */
+public record MemoryBudget(ByteBudget requests, ByteBudget responses) {
+
+  /** A budget with a limit of {@code bytes} in total. */
+  public static MemoryBudget of(long bytes) {
+    return new MemoryBudget(new ByteBudget(bytes / 2), new ByteBudget(bytes / 2));
+  }
+
+  /** The number of reserved bytes. */
+  public long taken() {
+    return requests.taken() + responses.taken();
+  }
+
+  /** The number of requests and responses that were rejected at the limit. */
+  public long rejected() {
+    return requests.rejected() + responses.rejected();
+  }
+}

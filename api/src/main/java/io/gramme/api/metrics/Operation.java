@@ -1,0 +1,32 @@
+package io.gramme.api.metrics;
+
+import java.util.Locale;
+
+/** The operations of clients, as values of the label {@code operation}. */
+public enum Operation {
+  /** Reads a key. */
+  GET,
+  /** Writes a key that the client or the server has chosen. */
+  PUT,
+  /** Deletes a key. */
+  DELETE,
+  /** Lists keys or buckets. */
+  LIST,
+  /** Reads or changes the properties of a bucket. */
+  PROPERTIES;
+
+  private final String label = name().toLowerCase(Locale.ROOT);
+
+  /** The operation of an HTTP method on a key. */
+  public static Operation ofKey(String method) {
+    return switch (method) {
+      case "PUT", "POST" -> PUT;
+      case "DELETE" -> DELETE;
+      default -> GET;
+    };
+  }
+
+  String label() {
+    return label;
+  }
+}
