@@ -1,11 +1,8 @@
 package io.gramme.http;
 
-import io.gramme.api.access.AccessCheck;
-import io.gramme.api.access.AuditLog;
-import io.gramme.api.access.PlainRequests;
+import io.gramme.api.SharedByPorts;
 import io.gramme.api.limits.MemoryBudget;
-import io.gramme.api.limits.RequestsInFlight;
-import io.gramme.api.socket.ServerTls;
+import io.gramme.http.access.RequestAudit;
 import io.gramme.http.admin.SecurityCounts;
 import io.gramme.http.connection.Binding;
 import io.gramme.http.connection.Listener;
@@ -14,15 +11,10 @@ import io.gramme.http.route.HostNames;
 import io.gramme.http.route.Resources;
 import io.gramme.http.route.Router;
 import io.gramme.http.route.Services;
-import io.gramme.metrics.MetricSample;
 import io.gramme.model.Host;
 import io.gramme.service.status.Admin;
-import io.gramme.stats.Metric;
 import io.gramme.stats.SlowRequests;
-import io.gramme.tls.Certificates;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +23,6 @@ import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /**
  * The HTTP server of one node.
@@ -39,7 +30,7 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
  * @param system the actor system in which the server runs
  * @param settings the settings of the server
  * @param services the services of the node
- * @param certificates the certificate of the node; without one, the server accepts only plain HTTP
+ * @param shared what the server has in common with other ports
  * @param ports the ports of the process
  * @param isRestarting whether another server follows when the actor system ends
  */
@@ -47,15 +38,12 @@ public record HttpServer(
     ActorSystem<?> system,
     HttpSettings settings,
     Services services,
-    Optional<Certificates> certificates,
+    SharedByPorts shared,
     HttpPorts ports,
     BooleanSupplier isRestarting) {
 
   /** The part of the shutdown timeout that is left for the delivery of the last responses. */
   private static final Duration DELIVERY_TIME = Duration.ofMillis(500);
-
-  /** The time in which equal entries of the audit log become one line. */
-  private static final Duration AUDIT_EVERY = Duration.ofSeconds(10);
 
   /**
    * Starts to listen at the client port, and at the operator port if there is one. The stage fails
@@ -66,12 +54,10 @@ public record HttpServer(
    */
   public CompletionStage<Binding> bind() {
     Admin admin = services.admin();
-    AuditLog audit = new AuditLog(admin.self().id(), services.store()::nowMillis);
-    writeEvery(audit);
-    PlainRequests plain = new PlainRequests(System.nanoTime());
+    RequestAudit audit = new RequestAudit(shared.audit());
     OperatorPort operators = settings.operators();
-    MemoryBudget memory = MemoryBudget.of(settings.bytesInFlightLimit());
-    SecurityCounts counts = new SecurityCounts(audit, plain);
+    MemoryBudget memory = shared.memory();
+    SecurityCounts counts = new SecurityCounts(shared.audit(), shared.plain());
     CurrentResources resources =
         new CurrentResources(
             services.reload()::limits,
@@ -86,50 +72,15 @@ public record HttpServer(
             memory.responses(),
             settings.bodyTimeout(),
             system);
-    AccessCheck access =
-        new AccessCheck(
-            services.security().access(),
-            services.security().nodes()::level,
-            this::isMember,
-            audit);
-    RequestHandler handler =
-        new RequestHandler(forClients, access, audit, settings, memory, responses, system);
-    services.metrics().add(handler::samples);
+    RequestHandler handler = new RequestHandler(forClients, shared, settings, responses, system);
     handler.reportTo(admin.failedRequests());
-    services
-        .metrics()
-        .add(() -> List.of(MetricSample.of(Metric.READY, admin.readiness().isReady() ? 1 : 0)));
-    Optional<ServerTls> tls = certificates.map(ServerTls::new);
-    CompletionStage<Binding> clients = bind(settings.host(), settings.port(), handler, tls, plain);
+    CompletionStage<Binding> clients = bind(settings.host(), settings.port(), handler);
     if (!operators.isOpen()) return clients;
     Router forOperators = new Router(resources, audit, names(operators.host()), true);
     return clients.thenCompose(
         binding ->
-            bind(operators.host(), operators.port(), handler.with(forOperators), tls, plain)
+            bind(operators.host(), operators.port(), handler.with(forOperators))
                 .thenApply(bound -> binding));
-  }
-
-  private boolean isMember(String node) {
-    return services.admin().members().stream().anyMatch(member -> node.equals(member.id()));
-  }
-
-  /** Writes the audit log now and then, and at shutdown after the last request. */
-  private void writeEvery(AuditLog audit) {
-    system
-        .scheduler()
-        .scheduleWithFixedDelay(
-            AUDIT_EVERY,
-            AUDIT_EVERY,
-            audit::write,
-            system.dispatchers().lookup(DispatcherSelector.blocking()));
-    CoordinatedShutdown.get(system)
-        .addTask(
-            CoordinatedShutdown.PhaseServiceStop(),
-            "http-audit",
-            () -> {
-              audit.write();
-              return CompletableFuture.completedFuture(Done.getInstance());
-            });
   }
 
   private HostNames names(Host host) {
@@ -137,18 +88,18 @@ public record HttpServer(
         host.text(), settings.names(), services.admin()::addresses, services.admin()::ringEpoch);
   }
 
-  private CompletionStage<Binding> bind(
-      Host host,
-      int port,
-      RequestHandler handler,
-      Optional<ServerTls> tls,
-      PlainRequests plainRequests) {
+  private CompletionStage<Binding> bind(Host host, int port, RequestHandler handler) {
     SlowRequests slow = services.admin().slowRequests();
     Listener listener =
-        new Listener(system, settings.listener(), handler, tls, plainRequests, slow);
-    return ports
-        .bind(listener, host, port)
-        .thenApply(binding -> endedWithSystem(binding, handler.inFlight()));
+        new Listener(
+            system,
+            settings.listener(),
+            handler,
+            shared.tls(),
+            shared.plain(),
+            slow,
+            shared.files());
+    return ports.bind(listener, host, port).thenApply(this::endedWithSystem);
   }
 
   /**
@@ -156,7 +107,7 @@ public record HttpServer(
    * does not wait for clients that leave their side open. Only the first task asks whether the node
    * restarts, so that both tasks agree.
    */
-  private Binding endedWithSystem(Binding binding, RequestsInFlight inFlight) {
+  private Binding endedWithSystem(Binding binding) {
     AtomicBoolean isKept = new AtomicBoolean();
     CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
     shutdown.addTask(
@@ -177,7 +128,7 @@ public record HttpServer(
           CompletableFuture.delayedExecutor(forRequests.toMillis(), TimeUnit.MILLISECONDS)
               .execute(binding::giveUp);
           // From now on, each response closes its connection.
-          CompletionStage<Void> finished = within(forRequests, inFlight.whenFinished(), null);
+          CompletionStage<Void> finished = within(forRequests, shared.inFlight().whenFinished(), null);
           return within(
               limit,
               isKept.get() ? binding.pause() : finished.thenCompose(all -> binding.end()),

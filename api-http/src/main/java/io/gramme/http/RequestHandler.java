@@ -1,10 +1,11 @@
 package io.gramme.http;
 
-import io.gramme.api.access.AccessCheck;
-import io.gramme.api.access.AuditLog;
+import io.gramme.api.SharedByPorts;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.limits.MemoryBudget;
 import io.gramme.api.limits.RequestsInFlight;
+import io.gramme.http.access.RequestAudit;
+import io.gramme.http.access.RequestCheck;
 import io.gramme.http.connection.Responder;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
@@ -12,13 +13,10 @@ import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Status;
 import io.gramme.http.route.Router;
 import io.gramme.http.route.Trait;
-import io.gramme.metrics.MetricSample;
 import io.gramme.model.Blob;
 import io.gramme.service.backup.RecordBatch;
 import io.gramme.stats.FailedRequests;
 import io.gramme.stats.FailedRequests.Cause;
-import io.gramme.stats.Metric;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -46,8 +44,8 @@ final class RequestHandler implements Responder {
   private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
 
   private final Router router;
-  private final AccessCheck access;
-  private final AuditLog audit;
+  private final RequestCheck access;
+  private final RequestAudit audit;
   private final HttpSettings settings;
   private final MemoryBudget memory;
   private final ResponseWriter responses;
@@ -57,20 +55,18 @@ final class RequestHandler implements Responder {
 
   RequestHandler(
       Router router,
-      AccessCheck access,
-      AuditLog audit,
+      SharedByPorts shared,
       HttpSettings settings,
-      MemoryBudget memory,
       ResponseWriter responses,
       ActorSystem<?> system) {
     this.router = router;
-    this.access = access;
-    this.audit = audit;
+    this.access = new RequestCheck(shared.access());
+    this.audit = new RequestAudit(shared.audit());
     this.settings = settings;
-    this.memory = memory;
+    this.memory = shared.memory();
     this.responses = responses;
     this.materializer = SystemMaterializer.get(system).materializer();
-    this.inFlight = new RequestsInFlight();
+    this.inFlight = shared.inFlight();
     this.rejectedConnections = new LongAdder();
   }
 
@@ -172,24 +168,9 @@ final class RequestHandler implements Responder {
     }
   }
 
-  /** The count of requests without a response. */
-  RequestsInFlight inFlight() {
-    return inFlight;
-  }
-
-  /** Includes the requests that fail in the server among the failures of the node. */
+  /** Includes the rejected connections among the failures of the node. */
   void reportTo(FailedRequests failed) {
-    failed.include(Cause.OVERLOAD, () -> memory.rejected() + rejectedConnections.sum());
-    failed.include(Cause.INTERNAL, inFlight::internalErrors);
-  }
-
-  /** The metrics of the server as a whole. */
-  List<MetricSample> samples() {
-    return List.of(
-        MetricSample.of(Metric.HTTP_REQUESTS_IN_FLIGHT, inFlight.count()),
-        MetricSample.of(Metric.HTTP_BODIES_IN_FLIGHT_BYTES, memory.taken()),
-        MetricSample.of(Metric.HTTP_BODIES_REFUSED, memory.rejected()),
-        MetricSample.of(Metric.HTTP_INTERNAL_ERRORS, inFlight.internalErrors()));
+    failed.include(Cause.OVERLOAD, rejectedConnections::sum);
   }
 
   private CompletionStage<HttpResponse> respondToStream(Request head, RequestEntity entity) {
@@ -200,7 +181,7 @@ final class RequestHandler implements Responder {
         .requests()
         .take(expected)
         .map(reservation -> readBody(head, entity, reservation))
-        .orElseGet(() -> rejectAfterBody(head, entity, memory.requests().refusal()));
+        .orElseGet(() -> rejectAfterBody(head, entity, overloaded()));
   }
 
   private CompletionStage<HttpResponse> readBody(
@@ -224,7 +205,7 @@ final class RequestHandler implements Responder {
               boolean isTooLarge = body.status() == PartialBody.Status.TOO_LARGE;
               return done(
                   responses.small(
-                      (isTooLarge ? tooLarge() : memory.requests().refusal()).adaptedTo(head)));
+                      (isTooLarge ? tooLarge() : overloaded()).adaptedTo(head)));
             })
         .thenCompose(Function.identity());
   }
@@ -240,6 +221,10 @@ final class RequestHandler implements Responder {
   private int maxBodyBytes(Request head) {
     int importBytes = Trait.IMPORT.appliesTo(head) ? RecordBatch.ACCEPTED_BYTES : 0;
     return Math.max(settings.limits().maxValueBytes(), importBytes);
+  }
+
+  private Response overloaded() {
+    return Response.overloaded(memory.requests().refusal());
   }
 
   private Response tooLarge() {

@@ -46,7 +46,7 @@ record ResponseWriter(
     return budget
         .take(size)
         .map(reservation -> large(response.adaptedTo(request), reservation))
-        .orElseGet(() -> small(budget.refusal().adaptedTo(request)));
+        .orElseGet(() -> small(Response.overloaded(budget.refusal()).adaptedTo(request)));
   }
 
   private HttpResponse head(Response response) {

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.api.access.Peer;
 import io.gramme.api.access.PlainRequests;
+import io.gramme.api.socket.OpenFiles;
 import io.gramme.api.socket.ServerTls;
 import io.gramme.http.connection.Binding;
 import io.gramme.http.connection.Listener;
@@ -47,7 +48,8 @@ final class PeerServer implements Responder, AutoCloseable {
                 this,
                 certificates.map(ServerTls::new),
                 plainRequests,
-                new SlowRequests(Duration.ofMillis(30)))
+                new SlowRequests(Duration.ofMillis(30)),
+                OpenFiles.dividedAmong())
             .bind("127.0.0.1", 0)
             .toCompletableFuture()
             .join();

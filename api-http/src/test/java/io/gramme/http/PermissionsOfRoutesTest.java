@@ -10,6 +10,7 @@ import io.gramme.access.Permission;
 import io.gramme.api.access.AccessCheck;
 import io.gramme.api.access.AuditLog;
 import io.gramme.http.access.FixedAccess;
+import io.gramme.http.access.RequestCheck;
 import io.gramme.http.access.Senders;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
@@ -124,8 +125,9 @@ class PermissionsOfRoutesTest {
   private static final GrantScope TYPE = GrantScope.ofType("default");
 
   private final FixedAccess access = new FixedAccess();
-  private final AccessCheck check =
-      new AccessCheck(access, access::nodes, "ann"::equals, new AuditLog("ann", () -> 0));
+  private final RequestCheck check =
+      new RequestCheck(
+          new AccessCheck(access, access::nodes, "ann"::equals, new AuditLog("ann", () -> 0)));
 
   @BeforeEach
   void enforce() {

@@ -7,7 +7,9 @@ import io.gramme.access.ClientLevel;
 import io.gramme.access.GrantScope;
 import io.gramme.access.NodeLevel;
 import io.gramme.access.Permission;
+import io.gramme.api.SharedByPorts;
 import io.gramme.api.metrics.Metrics;
+import io.gramme.api.socket.OpenFiles;
 import io.gramme.http.access.FixedAccess;
 import io.gramme.http.admin.SecurityServices;
 import io.gramme.http.connection.Binding;
@@ -84,14 +86,22 @@ final class RunningServer implements AutoCloseable {
 
   private Binding bound(Config config) {
     HttpSettings settings = HttpSettings.from(config);
-    return new HttpServer(
-            system, settings, services(settings), certificates, ports, () -> isRestarting)
+    SharedByPorts shared =
+        SharedByPorts.open(
+            system,
+            new SharedByPorts.Sources(
+                admin, access, security.nodes(), MetricSource.NONE, store::nowMillis),
+            settings.bytesInFlightLimit(),
+            certificates,
+            OpenFiles.dividedAmong(settings.listener().maxConnections()));
+    Services services = services(settings, shared.metrics());
+    return new HttpServer(system, settings, services, shared, ports, () -> isRestarting)
         .bind()
         .toCompletableFuture()
         .join();
   }
 
-  private Services services(HttpSettings settings) {
+  private Services services(HttpSettings settings, Metrics metrics) {
     return new Services(
         store,
         listing,
@@ -102,7 +112,7 @@ final class RunningServer implements AutoCloseable {
         new FixedBackups(),
         security,
         new FixedReload(settings.limits()),
-        new Metrics(MetricSource.NONE));
+        metrics);
   }
 
   static RunningServer start() {

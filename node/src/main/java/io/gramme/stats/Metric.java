@@ -51,10 +51,11 @@ public enum Metric {
   SCRUB_DAMAGED(Kind.DISCARD, "Damaged records that scrubbing removed."),
 
   REQUESTS_IN_FLIGHT(Kind.GAUGE, "operation", "Reads and writes that this node coordinates."),
-  HTTP_REQUESTS_IN_FLIGHT(Kind.GAUGE, "HTTP requests without a response."),
+  HTTP_REQUESTS_IN_FLIGHT(Kind.GAUGE, "Requests without a response, at all ports."),
   HTTP_BODIES_IN_FLIGHT_BYTES(Kind.GAUGE, "Bytes of large requests and responses."),
   HTTP_BODIES_REFUSED(Kind.TOTAL, "Large requests and responses rejected for lack of memory."),
-  HTTP_INTERNAL_ERRORS(Kind.TOTAL, "Responses with status 500."),
+  HTTP_INTERNAL_ERRORS(Kind.TOTAL, "Responses that report an internal error."),
+  PB_CONNECTIONS(Kind.GAUGE, "Open connections of the Protocol Buffers port."),
   WRITE_QUEUE_OBJECTS(Kind.GAUGE, "store", "Writes that wait for the disk."),
   WRITE_QUEUE_BYTES(Kind.GAUGE, "store", "Bytes that wait for the disk."),
   WRITE_QUEUE_SECONDS(Kind.GAUGE, "store", "Age of the oldest write that waits for the disk."),

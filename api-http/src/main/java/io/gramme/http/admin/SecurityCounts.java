@@ -1,5 +1,6 @@
 package io.gramme.http.admin;
 
+import io.gramme.api.access.AuditLog;
 import io.gramme.api.access.PlainRequests;
 import io.gramme.documents.AccessCounts;
 import io.gramme.http.exchange.Client;
@@ -13,7 +14,7 @@ import java.util.Optional;
  * @param audit counts the requests without a permission
  * @param plain counts the requests that were not encrypted
  */
-public record SecurityCounts(RefusalCounts audit, PlainRequests plain) {
+public record SecurityCounts(AuditLog audit, PlainRequests plain) {
 
   /** All counts of this node. */
   public AccessCounts all() {

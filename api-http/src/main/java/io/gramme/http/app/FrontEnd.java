@@ -1,6 +1,7 @@
 package io.gramme.http.app;
 
-import io.gramme.api.metrics.Metrics;
+import io.gramme.api.SharedByPorts;
+import io.gramme.api.socket.OpenFiles;
 import io.gramme.config.ListeningAddress;
 import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpServer;
@@ -60,8 +61,8 @@ record FrontEnd(
     reload.attach(node);
     HttpSettings settings = HttpSettings.from(reload.current());
     NodeServices nodeServices = node.services();
-    Metrics metrics = new Metrics(nodeServices.metrics());
-    metrics.add(clocks::samples);
+    SharedByPorts shared = shared(node, settings);
+    shared.metrics().add(clocks::samples);
     var server =
         new HttpServer(
             node.system(),
@@ -76,8 +77,8 @@ record FrontEnd(
                 nodeServices.backups(),
                 new SecurityServices(nodeServices.access(), nodeServices.nodeLevels(), peers::self),
                 reload,
-                metrics),
-            certificates,
+                shared.metrics()),
+            shared,
             ports,
             node::isRestarting);
     try {
@@ -94,5 +95,14 @@ record FrontEnd(
       node.whenEnded().toCompletableFuture().join();
       throw e;
     }
+  }
+
+  private SharedByPorts shared(Node node, HttpSettings settings) {
+    return SharedByPorts.open(
+        node.system(),
+        SharedByPorts.Sources.of(node.services()),
+        settings.bytesInFlightLimit(),
+        certificates,
+        OpenFiles.dividedAmong(settings.listener().maxConnections()));
   }
 }

@@ -105,7 +105,7 @@ final class WholeList {
     nameBytes += ListedNames.bytes(page.names());
     if (!page.next().isWhole()) end(incomplete(page.uncovered()));
     else if (nameBytes > maxNameBytes) end(tooLong());
-    else if (!add(page)) end(budget.refusal());
+    else if (!add(page)) end(Response.overloaded(budget.refusal()));
     else if (page.isEnd()) end(new Response(200, Response.JSON, List.of(), document.end()));
     else next(page.next());
   }

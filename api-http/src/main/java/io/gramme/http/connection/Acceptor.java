@@ -87,14 +87,18 @@ final class Acceptor implements Runnable {
    * @throws IOException if the address is in use or not available
    */
   Acceptor(
-      InetSocketAddress address, ListenerSettings settings, Responder responder, ActorRef streams)
+      InetSocketAddress address,
+      ListenerSettings settings,
+      OpenFiles files,
+      Responder responder,
+      ActorRef streams)
       throws IOException {
     this.settings = settings;
     this.responder = responder;
     this.format = new ResponseFormat(settings.library());
     this.streams = new StreamQueue(streams, this::execute);
     this.maxQueued = Math.max(ConnectionLimits.RESERVE, settings.maxConnections());
-    this.maxIdle = OpenFiles.newConnections(IDLE_PER_REQUEST * maxQueued);
+    this.maxIdle = files.newConnections(IDLE_PER_REQUEST * maxQueued);
     this.selector = Selector.open();
     this.server = ServerSocketChannel.open();
     try {

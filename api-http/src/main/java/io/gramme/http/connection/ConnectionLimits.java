@@ -27,8 +27,8 @@ final class ConnectionLimits {
   private final Set<Receiver> closing = new LinkedHashSet<>();
   private int requests;
 
-  ConnectionLimits(ListenerSettings settings) {
-    this.maxConnections = OpenFiles.connections(settings.maxConnections());
+  ConnectionLimits(ListenerSettings settings, OpenFiles files) {
+    this.maxConnections = files.connections(settings.maxConnections());
     this.maxHeldBytes = settings.maxHeldBytes();
   }
 

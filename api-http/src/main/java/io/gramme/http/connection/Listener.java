@@ -1,6 +1,7 @@
 package io.gramme.http.connection;
 
 import io.gramme.api.access.PlainRequests;
+import io.gramme.api.socket.OpenFiles;
 import io.gramme.api.socket.ServerTls;
 import io.gramme.api.socket.SocketStage;
 import io.gramme.api.socket.Sockets;
@@ -49,6 +50,7 @@ public final class Listener {
   private final PlainRequests plainRequests;
   private final Optional<ServerTls> tls;
   private final SlowRequests slow;
+  private final OpenFiles files;
   private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> library;
 
   /**
@@ -63,15 +65,17 @@ public final class Listener {
       Responder responder,
       Optional<ServerTls> tls,
       PlainRequests plainRequests,
-      SlowRequests slow) {
+      SlowRequests slow,
+      OpenFiles files) {
     this.system = system;
     this.settings = settings;
     this.responder = responder;
     this.connections = new Connections(settings);
-    this.limits = new ConnectionLimits(settings);
+    this.limits = new ConnectionLimits(settings, files);
     this.plainRequests = plainRequests;
     this.tls = tls;
     this.slow = slow;
+    this.files = files;
     // The parser of the library takes long to create. Each connection gets a copy.
     this.library = Http.get(system).serverLayer(settings.library());
   }
@@ -105,7 +109,7 @@ public final class Listener {
 
   private Binding open(ActorRef starter, InetSocketAddress address) {
     try {
-      Acceptor acceptor = new Acceptor(address, settings, responder, starter);
+      Acceptor acceptor = new Acceptor(address, settings, files, responder, starter);
       Thread thread = new Thread(acceptor, "gramme-http-acceptor");
       thread.setDaemon(true);
       thread.start();
@@ -139,9 +143,9 @@ public final class Listener {
       Optional<TlsChannel> encryption = socket.tls().or(() -> handshake(first));
       boolean isProtected = settings.plainFrom().stream().anyMatch(it -> it.contains(client));
       Connection connection = new Connection(limits, client, isProtected, plainRequests, slow);
-      SocketStage bytes =
-          new SocketStage(
-              new ClientSocket(socket.channel(), encryption), sockets, connections, connection);
+      OwnedSocket owned =
+          new OwnedSocket(new ClientSocket(socket.channel(), encryption), connection, connections);
+      SocketStage bytes = new SocketStage(socket.channel(), sockets, connection.forRoom, owned);
       run(connection, first, encryption, Flow.fromGraph(bytes));
     } catch (RuntimeException e) {
       connections.removeSocket();

@@ -52,6 +52,11 @@ public record Response(int status, String contentType, List<Header> headers, Bod
     return new Response(204, contentType, List.of(), Blob.EMPTY);
   }
 
+  /** 503 for a request that can succeed in a moment. */
+  public static Response overloaded(String sentence) {
+    return text(503, sentence + "\n").with("Retry-After", "1");
+  }
+
   /** 404 for an unknown path. */
   public static Response noSuchResource() {
     return text(404, "no such resource\n");

@@ -1,8 +1,7 @@
 /**
- * The metrics of a node over HTTP: {@code /metrics}.
+ * The metrics of a node over HTTP: {@code /metrics}, and the outcomes of responses.
  *
- * <p>Main types: {@link io.gramme.api.metrics.Metrics}, {@link
- * io.gramme.api.metrics.RequestMetrics}. Rule: a request only updates a counter and a latency. All
- * other metrics are read by a scrape.
+ * <p>Main types: {@link io.gramme.http.metrics.MetricsResource}, {@link
+ * io.gramme.http.metrics.MeasuredRequest}. Rule: the status of a response decides its outcome.
  */
 package io.gramme.http.metrics;

@@ -12,6 +12,7 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Route;
 import io.gramme.http.exchange.Segment;
+import io.gramme.http.metrics.MeasuredRequest;
 import io.gramme.model.Bucket;
 import io.gramme.service.listing.Listing;
 import java.util.Map;
@@ -131,14 +132,13 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
   private DeferredResponse measuredByMethod(BucketPath path, Supplier<DeferredResponse> response) {
     return request.method().equals("OPTIONS")
         ? response.get()
-        : measured(Operation.ofKey(request.method()), path.type(), response);
+        : measured(MeasuredRequest.operationOf(request.method()), path.type(), response);
   }
 
   private DeferredResponse measured(
       Operation operation, String type, Supplier<DeferredResponse> response) {
     RequestMetrics metrics = to.services().metrics().requests();
-    long startNanos = metrics.now();
-    return metrics.measured(operation, type, startNanos, response.get());
+    return new MeasuredRequest(metrics.begin(operation, type)).endingWith(response.get());
   }
 
   private static DeferredResponse valuesRefused(BucketProperties props) {

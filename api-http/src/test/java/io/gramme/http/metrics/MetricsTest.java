@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.api.metrics.Metrics;
 import io.gramme.api.metrics.Operation;
-import io.gramme.http.exchange.DeferredResponse;
-import io.gramme.http.exchange.Response;
+import io.gramme.api.metrics.RequestOutcome;
 import io.gramme.metrics.MetricSample;
 import io.gramme.metrics.MetricSource;
 import io.gramme.stats.Metric;
@@ -58,10 +57,7 @@ class MetricsTest {
   void returnsExactlyTheMetricsOfTheManual() {
     source.disk.complete(List.of(MetricSample.of(Metric.STORAGE_FREE_BYTES, 7)));
     Metrics metrics = new Metrics(source);
-    metrics
-        .requests()
-        .measured(
-            Operation.GET, "default", 0, DeferredResponse.now(Response.noContent(Response.TEXT)));
+    metrics.requests().begin(Operation.GET, "default").end(RequestOutcome.DONE);
     SortedSet<String> manual = Manual.read().families();
     manual.addAll(Manual.read().deprecated().keySet());
     assertThat(exposition(metrics).families().keySet()).isEqualTo(manual);

@@ -8,11 +8,10 @@ import io.gramme.access.NodeLevel;
 import io.gramme.access.Permission;
 import io.gramme.access.SecurityLevels;
 import io.gramme.access.User;
+import io.gramme.api.access.Decision.Allowed;
+import io.gramme.api.access.Decision.Reason;
+import io.gramme.api.access.Decision.Refused;
 import io.gramme.api.access.Requirement.Sender;
-import io.gramme.http.exchange.Client;
-import io.gramme.http.exchange.Request;
-import io.gramme.http.exchange.Response;
-import io.gramme.http.route.RouteTable;
 import io.gramme.service.security.Access;
 import io.gramme.tls.CertificateKind;
 import java.util.Optional;
@@ -21,39 +20,27 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * Decides whether the sender of a request may send it. Status and text are those of Riak: 426 for a
- * plain connection, 401 for missing or wrong credentials, 403 for a missing permission.
- * Thread-safe.
- */
+/** Decides whether the sender of a request may send it, at any port. Thread-safe. */
 public final class AccessCheck {
 
-  private static final Response NOT_ENCRYPTED =
-      Response.text(
-              426,
-              "Security is enabled and Riak does not accept credentials over HTTP. Try HTTPS"
-                  + " instead.")
-          .with("Upgrade", "TLS/1.2");
+  private static final Refused NOT_ENCRYPTED =
+      new Refused(Reason.NOT_ENCRYPTED, "the request needs an encrypted connection");
 
   /** The same for all causes, so that clients cannot find out which users exist. */
-  private static final Response UNKNOWN =
-      Response.text(401, "the request needs the name and the secret of a user\n")
-          .with("WWW-Authenticate", "Basic realm=\"Riak\"");
+  private static final Refused UNKNOWN =
+      new Refused(Reason.UNKNOWN, "the request needs the name and the secret of a user");
 
-  private static final Response NOT_UTF8 =
-      Response.text(401, "the name or the secret is not UTF-8; send both in UTF-8\n")
-          .with("WWW-Authenticate", "Basic realm=\"Riak\", charset=\"UTF-8\"");
+  private static final Refused NOT_UTF8 =
+      new Refused(Reason.NOT_UTF8, "the name or the secret is not UTF-8; send both in UTF-8");
 
-  private static final Response BUSY =
-      Response.text(503, "overloaded: the node cannot check users now; try again\n")
-          .with("Retry-After", "1");
+  private static final Refused BUSY =
+      new Refused(Reason.BUSY, "overloaded: the node cannot check users now; try again");
 
-  private static final Response CLOSED =
-      Response.text(
-              503,
-              "not ready: this node does not have the users and security levels of its ring, and"
-                  + " serves only the operator on its host; use another node\n")
-          .with("Retry-After", "1");
+  private static final Refused CLOSED =
+      new Refused(
+          Reason.CLOSED,
+          "not ready: this node does not have the users and security levels of its ring, and"
+              + " serves only the operator on its host; use another node");
 
   private final Access access;
   private final Supplier<NodeLevel> nodes;
@@ -73,14 +60,6 @@ public final class AccessCheck {
     this.audit = audit;
   }
 
-  /**
-   * The result of a check.
-   *
-   * @param request the request, whose client now has an identity
-   * @param refusal the response if the request is rejected
-   */
-  public record Result(Request request, Optional<Response> refusal) {}
-
   /** Whether all clients may send all requests. Then no request needs a check. */
   public boolean isOff() {
     if (access.status() != Access.Status.KNOWN) return false;
@@ -91,59 +70,56 @@ public final class AccessCheck {
         && nodes.get() != NodeLevel.REQUIRE;
   }
 
+  /** Whether only users may send requests. */
+  public boolean isEnforced() {
+    return access.catalog().levels().access() == AccessLevel.ENFORCE;
+  }
+
   /**
-   * Checks a request before its body is read. The stage is complete, except for a password that the
-   * node has not seen lately.
+   * Checks a request, and adds a refusal to the audit log. The stage is complete, except for a
+   * password that the node has not seen lately.
    */
-  public CompletionStage<Result> check(Request head) {
+  public CompletionStage<Decision> check(Attempt attempt) {
     // The status is read first: the levels are published before it.
     Access.Status status = access.status();
     AccessCatalog catalog = access.catalog();
     SecurityLevels levels = catalog.levels();
-    Optional<Requirement> entry = RouteTable.needs(head);
-    Requirement needs = entry.orElse(Requirement.ANY_USER);
-    if (needs.sender() == Sender.ANYONE) return allowed(head);
-    if (new ClosedNode(status, nodes.get()).requiresProof(head, needs))
-      return checkProof(head, needs);
+    Requirement needs = attempt.needs();
+    if (needs.sender() == Sender.ANYONE) return decided(Decision.UNCHECKED);
+    if (new ClosedNode(status, nodes.get()).requiresProof(attempt)) return checkProof(attempt);
     boolean isEnforced = levels.access() == AccessLevel.ENFORCE;
-    Peer peer = head.client().peer();
-    if (!peer.isEncrypted() && (isEnforced || levels.clients() == ClientLevel.REQUIRE)) {
-      audit.refused(head, peer, new Caller.Unknown(""), needs, NOT_ENCRYPTED.status(), true);
-      return CompletableFuture.completedStage(new Result(head, Optional.of(NOT_ENCRYPTED)));
+    if (!attempt.peer().isEncrypted() && (isEnforced || levels.clients() == ClientLevel.REQUIRE)) {
+      audit.refused(attempt, Caller.NAMELESS, Reason.NOT_ENCRYPTED, true);
+      return decided(NOT_ENCRYPTED);
     }
     boolean isBinding = isEnforced || nodes.get() == NodeLevel.REQUIRE && needs.isOnlyForNodes();
-    if (!isBinding && levels.access() == AccessLevel.OFF) return allowed(head);
-    return callerOf(head, peer, needs)
-        .thenApply(
-            caller -> {
-              Optional<Response> refusal = refusal(catalog, caller, head, needs);
-              if (refusal.isPresent() && refusal.get() != BUSY)
-                audit.refused(head, peer, caller, needs, refusal.get().status(), isBinding);
-              if (refusal.isEmpty() && entry.isEmpty())
-                refusal = Optional.of(Response.noSuchResource());
-              boolean isObserver = !isBinding || mayObserve(catalog, caller);
-              Client client = new Caller.Identified(head.client(), caller, isObserver);
-              return new Result(
-                  head.with(head.body(), client), isBinding ? refusal : Optional.empty());
-            });
+    if (!isBinding && levels.access() == AccessLevel.OFF) return decided(Decision.UNCHECKED);
+    return callerOf(attempt).thenApply(caller -> decide(catalog, caller, attempt, isBinding));
+  }
+
+  private Decision decide(
+      AccessCatalog catalog, Caller caller, Attempt attempt, boolean isBinding) {
+    Optional<Refused> refusal = refusal(catalog, caller, attempt);
+    if (refusal.isPresent() && refusal.get() != BUSY)
+      audit.refused(attempt, caller, refusal.get().reason(), isBinding);
+    return isBinding && refusal.isPresent()
+        ? refusal.get()
+        : new Allowed(caller, !isBinding || mayObserve(catalog, caller), isBinding);
   }
 
   /** Accepts only a node with its certificate, and the operator with the secret of this start. */
-  private CompletionStage<Result> checkProof(Request head, Requirement needs) {
-    Peer peer = head.client().peer();
-    if (!peer.isEncrypted() && nodes.get() != NodeLevel.OFF)
-      return CompletableFuture.completedStage(new Result(head, Optional.of(CLOSED)));
-    return callerOf(head, peer, needs)
+  private CompletionStage<Decision> checkProof(Attempt attempt) {
+    if (!attempt.peer().isEncrypted() && nodes.get() != NodeLevel.OFF) return decided(CLOSED);
+    return callerOf(attempt)
         .thenApply(
             caller -> {
               boolean isProven =
                   caller instanceof Caller.OfNode
                       || caller instanceof Caller.Known known
                           && known.proof() == Caller.Proof.OPERATOR;
-              Client client = new Caller.Identified(head.client(), caller, isProven);
-              return new Result(
-                  head.with(head.body(), client),
-                  isProven ? refusal(access.catalog(), caller, head, needs) : Optional.of(CLOSED));
+              if (!isProven) return CLOSED;
+              Optional<Refused> refusal = refusal(access.catalog(), caller, attempt);
+              return refusal.isPresent() ? refusal.get() : new Allowed(caller, true, false);
             });
   }
 
@@ -152,35 +128,36 @@ public final class AccessCheck {
         && catalog.allows(known.user(), Permission.OBSERVE, GrantScope.ANY);
   }
 
-  private static CompletionStage<Result> allowed(Request head) {
-    return CompletableFuture.completedStage(new Result(head, Optional.empty()));
+  private static CompletionStage<Decision> decided(Decision decision) {
+    return CompletableFuture.completedStage(decision);
   }
 
   /**
    * Finds the sender. The certificate of a user is sufficient. With credentials too, both must name
    * the same user.
    */
-  private CompletionStage<Caller> callerOf(Request head, Peer peer, Requirement needs) {
+  private CompletionStage<Caller> callerOf(Attempt attempt) {
+    Peer peer = attempt.peer();
     Optional<String> node = peer.certificate().flatMap(CertificateKind.NODE::nameIn);
-    if (node.isPresent() && needs.isForNodes())
+    if (node.isPresent() && attempt.needs().isForNodes())
       return CompletableFuture.completedStage(new Caller.OfNode(node.get()));
-    Optional<Credentials> credentials = Credentials.of(head);
+    Credentials credentials = attempt.credentials();
     Optional<String> certified = peer.certificate().flatMap(CertificateKind.USER::nameIn);
     if (certified.isPresent()) {
       String name = certified.get();
-      boolean isOther =
-          head.header(Credentials.HEADER).isPresent()
-              && credentials.filter(it -> it.name().equals(name)).isEmpty();
+      boolean isSame =
+          credentials instanceof Credentials.None
+              || credentials instanceof Credentials.Given given && given.name().equals(name);
       return CompletableFuture.completedStage(
-          isOther
-              ? unknown(name)
-              : caller(name, access.certified(name, peer.address()), Caller.Proof.CERTIFICATE));
+          isSame
+              ? caller(name, access.certified(name, peer.address()), Caller.Proof.CERTIFICATE)
+              : unknown(name));
     }
-    if (credentials.isEmpty()) return CompletableFuture.completedStage(new Caller.Unknown(""));
-    String name = credentials.get().name();
+    if (!(credentials instanceof Credentials.Given given))
+      return CompletableFuture.completedStage(Caller.NAMELESS);
     return access
-        .identify(name, credentials.get().secret(), peer.address())
-        .thenApply(found -> caller(name, found, Caller.Proof.SECRET));
+        .identify(given.name(), given.secret(), peer.address())
+        .thenApply(found -> caller(given.name(), found, Caller.Proof.SECRET));
   }
 
   private Caller caller(String name, Access.Identification found, Caller.Proof proof) {
@@ -196,12 +173,12 @@ public final class AccessCheck {
     return new Caller.Unknown(access.catalog().user(name).map(User::name).orElse(""));
   }
 
-  /** The response to a caller that may not send the request. */
-  private Optional<Response> refusal(
-      AccessCatalog catalog, Caller caller, Request head, Requirement needs) {
+  /** Empty if the caller may send the request. */
+  private Optional<Refused> refusal(AccessCatalog catalog, Caller caller, Attempt attempt) {
+    Requirement needs = attempt.needs();
     if (caller instanceof Caller.Unchecked) return Optional.of(BUSY);
     if (caller instanceof Caller.Unknown)
-      return Optional.of(Credentials.isNotUtf8(head) ? NOT_UTF8 : UNKNOWN);
+      return Optional.of(attempt.credentials() instanceof Credentials.NotUtf8 ? NOT_UTF8 : UNKNOWN);
     if (caller instanceof Caller.OfNode node)
       return needs.sender() == Sender.NODE || isMember.test(node.id())
           ? Optional.empty()
@@ -222,7 +199,7 @@ public final class AccessCheck {
     return Optional.empty();
   }
 
-  private static Response forbidden(String reason) {
-    return Response.text(403, "Permission denied: " + reason + "\n");
+  private static Refused forbidden(String reason) {
+    return new Refused(Reason.FORBIDDEN, "Permission denied: " + reason);
   }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
  * @param on their scope
  * @param change the content of an administrative request, without secrets
  * @param outcome whether the request was performed
- * @param status of the response
+ * @param status of the response; another port has the number that HTTP would send
  */
 record AuditEntry(
     String user,

@@ -1,23 +1,19 @@
 package io.gramme.api.access;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gramme.api.access.AuditEntry.Outcome;
-import io.gramme.http.admin.RefusalCounts;
-import io.gramme.http.exchange.DeferredResponse;
-import io.gramme.http.exchange.Json;
-import io.gramme.http.exchange.Request;
-import io.gramme.http.exchange.Response;
-import io.gramme.http.exchange.Status;
-import io.gramme.http.route.ChangeLog;
-import io.gramme.http.route.RouteTable;
+import io.gramme.api.metrics.RequestOutcome;
+import io.gramme.model.Blob;
 import io.gramme.model.Excerpt;
 import io.gramme.model.PrintableText;
 import io.gramme.stats.LastHour;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -30,35 +26,14 @@ import org.slf4j.LoggerFactory;
  * properties. Each line is a JSON object. Equal entries between two calls of {@link #write} become
  * one line. No entry contains a key, a value, a secret or a query. Thread-safe.
  */
-public final class AuditLog implements ChangeLog, RefusalCounts {
+public final class AuditLog {
 
   /** The number of different entries between two calls of {@link #write}. */
   static final int MAX_ENTRIES = 1_000;
 
   private static final int MAX_TEXT = 300;
 
-  /** The fields of administrative requests that the log shows. */
-  private static final Set<String> SHOWN =
-      Set.of(
-          "access",
-          "by",
-          "capacity",
-          "change",
-          "clients",
-          "force",
-          "from",
-          "keep",
-          "members",
-          "name",
-          "node",
-          "nodes",
-          "on",
-          "permissions",
-          "plan",
-          "seed",
-          "user",
-          "zone");
-
+  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Logger LOG = LoggerFactory.getLogger("gramme.audit");
 
   private final String node;
@@ -71,6 +46,17 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
 
   private final Map<AuditEntry, Occurrences> entries = new LinkedHashMap<>();
   private long omitted;
+
+  /**
+   * What an administrative request changes.
+   *
+   * @param content the fields of the request, without secrets
+   */
+  public record Change(String path, String content) {
+
+    /** For requests whose path can contain a key. The requirement names their bucket. */
+    public static final Change UNNAMED = new Change("", "");
+  }
 
   private record Occurrences(long firstMillis, long times) {
 
@@ -87,25 +73,17 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
     this(node, millis, LOG::info);
   }
 
-  AuditLog(String node, LongSupplier millis, Consumer<String> lines) {
+  /** A log that passes its lines to {@code lines}. */
+  public AuditLog(String node, LongSupplier millis, Consumer<String> lines) {
     this.node = node;
     this.millis = millis;
     this.lines = lines;
     this.refusals = new LastHour<>(LongAdder::new, nowNanos());
   }
 
-  /** Adds a request that was rejected because of its {@code Host} or {@code Origin}. */
-  public void misdirected(Request head, Response refusal) {
-    add(
-        entry(
-            head,
-            head.client().peer(),
-            Caller.of(head.client()),
-            Requirement.NOTHING,
-            "",
-            "",
-            Outcome.REFUSED,
-            refusal.status()));
+  /** Adds a request that its port has rejected before the access check. */
+  public void misdirected(Attempt attempt, int status) {
+    add(entry(attempt, Caller.NAMELESS, Change.UNNAMED, Outcome.REFUSED, status));
   }
 
   /**
@@ -113,11 +91,10 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
    *
    * @param isBinding whether the client receives the refusal; false at the level {@code watch}
    */
-  void refused(
-      Request head, Peer peer, Caller caller, Requirement needs, int status, boolean isBinding) {
+  void refused(Attempt attempt, Caller caller, Decision.Reason reason, boolean isBinding) {
     refusals.at(nowNanos()).increment();
     Outcome outcome = isBinding ? Outcome.REFUSED : Outcome.WOULD_REFUSE;
-    add(entry(head, peer, caller, needs, "", "", outcome, status));
+    add(entry(attempt, caller, Change.UNNAMED, outcome, reason.status()));
   }
 
   /**
@@ -129,7 +106,7 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
     if (isComplete != countedSinceMillis > 0) countedSinceMillis = isComplete ? now() : 0;
   }
 
-  @Override
+  /** The start of the time in which this node has counted all refusals; empty if it does not. */
   public Optional<Instant> countedSince() {
     long since = countedSinceMillis;
     return since == 0
@@ -137,7 +114,7 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
         : Optional.of(Instant.ofEpochMilli(since).truncatedTo(ChronoUnit.SECONDS));
   }
 
-  @Override
+  /** The requests of the last hour that the access check has rejected, or would have. */
   public long refusalsInLastHour() {
     return refusals.all(nowNanos()).stream().mapToLong(LongAdder::sum).sum();
   }
@@ -146,74 +123,35 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
     return TimeUnit.MILLISECONDS.toNanos(now());
   }
 
-  @Override
-  public DeferredResponse changed(Request request, String path, DeferredResponse deferred) {
-    if (!request.isChange()) return deferred;
-    if (deferred instanceof DeferredResponse.Now now) {
-      add(request, path, now.response().status());
-      return deferred;
+  /** Adds a change of properties when it has ended, unless it has certainly changed nothing. */
+  public void changed(Attempt attempt, Caller caller, RequestOutcome outcome) {
+    switch (outcome) {
+      case DONE -> changed(attempt, caller, Change.UNNAMED, 204);
+      case UNAVAILABLE -> changed(attempt, caller, Change.UNNAMED, 503);
+      case FAILED -> changed(attempt, caller, Change.UNNAMED, 500);
+      case ABSENT, CONFLICT, REFUSED -> {}
     }
-    if (deferred instanceof DeferredResponse.LaterAny any)
-      return new DeferredResponse.LaterAny(
-          any.stage().thenApply(next -> changed(request, path, next)));
-    return deferred instanceof DeferredResponse.Later<?> later
-        ? later(request, path, later)
-        : deferred;
   }
 
-  private <T> DeferredResponse later(
-      Request request, String path, DeferredResponse.Later<T> later) {
-    return DeferredResponse.later(
-        later.stage(),
-        outcome -> {
-          Response response = later.then().apply(outcome);
-          add(request, path, response.status());
-          return response;
-        });
-  }
-
-  private void add(Request request, String path, int status) {
-    // After 503, the change may have happened.
-    if (Status.isClientError(status)) return;
-    add(
-        entry(
-            request,
-            request.client().peer(),
-            Caller.of(request.client()),
-            RouteTable.needs(request).orElse(Requirement.ANY_USER),
-            path,
-            path.isEmpty() ? "" : content(request),
-            Outcome.ALLOWED,
-            status));
-  }
-
-  private static String content(Request request) {
-    Optional<Map<String, Object>> fields = Json.object(request.body());
-    if (fields.isEmpty()) return "";
-    Map<String, Object> shown = new LinkedHashMap<>(fields.get());
-    shown.keySet().retainAll(SHOWN);
-    return shown.isEmpty() ? "" : shortened(new Json(shown).bytes().text());
+  /** Adds a request that has changed something, or may have. */
+  public void changed(Attempt attempt, Caller caller, Change change, int status) {
+    add(entry(attempt, caller, change, Outcome.ALLOWED, status));
   }
 
   private static AuditEntry entry(
-      Request head,
-      Peer peer,
-      Caller caller,
-      Requirement needs,
-      String path,
-      String change,
-      Outcome outcome,
-      int status) {
+      Attempt attempt, Caller caller, Change change, Outcome outcome, int status) {
+    Peer peer = attempt.peer();
+    Requirement needs = attempt.needs();
     return new AuditEntry(
         caller.name(),
         caller.by(),
         peer.address().getHostAddress(),
         peer.isEncrypted(),
-        new Excerpt(head.method()).toString(),
-        path,
+        new Excerpt(attempt.method()).toString(),
+        change.path(),
         needs.names(),
         needs.permissions().isEmpty() ? "" : shortened(needs.on().toString()),
-        change,
+        shortened(change.content()),
         outcome,
         status);
   }
@@ -253,6 +191,10 @@ public final class AuditLog implements ChangeLog, RefusalCounts {
     line.put("node", node);
     line.putAll(fields);
     line.put("times", times);
-    lines.accept(PrintableText.of(new Json(line).bytes().text()));
+    try {
+      lines.accept(PrintableText.of(Blob.wrap(JSON.writeValueAsBytes(line)).text()));
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException("cannot write the entry as JSON", e);
+    }
   }
 }

@@ -1,12 +1,13 @@
 package io.gramme.api.access;
 
 import io.gramme.access.User;
-import io.gramme.http.exchange.Client;
 import java.util.Locale;
-import java.util.concurrent.CompletionStage;
 
 /** The sender of a request, as its credentials show. */
-sealed interface Caller {
+public sealed interface Caller {
+
+  /** A client that has not named itself, or was not asked to. */
+  Caller NAMELESS = new Unknown("");
 
   /** The proof of an identity. */
   enum Proof {
@@ -43,28 +44,5 @@ sealed interface Caller {
   default String by() {
     if (this instanceof Known known) return known.proof().name().toLowerCase(Locale.ROOT);
     return this instanceof OfNode ? "certificate" : "";
-  }
-
-  /**
-   * The client of a checked request. It tells the log later who has sent the request.
-   *
-   * @param isObserver whether it may read the statistics of the node
-   */
-  record Identified(Client client, Caller caller, boolean isObserver) implements Client {
-
-    @Override
-    public CompletionStage<?> whenDisconnected() {
-      return client.whenDisconnected();
-    }
-
-    @Override
-    public Peer peer() {
-      return client.peer();
-    }
-  }
-
-  /** The sender of a request that was checked; without a name for all others. */
-  static Caller of(Client client) {
-    return client instanceof Identified identified ? identified.caller() : new Unknown("");
   }
 }

@@ -1,8 +1,6 @@
 package io.gramme.api.access;
 
 import io.gramme.access.NodeLevel;
-import io.gramme.http.exchange.Request;
-import io.gramme.http.route.Trait;
 import io.gramme.service.security.Access;
 
 /**
@@ -14,11 +12,11 @@ import io.gramme.service.security.Access;
  */
 record ClosedNode(Access.Status status, NodeLevel nodes) {
 
-  boolean requiresProof(Request head, Requirement needs) {
+  boolean requiresProof(Attempt attempt) {
     return switch (status) {
       case KNOWN -> false;
-      case NO_RING -> mayBeProtected() && isChange(head);
-      case UNKNOWN -> !(needs.isForNodes() && mayLackCertificate(head));
+      case NO_RING -> mayBeProtected() && attempt.kind() == Attempt.Kind.CHANGE;
+      case UNKNOWN -> !(attempt.needs().isForNodes() && mayLackCertificate(attempt));
     };
   }
 
@@ -27,13 +25,9 @@ record ClosedNode(Access.Status status, NodeLevel nodes) {
     return nodes != NodeLevel.OFF;
   }
 
-  private static boolean isChange(Request head) {
-    return head.isChange() && !Trait.FIRST_COMMAND.appliesTo(head);
-  }
-
   /** Whether a peer can have no proof. At {@code accept}, this node needs only its probes. */
-  private boolean mayLackCertificate(Request head) {
+  private boolean mayLackCertificate(Attempt attempt) {
     return nodes == NodeLevel.OFF
-        || nodes == NodeLevel.ACCEPT && head.isRead() && Trait.PROBE.appliesTo(head);
+        || nodes == NodeLevel.ACCEPT && attempt.kind() == Attempt.Kind.PROBE;
   }
 }

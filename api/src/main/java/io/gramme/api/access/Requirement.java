@@ -40,12 +40,12 @@ public record Requirement(Sender sender, List<Permission> permissions, GrantScop
   }
 
   /** A user with these permissions. */
-  static Requirement of(GrantScope on, Permission... permissions) {
+  public static Requirement of(GrantScope on, Permission... permissions) {
     return new Requirement(Sender.USER, List.of(permissions), on);
   }
 
   /** A node with its certificate, or a user with all of the permissions, if there are any. */
-  static Requirement of(Sender nodes, Permission... instead) {
+  public static Requirement of(Sender nodes, Permission... instead) {
     return new Requirement(nodes, List.of(instead), GrantScope.ANY);
   }
 

@@ -44,15 +44,11 @@ public final class ByteBudget {
     return rejected.sum();
   }
 
-  /** The response to a request that is rejected at the limit. */
-  public Response refusal() {
-    return Response.text(
-            503,
-            "overloaded: the requests or the responses of this node hold "
-                + limitBytes
-                + " bytes, half of gramme.http.bytes-in-flight-limit; try again, or at another"
-                + " node\n")
-        .with("Retry-After", "1");
+  /** The sentence for a request that is rejected at the limit. */
+  public String refusal() {
+    return "overloaded: the requests or the responses of this node hold "
+        + limitBytes
+        + " bytes, half of gramme.http.bytes-in-flight-limit; try again, or at another node";
   }
 
   /**

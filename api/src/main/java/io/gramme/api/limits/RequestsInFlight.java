@@ -6,27 +6,28 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts requests without a response, so that the server can wait for them at shutdown.
+ * Counts requests without a response, so that the ports can wait for them at shutdown.
  * Thread-safe.
  */
-final class RequestsInFlight {
+public final class RequestsInFlight {
 
   private final AtomicInteger count = new AtomicInteger();
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
   private final LongAdder internalErrors = new LongAdder();
   private volatile boolean isEnding;
 
-  void begin() {
+  /** Counts a request until {@link #end}. */
+  public void begin() {
     count.incrementAndGet();
   }
 
   /** The number of requests without a response. */
-  int count() {
+  public int count() {
     return count.get();
   }
 
   /** The number of requests that ended with an internal error. */
-  long internalErrors() {
+  public long internalErrors() {
     return internalErrors.sum();
   }
 
@@ -35,19 +36,20 @@ final class RequestsInFlight {
    *
    * @param isInternalError whether the response reports an internal error
    */
-  void end(boolean isInternalError) {
+  public void end(boolean isInternalError) {
     if (isInternalError) internalErrors.increment();
     if (count.decrementAndGet() == 0 && isEnding) finished.complete(null);
   }
 
-  boolean isEnding() {
+  /** Whether the node waits for its last requests. */
+  public boolean isEnding() {
     return isEnding;
   }
 
   /**
-   * Completes when all requests have ended. The server accepts no new connections before this call.
+   * Completes when all requests have ended. The ports accept no new connections before this call.
    */
-  CompletionStage<Void> whenFinished() {
+  public CompletionStage<Void> whenFinished() {
     isEnding = true;
     if (count.get() == 0) finished.complete(null);
     return finished;

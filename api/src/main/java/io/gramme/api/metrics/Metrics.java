@@ -20,8 +20,7 @@ import java.util.function.Supplier;
  */
 public final class Metrics {
 
-  /** The longest time that a scrape waits for the disk. */
-  static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -39,7 +38,10 @@ public final class Metrics {
     this(source, TIMEOUT);
   }
 
-  Metrics(MetricSource source, Duration timeout) {
+  /**
+   * @param timeout the longest time that a scrape waits for the disk
+   */
+  public Metrics(MetricSource source, Duration timeout) {
     this.source = source;
     this.timeout = timeout;
     registry.getPrometheusRegistry().register(families);

@@ -17,15 +17,6 @@ public enum Operation {
 
   private final String label = name().toLowerCase(Locale.ROOT);
 
-  /** The operation of an HTTP method on a key. */
-  public static Operation ofKey(String method) {
-    return switch (method) {
-      case "PUT", "POST" -> PUT;
-      case "DELETE" -> DELETE;
-      default -> GET;
-    };
-  }
-
   String label() {
     return label;
   }

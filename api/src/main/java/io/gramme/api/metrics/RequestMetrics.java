@@ -1,9 +1,6 @@
 package io.gramme.api.metrics;
 
 import io.gramme.coordination.ReadOutcome;
-import io.gramme.http.exchange.DeferredResponse;
-import io.gramme.http.exchange.Response;
-import io.gramme.http.exchange.Status;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,7 +14,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Counts and times requests by operation and bucket type, and counts the siblings of reads (Dynamo
- * §6.3). It caches the meters of each operation. Thread-safe.
+ * §6.3). All ports count in the same series. Thread-safe.
  */
 public final class RequestMetrics {
 
@@ -54,7 +51,7 @@ public final class RequestMetrics {
   /**
    * @param nanos a monotonic clock
    */
-  RequestMetrics(MeterRegistry registry, LongSupplier nanos) {
+  public RequestMetrics(MeterRegistry registry, LongSupplier nanos) {
     this.registry = registry;
     this.nanos = nanos;
     this.siblings =
@@ -64,46 +61,36 @@ public final class RequestMetrics {
             .register(registry);
   }
 
-  /** The monotonic clock for requests, in nanoseconds. */
-  public long now() {
-    return nanos.getAsLong();
-  }
-
   /**
-   * Returns the same response, and records its latency when it is complete. For a stream, the
-   * latency ends when the stream begins.
+   * Starts to measure a request.
    *
    * @param type an existing bucket type, so that clients cannot create label values
-   * @param beganNanos the arrival of the request, by {@link #now}
    */
-  public DeferredResponse measured(
-      Operation operation, String type, long beganNanos, DeferredResponse deferred) {
-    return measured(of(type).of(operation), beganNanos, deferred);
+  public Measurement begin(Operation operation, String type) {
+    return new Measurement(of(type).of(operation), nanos.getAsLong());
   }
 
-  private DeferredResponse measured(
-      OperationMeters meters, long beganNanos, DeferredResponse deferred) {
-    if (deferred instanceof DeferredResponse.Later<?> later)
-      return measured(meters, beganNanos, later);
-    if (deferred instanceof DeferredResponse.LaterAny later)
-      return new DeferredResponse.LaterAny(
-          later.stage().thenApply(then -> measured(meters, beganNanos, then)));
-    int status = deferred instanceof DeferredResponse.Now now ? now.response().status() : Status.OK;
-    meters.record(status, now() - beganNanos);
-    return deferred;
-  }
+  /** The measurement of one request. */
+  public final class Measurement {
 
-  private <T> DeferredResponse measured(
-      OperationMeters meters, long beganNanos, DeferredResponse.Later<T> later) {
-    return DeferredResponse.later(
-        later.stage(),
-        outcome -> {
-          Response response = later.then().apply(outcome);
-          if (outcome instanceof ReadOutcome.Found found && !found.siblings().isDeleted())
-            siblings.record(found.siblings().size());
-          meters.record(response.status(), now() - beganNanos);
-          return response;
-        });
+    private final OperationMeters meters;
+    private final long beganNanos;
+
+    private Measurement(OperationMeters meters, long beganNanos) {
+      this.meters = meters;
+      this.beganNanos = beganNanos;
+    }
+
+    /** Counts the versions that a read has found. */
+    public void countSiblings(ReadOutcome read) {
+      if (read instanceof ReadOutcome.Found found && !found.siblings().isDeleted())
+        siblings.record(found.siblings().size());
+    }
+
+    /** Records the request when its response exists, or when its stream begins. */
+    public void end(RequestOutcome outcome) {
+      meters.record(outcome, nanos.getAsLong() - beganNanos);
+    }
   }
 
   private TypeMeters of(String type) {
@@ -158,9 +145,9 @@ public final class RequestMetrics {
                 .register(registry);
     }
 
-    void record(int status, long tookNanos) {
+    void record(RequestOutcome outcome, long tookNanos) {
       timer.record(tookNanos, TimeUnit.NANOSECONDS);
-      outcomes[RequestOutcome.of(status).ordinal()].increment();
+      outcomes[outcome.ordinal()].increment();
     }
   }
 }

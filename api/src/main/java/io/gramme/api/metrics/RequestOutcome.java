@@ -1,34 +1,23 @@
 package io.gramme.api.metrics;
 
-import io.gramme.http.exchange.Status;
 import java.util.Locale;
 
 /** The outcomes of requests, as values of the label {@code outcome}. */
-enum RequestOutcome {
-  /** Success, also with siblings (300) or an unchanged value (304). */
+public enum RequestOutcome {
+  /** Success, also with siblings or an unchanged value. */
   DONE,
-  /** Not found: 404. */
+  /** Not found. */
   ABSENT,
-  /** A failed condition or too many siblings: 409, 412. */
+  /** A failed condition, or too many siblings. */
   CONFLICT,
-  /** Any other 4xx. */
+  /** Any other fault of the request. */
   REFUSED,
-  /** Temporarily unavailable: 503. */
+  /** Overload, a timeout, or too few replicas. */
   UNAVAILABLE,
-  /** Any other 5xx. */
+  /** Any other fault of the node. */
   FAILED;
 
   private final String label = name().toLowerCase(Locale.ROOT);
-
-  static RequestOutcome of(int status) {
-    return switch (status) {
-      case Status.NOT_FOUND -> ABSENT;
-      case Status.CONFLICT, Status.PRECONDITION_FAILED -> CONFLICT;
-      case Status.UNAVAILABLE -> UNAVAILABLE;
-      default ->
-          Status.isServerError(status) ? FAILED : Status.isClientError(status) ? REFUSED : DONE;
-    };
-  }
 
   String label() {
     return label;

@@ -2,39 +2,66 @@ package io.gramme.api.socket;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Arrays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the connection limit below the process limit for open files. At that limit, the process
+ * Divides the files that the process may open among its ports. At the limit of the process, a port
  * accepts no connection at all, and therefore closes no idle one.
+ *
+ * <p>The connections of all ports have half of the files. A port that wants less than an equal part
+ * leaves the rest to the others. New connections without a request have a quarter.
+ *
+ * @param max the number of files that the process may open
+ * @param perPort the most connections that one port may have
  */
-final class OpenFiles {
+public record OpenFiles(long max, long perPort) {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenFiles.class);
 
-  private OpenFiles() {}
+  /** For connections above the limit: health checks, and those that are closing. */
+  private static final int SPARE = 128;
 
   /**
-   * The configured number of connections, but at most half of the files that the process may open.
+   * Divides the files of this process.
+   *
+   * @param wanted the configured number of connections of each port
    */
-  static int connections(int configured) {
-    if (!(ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system))
-      return configured;
-    long limit = system.getMaxFileDescriptorCount() / 2 - 2 * ConnectionLimits.RESERVE;
-    if (limit < 1 || limit >= configured) return configured;
+  public static OpenFiles dividedAmong(int... wanted) {
+    return of(
+        ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+            ? system.getMaxFileDescriptorCount()
+            : Long.MAX_VALUE,
+        wanted);
+  }
+
+  static OpenFiles of(long max, int... wanted) {
+    int[] ascending = Arrays.stream(wanted).sorted().toArray();
+    long left = max / 2 - SPARE;
+    for (int i = 0; i < ascending.length; i++) {
+      long part = left / (ascending.length - i);
+      // So few files run no node. A limit without connections would hide that.
+      if (part < 1) break;
+      if (part < ascending[i]) return new OpenFiles(max, part);
+      left -= ascending[i];
+    }
+    return new OpenFiles(max, Integer.MAX_VALUE);
+  }
+
+  /** The configured number of connections of a port, but at most its part of the files. */
+  public int connections(int configured) {
+    if (configured <= perPort) return configured;
     LOG.warn(
         "Connection limit lowered from {} to {}: the process may open {} files. Raise ulimit -n.",
         configured,
-        limit,
-        system.getMaxFileDescriptorCount());
-    return (int) limit;
+        perPort,
+        max);
+    return (int) perPort;
   }
 
   /** The wanted number of connections without a request, but at most a quarter of the files. */
-  static int newConnections(int wanted) {
-    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-        ? (int) Math.min(wanted, system.getMaxFileDescriptorCount() / 4)
-        : wanted;
+  public int newConnections(int wanted) {
+    return (int) Math.min(wanted, max / 4);
   }
 }

@@ -56,7 +56,7 @@ public final class ServerTls {
   }
 
   /** An engine with the current certificate of the node. Clients can have a certificate too. */
-  SSLEngine newEngine() {
+  public SSLEngine newEngine() {
     SSLEngine engine = certificates.context().createSSLEngine();
     engine.setUseClientMode(false);
     engine.setEnabledProtocols(PROTOCOLS);
@@ -65,12 +65,12 @@ public final class ServerTls {
   }
 
   /** Runs the computations of a handshake. */
-  void compute(Runnable task) {
+  public void compute(Runnable task) {
     threads.execute(task);
   }
 
   /** The identity of a client. Each call checks its certificate again. */
-  Supplier<Optional<String>> identity(SSLSession session) {
+  public Supplier<Optional<String>> identity(SSLSession session) {
     try {
       session.getPeerCertificates();
       return () -> certificates.identity(session);
@@ -80,7 +80,7 @@ public final class ServerTls {
   }
 
   /** Logs the reason for a failed handshake. */
-  void handshakeFailed(InetAddress client, SSLException cause) {
+  public void handshakeFailed(InetAddress client, SSLException cause) {
     refusals.log("TLS handshake with " + client.getHostAddress() + ": " + cause.getMessage());
   }
 }

@@ -39,11 +39,9 @@ final class SocketLogic extends GraphStageLogic {
   }
 
   private final SocketStage ports;
-  private final ClientSocket socket;
   private final SocketChannel channel;
   private final ReleasableChannel selectable;
-  private final Connections connections;
-  private final Connection connection;
+  private final SocketOwner owner;
   private final Sockets sockets;
   private final SocketWait forRoom;
 
@@ -59,19 +57,17 @@ final class SocketLogic extends GraphStageLogic {
 
   SocketLogic(
       SocketStage ports,
-      ClientSocket socket,
+      SocketChannel channel,
       Sockets sockets,
-      Connections connections,
-      Connection connection) {
+      SocketWait forRoom,
+      SocketOwner owner) {
     super(ports.shape());
     this.ports = ports;
-    this.socket = socket;
-    this.channel = socket.channel();
+    this.channel = channel;
     this.selectable = new ReleasableChannel(channel);
-    this.connections = connections;
-    this.connection = connection;
+    this.owner = owner;
     this.sockets = sockets;
-    this.forRoom = connection.forRoom;
+    this.forRoom = forRoom;
     setHandlers(ports.toClient, ports.fromClient, new Ports());
   }
 
@@ -181,12 +177,12 @@ final class SocketLogic extends GraphStageLogic {
 
   @Override
   public void postStop() {
-    if (connection.isLeaving() && isAllTaken && unsent.isEmpty()) {
-      connections.handOver(socket);
-      selectable.release(connections::removeSocket);
+    if (owner.isLeaving() && isAllTaken && unsent.isEmpty()) {
+      owner.handOver();
+      selectable.release(owner::onReleased);
     } else {
       close();
-      connections.removeSocket();
+      owner.onReleased();
     }
   }
 

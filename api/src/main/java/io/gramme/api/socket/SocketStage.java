@@ -1,5 +1,6 @@
 package io.gramme.api.socket;
 
+import java.nio.channels.SocketChannel;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.FlowShape;
 import org.apache.pekko.stream.Inlet;
@@ -16,26 +17,27 @@ import org.apache.pekko.util.ByteString;
  *   server ── toClient ──▶ socket ── fromClient ──▶ server
  * </pre>
  */
-final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
+public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
   final Inlet<ByteString> toClient = Inlet.create("Socket.toClient");
   final Outlet<ByteString> fromClient = Outlet.create("Socket.fromClient");
 
   private final FlowShape<ByteString, ByteString> shape = FlowShape.of(toClient, fromClient);
-  private final ClientSocket socket;
+  private final SocketChannel channel;
   private final Sockets sockets;
-  private final Connections connections;
-  private final Connection connection;
+  private final SocketWait forRoom;
+  private final SocketOwner owner;
 
   /**
-   * @param socket the stage closes it, unless the connection leaves its stream
+   * @param channel connected, and not blocking. The stage closes it, unless the owner is leaving
+   * @param forRoom sums the time in which the socket accepts no bytes
    */
-  SocketStage(
-      ClientSocket socket, Sockets sockets, Connections connections, Connection connection) {
-    this.socket = socket;
+  public SocketStage(
+      SocketChannel channel, Sockets sockets, SocketWait forRoom, SocketOwner owner) {
+    this.channel = channel;
     this.sockets = sockets;
-    this.connections = connections;
-    this.connection = connection;
+    this.forRoom = forRoom;
+    this.owner = owner;
   }
 
   @Override
@@ -45,6 +47,6 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
   @Override
   public GraphStageLogic createLogic(Attributes attributes) {
-    return new SocketLogic(this, socket, sockets, connections, connection);
+    return new SocketLogic(this, channel, sockets, forRoom, owner);
   }
 }

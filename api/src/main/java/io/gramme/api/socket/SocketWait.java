@@ -11,7 +11,7 @@ import java.util.List;
  * Sums the time in which the current request of a connection waits for one direction of its socket.
  * Only the thread of the connection's stream uses it. All times are as {@link System#nanoTime}.
  */
-final class SocketWait {
+public final class SocketWait {
 
   private final String operation;
   private boolean isWaiting;
@@ -21,27 +21,27 @@ final class SocketWait {
   /**
    * @param operation the name of the direction in the list of slow requests
    */
-  SocketWait(String operation) {
+  public SocketWait(String operation) {
     this.operation = operation;
   }
 
-  boolean isWaiting() {
+  public boolean isWaiting() {
     return isWaiting;
   }
 
   /** Whether the request has waited. Most requests do not, and need not read the clock. */
-  boolean hasWaited() {
+  public boolean hasWaited() {
     return isWaiting || waitedNanos > 0;
   }
 
   /** The socket has no bytes, or no room. A wait that has begun continues. */
-  void begin(long nowNanos) {
+  public void begin(long nowNanos) {
     if (!isWaiting) sinceNanos = nowNanos;
     isWaiting = true;
   }
 
   /** The socket is ready again. */
-  void end(long nowNanos) {
+  public void end(long nowNanos) {
     if (isWaiting) waitedNanos += nowNanos - sinceNanos;
     isWaiting = false;
   }
@@ -52,7 +52,7 @@ final class SocketWait {
    *
    * @param startNanos arrival of the first byte of the request
    */
-  void endRequest(SlowRequests slow, long startNanos, long nowNanos) {
+  public void endRequest(SlowRequests slow, long startNanos, long nowNanos) {
     boolean isRefused = isWaiting;
     end(nowNanos);
     if (slow.isSlow(nowNanos - startNanos) && waitedNanos >= Delays.MIN.toNanos()) {

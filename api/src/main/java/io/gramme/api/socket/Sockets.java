@@ -26,12 +26,12 @@ import org.slf4j.LoggerFactory;
  * @param buffers the buffers for single reads and writes
  * @param options the options of each socket
  */
-record Sockets(ChannelRegistry selector, BufferPool buffers, Iterable<Inet.SocketOption> options) {
+public record Sockets(ChannelRegistry selector, BufferPool buffers, Iterable<Inet.SocketOption> options) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** Pekko has no public function for its selector, but gives it to the actors that it starts. */
-  static CompletionStage<Sockets> of(ActorSystem system, Iterable<Inet.SocketOption> options) {
+  public static CompletionStage<Sockets> of(ActorSystem system, Iterable<Inet.SocketOption> options) {
     TcpExt tcp = Tcp.get(system);
     CompletableFuture<Sockets> sockets = new CompletableFuture<>();
     var start =
@@ -54,7 +54,7 @@ record Sockets(ChannelRegistry selector, BufferPool buffers, Iterable<Inet.Socke
   }
 
   /** Closes a channel or a selector that no stream uses. */
-  static void close(Closeable closeable) {
+  public static void close(Closeable closeable) {
     try {
       closeable.close();
     } catch (IOException e) {

@@ -21,7 +21,7 @@ import org.apache.pekko.util.ByteString;
  *   {@link #task}, which takes milliseconds; the caller runs it in another thread
  * </pre>
  */
-final class TlsChannel {
+public final class TlsChannel {
 
   /** The largest record of TLS 1.2, with its header (RFC 5246, section 6.2.3). */
   private static final int MAX_RECORD_BYTES = 5 + (1 << 14) + 2048;
@@ -44,7 +44,7 @@ final class TlsChannel {
   /**
    * @param engine a new engine in server mode
    */
-  TlsChannel(SSLEngine engine) {
+  public TlsChannel(SSLEngine engine) {
     this.engine = engine;
   }
 
@@ -55,7 +55,7 @@ final class TlsChannel {
    * @throws SSLException if the client violates the protocol or has an invalid certificate. The
    *     output then contains the reason
    */
-  ByteString decrypt(ByteString arrived) throws SSLException {
+  public ByteString decrypt(ByteString arrived) throws SSLException {
     byte[] bytes = joined(arrived.toArrayUnsafe());
     ByteBuffer from = ByteBuffer.wrap(bytes);
     ByteBuffer to = ByteBuffer.allocate(bytes.length);
@@ -95,13 +95,13 @@ final class TlsChannel {
   }
 
   /** Adds the encrypted bytes to the output. It drops them if the client has ended the channel. */
-  void encrypt(ByteString plain) throws SSLException {
+  public void encrypt(ByteString plain) throws SSLException {
     ByteBuffer from = plain.asByteBuffer();
     while (from.hasRemaining() && write(from)) continue;
   }
 
   /** Adds the end of the channel to the output. */
-  void end() {
+  public void end() {
     engine.closeOutbound();
     addAlert();
   }
@@ -129,24 +129,24 @@ final class TlsChannel {
     return isFinished || to.position() > 0;
   }
 
-  boolean hasOutput() {
+  public boolean hasOutput() {
     return output.nonEmpty();
   }
 
   /** Removes and returns the bytes for the client. */
-  ByteString takeOutput() {
+  public ByteString takeOutput() {
     ByteString all = output;
     output = ByteString.emptyByteString();
     return all;
   }
 
   /** Whether the handshake waits for {@link #task}. */
-  boolean hasTask() {
+  public boolean hasTask() {
     return engine.getHandshakeStatus() == HandshakeStatus.NEED_TASK;
   }
 
   /** The computations of the handshake. During them, the caller must not use the channel. */
-  Runnable task() {
+  public Runnable task() {
     return () -> {
       for (Runnable next = engine.getDelegatedTask();
           next != null;
@@ -155,16 +155,16 @@ final class TlsChannel {
   }
 
   /** Whether the handshake is complete. */
-  boolean isOpen() {
+  public boolean isOpen() {
     return isOpen;
   }
 
   /** Whether the client sends no more bytes. */
-  boolean isEnded() {
+  public boolean isEnded() {
     return engine.isInboundDone();
   }
 
-  SSLSession session() {
+  public SSLSession session() {
     return engine.getSession();
   }
 }

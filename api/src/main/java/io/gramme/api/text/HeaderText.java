@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  * U+FFFF, and 0x80 to 0x9F become the noncharacters U+FDD0 to U+FDEF, because U+FF80 to U+FF9F are
  * katakana. A character that equals one of these chars is stored as the chars of its UTF-8 bytes.
  */
-final class HeaderText {
+public final class HeaderText {
 
   private static final int FIRST_BYTE = 0x80;
   private static final int FIRST_HIGH_BYTE = 0xa0;
@@ -23,7 +23,7 @@ final class HeaderText {
   private HeaderText() {}
 
   /** The text of the bytes from {@code from} to before {@code to}. */
-  static String decode(byte[] bytes, int from, int to) {
+  public static String decode(byte[] bytes, int from, int to) {
     for (int i = from; i < to; i++) if (bytes[i] < 0) return decodeAny(bytes, from, to);
     return new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
   }
@@ -72,7 +72,7 @@ final class HeaderText {
   }
 
   /** The bytes of a text. */
-  static byte[] encode(String text) {
+  public static byte[] encode(String text) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length() + 16);
     text.codePoints().forEach(point -> write(bytes, point));
     return bytes.toByteArray();

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class RequestMetricsTest {
+class MeasuredRequestTest {
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -41,7 +41,11 @@ class RequestMetricsTest {
   }
 
   private void answered(Operation operation, String type, int status) {
-    metrics.measured(operation, type, nanos.get(), DeferredResponse.now(Response.text(status, "")));
+    measured(operation, type, DeferredResponse.now(Response.text(status, "")));
+  }
+
+  private DeferredResponse measured(Operation operation, String type, DeferredResponse deferred) {
+    return new MeasuredRequest(metrics.begin(operation, type)).endingWith(deferred);
   }
 
   @Test
@@ -63,10 +67,9 @@ class RequestMetricsTest {
     CompletableFuture<String> store = new CompletableFuture<>();
     DeferredResponse.Later<?> reply =
         (DeferredResponse.Later<?>)
-            metrics.measured(
+            measured(
                 Operation.GET,
                 "carts",
-                0,
                 DeferredResponse.later(store, text -> Response.text(200, text)));
     nanos.set(TimeUnit.MILLISECONDS.toNanos(30));
     assertThat(response(reply, "milk").body().text()).isEqualTo("milk");
@@ -81,7 +84,7 @@ class RequestMetricsTest {
   @Test
   void recordsADeferredResponseWhenItIsComplete() {
     CompletableFuture<DeferredResponse> promise = new CompletableFuture<>();
-    metrics.measured(Operation.PUT, "carts", 0, new DeferredResponse.LaterAny(promise));
+    measured(Operation.PUT, "carts", new DeferredResponse.LaterAny(promise));
     assertThat(requests("put", "carts", "conflict")).isZero();
     promise.complete(DeferredResponse.now(Response.text(412, "")));
     assertThat(requests("put", "carts", "conflict")).isEqualTo(1);
@@ -103,7 +106,7 @@ class RequestMetricsTest {
         DeferredResponse.later(
             CompletableFuture.completedStage(found), any -> Response.text(200, ""));
     response(
-        (DeferredResponse.Later<?>) metrics.measured(Operation.GET, "carts", 0, deferred), found);
+        (DeferredResponse.Later<?>) measured(Operation.GET, "carts", deferred), found);
   }
 
   @SuppressWarnings("unchecked")
@@ -114,14 +117,5 @@ class RequestMetricsTest {
   private static Siblings sibling(long actor, Payload payload) {
     return Siblings.of(
         new Version(new Dot(actor, 1), new HybridTime(actor), VersionVector.EMPTY, payload));
-  }
-
-  @Test
-  void combinesTypesBeyondTheLimit() {
-    for (int i = 1; i <= RequestMetrics.MAX_TYPES + 3; i++) answered(Operation.GET, "t" + i, 200);
-    answered(Operation.GET, "t1", 200);
-    assertThat(requests("get", "t1", "done")).isEqualTo(2);
-    assertThat(requests("get", "t" + RequestMetrics.MAX_TYPES, "done")).isEqualTo(1);
-    assertThat(requests("get", RequestMetrics.OTHER, "done")).isEqualTo(3);
   }
 }

@@ -23,14 +23,15 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class AccessCheckTest {
+class RequestCheckTest {
 
   private static final String KEY = "/types/siblings/buckets/carts/keys/k";
 
   private final List<String> lines = new ArrayList<>();
   private final AuditLog audit = new AuditLog("ann", () -> 0, lines::add);
   private final FixedAccess access = new FixedAccess();
-  private final AccessCheck check = new AccessCheck(access, access::nodes, "ann"::equals, audit);
+  private final RequestCheck check =
+      new RequestCheck(new AccessCheck(access, access::nodes, "ann"::equals, audit));
 
   @BeforeEach
   void addUser() {
@@ -55,7 +56,7 @@ class AccessCheckTest {
     byte[] latin1 = "shop:süß".getBytes(StandardCharsets.ISO_8859_1);
     String header = "Basic " + Base64.getEncoder().encodeToString(latin1);
     Request request = Senders.request("GET", KEY, "Authorization", header);
-    assertThat(Credentials.of(request)).isEmpty();
+    assertThat(new RequestHead(request).credentials()).isEqualTo(new Credentials.NotUtf8());
     assertThat(status(request)).isEqualTo(401);
     assertThat(refusal(request).orElseThrow().header("WWW-Authenticate"))
         .contains("Basic realm=\"Riak\", charset=\"UTF-8\"");

@@ -1,0 +1,55 @@
+package io.gramme.http.metrics;
+
+import io.gramme.api.metrics.Operation;
+import io.gramme.api.metrics.RequestMetrics.Measurement;
+import io.gramme.api.metrics.RequestOutcome;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.http.exchange.DeferredResponse;
+import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Status;
+
+/** Ends the measurement of a request with the outcome of its response. */
+public record MeasuredRequest(Measurement measurement) {
+
+  /** The operation of a method on a key. */
+  public static Operation operationOf(String method) {
+    return switch (method) {
+      case "PUT", "POST" -> Operation.PUT;
+      case "DELETE" -> Operation.DELETE;
+      default -> Operation.GET;
+    };
+  }
+
+  /** Returns the same response, and records the request when the response is complete. */
+  public DeferredResponse endingWith(DeferredResponse deferred) {
+    if (deferred instanceof DeferredResponse.Later<?> later) return later(later);
+    if (deferred instanceof DeferredResponse.LaterAny later)
+      return new DeferredResponse.LaterAny(later.stage().thenApply(this::endingWith));
+    int status = deferred instanceof DeferredResponse.Now now ? now.response().status() : Status.OK;
+    measurement.end(outcomeOf(status));
+    return deferred;
+  }
+
+  private <T> DeferredResponse later(DeferredResponse.Later<T> later) {
+    return DeferredResponse.later(
+        later.stage(),
+        outcome -> {
+          Response response = later.then().apply(outcome);
+          if (outcome instanceof ReadOutcome read) measurement.countSiblings(read);
+          measurement.end(outcomeOf(response.status()));
+          return response;
+        });
+  }
+
+  private static RequestOutcome outcomeOf(int status) {
+    return switch (status) {
+      case Status.NOT_FOUND -> RequestOutcome.ABSENT;
+      case Status.CONFLICT, Status.PRECONDITION_FAILED -> RequestOutcome.CONFLICT;
+      case Status.UNAVAILABLE -> RequestOutcome.UNAVAILABLE;
+      default -> {
+        if (Status.isServerError(status)) yield RequestOutcome.FAILED;
+        yield Status.isClientError(status) ? RequestOutcome.REFUSED : RequestOutcome.DONE;
+      }
+    };
+  }
+}

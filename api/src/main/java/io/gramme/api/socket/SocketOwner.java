@@ -1,0 +1,16 @@
+package io.gramme.api.socket;
+
+/** The connection to which the socket of a {@link SocketStage} belongs. */
+public interface SocketOwner {
+
+  /** Reports once, on any thread, that the socket is closed or has left the actor system. */
+  void onReleased();
+
+  /** Whether the socket outlasts its stream, if no bytes are on their way. */
+  default boolean isLeaving() {
+    return false;
+  }
+
+  /** Takes the open socket of a leaving connection. */
+  default void handOver() {}
+}
