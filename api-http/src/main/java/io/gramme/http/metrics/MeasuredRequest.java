@@ -1,6 +1,7 @@
 package io.gramme.http.metrics;
 
 import io.gramme.api.metrics.Operation;
+import io.gramme.api.metrics.RequestMetrics;
 import io.gramme.api.metrics.RequestMetrics.Measurement;
 import io.gramme.api.metrics.RequestOutcome;
 import io.gramme.coordination.ReadOutcome;
@@ -9,7 +10,12 @@ import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Status;
 
 /** Ends the measurement of a request with the outcome of its response. */
-public record MeasuredRequest(Measurement measurement) {
+public record MeasuredRequest(RequestMetrics metrics, Measurement measurement) {
+
+  /** Starts to measure a request for an existing bucket type. */
+  public static MeasuredRequest begin(RequestMetrics metrics, Operation operation, String type) {
+    return new MeasuredRequest(metrics, metrics.begin(operation, type));
+  }
 
   /** The operation of a method on a key. */
   public static Operation operationOf(String method) {
@@ -35,7 +41,7 @@ public record MeasuredRequest(Measurement measurement) {
         later.stage(),
         outcome -> {
           Response response = later.then().apply(outcome);
-          if (outcome instanceof ReadOutcome read) measurement.countSiblings(read);
+          if (outcome instanceof ReadOutcome read) metrics.countSiblings(read);
           measurement.end(outcomeOf(response.status()));
           return response;
         });

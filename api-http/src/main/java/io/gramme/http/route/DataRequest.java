@@ -138,7 +138,7 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
   private DeferredResponse measured(
       Operation operation, String type, Supplier<DeferredResponse> response) {
     RequestMetrics metrics = to.services().metrics().requests();
-    return new MeasuredRequest(metrics.begin(operation, type)).endingWith(response.get());
+    return MeasuredRequest.begin(metrics, operation, type).endingWith(response.get());
   }
 
   private static DeferredResponse valuesRefused(BucketProperties props) {

@@ -45,7 +45,7 @@ class MeasuredRequestTest {
   }
 
   private DeferredResponse measured(Operation operation, String type, DeferredResponse deferred) {
-    return new MeasuredRequest(metrics.begin(operation, type)).endingWith(deferred);
+    return MeasuredRequest.begin(metrics, operation, type).endingWith(deferred);
   }
 
   @Test

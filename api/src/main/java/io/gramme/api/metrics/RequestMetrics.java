@@ -70,6 +70,12 @@ public final class RequestMetrics {
     return new Measurement(of(type).of(operation), nanos.getAsLong());
   }
 
+  /** Counts the versions that a read has found. */
+  public void countSiblings(ReadOutcome read) {
+    if (read instanceof ReadOutcome.Found found && !found.siblings().isDeleted())
+      siblings.record(found.siblings().size());
+  }
+
   /** The measurement of one request. */
   public final class Measurement {
 
@@ -79,12 +85,6 @@ public final class RequestMetrics {
     private Measurement(OperationMeters meters, long beganNanos) {
       this.meters = meters;
       this.beganNanos = beganNanos;
-    }
-
-    /** Counts the versions that a read has found. */
-    public void countSiblings(ReadOutcome read) {
-      if (read instanceof ReadOutcome.Found found && !found.siblings().isDeleted())
-        siblings.record(found.siblings().size());
     }
 
     /** Records the request when its response exists, or when its stream begins. */
