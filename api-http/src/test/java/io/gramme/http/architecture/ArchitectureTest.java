@@ -12,15 +12,49 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import org.junit.jupiter.api.Test;
 
-@AnalyzeClasses(packages = "io.gramme.http", importOptions = DoNotIncludeTests.class)
+/** The rules of the modules {@code api}, {@code api-pb} and {@code api-http}. */
+@AnalyzeClasses(
+    packages = {"io.gramme.api", "io.gramme.pb", "io.gramme.http"},
+    importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
 
   @ArchTest
   static final ArchRule packagesFormNoCycle =
       slices().matching("io.gramme.(**)").should().beFreeOfCycles();
 
+  @ArchTest
+  static final ArchRule onlyTheHttpServerKnowsHttp =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.gramme.http..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.gramme.http..", "org.apache.pekko.http..", "java.net.http..");
+
+  /** The process starts both ports. What they share is in {@code api}. */
+  @ArchTest
+  static final ArchRule onlyItsPortAndTheProcessKnowProtocolBuffers =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.gramme.pb..", "io.gramme.http.app..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.gramme.pb..", "com.google.protobuf..");
+
+  /** The rules of both ports are plain Java. */
+  @ArchTest
+  static final ArchRule sharedRulesDoNotKnowPekko =
+      noClasses()
+          .that()
+          .resideInAPackage("io.gramme.api..")
+          .and()
+          .resideOutsideOfPackages("io.gramme.api", "io.gramme.api.socket")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("org.apache.pekko..");
+
   /**
-   * The HTTP server uses only the services of the node, and the types in their signatures. The
+   * The ports use only the services of the node, and the types in their signatures. The
    * requests to peers implement interfaces of the node's inner packages.
    */
   @ArchTest
@@ -60,16 +94,16 @@ class ArchitectureTest {
           .resideInAPackage("org.apache.pekko..");
 
   /**
-   * All uses of Pekko's internals in this module and in {@code node}. Each can break with an
+   * All uses of Pekko's internals in these modules and in {@code node}. Each can break with an
    * upgrade of Pekko, so the list only shrinks. ARCHITECTURE gives the reasons.
    */
   @Test
   void onlyListedClassesUseInternalsOfPekko() {
-    JavaClasses both =
+    JavaClasses all =
         new ClassFileImporter()
             .withImportOption(new DoNotIncludeTests())
             .importPackages("io.gramme");
-    assertThat(PekkoInternals.usedBy(both))
+    assertThat(PekkoInternals.usedBy(all))
         .containsExactly(
             "ControlMessageSerializer: JacksonCborSerializer",
             "LevelJournal: LeveldbJournal",
