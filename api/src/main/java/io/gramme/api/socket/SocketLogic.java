@@ -106,7 +106,8 @@ final class SocketLogic extends GraphStageLogic {
   private void read() throws IOException {
     ByteBuffer buffer = sockets.buffers().acquire();
     try {
-      if (channel.read(buffer.clear()) < 0) {
+      buffer.clear().limit(Math.min(buffer.capacity(), owner.maxReadBytes()));
+      if (channel.read(buffer) < 0) {
         onEndOfInput();
         return;
       }

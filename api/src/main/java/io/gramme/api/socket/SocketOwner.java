@@ -6,6 +6,11 @@ public interface SocketOwner {
   /** Reports once, on any thread, that the socket is closed or has left the actor system. */
   void onReleased();
 
+  /** The most bytes that the next read takes from the socket; at least 1. */
+  default int maxReadBytes() {
+    return Integer.MAX_VALUE;
+  }
+
   /** Whether the socket outlasts its stream, if no bytes are on their way. */
   default boolean isLeaving() {
     return false;
