@@ -128,7 +128,8 @@ public record HttpServer(
           CompletableFuture.delayedExecutor(forRequests.toMillis(), TimeUnit.MILLISECONDS)
               .execute(binding::giveUp);
           // From now on, each response closes its connection.
-          CompletionStage<Void> finished = within(forRequests, shared.inFlight().whenFinished(), null);
+          CompletionStage<Void> finished =
+              within(forRequests, shared.inFlight().whenFinished(), null);
           return within(
               limit,
               isKept.get() ? binding.pause() : finished.thenCompose(all -> binding.end()),

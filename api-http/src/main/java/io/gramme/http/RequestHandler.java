@@ -204,8 +204,7 @@ final class RequestHandler implements Responder {
                 return done(closing(responses.small(unreadable(failure).adaptedTo(head))));
               boolean isTooLarge = body.status() == PartialBody.Status.TOO_LARGE;
               return done(
-                  responses.small(
-                      (isTooLarge ? tooLarge() : overloaded()).adaptedTo(head)));
+                  responses.small((isTooLarge ? tooLarge() : overloaded()).adaptedTo(head)));
             })
         .thenCompose(Function.identity());
   }

@@ -6,7 +6,6 @@ import io.gramme.api.access.Requirement;
 import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.http.exchange.Status;
 import io.gramme.http.route.RouteTable;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

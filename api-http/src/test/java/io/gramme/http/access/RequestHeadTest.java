@@ -20,7 +20,8 @@ class RequestHeadTest {
 
   @Test
   void takesEverythingAfterTheFirstColonAsSecret() {
-    assertThat(parsed(Senders.basic("shop:a:b: ä"))).isEqualTo(new Credentials.Given("shop", "a:b: ä"));
+    assertThat(parsed(Senders.basic("shop:a:b: ä")))
+        .isEqualTo(new Credentials.Given("shop", "a:b: ä"));
     assertThat(parsed(Senders.basic("shop:"))).isEqualTo(new Credentials.Given("shop", ""));
   }
 

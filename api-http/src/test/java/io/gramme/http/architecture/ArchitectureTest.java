@@ -54,8 +54,8 @@ class ArchitectureTest {
           .resideInAPackage("org.apache.pekko..");
 
   /**
-   * The ports use only the services of the node, and the types in their signatures. The
-   * requests to peers implement interfaces of the node's inner packages.
+   * The ports use only the services of the node, and the types in their signatures. The requests to
+   * peers implement interfaces of the node's inner packages.
    */
   @ArchTest
   static final ArchRule whatLiesBehindTheServicesIsNotTouched =

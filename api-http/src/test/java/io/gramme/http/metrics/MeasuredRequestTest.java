@@ -105,8 +105,7 @@ class MeasuredRequestTest {
     DeferredResponse deferred =
         DeferredResponse.later(
             CompletableFuture.completedStage(found), any -> Response.text(200, ""));
-    response(
-        (DeferredResponse.Later<?>) measured(Operation.GET, "carts", deferred), found);
+    response((DeferredResponse.Later<?>) measured(Operation.GET, "carts", deferred), found);
   }
 
   @SuppressWarnings("unchecked")

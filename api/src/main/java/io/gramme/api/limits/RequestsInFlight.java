@@ -6,8 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts requests without a response, so that the ports can wait for them at shutdown.
- * Thread-safe.
+ * Counts requests without a response, so that the ports can wait for them at shutdown. Thread-safe.
  */
 public final class RequestsInFlight {
 

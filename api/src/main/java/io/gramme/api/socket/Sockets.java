@@ -26,12 +26,14 @@ import org.slf4j.LoggerFactory;
  * @param buffers the buffers for single reads and writes
  * @param options the options of each socket
  */
-public record Sockets(ChannelRegistry selector, BufferPool buffers, Iterable<Inet.SocketOption> options) {
+public record Sockets(
+    ChannelRegistry selector, BufferPool buffers, Iterable<Inet.SocketOption> options) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** Pekko has no public function for its selector, but gives it to the actors that it starts. */
-  public static CompletionStage<Sockets> of(ActorSystem system, Iterable<Inet.SocketOption> options) {
+  public static CompletionStage<Sockets> of(
+      ActorSystem system, Iterable<Inet.SocketOption> options) {
     TcpExt tcp = Tcp.get(system);
     CompletableFuture<Sockets> sockets = new CompletableFuture<>();
     var start =
