@@ -1,0 +1,4 @@
+<!-- The tests cause warnings on purpose. -->
+<configuration>
+  <root level="OFF"/>
+</configuration>
