@@ -63,12 +63,14 @@ final class RunningServer implements AutoCloseable {
 
   private final String overrides;
   private final HttpPorts ports;
-  private volatile boolean isRestarting;
+  volatile boolean isRestarting;
+  final Config config;
+  final SharedByPorts shared;
 
   private RunningServer(String overrides, HttpPorts ports) {
     this.overrides = overrides;
     this.ports = ports;
-    Config config =
+    this.config =
         ConfigFactory.parseString(
                 protection.map(Protection::certificate).orElse("gramme.tls.dir = \"\"\n")
                     + overrides
@@ -77,16 +79,17 @@ final class RunningServer implements AutoCloseable {
             .withFallback(ConfigFactory.load());
     this.system = ActorSystem.create(Behaviors.empty(), "http-test", config);
     this.certificates = Certificates.open(config);
-    this.port = bound(config).localAddress().getPort();
+    HttpSettings settings = HttpSettings.from(config);
+    this.shared = shared(settings);
+    this.port = bound(settings).localAddress().getPort();
     if (user.isPresent()) {
       access.add(USER, GrantScope.ANY, Set.of(Permission.values()));
       access.levels(NodeLevel.OFF, ClientLevel.REQUIRE, AccessLevel.ENFORCE);
     }
   }
 
-  private Binding bound(Config config) {
-    HttpSettings settings = HttpSettings.from(config);
-    SharedByPorts shared =
+  private SharedByPorts shared(HttpSettings settings) {
+    return
         SharedByPorts.open(
             system,
             new SharedByPorts.Sources(
@@ -94,6 +97,9 @@ final class RunningServer implements AutoCloseable {
             settings.bytesInFlightLimit(),
             certificates,
             OpenFiles.dividedAmong(settings.listener().maxConnections()));
+  }
+
+  private Binding bound(HttpSettings settings) {
     Services services = services(settings, shared.metrics());
     return new HttpServer(system, settings, services, shared, ports, () -> isRestarting)
         .bind()

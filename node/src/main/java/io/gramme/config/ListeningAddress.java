@@ -41,14 +41,19 @@ public record ListeningAddress(Host host, int port, String settings) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(host.text(), port));
     } catch (IOException e) {
-      throw new SettingRefusedException(
-          "The node cannot listen at "
-              + host.inUrl()
-              + (port == 0 ? "" : ":" + port)
-              + " ("
-              + settings
-              + "): "
-              + e.getMessage());
+      throw refused(e);
     }
+  }
+
+  /** The error for a failure to listen here. */
+  public SettingRefusedException refused(IOException cause) {
+    return new SettingRefusedException(
+        "The node cannot listen at "
+            + host.inUrl()
+            + (port == 0 ? "" : ":" + port)
+            + " ("
+            + settings
+            + "): "
+            + cause.getMessage());
   }
 }

@@ -32,6 +32,10 @@ record PortBlock(ConfigReader reader) {
           "operators.port",
           reader.host(reader.text("operators.host").isEmpty() ? "http.host" : "operators.host"),
           1);
+    if (reader.has("pb.port")) {
+      PbSettings pb = PbSettings.from(reader.config());
+      if (pb.isPortRequired()) add(ranges, "pb.port", pb.host(), 1);
+    }
     if (!new MemberConfigReader(reader).findsArteryHost())
       add(ranges, "artery.base-port", reader.host("artery.host"), NodeSettings.PORTS_PER_NODE);
     for (int i = 0; i < ranges.size(); i++)

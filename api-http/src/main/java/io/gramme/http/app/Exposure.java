@@ -2,6 +2,7 @@ package io.gramme.http.app;
 
 import io.gramme.config.NodeSettings;
 import io.gramme.http.HttpSettings;
+import io.gramme.config.PbSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -19,9 +20,11 @@ record Exposure(List<String> addresses) {
     addresses = List.copyOf(addresses);
   }
 
-  static Exposure of(NodeSettings node, HttpSettings http) {
+  static Exposure of(NodeSettings node, HttpSettings http, PbSettings pb) {
     List<String> addresses = new ArrayList<>();
     if (!isLoopback(http.host().text())) addresses.add(http.host().inUrl() + ":" + http.port());
+    if (pb.isOpen() && !isLoopback(pb.host().text()))
+      addresses.add(pb.host().inUrl() + ":" + pb.port());
     if (http.operators().isOpen() && !isLoopback(http.operators().host().text()))
       addresses.add(http.operators().host().inUrl() + ":" + http.operators().port());
     if (!isLoopback(node.arteryHost()))

@@ -1,5 +1,13 @@
 package io.gramme.http.app;
 
+import com.typesafe.config.Config;
+import io.gramme.config.NodeSettings;
+import io.gramme.config.SettingRefusedException;
+import io.gramme.pb.PbPort;
+import io.gramme.pb.PbServer;
+import io.gramme.config.PbSettings;
+import io.gramme.pb.connection.ConnectionSettings;
+import io.gramme.pb.exchange.PortServices;
 import io.gramme.api.SharedByPorts;
 import io.gramme.api.socket.OpenFiles;
 import io.gramme.config.ListeningAddress;
@@ -20,29 +28,43 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTP ports of a node.
+ * The ports of a node for clients and operators.
  *
  * @param reload the settings of the process
  * @param clocks the clock differences of peers, which the server adds to the metrics
  * @param peers the client for other nodes
  * @param certificates the certificate of the node, if it has one
  * @param ports stay open from one start of the node to the next
+ * @param pb stays open too
  */
 record FrontEnd(
     ReloadedSettings reload,
     PeerClocks clocks,
     HttpPeerProbe peers,
     Optional<Certificates> certificates,
-    HttpPorts ports) {
+    HttpPorts ports,
+    PbPort pb) {
 
   private static final Logger LOG = LoggerFactory.getLogger(FrontEnd.class);
+
+  /** The Protocol Buffers port of a process. It is not open yet. */
+  static PbPort pbPort(Config config) {
+    HttpSettings http = HttpSettings.from(config);
+    int artery = NodeSettings.from(config).arteryBasePort();
+    return new PbPort(
+        PbSettings.from(config),
+        port ->
+            port == http.port()
+                || port == http.operators().port()
+                || port >= artery && port < artery + NodeSettings.PORTS_PER_NODE);
+  }
 
   /**
    * Requires that the ports are free.
    *
-   * @throws io.gramme.config.SettingRefusedException if an address is in use or not available
+   * @throws SettingRefusedException if an address is in use or not available
    */
-  static void requireFreePorts(HttpSettings settings) {
+  static void requireFreePorts(HttpSettings settings, PbSettings pb) {
     new ListeningAddress(settings.host(), settings.port(), "gramme.http.host, gramme.http.port")
         .requireFree();
     OperatorPort operators = settings.operators();
@@ -50,19 +72,56 @@ record FrontEnd(
       new ListeningAddress(
               operators.host(), operators.port(), "gramme.operators.host, gramme.operators.port")
           .requireFree();
+    if (pb.isPortRequired()) pb.address().requireFree();
   }
 
   /**
    * Opens the ports of a node that has just started. If it cannot listen, the node stops.
    *
-   * @throws CompletionException if it cannot listen; the cause has the reason
+   * @throws CompletionException if it cannot listen for HTTP; the cause has the reason
+   * @throws SettingRefusedException if it cannot listen at a set port for Protocol Buffers
    */
   void open(Node node) {
     reload.attach(node);
     HttpSettings settings = HttpSettings.from(reload.current());
-    NodeServices nodeServices = node.services();
     SharedByPorts shared = shared(node, settings);
     shared.metrics().add(clocks::samples);
+    try {
+      // A node that is ready over HTTP serves all its ports.
+      openPb(node, settings, shared);
+      openHttp(node, settings, shared);
+    } catch (CompletionException | SettingRefusedException e) {
+      node.stop();
+      node.whenEnded().toCompletableFuture().join();
+      throw e;
+    }
+  }
+
+  private void openPb(Node node, HttpSettings http, SharedByPorts shared) {
+    NodeServices of = node.services();
+    var services =
+        new PortServices(
+            of.keyValue(), of.listing(), of.buckets(), of.admin(), shared, reload::limits);
+    new PbServer(node.system(), pb, connectionSettings(http), services, node::isRestarting)
+        .bind()
+        .toCompletableFuture()
+        .join();
+    if (pb.port() > 0)
+      LOG.info("Serving Protocol Buffers at {}:{}", pb.settings().host().inUrl(), pb.port());
+  }
+
+  /** The settings of HTTP that apply to the Protocol Buffers port too. */
+  static ConnectionSettings connectionSettings(HttpSettings http) {
+    return new ConnectionSettings(
+        http.listener().headTimeout(),
+        http.bodyTimeout(),
+        http.shutdownTimeout(),
+        http.maxDrainedBytes(),
+        http.listener().plainFrom());
+  }
+
+  private void openHttp(Node node, HttpSettings settings, SharedByPorts shared) {
+    NodeServices nodeServices = node.services();
     var server =
         new HttpServer(
             node.system(),
@@ -81,7 +140,6 @@ record FrontEnd(
             shared,
             ports,
             node::isRestarting);
-    try {
       var binding = server.bind().toCompletableFuture().join();
       LOG.info("Serving HTTP at {}:{}", settings.host().inUrl(), binding.localAddress().getPort());
       OperatorPort operators = settings.operators();
@@ -90,11 +148,6 @@ record FrontEnd(
             "Serving operators and other nodes at {}:{}",
             operators.host().inUrl(),
             operators.port());
-    } catch (CompletionException e) {
-      node.stop();
-      node.whenEnded().toCompletableFuture().join();
-      throw e;
-    }
   }
 
   private SharedByPorts shared(Node node, HttpSettings settings) {
@@ -103,6 +156,6 @@ record FrontEnd(
         SharedByPorts.Sources.of(node.services()),
         settings.bytesInFlightLimit(),
         certificates,
-        OpenFiles.dividedAmong(settings.listener().maxConnections()));
+        OpenFiles.dividedAmong(settings.listener().maxConnections(), pb.settings().isOpen() ? pb.settings().maxConnections() : 0));
   }
 }

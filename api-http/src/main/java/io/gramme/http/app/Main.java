@@ -21,6 +21,8 @@ import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.model.BuildVersion;
 import io.gramme.node.Node;
+import io.gramme.pb.PbPort;
+import io.gramme.config.PbSettings;
 import io.gramme.node.PlatformSettings;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.files.StorageFailedException;
@@ -130,7 +132,8 @@ public final class Main {
     new PlatformSettings(config).check();
     ListeningAddress.requireTransport(config, 0);
     Optional<Certificates> certificates = Certificates.open(config);
-    FrontEnd.requireFreePorts(http);
+    PbPort pb = FrontEnd.pbPort(config);
+    FrontEnd.requireFreePorts(http, pb.settings());
     LOG.info("Memory: {}", memory.summary());
     memory.warning().ifPresent(LOG::warn);
     HeapFraction.warnings(config).forEach(LOG::warn);
@@ -143,7 +146,7 @@ public final class Main {
       SteadyClock clock = Node.clock(config, clocks::latest);
       PeerVersions versions = new PeerVersions(http.operators());
       ReloadedSettings reload = new ReloadedSettings(config, Configuration::loadChecked);
-      FrontEnd frontEnd = new FrontEnd(reload, clocks, probe, certificates, new HttpPorts());
+      FrontEnd frontEnd = new FrontEnd(reload, clocks, probe, certificates, new HttpPorts(), pb);
       Node.StopReason reason = Node.StopReason.RESTART;
       while (reason == Node.StopReason.RESTART) {
         Node node =
@@ -168,7 +171,7 @@ public final class Main {
     RunDirectory folder = RunDirectory.ofThisProcess();
     folder.writeFolders(settings.dataDirectory(), certificates.map(Certificates::folder));
     List<String> warnings = new ArrayList<>(Configuration.pathWarnings(config));
-    if (certificates.isEmpty()) Exposure.of(settings, http).warning().ifPresent(warnings::add);
+    if (certificates.isEmpty()) Exposure.of(settings, http, PbSettings.from(config)).warning().ifPresent(warnings::add);
     warnings.forEach(LOG::warn);
     // The certificates have logged it.
     certificates.flatMap(Certificates::fault).ifPresent(warnings::add);

@@ -12,6 +12,7 @@ import io.gramme.http.probe.PeerVersions;
 import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
+import io.gramme.pb.PbPort;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -120,6 +121,8 @@ public final class TrainingRun {
             ports.http(number),
             "gramme.artery.host",
             "127.0.0.1",
+            "gramme.pb.port",
+            0,
             "gramme.artery.base-port",
             ports.artery(number));
     Config config = ConfigFactory.parseMap(own).withFallback(Configuration.loadChecked());
@@ -139,13 +142,14 @@ public final class TrainingRun {
                 Node.clock(config, clocks::latest),
                 Optional.empty()));
     nodes.add(node);
-    FrontEnd.requireFreePorts(http);
+    PbPort pb = FrontEnd.pbPort(config);
+    FrontEnd.requireFreePorts(http, pb.settings());
     new FrontEnd(
             new ReloadedSettings(config, () -> config),
             clocks,
             probe,
             Optional.empty(),
-            new HttpPorts())
+            new HttpPorts(), pb)
         .open(node);
   }
 

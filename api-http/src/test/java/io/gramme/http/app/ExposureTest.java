@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.gramme.config.Configuration;
 import io.gramme.config.NodeSettings;
 import io.gramme.http.HttpSettings;
+import io.gramme.config.PbSettings;
 import org.junit.jupiter.api.Test;
 
 class ExposureTest {
@@ -14,13 +15,21 @@ class ExposureTest {
   private static Exposure of(String settings) {
     Config config =
         ConfigFactory.parseString(settings).withFallback(Configuration.load()).resolve();
-    return Exposure.of(NodeSettings.from(config), HttpSettings.from(config));
+    return Exposure.of(NodeSettings.from(config), HttpSettings.from(config), PbSettings.from(config));
   }
 
   @Test
   void doesNotWarnWithDefaultSettings() {
     assertThat(of("").warning()).isEmpty();
     assertThat(of("gramme { http.host = \"::1\", artery.host = localhost }").warning()).isEmpty();
+  }
+
+  @Test
+  void opensProtocolBuffersOnlyAtTheHostForClients() {
+    String operators = "gramme.operators { host = \"10.0.0.11\", port = 8099 }\n";
+    assertThat(of(operators).addresses()).containsExactly("10.0.0.11:8099");
+    assertThat(of("gramme.pb.host = \"10.0.0.11\"").addresses()).containsExactly("10.0.0.11:8087");
+    assertThat(of("gramme.pb { host = \"10.0.0.11\", port = 0 }").addresses()).isEmpty();
   }
 
   @Test
@@ -31,8 +40,8 @@ class ExposureTest {
                 + "operators { host = \"::\", port = 8099 }\n"
                 + "artery.host = \"10.0.0.11\" }");
     assertThat(exposure.addresses())
-        .containsExactly("0.0.0.0:8098", "[::]:8099", "10.0.0.11:25520");
+        .containsExactly("0.0.0.0:8098", "0.0.0.0:8087", "[::]:8099", "10.0.0.11:25520");
     assertThat(exposure.warning().orElseThrow())
-        .contains("0.0.0.0:8098, [::]:8099, 10.0.0.11:25520", "scripts/gramme cert ca");
+        .contains("0.0.0.0:8098, 0.0.0.0:8087, [::]:8099, 10.0.0.11:25520", "scripts/gramme cert ca");
   }
 }

@@ -16,6 +16,7 @@ import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.model.Host;
 import io.gramme.node.Node;
+import io.gramme.pb.PbPort;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -30,7 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A complete node with its HTTP server in this process. Its id is ann, and it has its own ring. */
+/** A complete node with its ports in this process. Its id is ann, and it has its own ring. */
 public final class WholeNode {
 
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -42,6 +43,7 @@ public final class WholeNode {
   private final AtomicReference<Config> source = new AtomicReference<>(ConfigFactory.empty());
   private final String address;
   private final Node node;
+  private final PbPort pb;
 
   /**
    * Starts a node and waits until it is ready.
@@ -78,6 +80,8 @@ public final class WholeNode {
                         1,
                         "gramme.http.port",
                         port,
+                        "gramme.pb.port",
+                        port + 1,
                         "gramme.artery.base-port",
                         ReservedPorts.next())))
             .withFallback(Configuration.load());
@@ -88,12 +92,13 @@ public final class WholeNode {
         Node.start(
             config,
             new Node.PeerClients(ringProbe(), client, client, client, clock, Optional.empty()));
+    pb = FrontEnd.pbPort(config);
     new FrontEnd(
             new ReloadedSettings(config, () -> source.get().withFallback(config)),
             clocks,
             probe,
             Optional.empty(),
-            new HttpPorts())
+            new HttpPorts(), pb)
         .open(node);
   }
 
@@ -105,6 +110,16 @@ public final class WholeNode {
   /** The HTTP address of the node. */
   public String address() {
     return address;
+  }
+
+  /** The Protocol Buffers port; 0 if the node has none. */
+  int pbPort() {
+    return pb.port();
+  }
+
+  /** Opens a connection to the Protocol Buffers port. */
+  PbConnection connect() {
+    return new PbConnection(pb.port());
   }
 
   /** The probe with which the node reads its peers. */

@@ -24,6 +24,9 @@ import java.util.concurrent.CompletionStage;
  */
 public interface Admin {
 
+  /** The version of Riak whose interfaces a node has. Riak's clients select functions by it. */
+  String RIAK_VERSION = "3.2.1";
+
   /**
    * Whether the node serves requests.
    *

@@ -1,0 +1,66 @@
+package io.gramme.http;
+
+import io.gramme.http.app.PbConnection;
+import io.gramme.http.app.WholeNode;
+import io.gramme.pb.PbPort;
+import io.gramme.pb.PbServer;
+import io.gramme.config.PbSettings;
+import io.gramme.pb.connection.ConnectionSettings;
+import io.gramme.pb.exchange.PortServices;
+
+/** A {@link RunningServer} that also serves Protocol Buffers. */
+final class RunningPbServer implements AutoCloseable {
+
+  final RunningServer http;
+  private final PbPort port;
+
+  private RunningPbServer(RunningServer http, PbPort port) {
+    this.http = http;
+    this.port = port;
+    HttpSettings settings = HttpSettings.from(http.config);
+    var connections =
+        new ConnectionSettings(
+            settings.listener().headTimeout(),
+            settings.bodyTimeout(),
+            settings.shutdownTimeout(),
+            settings.maxDrainedBytes(),
+            settings.listener().plainFrom());
+    var services =
+        new PortServices(
+            http.store, http.listing, http.buckets, http.admin, http.shared, settings::limits);
+    new PbServer(http.system, port, connections, services, () -> http.isRestarting)
+        .bind()
+        .toCompletableFuture()
+        .join();
+  }
+
+  static RunningPbServer with(String overrides) {
+    RunningServer http =
+        RunningServer.with(overrides + "\ngramme.pb.port = " + WholeNode.freePort());
+    return new RunningPbServer(http, new PbPort(PbSettings.from(http.config), own -> false));
+  }
+
+  /** The server of the next actor system, after {@link RunningServer#beginRestart}. */
+  RunningPbServer next() {
+    return new RunningPbServer(http.next(), port);
+  }
+
+  PbConnection connect() {
+    return new PbConnection(port.port());
+  }
+
+  /** The bytes that requests and responses have reserved. */
+  long reservedBytes() {
+    return http.shared.memory().taken();
+  }
+
+  /** The metrics in Prometheus' format. */
+  String metrics() {
+    return http.shared.metrics().text().toCompletableFuture().join();
+  }
+
+  @Override
+  public void close() {
+    http.close();
+  }
+}

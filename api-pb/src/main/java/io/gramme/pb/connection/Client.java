@@ -1,0 +1,24 @@
+package io.gramme.pb.connection;
+
+import io.gramme.pb.exchange.ConnectionState;
+import io.gramme.pb.frame.FrameReader;
+import java.net.InetAddress;
+import java.nio.channels.SocketChannel;
+
+/** The parts of a connection that outlast an actor system. One stream at a time uses them. */
+final class Client {
+
+  final SocketChannel channel;
+  final InetAddress address;
+  final FrameReader frames = new FrameReader();
+  final Transport transport = new Transport();
+  ConnectionState state = ConnectionState.NEW;
+
+  /**
+   * @param channel a connected channel that does not block
+   */
+  Client(SocketChannel channel) {
+    this.channel = channel;
+    this.address = channel.socket().getInetAddress();
+  }
+}

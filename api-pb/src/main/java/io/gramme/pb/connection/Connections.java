@@ -1,0 +1,97 @@
+package io.gramme.pb.connection;
+
+import io.gramme.api.socket.SocketStage;
+import io.gramme.api.socket.Sockets;
+import io.gramme.pb.exchange.PortServices;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The connections that have a stream in one actor system. Thread-safe. */
+public final class Connections {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
+
+  private final Acceptor acceptor;
+  private final ConnectionSettings settings;
+  private final PortServices services;
+  private final Sockets sockets;
+  private final Materializer materializer;
+  private final Set<Connection> open = ConcurrentHashMap.newKeySet();
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private volatile boolean isEnding;
+
+  /**
+   * @param acceptor counts the connections, and keeps those that leave the actor system
+   */
+  public Connections(
+      Acceptor acceptor,
+      ConnectionSettings settings,
+      PortServices services,
+      Sockets sockets,
+      Materializer materializer) {
+    this.acceptor = acceptor;
+    this.settings = settings;
+    this.services = services;
+    this.sockets = sockets;
+    this.materializer = materializer;
+  }
+
+  /** Starts the stream of a client, or closes its socket. */
+  void start(Client client) {
+    Connection connection = new Connection(client, this, settings, services);
+    open.add(connection);
+    try {
+      Flow.fromGraph(new SocketStage(client.channel, sockets, connection.forRoom, connection))
+          .join(new ConnectionStage(connection))
+          .run(materializer);
+    } catch (RuntimeException e) {
+      Sockets.close(client.channel);
+      remove(connection, false);
+      LOG.warn("Connection of client {} closed: its stream could not start", client.address, e);
+    }
+  }
+
+  /**
+   * Reports that a socket has left the actor system.
+   *
+   * @param isOpen whether it waits for the next one
+   */
+  void remove(Connection connection, boolean isOpen) {
+    if (isOpen) acceptor.keep(connection.client);
+    else acceptor.onClosed();
+    open.remove(connection);
+    checkEnded();
+  }
+
+  /** Closes each connection after its request in flight. Completes when all are closed. */
+  public CompletionStage<Void> finish() {
+    return orderAll(Order.FINISH);
+  }
+
+  /** Returns each connection to the acceptor when it is idle. Completes when none has a stream. */
+  public CompletionStage<Void> leave() {
+    return orderAll(Order.LEAVE);
+  }
+
+  /** Closes the connections whose requests have not ended. */
+  public void giveUp() {
+    orderAll(Order.GIVE_UP);
+  }
+
+  private CompletionStage<Void> orderAll(Order order) {
+    isEnding = true;
+    open.forEach(connection -> connection.order(order));
+    checkEnded();
+    return ended;
+  }
+
+  private void checkEnded() {
+    if (isEnding && open.isEmpty()) ended.complete(null);
+  }
+}

@@ -1,0 +1,11 @@
+package io.gramme.pb.connection;
+
+/** What a server that stops requires of a connection. Each order can arrive more than once. */
+enum Order {
+  /** Close after the request in flight. */
+  FINISH,
+  /** Leave the actor system between two requests, and stay open. */
+  LEAVE,
+  /** Close now, with an error for the request in flight. */
+  GIVE_UP
+}

@@ -1,0 +1,40 @@
+package io.gramme.pb.exchange;
+
+import io.gramme.api.SharedByPorts;
+import io.gramme.api.limits.Limits;
+import io.gramme.api.limits.MemoryBudget;
+import io.gramme.api.metrics.Metrics;
+import io.gramme.service.data.Buckets;
+import io.gramme.service.data.KeyValue;
+import io.gramme.service.listing.Listing;
+import io.gramme.service.status.Admin;
+import java.util.function.Supplier;
+
+/**
+ * The services of a node that its Protocol Buffers port uses.
+ *
+ * @param store single keys
+ * @param listing lists of keys and buckets
+ * @param buckets bucket properties
+ * @param admin the description of the node
+ * @param shared the budget, the access check and the counts of all ports
+ * @param limits the current limits of requests, which an operator can change
+ */
+public record PortServices(
+    KeyValue store,
+    Listing listing,
+    Buckets buckets,
+    Admin admin,
+    SharedByPorts shared,
+    Supplier<Limits> limits) {
+
+  /** The metrics of the node and of its requests. */
+  public Metrics metrics() {
+    return shared.metrics();
+  }
+
+  /** The memory for requests and responses. */
+  public MemoryBudget memory() {
+    return shared.memory();
+  }
+}

@@ -1,0 +1,45 @@
+package io.gramme.pb.route;
+
+import static io.gramme.api.access.Requirement.ANY_USER;
+import static io.gramme.api.access.Requirement.NOTHING;
+
+import com.google.protobuf.Empty;
+import io.gramme.pb.wire.ClientId;
+import io.gramme.pb.wire.LoginRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The message codes that a node serves, with their permissions and handlers. */
+final class CodeTable {
+
+  /** The request that starts TLS, and its response. */
+  static final int START_TLS = 255;
+
+  private static final List<Row<?>> ROWS =
+      List.of(
+          Row.ofConnection(1, "ping", Empty.parser(), ANY_USER, ConnectionRequests::ping),
+          Row.ofConnection(
+              3, "get client id", Empty.parser(), ANY_USER, ConnectionRequests::clientId),
+          Row.ofConnection(
+              5, "set client id", ClientId.parser(), ANY_USER, ConnectionRequests::setClientId),
+          Row.ofConnection(
+              7, "server info", Empty.parser(), ANY_USER, ConnectionRequests::serverInfo),
+          // The login checks the credentials in its message.
+          Row.ofConnection(253, "log in", LoginRequest.parser(), NOTHING, ConnectionRequests::logIn),
+          Row.ofConnection(
+                  START_TLS, "start TLS", Empty.parser(), NOTHING, ConnectionRequests::startTls)
+              .respondsWith(START_TLS));
+
+  private static final Map<Integer, Row<?>> BY_CODE =
+      ROWS.stream().collect(Collectors.toUnmodifiableMap(Row::code, Function.identity()));
+
+  private CodeTable() {}
+
+  /** Empty for a code that the node does not serve. */
+  static Optional<Row<?>> row(int code) {
+    return Optional.ofNullable(BY_CODE.get(code));
+  }
+}
