@@ -23,12 +23,22 @@ public record Context(VersionVector seen, String fastest) {
   private static final int FORMAT = 1;
   private static final int CHECKSUM_BYTES = 4;
 
-  /** The context as base64 text. */
-  public String encoded() {
+  /** Whether both contexts cover the same versions. */
+  public boolean hasSameVersionsAs(Context other) {
+    return seen.covers(other.seen) && other.seen.covers(seen);
+  }
+
+  /** The context as bytes. */
+  public byte[] toBytes() {
     ByteWriter out = ByteWriter.growing(64).writeByte(FORMAT).writeText(fastest);
     seen.writeTo(out);
     byte[] body = out.toByteArray();
-    return Base64.getEncoder().encodeToString(out.writeInt(checksum(body)).toByteArray());
+    return out.writeInt(checksum(body)).toByteArray();
+  }
+
+  /** The context as base64 text. */
+  public String encoded() {
+    return Base64.getEncoder().encodeToString(toBytes());
   }
 
   /**
@@ -46,6 +56,15 @@ public record Context(VersionVector seen, String fastest) {
     // The decoder accepts missing padding and surplus bits in the last letter.
     if (!Base64.getEncoder().encodeToString(all).equals(text))
       throw new MalformedBytesException("the context is not canonical base64");
+    return fromBytes(all);
+  }
+
+  /**
+   * Parses the result of {@link #toBytes}.
+   *
+   * @throws MalformedBytesException if the bytes are damaged, truncated or of another format
+   */
+  public static Context fromBytes(byte[] all) {
     if (all.length <= CHECKSUM_BYTES) throw new MalformedBytesException("the context is too short");
     byte[] body = Arrays.copyOf(all, all.length - CHECKSUM_BYTES);
     byte[] sum = Arrays.copyOfRange(all, body.length, all.length);

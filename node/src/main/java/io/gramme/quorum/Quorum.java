@@ -58,6 +58,11 @@ public record Quorum(Kind kind, int number) {
     return kind == Kind.DEFAULT ? fallback : this;
   }
 
+  /** Whether this is a number above N. No word is. */
+  public boolean exceeds(int replicas) {
+    return kind == Kind.NUMBER && number > replicas;
+  }
+
   /**
    * The number of replicas that are needed of {@code replicas}. It may exceed {@code replicas}; the
    * caller then rejects the request.

@@ -1,16 +1,15 @@
 package io.gramme.http.object;
 
+import io.gramme.model.Attributes;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;
 import io.gramme.model.Excerpt;
 import io.gramme.model.Value.Attribute;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The metadata that a client stores with a value: user metadata, index entries, links and the
@@ -24,18 +23,9 @@ import java.util.regex.Pattern;
  */
 public record ObjectMetadata(List<Attribute> list, Optional<String> problem) {
 
-  static final String META = "X-Riak-Meta-";
-  static final String INDEX = "x-riak-index-";
-  static final String LINK = "Link";
-  static final String ENCODING = "Content-Encoding";
-
   private static final String CONTENT_RANGE = "Content-Range";
   private static final String PARTIAL_WRITE =
       CONTENT_RANGE + " is not supported: a write replaces the whole value\n";
-  private static final String INTEGERS = "_int";
-  private static final Pattern INTEGER = Pattern.compile("-?[0-9]+");
-  private static final Pattern COMMA = Pattern.compile(",\\s*");
-  private static final Pattern COMMA_AND_SPACE = Pattern.compile(",\\s+");
 
   public ObjectMetadata {
     list = List.copyOf(list);
@@ -45,22 +35,22 @@ public record ObjectMetadata(List<Attribute> list, Optional<String> problem) {
   public static ObjectMetadata of(Request request, BucketPath path) {
     List<Attribute> list = new ArrayList<>();
     for (Header header : request.headers()) {
-      if (header.startsWith(META)) {
-        list.add(new Attribute(META + titleCase(suffix(header, META)), header.text()));
-      } else if (header.startsWith(INDEX)) {
-        String field = suffix(header, INDEX).toLowerCase(Locale.ROOT);
+      if (header.startsWith(Attributes.META)) {
+        list.add(new Attribute(Attributes.META + titleCase(suffix(header, Attributes.META)), header.text()));
+      } else if (header.startsWith(Attributes.INDEX)) {
+        String field = suffix(header, Attributes.INDEX).toLowerCase(Locale.ROOT);
         Optional<String> problem = indexProblem(field, header.text());
         if (problem.isPresent()) return new ObjectMetadata(List.of(), problem);
-        list.add(new Attribute(INDEX + field, header.text()));
+        list.add(new Attribute(Attributes.INDEX + field, header.text()));
       } else if (header.isNamed(CONTENT_RANGE)) {
         return new ObjectMetadata(List.of(), Optional.of(PARTIAL_WRITE));
-      } else if (header.isNamed(ENCODING) && !header.text().isEmpty()) {
-        list.add(new Attribute(ENCODING, header.text()));
+      } else if (header.isNamed(Attributes.ENCODING) && !header.text().isEmpty()) {
+        list.add(new Attribute(Attributes.ENCODING, header.text()));
       }
     }
-    Optional<Links> links = Links.parse(request.headerList(LINK), path);
+    Optional<Links> links = Links.parse(request.headerList(Attributes.LINK), path);
     if (links.isEmpty()) return new ObjectMetadata(List.of(), Optional.of(linkProblem(path)));
-    links.get().entries().forEach(link -> list.add(new Attribute(LINK, link)));
+    links.get().entries().forEach(link -> list.add(new Attribute(Attributes.LINK, link)));
     return new ObjectMetadata(list, Optional.empty());
   }
 
@@ -85,11 +75,11 @@ public record ObjectMetadata(List<Attribute> list, Optional<String> problem) {
   }
 
   private static Optional<String> indexProblem(String field, String text) {
-    if (field.endsWith("_bin")) return Optional.empty();
-    if (!field.endsWith(INTEGERS))
+    if (!Attributes.isIndexName(field))
       return Optional.of("Unknown field type for field: '" + new Excerpt(field) + "'.\n");
-    for (String entry : indexEntries(field, text)) {
-      if (!INTEGER.matcher(entry.strip()).matches())
+    if (!Attributes.hasIntegers(field)) return Optional.empty();
+    for (String entry : Attributes.terms(field, text)) {
+      if (!Attributes.isTerm(field, entry.strip()))
         return Optional.of(
             "Could not parse field '"
                 + new Excerpt(field)
@@ -98,22 +88,5 @@ public record ObjectMetadata(List<Attribute> list, Optional<String> problem) {
                 + "'.\n");
     }
     return Optional.empty();
-  }
-
-  /**
-   * The entries in an index header. Entries of a binary index can contain commas without a space.
-   */
-  static List<String> indexEntries(String field, String text) {
-    return List.of((field.endsWith(INTEGERS) ? COMMA : COMMA_AND_SPACE).split(text));
-  }
-
-  /** The size of all names and texts. */
-  public int bytes() {
-    int bytes = 0;
-    for (Attribute attribute : list) {
-      bytes += attribute.name().length();
-      bytes += attribute.text().getBytes(StandardCharsets.UTF_8).length;
-    }
-    return bytes;
   }
 }

@@ -1,7 +1,10 @@
 package io.gramme.http.object;
 
+import java.util.function.Function;
+import io.gramme.model.Blob;
+import io.gramme.api.keys.KeyRules;
+import io.gramme.api.keys.KeyChange;
 import io.gramme.api.limits.Limits;
-import io.gramme.api.text.Tag;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
@@ -21,7 +24,6 @@ import io.gramme.model.Key;
 import io.gramme.service.data.KeyValue;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
@@ -47,9 +49,8 @@ public final class ObjectResource {
    */
   public DeferredResponse deferred(
       Request request, BucketPath path, BucketProperties properties, Segment name) {
-    if (name.bytes().size() > Key.MAX_NAME_BYTES)
-      return DeferredResponse.now(
-          Response.text(400, "a key has at most " + Key.MAX_NAME_BYTES + " bytes\n"));
+    Optional<String> problem = KeyRules.keyProblem(name.bytes());
+    if (problem.isPresent()) return DeferredResponse.now(Response.text(400, problem.get() + "\n"));
     Key key = new Key(path.toBucket(), name.bytes());
     Trace trace = Explanation.traceOf(request);
     Parameters parameters = new Parameters(request, properties.replicas(), limits, trace);
@@ -62,7 +63,7 @@ public final class ObjectResource {
     return switch (request.method()) {
       case "GET", "HEAD" -> fetch(request, path, key, parameters);
       case "PUT", "POST" -> store(request, path, key, parameters, UnaryOperator.identity());
-      case "DELETE" -> delete(request, path, key, parameters);
+      case "DELETE" -> delete(request, key, parameters);
       default -> DeferredResponse.now(Response.notAllowed(request, METHODS));
     };
   }
@@ -91,10 +92,10 @@ public final class ObjectResource {
     if (problem.isPresent()) return DeferredResponse.now(problem.get());
     Trace trace = Explanation.traceOf(request);
     Parameters parameters = new Parameters(request, properties.replicas(), limits, trace);
-    String name = Tag.random().text();
-    Key key = new Key(path.toBucket(), Segment.decode(name).bytes());
+    Blob name = KeyRules.newName();
+    Key key = new Key(path.toBucket(), name);
     DeferredResponse deferred =
-        store(request, path, key, parameters, stored -> created(stored, path.of(name)));
+        store(request, path, key, parameters, stored -> created(stored, path.of(name.text())));
     return trace.isOn() ? explained(deferred, request, trace) : deferred;
   }
 
@@ -166,24 +167,36 @@ public final class ObjectResource {
     ParsedWrite.Valid valid = (ParsedWrite.Valid) parsed;
     WriteOptions withLifetime = options.lasting(valid.lifetime());
     WriteConditions conditions = WriteConditions.of(request);
-    if (conditions.hasAny())
-      return new ConditionalWrite(store, conditions, key, parameters)
-          .perform(
-              parameters.reading(),
-              withLifetime,
-              (holds, rest) ->
-                  store
-                      .put(key, contextOf(request, valid.seen(), holds), valid.value(), rest)
-                      .thenApply(
-                          outcome -> toResponse.apply(stored(request, path, valid, outcome))));
-    return DeferredResponse.later(
-        store.put(key, valid.seen(), valid.value(), withLifetime),
-        outcome -> toResponse.apply(stored(request, path, valid, outcome)));
+    Function<WriteOutcome, Response> respond =
+        outcome -> toResponse.apply(stored(request, path, valid, outcome));
+    if (!conditions.hasAny())
+      return DeferredResponse.later(
+          store.put(key, valid.seen(), valid.value(), withLifetime), respond);
+    KeyChange change =
+        new KeyChange(store, key, own(request, valid.seen()), parameters.reading(), withLifetime);
+    Optional<Response> problem = parameters.problem().or(conditions::problem);
+    if (problem.isPresent()) return DeferredResponse.now(problem.get());
+    return later(change.putIf(condition(conditions), valid.value()), respond);
   }
 
-  /** The client's own context, if it sends one. Otherwise the context of the read. */
-  private static Context contextOf(Request request, Context own, WriteConditions.Holds holds) {
-    return request.header(ParsedWrite.CONTEXT).isPresent() ? own : holds.seen();
+  /** The client's own context, if it sends one. */
+  private static Optional<Context> own(Request request, Context parsed) {
+    return request.header(ParsedWrite.CONTEXT).map(text -> parsed);
+  }
+
+  private KeyChange.Condition<Response> condition(WriteConditions conditions) {
+    return read -> conditions.failure(read, store.nowMillis());
+  }
+
+  private static DeferredResponse later(
+      CompletionStage<KeyChange.Outcome<Response>> change,
+      Function<WriteOutcome, Response> respond) {
+    return DeferredResponse.later(
+        change,
+        outcome ->
+            outcome instanceof KeyChange.Attempted<Response> attempted
+                ? respond.apply(attempted.outcome())
+                : ((KeyChange.Failed<Response>) outcome).failure());
   }
 
   private Response stored(
@@ -200,30 +213,21 @@ public final class ObjectResource {
         : shown.multipart();
   }
 
-  private DeferredResponse delete(
-      Request request, BucketPath path, Key key, Parameters parameters) {
+  private DeferredResponse delete(Request request, Key key, Parameters parameters) {
     ReadOptions reading = parameters.readingToDelete();
-    WriteOptions options = parameters.deleting();
+    WriteOptions writing = parameters.deleting();
     if (parameters.problem().isPresent()) return DeferredResponse.now(parameters.problem().get());
     ParsedWrite.CausalContext context = ParsedWrite.context(request);
     if (context instanceof ParsedWrite.Unreadable unreadable)
       return DeferredResponse.now(unreadable.response());
-    Context own = ((ParsedWrite.Known) context).context();
+    Optional<Context> own = own(request, ((ParsedWrite.Known) context).context());
+    KeyChange change = new KeyChange(store, key, own, reading, writing);
     WriteConditions conditions = WriteConditions.of(request);
-    if (conditions.hasAny())
-      return new ConditionalWrite(store, conditions, key, parameters)
-          .perform(
-              reading,
-              options,
-              (holds, rest) ->
-                  holds.exists()
-                      ? store
-                          .delete(key, contextOf(request, own, holds), rest)
-                          .thenApply(ObjectResource::deleted)
-                      : CompletableFuture.completedStage(notFound()));
-    return request.header(ParsedWrite.CONTEXT).isEmpty()
-        ? DeferredResponse.later(store.delete(key, reading, options), ObjectResource::deleted)
-        : DeferredResponse.later(store.delete(key, own, options), ObjectResource::deleted);
+    if (!conditions.hasAny())
+      return DeferredResponse.later(change.delete(), ObjectResource::deleted);
+    Optional<Response> problem = conditions.problem();
+    if (problem.isPresent()) return DeferredResponse.now(problem.get());
+    return later(change.deleteIf(condition(conditions)), ObjectResource::deleted);
   }
 
   private static Response deleted(WriteOutcome outcome) {

@@ -1,5 +1,7 @@
 package io.gramme.http.object;
 
+import io.gramme.coordination.Refusal;
+import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.Limits;
 import io.gramme.causality.WriteIdentity;
 import io.gramme.coordination.ReadOptions;
@@ -144,8 +146,8 @@ public final class Parameters {
     Optional<Quorum> quorum =
         text.matches("[0-9]{10,}") ? Optional.of(Quorum.of(Integer.MAX_VALUE)) : Quorum.parse(text);
     if (quorum.isEmpty()) malformed(Response.text(400, name + NOT_A_QUORUM));
-    if (quorum.filter(q -> q.kind() == Quorum.Kind.NUMBER && q.number() > replicas).isPresent())
-      unsatisfiable(RefusalResponse.quorumExceeds(name + " value", replicas));
+    if (quorum.filter(q -> q.exceeds(replicas)).isPresent())
+      unsatisfiable(Response.text(400, RefusalText.quorumExceeds(name + " value", replicas) + "\n"));
     return quorum.orElse(Quorum.DEFAULT);
   }
 
@@ -186,7 +188,7 @@ public final class Parameters {
       return limits.defaultTimeout();
     }
     if (text.startsWith("-") || text.matches("0+")) {
-      unsatisfiable(RefusalResponse.timedOut());
+      unsatisfiable(new RefusalResponse(new Refusal.TimedOut()).response());
       return limits.defaultTimeout();
     }
     Duration requested =

@@ -1,5 +1,6 @@
 package io.gramme.http.object;
 
+import io.gramme.api.keys.KeyRules;
 import io.gramme.api.limits.Limits;
 import io.gramme.causality.Context;
 import io.gramme.codec.MalformedBytesException;
@@ -52,15 +53,9 @@ sealed interface ParsedWrite {
     if (metadata.problem().isPresent())
       return new Invalid(Response.text(400, metadata.problem().get()));
     String contentType = request.header("Content-Type").orElseThrow();
-    if (metadata.bytes() + contentType.length() > limits.maxMetadataBytes())
-      return new Invalid(
-          Response.text(
-              431,
-              "the content type, metadata, links and index entries of a value have together at most"
-                  + " "
-                  + limits.maxMetadataBytes()
-                  + " bytes\n"));
     Value value = new Value(contentType, metadata.list(), request.body());
+    if (!KeyRules.metadataFits(value, limits))
+      return new Invalid(Response.text(431, KeyRules.metadataTooLarge(limits) + "\n"));
     return new Valid(value, ((Known) context).context(), lifetime.get());
   }
 

@@ -1,5 +1,6 @@
 package io.gramme.http.object;
 
+import io.gramme.model.Attributes;
 import io.gramme.api.text.Tag;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
@@ -60,7 +61,7 @@ record Representation(
     if (version.isTombstone()) headers.add(new Header(DELETED, "true"));
     List<String> links = links(version);
     links.add(bucketLink());
-    headers.add(new Header(ObjectMetadata.LINK, String.join(", ", links)));
+    headers.add(new Header(Attributes.LINK, String.join(", ", links)));
     addLifetime(version, headers);
     headers.addAll(metadata(version));
     if (!isEncoded(version)) headers.add(VARY_BY_ENCODING);
@@ -142,17 +143,17 @@ record Representation(
     headers.add(new Header("Content-Type", contentType(version)));
     List<Header> metadata = metadata(version);
     metadata.stream()
-        .filter(header -> header.isNamed(ObjectMetadata.ENCODING))
+        .filter(header -> header.isNamed(Attributes.ENCODING))
         .forEach(headers::add);
     List<String> links = links(version);
     links.add(0, bucketLink());
-    headers.add(new Header(ObjectMetadata.LINK, String.join(", ", links)));
+    headers.add(new Header(Attributes.LINK, String.join(", ", links)));
     headers.add(new Header("Etag", Tag.of(version.dot()).text()));
     headers.add(lastModified(version.time().millis()));
     if (version.isTombstone()) headers.add(new Header(DELETED, "true"));
     addLifetime(version, headers);
     metadata.stream()
-        .filter(header -> !header.isNamed(ObjectMetadata.ENCODING))
+        .filter(header -> !header.isNamed(Attributes.ENCODING))
         .forEach(headers::add);
     return headers;
   }
@@ -178,9 +179,9 @@ record Representation(
     List<Header> headers = new ArrayList<>();
     for (Attribute attribute : attributes(version)) {
       Header header = new Header(attribute.name(), attribute.text());
-      if (header.isNamed(ObjectMetadata.ENCODING)
-          || header.startsWith(ObjectMetadata.META)
-          || header.startsWith(ObjectMetadata.INDEX)) headers.add(header);
+      if (header.isNamed(Attributes.ENCODING)
+          || header.startsWith(Attributes.META)
+          || header.startsWith(Attributes.INDEX)) headers.add(header);
     }
     return headers;
   }
@@ -191,14 +192,14 @@ record Representation(
    */
   private static boolean isEncoded(Version version) {
     for (Attribute attribute : attributes(version))
-      if (attribute.name().equals(ObjectMetadata.ENCODING)) return true;
+      if (attribute.name().equals(Attributes.ENCODING)) return true;
     return false;
   }
 
   private List<String> links(Version version) {
     List<String> links = new ArrayList<>();
     for (Attribute attribute : attributes(version))
-      if (attribute.name().equals(ObjectMetadata.LINK))
+      if (attribute.name().equals(Attributes.LINK))
         links.add(Links.shown(attribute.text(), path.form()));
     return links;
   }

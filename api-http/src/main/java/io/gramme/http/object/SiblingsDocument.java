@@ -1,5 +1,6 @@
 package io.gramme.http.object;
 
+import io.gramme.model.Attributes;
 import io.gramme.api.text.Tag;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
@@ -60,17 +61,17 @@ record SiblingsDocument(BucketPath path, Siblings siblings, Context context, lon
     List<Map<String, String>> links = new ArrayList<>();
     for (Attribute attribute : value.attributes()) {
       String name = attribute.name();
-      if (name.startsWith(ObjectMetadata.META)) {
-        String field = name.substring(ObjectMetadata.META.length());
+      if (name.startsWith(Attributes.META)) {
+        String field = name.substring(Attributes.META.length());
         metadata.merge(field, attribute.text(), (before, next) -> before + ", " + next);
-      } else if (name.startsWith(ObjectMetadata.INDEX)) {
-        String field = name.substring(ObjectMetadata.INDEX.length());
+      } else if (name.startsWith(Attributes.INDEX)) {
+        String field = name.substring(Attributes.INDEX.length());
         indexes
             .computeIfAbsent(field, none -> new ArrayList<>())
-            .addAll(ObjectMetadata.indexEntries(field, attribute.text()));
-      } else if (name.equals(ObjectMetadata.LINK)) {
+            .addAll(Attributes.terms(field, attribute.text()));
+      } else if (name.equals(Attributes.LINK)) {
         links.add(link(Links.shown(attribute.text(), path.form())));
-      } else if (name.equals(ObjectMetadata.ENCODING)) {
+      } else if (name.equals(Attributes.ENCODING)) {
         shown.put(CONTENT_ENCODING, attribute.text());
       }
     }

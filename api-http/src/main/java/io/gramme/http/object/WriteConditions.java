@@ -1,7 +1,7 @@
 package io.gramme.http.object;
 
+import io.gramme.api.keys.KeyChange;
 import io.gramme.causality.Context;
-import io.gramme.causality.WriteIdentity;
 import io.gramme.coordination.ReadOutcome;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
@@ -11,11 +11,7 @@ import java.util.Optional;
 
 /**
  * The conditions of a write or delete (RFC 9110, section 13, and Riak's {@code
- * X-Riak-If-Not-Modified}). They are compared with a read of the key.
- *
- * <p>The check is not atomic. If the reads of two clients both satisfy the condition, both clients
- * write. Each write has the context of its own read, so that a bucket that allows siblings keeps
- * both.
+ * X-Riak-If-Not-Modified}). {@link KeyChange} compares them with a read of the key.
  *
  * @param conditions the conditions of {@code request}
  */
@@ -24,19 +20,6 @@ record WriteConditions(Request request, Conditions conditions) {
   private static final List<Field> ALL =
       List.of(
           Field.IF_MATCH, Field.IF_NONE_MATCH, Field.IF_UNMODIFIED_SINCE, Field.IF_NOT_MODIFIED);
-
-  /** The result of the comparison. */
-  sealed interface Result {}
-
-  /**
-   * All conditions hold.
-   *
-   * @param seen the context for a write whose client sends none
-   * @param exists whether the key has a value
-   */
-  record Holds(Context seen, boolean exists) implements Result {}
-
-  record Fails(Response response) implements Result {}
 
   static WriteConditions of(Request request) {
     return new WriteConditions(request, Conditions.of(request));
@@ -70,33 +53,28 @@ record WriteConditions(Request request, Conditions conditions) {
   }
 
   /**
-   * Compares the conditions with the result of the read.
+   * Compares the conditions with the result of the read. Returns 412 if one does not hold.
    *
-   * @param identity identity of the write, if the client has fixed it
    * @param nowMillis the time since 1970
    */
-  Result evaluate(ReadOutcome outcome, WriteIdentity identity, long nowMillis) {
-    if (outcome instanceof ReadOutcome.Refused refused)
-      return new Fails(new RefusalResponse(refused.why()).response());
+  Optional<Response> failure(ReadOutcome outcome, long nowMillis) {
     if (!(outcome instanceof ReadOutcome.Found found)) {
       if (conditions.has(Field.IF_MATCH)) return failed(Field.IF_MATCH);
       if (conditions.has(Field.IF_NOT_MODIFIED)) return failed(Field.IF_NOT_MODIFIED);
-      return new Holds(Context.NONE, false);
+      return Optional.empty();
     }
     if (conditions.has(Field.IF_NOT_MODIFIED) && !isUnmodified(found.context()))
       return failed(Field.IF_NOT_MODIFIED);
     if (found.siblings().isDeleted())
-      return conditions.has(Field.IF_MATCH)
-          ? failed(Field.IF_MATCH)
-          : new Holds(found.contextFor(identity), false);
-    return evaluateValue(found, identity, nowMillis);
+      return conditions.has(Field.IF_MATCH) ? failed(Field.IF_MATCH) : Optional.empty();
+    return failureOfValue(found, nowMillis);
   }
 
   /**
    * Evaluates the conditions for an existing value. A date has no effect if there is an {@code
    * If-Match} (RFC 9110, section 13.2.2).
    */
-  private Result evaluateValue(ReadOutcome.Found found, WriteIdentity identity, long nowMillis) {
+  private Optional<Response> failureOfValue(ReadOutcome.Found found, long nowMillis) {
     ShownState state = new ShownState(found.siblings(), found.context(), nowMillis);
     if (conditions.has(Field.IF_MATCH)) {
       if (!conditions.tags(Field.IF_MATCH).hasStrongly(state.tags())) return failed(Field.IF_MATCH);
@@ -108,7 +86,7 @@ record WriteConditions(Request request, Conditions conditions) {
     }
     return conditions.tags(Field.IF_NONE_MATCH).findWeakly(state.tags()).isPresent()
         ? failed(Field.IF_NONE_MATCH)
-        : new Holds(found.contextFor(identity), true);
+        : Optional.empty();
   }
 
   /**
@@ -118,11 +96,10 @@ record WriteConditions(Request request, Conditions conditions) {
   private boolean isUnmodified(Context now) {
     return ParsedWrite.context(request, Field.IF_NOT_MODIFIED.toString())
             instanceof ParsedWrite.Known known
-        && known.context().seen().covers(now.seen())
-        && now.seen().covers(known.context().seen());
+        && known.context().hasSameVersionsAs(now);
   }
 
-  private static Fails failed(Field field) {
-    return new Fails(Response.text(412, field + " does not hold; nothing was changed\n"));
+  private static Optional<Response> failed(Field field) {
+    return Optional.of(Response.text(412, field + " does not hold; nothing was changed\n"));
   }
 }

@@ -1,0 +1,106 @@
+package io.gramme.api.keys;
+
+import io.gramme.causality.Context;
+import io.gramme.coordination.ReadOptions;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.Refusal;
+import io.gramme.coordination.WriteOptions;
+import io.gramme.coordination.WriteOutcome;
+import io.gramme.model.Key;
+import io.gramme.model.Value;
+import io.gramme.service.data.KeyValue;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A change of a key that may need a read first: a delete, or a write with a condition.
+ *
+ * <p>A condition is not a lock. If the reads of two clients both satisfy it, both clients write.
+ * Each write has the context of its own read, so that a bucket that allows siblings keeps both.
+ *
+ * @param own the context that the client has sent; without one, that of the read applies
+ * @param reading the options of the read
+ * @param writing the options of the write; a condition's read and the write share its timeout
+ */
+public record KeyChange(
+    KeyValue store, Key key, Optional<Context> own, ReadOptions reading, WriteOptions writing) {
+
+  /**
+   * What a client requires of a key.
+   *
+   * @param <F> the description of a failure
+   */
+  public interface Condition<F> {
+    /**
+     * Empty if the condition holds.
+     *
+     * @param read the outcome of the read, which is no refusal
+     */
+    Optional<F> failure(ReadOutcome read);
+  }
+
+  /** The outcome of a change with a condition. */
+  public sealed interface Outcome<F> {}
+
+  /** The condition does not hold, and nothing was changed. */
+  public record Failed<F>(F failure) implements Outcome<F> {}
+
+  /** The outcome of the write, or the refusal of the read before it. */
+  public record Attempted<F>(WriteOutcome outcome) implements Outcome<F> {}
+
+  /** The write that follows a read. */
+  private interface Write {
+    CompletionStage<WriteOutcome> after(ReadOutcome read, WriteOptions rest);
+  }
+
+  /** Deletes what the client has read or, without a context, what a read returns now. */
+  public CompletionStage<WriteOutcome> delete() {
+    return own.isPresent()
+        ? store.delete(key, own.get(), writing)
+        : store.delete(key, reading, writing);
+  }
+
+  /** Deletes the key if the condition holds and the key has a value. */
+  public <F> CompletionStage<Outcome<F>> deleteIf(Condition<F> condition) {
+    return perform(
+        condition,
+        (read, rest) ->
+            read instanceof ReadOutcome.Found found && !found.siblings().isDeleted()
+                ? store.delete(key, contextAfter(read), rest)
+                : CompletableFuture.completedStage(new WriteOutcome.NothingToDelete()));
+  }
+
+  /** Writes a value if the condition holds. */
+  public <F> CompletionStage<Outcome<F>> putIf(Condition<F> condition, Value value) {
+    return perform(condition, (read, rest) -> store.put(key, contextAfter(read), value, rest));
+  }
+
+  private <F> CompletionStage<Outcome<F>> perform(Condition<F> condition, Write write) {
+    long startNanos = System.nanoTime();
+    return store
+        .get(key, reading)
+        .thenCompose(
+            read -> {
+              if (read instanceof ReadOutcome.Refused refused) return refused(refused.why());
+              Optional<F> failure = condition.failure(read);
+              if (failure.isPresent())
+                return CompletableFuture.completedStage(new Failed<>(failure.get()));
+              Duration remaining = writing.timeout().minusNanos(System.nanoTime() - startNanos);
+              if (remaining.toMillis() < 1) return refused(new Refusal.TimedOut());
+              return write.after(read, writing.within(remaining)).thenApply(Attempted::new);
+            });
+  }
+
+  private Context contextAfter(ReadOutcome read) {
+    if (own.isPresent()) return own.get();
+    return read instanceof ReadOutcome.Found found
+        ? found.contextFor(writing.identity())
+        : Context.NONE;
+  }
+
+  private static <F> CompletionStage<Outcome<F>> refused(Refusal why) {
+    return CompletableFuture.completedStage(new Attempted<>(new WriteOutcome.Refused(why)));
+  }
+}

@@ -1,0 +1,119 @@
+package io.gramme.api.keys;
+
+import io.gramme.coordination.Refusal;
+import io.gramme.model.NodeId;
+import io.gramme.quorum.Requirement;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The sentence that explains a refusal to a client. It is that of Riak's HTTP API, if one exists. */
+public record RefusalText(Refusal refusal) {
+
+  /**
+   * The sentence for a quorum above N.
+   *
+   * @param name the name of the parameter or property, or several names
+   */
+  public static String quorumExceeds(String name, int replicas) {
+    return "Specified " + name + " invalid for bucket n value of " + replicas;
+  }
+
+  /** The sentence for a read. */
+  public String ofRead() {
+    return refusal instanceof Refusal.QuorumExceedsReplicas exceeds
+        ? quorumExceeds("r/pr/node_confirms values", exceeds.replicas())
+        : sentence();
+  }
+
+  /** The sentence for an update that must not be applied twice. */
+  public String ofIncrement() {
+    return refusal.mayBeApplied() ? mayBeApplied("increment") : sentence();
+  }
+
+  /** The sentence for any other request. */
+  public String sentence() {
+    if (refusal instanceof Refusal.Unsatisfied unsatisfied) return unsatisfied(unsatisfied);
+    if (refusal instanceof Refusal.TimedOut) return "request timed out";
+    if (refusal instanceof Refusal.Overloaded overloaded)
+      return "overloaded: " + overloaded.what() + "; try again";
+    if (refusal instanceof Refusal.DiskError error) return diskError(error.kind());
+    if (refusal instanceof Refusal.NotReady notReady)
+      return "not ready: " + notReady.why() + "; try again";
+    if (refusal instanceof Refusal.RingChanged)
+      return "the ring has moved on since the request was planned; try again";
+    if (refusal instanceof Refusal.OutcomeUnknown || refusal instanceof Refusal.FailedOnDisk)
+      return mayBeApplied("update");
+    if (refusal instanceof Refusal.WrongTime)
+      return "not ready: the time in X-Gramme-Write is too early, or far from the ring's; use the"
+          + " time of the response header X-Gramme-Write-Time";
+    return ofInvalidRequest();
+  }
+
+  /** The sentence for a request that the client must change. */
+  private String ofInvalidRequest() {
+    if (refusal instanceof Refusal.QuorumExceedsReplicas exceeds)
+      return quorumExceeds("w/dw/pw/node_confirms values", exceeds.replicas());
+    if (refusal instanceof Refusal.TooManySiblings siblings)
+      return "the key has "
+          + siblings.limit()
+          + " siblings, and one more is too many; read them, merge them, and write the result"
+          + " back with the X-Riak-Vclock of the read";
+    if (refusal instanceof Refusal.ObjectTooLarge tooLarge)
+      return "all siblings of a key together have at most "
+          + tooLarge.limitBytes()
+          + " bytes; read them, merge them, and write the result with its X-Riak-Vclock";
+    if (refusal instanceof Refusal.WrongDataType)
+      return "the key contains another datatype, or a value, that its bucket type does not have";
+    if (refusal instanceof Refusal.StateTooLarge tooLarge)
+      return "the key would have more than "
+          + tooLarge.limitBytes()
+          + " bytes (gramme.limits.state-bytes); divide it among several keys";
+    if (refusal instanceof Refusal.ContextOutdated)
+      return "the context is older than a delete of the key, and nothing was changed; read the key"
+          + " again, and send the context of that read";
+    throw new IllegalStateException("no sentence exists for this refusal: " + refusal);
+  }
+
+  /** Clients repeat a request whose text begins with "disk error", so the cause comes last. */
+  private String mayBeApplied(String request) {
+    String cause =
+        refusal instanceof Refusal.FailedOnDisk
+            ? "; the replica's disk rejects writes, see gramme status --cluster"
+            : "";
+    return "the " + request + " may have been applied; read the value before you retry" + cause;
+  }
+
+  private static String diskError(Refusal.DiskError.Kind kind) {
+    String cause =
+        switch (kind) {
+          case FULL -> "the replica's disk is full";
+          case FAILING -> "the replica's disk rejects writes";
+          case DAMAGED -> "the replica's record of this key is damaged";
+        };
+    return "disk error: " + cause + "; try again, or see gramme status --cluster";
+  }
+
+  private static String unsatisfied(Refusal.Unsatisfied unsatisfied) {
+    Requirement requirement = unsatisfied.requirement();
+    if (requirement == Requirement.W) return "Too Many write failures to satisfy W/DW";
+    String name = requirement == Requirement.NODE_CONFIRMS ? "node_confirms" : requirement.name();
+    return name
+        + "-value unsatisfied: "
+        + unsatisfied.got()
+        + "/"
+        + unsatisfied.required()
+        + unverifiedText(unsatisfied.unverified());
+  }
+
+  /**
+   * The replicas whose "not found" does not count, so that the client can explain the missing
+   * responses.
+   */
+  private static String unverifiedText(List<NodeId> unverified) {
+    if (unverified.isEmpty()) return "";
+    String nodes = unverified.stream().map(NodeId::value).collect(Collectors.joining(", "));
+    return unverified.size() == 1
+        ? "; " + nodes + " has lost data and is not caught up yet"
+        : "; " + nodes + " have lost data and are not caught up yet";
+  }
+}
