@@ -1,9 +1,9 @@
 package io.gramme.http.object;
 
-import io.gramme.model.Attributes;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;
+import io.gramme.model.Attributes;
 import io.gramme.model.Excerpt;
 import io.gramme.model.Value.Attribute;
 import java.util.ArrayList;
@@ -36,7 +36,9 @@ public record ObjectMetadata(List<Attribute> list, Optional<String> problem) {
     List<Attribute> list = new ArrayList<>();
     for (Header header : request.headers()) {
       if (header.startsWith(Attributes.META)) {
-        list.add(new Attribute(Attributes.META + titleCase(suffix(header, Attributes.META)), header.text()));
+        list.add(
+            new Attribute(
+                Attributes.META + titleCase(suffix(header, Attributes.META)), header.text()));
       } else if (header.startsWith(Attributes.INDEX)) {
         String field = suffix(header, Attributes.INDEX).toLowerCase(Locale.ROOT);
         Optional<String> problem = indexProblem(field, header.text());

@@ -1,9 +1,7 @@
 package io.gramme.http.object;
 
-import java.util.function.Function;
-import io.gramme.model.Blob;
-import io.gramme.api.keys.KeyRules;
 import io.gramme.api.keys.KeyChange;
+import io.gramme.api.keys.KeyRules;
 import io.gramme.api.limits.Limits;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.causality.Context;
@@ -20,11 +18,13 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Segment;
+import io.gramme.model.Blob;
 import io.gramme.model.Key;
 import io.gramme.service.data.KeyValue;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** The resource of one key: read, write, delete. Thread-safe. */

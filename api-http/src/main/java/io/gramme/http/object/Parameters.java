@@ -1,11 +1,11 @@
 package io.gramme.http.object;
 
-import io.gramme.coordination.Refusal;
 import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.Limits;
 import io.gramme.causality.WriteIdentity;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOptions.Flag;
+import io.gramme.coordination.Refusal;
 import io.gramme.coordination.Trace;
 import io.gramme.coordination.WriteOptions;
 import io.gramme.coordination.WriteOptions.SyncOnWrite;
@@ -147,7 +147,8 @@ public final class Parameters {
         text.matches("[0-9]{10,}") ? Optional.of(Quorum.of(Integer.MAX_VALUE)) : Quorum.parse(text);
     if (quorum.isEmpty()) malformed(Response.text(400, name + NOT_A_QUORUM));
     if (quorum.filter(q -> q.exceeds(replicas)).isPresent())
-      unsatisfiable(Response.text(400, RefusalText.quorumExceeds(name + " value", replicas) + "\n"));
+      unsatisfiable(
+          Response.text(400, RefusalText.quorumExceeds(name + " value", replicas) + "\n"));
     return quorum.orElse(Quorum.DEFAULT);
   }
 

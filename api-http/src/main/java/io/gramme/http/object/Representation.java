@@ -1,6 +1,6 @@
 package io.gramme.http.object;
 
-import io.gramme.model.Attributes;
+import io.gramme.api.metadata.EscapedEntry;
 import io.gramme.api.text.Tag;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
@@ -10,6 +10,7 @@ import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.ShownState.Form;
+import io.gramme.model.Attributes;
 import io.gramme.model.Blob;
 import io.gramme.model.Value;
 import io.gramme.model.Value.Attribute;
@@ -142,9 +143,7 @@ record Representation(
     List<Header> headers = new ArrayList<>();
     headers.add(new Header("Content-Type", contentType(version)));
     List<Header> metadata = metadata(version);
-    metadata.stream()
-        .filter(header -> header.isNamed(Attributes.ENCODING))
-        .forEach(headers::add);
+    metadata.stream().filter(header -> header.isNamed(Attributes.ENCODING)).forEach(headers::add);
     List<String> links = links(version);
     links.add(0, bucketLink());
     headers.add(new Header(Attributes.LINK, String.join(", ", links)));
@@ -152,9 +151,7 @@ record Representation(
     headers.add(lastModified(version.time().millis()));
     if (version.isTombstone()) headers.add(new Header(DELETED, "true"));
     addLifetime(version, headers);
-    metadata.stream()
-        .filter(header -> !header.isNamed(Attributes.ENCODING))
-        .forEach(headers::add);
+    metadata.stream().filter(header -> !header.isNamed(Attributes.ENCODING)).forEach(headers::add);
     return headers;
   }
 
@@ -177,7 +174,8 @@ record Representation(
   /** The metadata headers. Links are not included, because they share one header. */
   private static List<Header> metadata(Version version) {
     List<Header> headers = new ArrayList<>();
-    for (Attribute attribute : attributes(version)) {
+    for (Attribute stored : attributes(version)) {
+      Attribute attribute = EscapedEntry.shown(stored);
       Header header = new Header(attribute.name(), attribute.text());
       if (header.isNamed(Attributes.ENCODING)
           || header.startsWith(Attributes.META)

@@ -1,6 +1,7 @@
 package io.gramme.http.object;
 
-import io.gramme.model.Attributes;
+import io.gramme.api.metadata.EscapedEntry;
+import io.gramme.api.metadata.LinkText;
 import io.gramme.api.text.Tag;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
@@ -9,6 +10,7 @@ import io.gramme.http.exchange.Body;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Response;
+import io.gramme.model.Attributes;
 import io.gramme.model.Blob;
 import io.gramme.model.Value;
 import io.gramme.model.Value.Attribute;
@@ -30,7 +32,6 @@ import java.util.Optional;
  */
 record SiblingsDocument(BucketPath path, Siblings siblings, Context context, long nowMillis) {
 
-  private static final String TAG = "riaktag=";
   private static final String CONTENT_ENCODING = "content_encoding";
 
   Body body() {
@@ -59,16 +60,19 @@ record SiblingsDocument(BucketPath path, Siblings siblings, Context context, lon
     Map<String, String> metadata = new LinkedHashMap<>();
     Map<String, List<String>> indexes = new LinkedHashMap<>();
     List<Map<String, String>> links = new ArrayList<>();
-    for (Attribute attribute : value.attributes()) {
+    for (Attribute stored : value.attributes()) {
+      Attribute attribute = EscapedEntry.shown(stored);
       String name = attribute.name();
-      if (name.startsWith(Attributes.META)) {
+      if (Attributes.isMeta(name)) {
         String field = name.substring(Attributes.META.length());
         metadata.merge(field, attribute.text(), (before, next) -> before + ", " + next);
       } else if (name.startsWith(Attributes.INDEX)) {
         String field = name.substring(Attributes.INDEX.length());
+        String text = attribute.text();
+        boolean isEscaped = !attribute.equals(stored);
         indexes
             .computeIfAbsent(field, none -> new ArrayList<>())
-            .addAll(Attributes.terms(field, attribute.text()));
+            .addAll(isEscaped ? List.of(text) : Attributes.terms(field, text));
       } else if (name.equals(Attributes.LINK)) {
         links.add(link(Links.shown(attribute.text(), path.form())));
       } else if (name.equals(Attributes.ENCODING)) {
@@ -81,9 +85,8 @@ record SiblingsDocument(BucketPath path, Siblings siblings, Context context, lon
   }
 
   private static Map<String, String> link(String text) {
-    int end = text.indexOf('>');
-    String tag = text.substring(text.indexOf(TAG, end) + TAG.length()).strip().replace("\"", "");
-    return Map.of("url", text.substring(1, end), "tag", tag);
+    LinkText link = new LinkText(text);
+    return Map.of("url", link.path(), "tag", link.tag());
   }
 
   /**

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A change of a key that may need a read first: a delete, or a write with a condition.
+ * A write or a delete of a key, with the read that it may need first.
  *
  * <p>A condition is not a lock. If the reads of two clients both satisfy it, both clients write.
  * Each write has the context of its own read, so that a bucket that allows siblings keeps both.
@@ -53,6 +53,11 @@ public record KeyChange(
   /** The write that follows a read. */
   private interface Write {
     CompletionStage<WriteOutcome> after(ReadOutcome read, WriteOptions rest);
+  }
+
+  /** Writes a value, without a read. */
+  public CompletionStage<WriteOutcome> put(Value value) {
+    return store.put(key, own.orElse(Context.NONE), value, writing);
   }
 
   /** Deletes what the client has read or, without a context, what a read returns now. */

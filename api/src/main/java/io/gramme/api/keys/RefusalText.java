@@ -6,7 +6,9 @@ import io.gramme.quorum.Requirement;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The sentence that explains a refusal to a client. It is that of Riak's HTTP API, if one exists. */
+/**
+ * The sentence that explains a refusal to a client. It is that of Riak's HTTP API, if one exists.
+ */
 public record RefusalText(Refusal refusal) {
 
   /**

@@ -73,6 +73,8 @@ public final class HeaderText {
 
   /** The bytes of a text. */
   public static byte[] encode(String text) {
+    byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+    if (utf8.length == text.length()) return utf8;
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length() + 16);
     text.codePoints().forEach(point -> write(bytes, point));
     return bytes.toByteArray();

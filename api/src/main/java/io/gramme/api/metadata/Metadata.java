@@ -1,0 +1,54 @@
+package io.gramme.api.metadata;
+
+import io.gramme.model.Attributes;
+import io.gramme.model.Blob;
+import io.gramme.model.Value;
+import java.util.List;
+
+/**
+ * All that a client stores beside the bytes of a value. Each part can contain any bytes.
+ *
+ * <p>{@link #of} returns what {@link #toValue} has stored. Only the order of the index entries can
+ * differ.
+ *
+ * @param encoding the content encoding; empty for none
+ * @param userMetadata names and values, in the client's order
+ * @param indexes index entries without a {@linkplain IndexEntry#problem problem}
+ */
+public record Metadata(
+    ContentType contentType,
+    Blob encoding,
+    List<Link> links,
+    List<Pair> userMetadata,
+    List<IndexEntry> indexes) {
+
+  /** A tagged reference to a key. */
+  public record Link(Blob bucket, Blob key, Blob tag) {}
+
+  /** One entry of user metadata. For a header, the name includes Riak's prefix. */
+  public record Pair(Blob name, Blob value) {}
+
+  public Metadata {
+    links = List.copyOf(links);
+    userMetadata = List.copyOf(userMetadata);
+    indexes = List.copyOf(indexes);
+  }
+
+  /** The metadata of a value from any port. */
+  public static Metadata of(Value value) {
+    return new AttributeReader(value).metadata();
+  }
+
+  /** The number of headers in which HTTP shows the user metadata and index entries of a value. */
+  public static long headerCount(Value value) {
+    return value.attributes().stream()
+        .map(attribute -> EscapedEntry.shown(attribute).name())
+        .filter(name -> Attributes.isMeta(name) || name.startsWith(Attributes.INDEX))
+        .count();
+  }
+
+  /** A value with these metadata. */
+  public Value toValue(Blob data) {
+    return new AttributeWriter(this).value(data);
+  }
+}
