@@ -129,7 +129,7 @@ class RestoreIntoTest {
     assertThat(run.exit()).as("%s", run).isEqualTo(1);
     assertThat(run.out())
         .contains("The backup of bob (ring epoch 1) does not count")
-        .contains("4 of 8 partitions of bucket orders (n_val 2): n_val was raised");
+        .contains("4 of 8 partitions of bucket orders (n_val 2): the replicas that a higher n_val");
   }
 
   @Test

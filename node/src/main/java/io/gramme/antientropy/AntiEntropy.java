@@ -100,7 +100,8 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
       ActorRef<Admission.Command> admission,
       VerifiedReplicas verified,
       RepairLog repairLog,
-      RaisedReplicasFile raisedFile,
+      FilledReplicasFile filledFile,
+      LateRecords lateRecords,
       AntiEntropySettings settings,
       BooleanSupplier hasHints,
       Consumer<AntiEntropyView> view) {}
@@ -114,6 +115,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   private Peers peers = Peers.NONE;
   private Optional<Ring> ring = Optional.empty();
   private Optional<BucketCatalog> catalog = Optional.empty();
+  private FilledReplicas filled = FilledReplicas.UNKNOWN;
 
   /** Of any type, since {@link HintProtocol.RepairRange} is another package's message. */
   public static Behavior<Object> create(Dependencies dependencies) {
@@ -150,7 +152,6 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
                 node.wallMillis(),
                 new SplittableRandom(node.randomness().getAsLong())),
             this);
-    sessions.onRaised(dependencies.raisedFile().read());
   }
 
   @Override
@@ -226,12 +227,21 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
     boolean isFirst = catalog.isEmpty();
     boolean isRaised = catalog.filter(now::asksForMoreReplicasThan).isPresent();
     // A node outside the ring receives the catalog, but sees no change of it.
+    if (isFirst && isInRing()) sessions.onRaised(raisedBeforeStart(now));
     if (isRaised && isInRing()) sessions.onRaised(RaisedReplicas.between(catalog.get(), now));
     catalog = Optional.of(now);
     if (isFirst || isRaised) sessions.onReplicas(now.maxReplicas(), isRaised);
-    dependencies.raisedFile().store(sessions.raised());
     publish();
+    dependencies.filledFile().store(filled);
     return this;
+  }
+
+  /** A new or restored directory has no file, and its replicas count only after the full repair. */
+  private RaisedReplicas raisedBeforeStart(BucketCatalog first) {
+    FilledReplicas stored = dependencies.filledFile().read();
+    return !stored.isKnown() && sessions.isRepairing()
+        ? RaisedReplicas.NONE
+        : RaisedReplicas.since(stored, first);
   }
 
   private boolean isInRing() {
@@ -239,13 +249,14 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   }
 
   private Behavior<Command> onTickDue(TickDue message) {
+    sessions.onLateRecords(dependencies.lateRecords().take());
     if (sessions.onTick(dependencies.hasHints().getAsBoolean())) publish();
-    dependencies.raisedFile().store(sessions.raised());
+    dependencies.filledFile().store(filled);
     return this;
   }
 
   private void publish() {
-    FilledReplicas filled =
+    filled =
         catalog
             .map(known -> FilledReplicas.of(known, sessions.raised()))
             .orElse(FilledReplicas.UNKNOWN);

@@ -35,8 +35,8 @@ public final class RunningSessions<S> {
   private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
 
   /**
-   * Writes with the former {@code n_val} still arrive for a moment after it has risen, so the
-   * sessions of these first ticks are repeated.
+   * Writes with the former {@code n_val} are common for a moment after it has risen, so every member
+   * repeats the sessions of these first ticks. Only their own nodes find {@link LateRecords}.
    */
   static final int TICKS_OF_LATE_WRITES = 3;
 
@@ -126,6 +126,18 @@ public final class RunningSessions<S> {
   void onRaised(RaisedReplicas more) {
     raised = raised.with(more);
     hasChanged = true;
+  }
+
+  /** Their buckets are {@link #raised} again, until their partitions are compared. */
+  void onLateRecords(LateRecords.Found late) {
+    if (late.partitions().isEmpty()) return;
+    late.partitions().forEach(scheduler::onLateRecord);
+    onRaised(late.raised());
+  }
+
+  /** Whether a full repair of this node is pending. */
+  boolean isRepairing() {
+    return !verification.pendingRepairs().isEmpty();
   }
 
   /** The buckets whose new replicas may lack keys. */

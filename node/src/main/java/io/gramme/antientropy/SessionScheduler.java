@@ -98,6 +98,9 @@ public final class SessionScheduler {
   /** The sequence number at which a bucket last raised its replica count. */
   private long replicasRaisedAt = Long.MIN_VALUE;
 
+  /** The sequence number at which each partition last stored one of the {@link LateRecords}. */
+  private final Map<Integer, Long> lateRecordAt = new HashMap<>();
+
   public SessionScheduler(NodeId self, Settings settings) {
     this.self = self;
     this.settings = settings;
@@ -156,6 +159,11 @@ public final class SessionScheduler {
     }
   }
 
+  /** For this partition, {@link #onUnfilled} needs thorough comparisons that begin after now. */
+  void onLateRecord(int partition) {
+    lateRecordAt.put(partition, ++sequence);
+  }
+
   /**
    * Requests an urgent comparison of a partition with all its other primaries.
    *
@@ -207,7 +215,7 @@ public final class SessionScheduler {
     if (ring.isEmpty() || replicasRaisedAt == Long.MIN_VALUE) return false;
     boolean isCompared = true;
     for (PairState state : states.values()) {
-      if (state.isComparedSince(replicasRaisedAt)) continue;
+      if (isFilled(state)) continue;
       isCompared = false;
       if (state.isRunning() || state.isUrgent() || incoming.contains(state.pair().partition()))
         continue;
@@ -226,8 +234,7 @@ public final class SessionScheduler {
       Optional<Slot> due = due(urgent, nowMillis).or(() -> due(regular, nowMillis));
       if (due.isEmpty()) break;
       PairState state = states.get(due.get().pair());
-      boolean isThorough =
-          replicasRaisedAt != Long.MIN_VALUE && !state.isComparedSince(replicasRaisedAt);
+      boolean isThorough = replicasRaisedAt != Long.MIN_VALUE && !isFilled(state);
       state.start(++sequence);
       running++;
       schedule(state);
@@ -265,6 +272,11 @@ public final class SessionScheduler {
   /** The states of all pairs, in no order. */
   Collection<PairState> states() {
     return List.copyOf(states.values());
+  }
+
+  private boolean isFilled(PairState state) {
+    long lateAt = lateRecordAt.getOrDefault(state.pair().partition(), Long.MIN_VALUE);
+    return state.isComparedSince(Math.max(replicasRaisedAt, lateAt));
   }
 
   /** A slot far in the future was set before the clock was turned back. It is due, too. */

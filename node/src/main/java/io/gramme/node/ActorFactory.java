@@ -6,7 +6,8 @@ import io.gramme.admission.Admission;
 import io.gramme.admission.SlicePlan;
 import io.gramme.antientropy.AntiEntropy;
 import io.gramme.antientropy.Compactor;
-import io.gramme.antientropy.RaisedReplicasFile;
+import io.gramme.antientropy.FilledReplicasFile;
+import io.gramme.antientropy.LateRecords;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
 import io.gramme.causality.SteadyClock;
@@ -71,6 +72,7 @@ final class ActorFactory {
   private final ActorRef<NodeGuardian.Command> guardian;
   private final RecordRules rules;
   private final VerifiedReplicas verified;
+  private final LateRecords lateRecords;
   private final JournalRoom journalRoom;
 
   /**
@@ -105,6 +107,7 @@ final class ActorFactory {
         dependencies.directory().pendingRepairs().isEmpty()
             ? VerifiedReplicas.allVerified()
             : VerifiedReplicas.noneVerified();
+    lateRecords = new LateRecords(dependencies.view()::catalog);
     journalRoom = JournalRoom.of(settings.dataDirectory().resolve(JournalCopy.JOURNAL));
   }
 
@@ -112,7 +115,7 @@ final class ActorFactory {
     return Vnodes.create(
         dependencies.directory()::store,
         new Vnode.Dependencies(
-            node, rules, dependencies.directory()::incarnation, verified, fences));
+            node, rules, dependencies.directory()::incarnation, verified, fences, lateRecords));
   }
 
   Behavior<Admission.Command> admission() {
@@ -304,7 +307,8 @@ final class ActorFactory {
             admission,
             verified,
             new AntiEntropy.RepairLog(directory::pendingRepairs, directory::completeRepair),
-            new RaisedReplicasFile(dependencies.settings().dataDirectory()),
+            new FilledReplicasFile(dependencies.settings().dataDirectory()),
+            lateRecords,
             dependencies.settings().repair().antiEntropy(),
             () -> !dependencies.view().hints().isEmpty(),
             dependencies.view()::publishAntiEntropy));

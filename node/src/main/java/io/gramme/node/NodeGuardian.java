@@ -180,7 +180,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             dependencies.restart());
     ringGossip = start(actors.ringGossip(ring, disk), RingGossip.PATH);
     membership = start(actors.peerMonitor(disk, ringGossip), "membership");
-    antiEntropy = start(actors.antiEntropy(vnodes, admission), AntiEntropy.PATH);
+    antiEntropy = startBlocking(actors.antiEntropy(vnodes, admission), AntiEntropy.PATH);
     ActorRef<AntiEntropy.Command> comparisons = antiEntropy.unsafeUpcast();
     var reapMarks = startBlocking(ReapMarks.create(self, disk::store), ReapMarks.PATH);
     reaper = start(actors.reaper(vnodes, hints, comparisons, reapMarks, admission), "reaper");

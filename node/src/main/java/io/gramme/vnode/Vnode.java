@@ -74,13 +74,15 @@ public final class Vnode extends AbstractBehavior<Command> {
    * @param incarnation current incarnation of the store; read for each write
    * @param verified replicas whose "not found" is reliable
    * @param fences lowest ring stamps that the replicas accept
+   * @param records receives each record that a write or a merge has stored
    */
   public record Dependencies(
       ThisNode node,
       RecordRules rules,
       LongSupplier incarnation,
       VerifiedReplicas verified,
-      Fences fences) {}
+      Fences fences,
+      RecordListener records) {}
 
   private final Store store;
   private final Dependencies dependencies;
@@ -405,19 +407,22 @@ public final class Vnode extends AbstractBehavior<Command> {
     var stored = (Change.Store) change;
     node.stats().count(Metric.VNODE_WRITES);
     stored.count(node.stats());
-    store.put(key, before, stored.record(), durability, new Acknowledgement(command, stored, done));
+    var acknowledgement = new Acknowledgement(command, key, stored, done);
+    store.put(key, before, stored.record(), durability, acknowledgement);
   }
 
   /** Responds from the thread that writes, after the result of the write is known. */
   private final class Acknowledgement implements WriteListener {
 
     private final Command command;
+    private final Key key;
     private final Change.Store change;
     private final Function<LocalRecord, Reply> done;
     private final long startNanos = System.nanoTime();
 
-    Acknowledgement(Command command, Change.Store change, Function<LocalRecord, Reply> done) {
+    Acknowledgement(Command command, Key key, Change.Store change, Function<LocalRecord, Reply> done) {
       this.command = command;
+      this.key = key;
       this.change = change;
       this.done = done;
     }
@@ -425,6 +430,8 @@ public final class Vnode extends AbstractBehavior<Command> {
     @Override
     public void stored() {
       delayedSince(startNanos);
+      int replicas = change.record().policy().replicas();
+      dependencies.records().stored(command.partition(), key.bucket(), replicas);
       command.replyTo().tell(done.apply(change.record()));
     }
 

@@ -57,44 +57,6 @@ class AntiEntropyTest extends TwoReplicasFixture {
     assertThat(view.get().totals().bytesReceived()).isPositive();
   }
 
-  /** Only bob has the key, and he is down when its bucket gets more replicas. */
-  @Test
-  void knowsFormerReplicasUntilKeysAreCopiedAlsoAfterRestart() {
-    Scope carts = Scope.of(CART.bucket());
-    BucketCatalog one = withReplicas(BucketCatalog.EMPTY, carts, 1);
-    BucketCatalog two = withReplicas(one, carts, 2);
-    RaisedReplicas raised = new RaisedReplicas(Map.of(carts, 1));
-    ReplicationPolicy single = new ReplicationPolicy(1, Reconciliation.KEEP_SIBLINGS);
-    create(ann, 3, CART, "milk");
-    merge(bob, BOBS, find(ann, 3).siblings(), single);
-    for (int partition = 0; partition < ring().partitions(); partition++)
-      verified.markVerified(partition, verified.lossCount(partition));
-    startAntiEntropy();
-    antiEntropy.tell(new AntiEntropy.BucketsChanged(one));
-    antiEntropy.tell(new AntiEntropy.BucketsChanged(two));
-    Awaitility.await().until(() -> new RaisedReplicasFile(root).read().equals(raised));
-
-    kit.stop(antiEntropy);
-    view.set(AntiEntropyView.NONE);
-    startAntiEntropy();
-    antiEntropy.tell(new AntiEntropy.BucketsChanged(two));
-    Awaitility.await().until(() -> view.get().filled().countOf(carts).equals(Optional.of(1)));
-    assertThat(view.get().raised()).isEqualTo(raised);
-    assertThat(find(ann, BOBS).siblings().isEmpty()).isTrue();
-
-    setPeers(true);
-    Awaitility.await().until(() -> view.get().raised().isEmpty());
-    assertThat(view.get().filled().countOf(carts)).contains(2);
-    assertThat(find(ann, BOBS).siblings()).isEqualTo(find(bob, BOBS).siblings());
-    assertThat(find(bob, BOBS).policy().replicas()).isEqualTo(2);
-    Awaitility.await().until(() -> new RaisedReplicasFile(root).read().isEmpty());
-  }
-
-  private static BucketCatalog withReplicas(BucketCatalog catalog, Scope scope, int replicas) {
-    return catalog.with(
-        scope, catalog.changed(scope, Map.of("n_val", replicas), HybridTime.ZERO, "ann"));
-  }
-
   @Test
   void repliesToRangeRepairAfterComparison() {
     TestProbe<HintProtocol.RangeRepaired> asker = kit.createTestProbe();

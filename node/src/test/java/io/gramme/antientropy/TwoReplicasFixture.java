@@ -3,6 +3,8 @@ package io.gramme.antientropy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.buckets.BucketCatalog;
+import java.util.Optional;
 import io.gramme.FastTicks;
 import io.gramme.admission.FreeAdmission;
 import io.gramme.causality.Identities;
@@ -72,6 +74,9 @@ public abstract class TwoReplicasFixture {
   protected final VerifiedReplicas verified = VerifiedReplicas.noneVerified();
   protected final AtomicReference<AntiEntropyView> view =
       new AtomicReference<>(AntiEntropyView.NONE);
+  private final AtomicReference<Optional<BucketCatalog>> catalog =
+      new AtomicReference<>(Optional.empty());
+  private final LateRecords lateRecords = new LateRecords(catalog::get);
   @TempDir protected Path root;
   protected DataDirectory annsDisk;
   protected DataDirectory bobsDisk;
@@ -85,7 +90,7 @@ public abstract class TwoReplicasFixture {
     annsDisk = MemoryVnodes.open(root.resolve("ann"), ANN);
     bobsDisk = MemoryVnodes.open(root.resolve("bob"), BOB);
     var ofAnn =
-        MemoryVnodes.dependencies(annsDisk, System::currentTimeMillis, verified, new Fences());
+        MemoryVnodes.dependencies(annsDisk, System::currentTimeMillis, verified, new Fences(), lateRecords);
     annsStats = ofAnn.node().stats();
     ann = kit.spawn(Vnodes.create(annsDisk::store, ofAnn), "vnodes-of-ann");
     bob = kit.spawn(vnodes(bobsDisk, VerifiedReplicas.allVerified()), Vnodes.PATH);
@@ -108,13 +113,19 @@ public abstract class TwoReplicasFixture {
                     kit.spawn(FreeAdmission.create()),
                     verified,
                     new AntiEntropy.RepairLog(annsDisk::pendingRepairs, annsDisk::completeRepair),
-                    new RaisedReplicasFile(root),
+                    new FilledReplicasFile(root),
+lateRecords,
                     new NodeSettings.AntiEntropySettings(
                         Duration.ofMinutes(10), 4, 64, 1 << 18, TIMEOUT),
                     () -> false,
                     view::set)),
             AntiEntropy.PATH);
     antiEntropy.tell(new AntiEntropy.RingChanged(ring()));
+  }
+
+  protected void publish(BucketCatalog buckets) {
+    catalog.set(Optional.of(buckets));
+    antiEntropy.tell(new AntiEntropy.BucketsChanged(buckets));
   }
 
   /** Starts a scanner of ann's partitions. */

@@ -6,7 +6,9 @@ import com.typesafe.config.ConfigFactory;
 import io.gramme.FastTicks;
 import io.gramme.admission.FreeAdmission;
 import io.gramme.antientropy.AntiEntropy;
-import io.gramme.antientropy.RaisedReplicasFile;
+import io.gramme.antientropy.FilledReplicasFile;
+import io.gramme.antientropy.LateRecords;
+import java.util.Optional;
 import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
@@ -325,7 +327,8 @@ class TransfersTest {
             kit.spawn(FreeAdmission.create()),
             verified,
             new AntiEntropy.RepairLog(annsDisk::pendingRepairs, annsDisk::completeRepair),
-            new RaisedReplicasFile(root),
+            new FilledReplicasFile(root),
+new LateRecords(Optional::empty),
             settings,
             () -> false,
             seen -> {}));

@@ -61,7 +61,8 @@ abstract class VnodeFixture {
                     new RecordRules(20, 2, 10),
                     directory::incarnation,
                     verified,
-                    new Fences())));
+                    new Fences(),
+(partition, bucket, replicas) -> {})));
   }
 
   Merge mergeOf(Key key, Siblings siblings) {

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A bucket or type whose {@code n_val} has risen, and whose new replicas may still lack keys.
+ * A bucket or type whose {@code n_val} has risen or may have, and whose new replicas may lack keys.
  *
  * @param name for example {@code bucket carts}
  * @param replicas the number of replicas that have its keys; at least 1
@@ -39,6 +39,6 @@ public record RaisedBucket(String name, int replicas) {
   /** The name in a sentence. */
   @Override
   public String toString() {
-    return name + " (n_val was " + replicas + ")";
+    return name + " (" + replicas + (replicas == 1 ? " replica" : " replicas") + " known to be filled)";
   }
 }

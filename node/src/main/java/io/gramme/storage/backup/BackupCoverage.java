@@ -80,9 +80,9 @@ public record BackupCoverage(
     NO_REPLICA("The backups do not cover %s."),
     /** The backups contain only replicas that a higher {@code n_val} has added. */
     UNFILLED(
-        "The backups do not cover %s: n_val was raised, and the added replicas were not filled"
-            + " yet."),
-    /** Like {@link #UNFILLED} if {@code n_val} was raised, which is not known. */
+        "The backups do not cover %s: the replicas that a higher n_val adds were not known to be"
+            + " filled."),
+    /** Like {@link #UNFILLED}, but a backup does not state which replicas were filled. */
     UNCHECKED(
         "The backups contain only later replicas of %s. If n_val was raised, these can lack keys,"
             + " and nothing shows that they are filled."),

@@ -69,15 +69,9 @@ final class GapSearch {
       known = Math.min(known, filled.orElse(replicas));
       isKnownToAll &= filled.isPresent();
     }
-    int proven = isKnownToAll || !mayHaveRisen(scope) ? known : 1;
+    int proven = isKnownToAll || !catalog.mayHaveRisen(scope) ? known : 1;
     byScope.put(
         scope, byNeed.computeIfAbsent(new Need(replicas, known, proven, current), this::lacks));
-  }
-
-  /** A reset removes the {@code n_val} of a bucket. A type has no reset. */
-  private boolean mayHaveRisen(Scope scope) {
-    BucketCatalog.Entry type = catalog.entries().get(Scope.ofType(scope.type()));
-    return !scope.isType() || type != null && type.values().containsKey("n_val");
   }
 
   /** The gaps of all types, and of the buckets that differ from their type. */

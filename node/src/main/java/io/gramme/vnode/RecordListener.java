@@ -1,0 +1,15 @@
+package io.gramme.vnode;
+
+import io.gramme.model.Bucket;
+
+/** Observes the records that vnodes store. The thread that writes calls it, so it must not wait. */
+@FunctionalInterface
+public interface RecordListener {
+
+  /**
+   * A record is stored, and its sender has no acknowledgement yet.
+   *
+   * @param replicas the replica count in the record
+   */
+  void stored(int partition, Bucket bucket, int replicas);
+}
