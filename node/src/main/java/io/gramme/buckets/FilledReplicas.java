@@ -1,5 +1,7 @@
 package io.gramme.buckets;
 
+import com.google.common.hash.Hashing;
+import java.nio.charset.StandardCharsets;
 import io.gramme.buckets.BucketCatalog.Scope;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,6 +48,13 @@ public record FilledReplicas(Map<Scope, Integer> counts) {
 
   public boolean isKnown() {
     return !counts.isEmpty();
+  }
+
+  /** A text that is equal for equal numbers, on every JVM. */
+  public String digest() {
+    return Hashing.farmHashFingerprint64()
+        .hashString(new ReplicaLines("").text(counts), StandardCharsets.UTF_8)
+        .toString();
   }
 
   /** The number for a type or bucket; empty if the node did not know the type. */

@@ -67,6 +67,8 @@ public record BackupState(
    * @param repairPending whether the node had lost data, and was not repaired yet
    * @param replicasFilled whether the node knew that no replica of a higher {@code n_val} lacks
    *     keys
+   * @param filledDigest equal for nodes that knew the same replicas to be filled; absent if the node
+   *     knew none
    */
   public record Result(
       Optional<String> backup,
@@ -76,10 +78,12 @@ public record BackupState(
       Optional<Long> compactionsPausedMicros,
       Optional<Long> pruned,
       Optional<Boolean> repairPending,
-      Optional<Boolean> replicasFilled) {
+      Optional<Boolean> replicasFilled,
+Optional<String> filledDigest) {
 
     static final Result NONE =
         new Result(
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),

@@ -19,6 +19,7 @@ import io.gramme.documents.RingStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -53,6 +54,15 @@ public final class BackupCommand {
 
     boolean isUnfilled() {
       return !backup().replicasFilled().orElse(false);
+    }
+
+    boolean hasUnfilledBuckets() {
+      return isUnfilled() && backup().filledDigest().isPresent();
+    }
+
+    boolean isFilledLike(Outcome other) {
+      Optional<String> digest = backup().filledDigest();
+      return digest.isPresent() && digest.equals(other.backup().filledDigest());
     }
   }
 
@@ -227,21 +237,27 @@ public final class BackupCommand {
               Program.NAME);
   }
 
-  /** Asks one member after the other, because earlier versions do not compute the coverage. */
+  /**
+   * Asks one member after the other, because earlier versions do not compute the coverage. Those
+   * that can name the buckets with unfilled replicas come first.
+   */
   private static Optional<CoverageReport> coverage(List<Outcome> done) {
-    String path =
-        MemberBackup.PATH
-            + "?of="
-            + ids(done.stream())
-            + "&unrepaired="
-            + ids(done.stream().filter(Outcome::isUnrepaired))
-            + "&unfilled="
-            + ids(done.stream().filter(Outcome::isUnfilled));
     return done.stream()
-        .map(each -> each.member().ask(path))
+        .sorted(Comparator.comparing(each -> !each.hasUnfilledBuckets()))
+        .map(each -> each.member().ask(coveragePath(done, each)))
         .filter(NodeResponse::isDone)
         .flatMap(response -> MemberBackup.stateIn(response).coverage().stream())
         .findFirst();
+  }
+
+  private static String coveragePath(List<Outcome> done, Outcome asked) {
+    return MemberBackup.PATH
+        + "?of="
+        + ids(done.stream())
+        + "&unrepaired="
+        + ids(done.stream().filter(Outcome::isUnrepaired))
+        + "&unfilled="
+        + ids(done.stream().filter(each -> each.isUnfilled() && !each.isFilledLike(asked)));
   }
 
   private static String ids(Stream<Outcome> outcomes) {

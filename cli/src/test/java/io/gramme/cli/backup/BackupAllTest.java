@@ -74,6 +74,23 @@ class BackupAllTest {
   }
 
   @Test
+  void asksUnfilledMemberAndNamesOnlyThoseThatDifferFromIt() {
+    String filled = ",\"replicas_filled\":%s,\"filled_digest\":\"%s\"}";
+    endsWith(1, done("n1", false).replace("}", filled.formatted(true, "a")));
+    endsWith(2, done("n2", false).replace("}", filled.formatted(false, "b")));
+    endsWith(3, done("n3", false).replace("}", filled.formatted(false, "b")));
+    nodes.respond("GET h2:1/admin/backups?of=n1,n2,n3&unrepaired=&unfilled=", 200, COVERAGE);
+    run("backup", "--all");
+    endsWith(3, done("n3", false).replace("}", filled.formatted(false, "c")));
+    nodes.respond("GET h2:1/admin/backups?of=n1,n2,n3&unrepaired=&unfilled=n3", 200, COVERAGE);
+    run("backup", "--all");
+    assertThat(nodes.requests().stream().filter(each -> each.contains("?of=")).map(String::strip))
+        .containsExactly(
+            "GET h2:1/admin/backups?of=n1,n2,n3&unrepaired=&unfilled=",
+            "GET h2:1/admin/backups?of=n1,n2,n3&unrepaired=&unfilled=n3");
+  }
+
+  @Test
   void failsWhenMemberRestartsOrAnotherNodeHasItsAddress() {
     endsWith(1, "{\"state\":\"none\"}");
     endsWith(2, done("stranger", false));

@@ -214,7 +214,7 @@ public final class BackupService implements Backups {
               () -> stopped);
       publishNewest(backup.repository());
       lastFilled = repairs.filled();
-      last = last.done(document(result, lastFilled.isKnown() && repairs.raised().isEmpty()));
+      last = last.done(document(result, repairs));
       LOG.info(
           "Backup {} completed: {} files, {} bytes, {} bytes new; writes were paused for {} µs",
           result.manifest().name(),
@@ -253,7 +253,7 @@ public final class BackupService implements Backups {
         Optional.of(progress.written()));
   }
 
-  private static BackupState.Result document(NodeBackup.Result result, boolean areReplicasFilled) {
+  private static BackupState.Result document(NodeBackup.Result result, AntiEntropyView repairs) {
     BackupManifest manifest = result.manifest();
     return new BackupState.Result(
         Optional.of(manifest.name()),
@@ -263,7 +263,8 @@ public final class BackupService implements Backups {
         Optional.of(result.compactionsPausedMicros()),
         Optional.of((long) result.pruned()),
         Optional.of(manifest.origin().needsRepair()),
-        Optional.of(areReplicasFilled));
+        Optional.of(repairs.filled().isKnown() && repairs.raised().isEmpty()),
+Optional.of(repairs.filled()).filter(FilledReplicas::isKnown).map(FilledReplicas::digest));
   }
 
   /** The backup of this node below a directory for all nodes; empty without a directory. */
