@@ -61,7 +61,7 @@ record UploadReport(
     if (!properties.createdTypes().isEmpty())
       lines.add("Created bucket types: " + String.join(", ", properties.createdTypes()));
     if (properties.changed() > 0)
-      lines.add("Types and buckets that received properties: " + properties.changed());
+      lines.add("Number of buckets and existing types whose properties were set as in the backups: " + properties.changed());
     properties.kept().forEach(each -> lines.add("Unchanged: " + each));
     if (!sent.pendingRepair().isEmpty())
       lines.add(

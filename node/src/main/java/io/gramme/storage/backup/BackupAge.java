@@ -18,12 +18,21 @@ import java.util.Optional;
  *
  * @param takenMillis the start of the backup, in milliseconds since 1970
  * @param behind the time until the start of the newest backup
- * @param isOutdated whether its member has missed the last backups
+ * @param standing whether it belongs to the last backups
  */
-public record BackupAge(long takenMillis, Duration behind, boolean isOutdated) {
+public record BackupAge(long takenMillis, Duration behind, Standing standing) {
+
+  /** The relation of a backup to the newer ones. */
+  public enum Standing {
+    CURRENT,
+    /** Another backup belongs to a later {@code backup --all}. */
+    EARLIER_RUN,
+    /** A pause separates it from newer backups. */
+    BEFORE_PAUSE
+  }
 
   /** The age of a backup that has just ended. */
-  public static final BackupAge NEW = new BackupAge(Long.MAX_VALUE, Duration.ZERO, false);
+  public static final BackupAge NEW = new BackupAge(Long.MAX_VALUE, Duration.ZERO, Standing.CURRENT);
 
   /** Shorter than the wait of {@code backup --all} for a paused member. */
   private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
@@ -39,7 +48,17 @@ public record BackupAge(long takenMillis, Duration behind, boolean isOutdated) {
     return new BackupAge(
         backup.takenMillis(),
         Duration.ofMillis(newestMillis - backup.takenMillis()),
-        isOfEarlierRun(backup, all) || isBeforePause(backup, all));
+        standing(backup, all));
+  }
+
+  /** Whether its member has missed the last backups. */
+  public boolean isOutdated() {
+    return standing != Standing.CURRENT;
+  }
+
+  private static Standing standing(BackupManifest backup, Collection<BackupManifest> all) {
+    if (isOfEarlierRun(backup, all)) return Standing.EARLIER_RUN;
+    return isBeforePause(backup, all) ? Standing.BEFORE_PAUSE : Standing.CURRENT;
   }
 
   private static boolean isOfEarlierRun(BackupManifest backup, Collection<BackupManifest> all) {

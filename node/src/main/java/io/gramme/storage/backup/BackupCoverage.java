@@ -72,6 +72,15 @@ public record BackupCoverage(
     boolean isOutdatedIn(Ring newest) {
       return age.isOutdated() || ring.version().epoch() < newest.version().epoch();
     }
+
+    private String whyOutdated() {
+      return switch (age.standing()) {
+        case EARLIER_RUN -> "it belongs to an earlier run of backup --all";
+        case BEFORE_PAUSE ->
+            "it is " + age.text() + " older than the newest, and not from the same run of backup --all";
+        case CURRENT -> "another backup has a newer ring";
+      };
+    }
   }
 
   /** The reason why partitions are not covered. */
@@ -196,8 +205,8 @@ public record BackupCoverage(
               + ".");
     for (Source each : older)
       sentences.add(
-          "The backup of %s (ring epoch %d) does not count: it is %s older than the newest."
-              .formatted(each.node(), each.ring().version().epoch(), each.age().text()));
+          "The backup of %s (ring epoch %d) does not count: %s."
+              .formatted(each.node(), each.ring().version().epoch(), each.whyOutdated()));
     for (Gap gap : gaps) sentences.add(sentence(gap));
     if (gaps.isEmpty())
       sentences.add("The backups cover all " + partitions + " partitions of every bucket.");

@@ -169,6 +169,8 @@ class BackupCoverageTest {
     assertThat(coverage.gaps())
         .containsExactly(
             new Gap(Cause.OUTDATED, 1, List.of("bucket cache"), THREE.partitionsOf(CAT)));
+    assertThat(coverage.sentences())
+        .contains("The backup of cat (ring epoch 1) does not count: it belongs to an earlier run of backup --all.");
   }
 
   @Test
@@ -191,7 +193,8 @@ class BackupCoverageTest {
     assertThat(older.isComplete()).isFalse();
     assertThat(older.sentences())
         .contains(
-            "The backup of cat (ring epoch 1) does not count: it is 30 s older than the newest.");
+            "The backup of cat (ring epoch 1) does not count: it is 30 s older than the newest,"
++ " and not from the same run of backup --all.");
     List<Source> singlesAfterRun =
         sources(inRun(1, CAT, 970_000), manifest(ANN, 1_000_000, 1), manifest(BOB, 1_000_000, 1));
     assertThat(coverage(history, singlesAfterRun).isComplete()).isFalse();
@@ -222,6 +225,8 @@ class BackupCoverageTest {
         Stream.concat(backups(THREE, CAT).stream(), backups(four, ANN, BOB, DAN).stream()).toList();
     assertThat(coverage(four, CACHE, sources).missingPartitions())
         .containsExactlyElementsOf(four.partitionsOf(CAT));
+    assertThat(coverage(four, CACHE, sources).sentences())
+        .anyMatch(each -> each.endsWith("does not count: another backup has a newer ring."));
   }
 
   @Test
