@@ -2,7 +2,9 @@ package io.gramme.overview;
 
 import io.gramme.model.RequestFailure;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -29,10 +31,11 @@ public record FailingRequests(int partitions, List<Affected> affected, boolean i
   /**
    * A bucket, the buckets of a type, or the {@link #DEFAULT_BUCKETS}.
    *
+   * @param subject for example {@code bucket carts}; it can be affected for two reasons
    * @param name for example {@code bucket carts (w 3)}
    * @param failures for each kind of failure, the number of partitions that have it
    */
-  public record Affected(String name, Map<RequestFailure, Integer> failures) {
+  public record Affected(String subject, String name, Map<RequestFailure, Integer> failures) {
 
     public Affected {
       failures = Map.copyOf(failures);
@@ -101,7 +104,10 @@ public record FailingRequests(int partitions, List<Affected> affected, boolean i
   }
 
   private static String names(List<Affected> some) {
-    return Names.first(some.stream().map(Affected::name).toList()).toString();
+    Set<String> named = new HashSet<>();
+    return Names.first(
+            some.stream().filter(each -> named.add(each.subject())).map(Affected::name).toList())
+        .toString();
   }
 
   /** The clauses as sentences. */

@@ -72,7 +72,7 @@ record FailureFindings(ClusterState cluster) {
       case "quorum" ->
           new Repair(
               "too few replicas respond or store the write",
-              "Start missing members, and repair their disks and the network. Or let the clients use"
+              "Bring back missing members, and repair their disks and the network. Or let the clients use"
                   + " lower quorums. Show the members that this one reaches:",
               line.commandAt(member, "members"));
       case "timeout" ->

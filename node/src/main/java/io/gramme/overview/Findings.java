@@ -92,7 +92,7 @@ public record Findings(ClusterState cluster) {
                       + to
                       + " retries automatically. Last error: "
                       + moves.get(0).lastError(),
-                  "If the source is unreachable, start it. Show all members:",
+                  "If the source is unreachable, bring it back. Show all members:",
                   cluster.commandLine().command("members")));
         });
   }

@@ -86,7 +86,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
         effectOfLoss() + " If " + member.id() + " still runs, its own clients can fail." + waiting,
         "If it is lost for good, use the command "
             + (member.isLeaving() ? "" : "replace or ")
-            + "force-remove. Otherwise start the node on "
+            + "force-remove. If it is paused or cut off, resume or reconnect it. If it has stopped, start it on "
             + member.host()
             + ":",
         member.installation().start());
@@ -164,7 +164,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
         "hints_near_limit",
         member.id() + " uses " + hints.usedPercent() + "% of its storage for hints.",
         "When it is full, the unreachable members need a longer repair after their return.",
-        "Start the unreachable members, or replace them. Show the hints for each:",
+        "Bring back the unreachable members, or replace them. Show the hints for each:",
         cluster.commandLine().command("hints"));
   }
 
@@ -187,7 +187,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
             partitions + " of " + member.id() + partitions.verb(" is", " are") + " unverified.",
             "Data may be missing, and not all replicas were compared. "
                 + (failsReads ? effectOfLoss() : "Its \"not found\" does not count until then."),
-            "The members compare them when all are up. Find unreachable members, and start them:",
+            "The members compare them when all are up. Find unreachable members, and bring them back:",
             cluster.commandLine().command("members")));
   }
 

@@ -76,8 +76,8 @@ class FindingsTest {
         "Clients are not affected: the other replicas have a quorum for every key."
             + " If cat still runs, its own clients can fail."
             + " 1,579 hints are waiting: cat receives these writes when it is back.",
-        "If it is lost for good, use the command replace or force-remove. Otherwise start the node"
-            + " on cat.example:",
+        "If it is lost for good, use the command replace or force-remove. If it is paused or cut"
+            + " off, resume or reconnect it. If it has stopped, start it on cat.example:",
         "scripts/gramme start");
     assertThat(problem.members()).containsExactly("cat");
     assertThat(problem.sinceMillis()).isEqualTo(NOW - 5_000);
@@ -178,7 +178,7 @@ class FindingsTest {
         "hints_near_limit",
         "cat uses 85% of its storage for hints.",
         "When it is full, the unreachable members need a longer repair after their return.",
-        "Start the unreachable members, or replace them. Show the hints for each:",
+        "Bring back the unreachable members, or replace them. Show the hints for each:",
         "scripts/gramme hints");
   }
 
@@ -190,7 +190,7 @@ class FindingsTest {
         "partitions_unverified",
         "2 partitions of cat are unverified.",
         "Data may be missing, and not all replicas were compared. Its \"not found\" does not count until then.",
-        "The members compare them when all are up. Find unreachable members, and start them:",
+        "The members compare them when all are up. Find unreachable members, and bring them back:",
         "scripts/gramme members");
   }
 
@@ -305,7 +305,7 @@ class FindingsTest {
         "2 transfers to bob fail.",
         "This does not affect clients: the previous replicas still serve these partitions. bob retries"
             + " automatically. Last error: no answer from ann",
-        "If the source is unreachable, start it. Show all members:",
+        "If the source is unreachable, bring it back. Show all members:",
         "scripts/gramme members");
   }
 

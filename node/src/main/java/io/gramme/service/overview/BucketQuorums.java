@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The quorums of all buckets. A type stands for its buckets without quorums of their own.
@@ -54,11 +53,12 @@ public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
   /**
    * A bucket, a type, or all buckets with default quorums.
    *
+   * @param subject for example {@code bucket carts}
    * @param name for example {@code bucket carts (w 3)}
    * @param replicas the property {@code n_val}
    * @param differences the decisive properties that do not have their default
    */
-  record Entry(String name, int replicas, Map<String, Object> differences) {}
+  record Entry(String subject, String name, int replicas, Map<String, Object> differences) {}
 
   public static BucketQuorums in(BucketCatalog catalog) {
     Map<String, Entry> types = new HashMap<>();
@@ -101,6 +101,7 @@ public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
             .map(each -> each.getKey() + " " + new Excerpt(String.valueOf(each.getValue())))
             .collect(Collectors.joining(", ", name(scope) + " (", ")"));
     return new Entry(
+        differences.isEmpty() ? FailingRequests.DEFAULT_BUCKETS : name(scope),
         differences.isEmpty() ? FailingRequests.DEFAULT_BUCKETS : text,
         properties.replicas(),
         differences);
@@ -115,10 +116,13 @@ public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
 
   /** The names of the buckets and types whose keys have a certain number of replicas. */
   List<String> withReplicas(IntPredicate replicas) {
-    return Stream.concat(
-            entries.stream().filter(each -> replicas.test(each.replicas())).map(Entry::name),
-            raised.stream().filter(each -> replicas.test(each.replicas())).map(String::valueOf))
-        .toList();
+    Map<String, String> bySubject = new LinkedHashMap<>();
+    for (Entry each : entries)
+      if (replicas.test(each.replicas())) bySubject.put(each.subject(), each.name());
+    // The filled replicas are the lower number.
+    for (RaisedBucket each : raised)
+      if (replicas.test(each.replicas())) bySubject.put(each.name(), each.toString());
+    return List.copyOf(bySubject.values());
   }
 
   /**
@@ -133,7 +137,7 @@ public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
     for (Entry entry : entries) {
       Map<RequestFailure, Integer> failures =
           known.computeIfAbsent(entry.differences(), own -> worst(forecasts, own));
-      if (!failures.isEmpty()) affected.add(new Affected(entry.name(), failures));
+      if (!failures.isEmpty()) affected.add(new Affected(entry.subject(), entry.name(), failures));
     }
     boolean isEveryBucket = affected.size() == entries.size();
     for (RaisedBucket bucket : raised) {
@@ -150,6 +154,7 @@ public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
 
   private static Affected withUncopiedKeys(RaisedBucket bucket, int partitions) {
     return new Affected(
+        bucket.name(),
         bucket.toString(),
         Map.of(
             RequestFailure.READS_OF_UNCOPIED_KEYS,

@@ -76,6 +76,14 @@ class BucketSentencesTest {
   }
 
   @Test
+  void headlineNamesRaisedTypeOnce() {
+    Scope logs = Scope.ofType("logs");
+    three.with(logs, Map.of("n_val", 1)).raising(logs, 2, "bob");
+    assertThat(three.headline()).containsOnlyOnce("bucket type logs");
+    assertThat(three.down("cat").headline()).containsOnlyOnce("bucket type logs");
+  }
+
+  @Test
   void formerReplicaMustNotStopBeforeNewOnesAreFilled() {
     three.with(bucket("cache"), Map.of("n_val", 1)).raising(bucket("cache"), 3, "bob");
     assertThat(three.headline()).endsWith("3 replicas, except in bucket cache (1 replica known to be filled).");
