@@ -3,6 +3,8 @@ package io.gramme.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gramme.cli.session.HttpNodeClient;
 import io.gramme.http.app.WholeNode;
 import java.io.PrintWriter;
@@ -73,6 +75,10 @@ class OperatorPortTest {
     await().atMost(LONG).until(() -> isReady(2));
 
     assertThat(run(cat, "members")).contains("ann", "bob", "cat");
+    execute(ann, "status", "--cluster", "--json");
+    JsonNode own = new ObjectMapper().readTree(printed.toString()).path("members").path(0);
+    assertThat(own.path("id").asText()).isEqualTo("ann");
+    assertThat(own.path("operator_port").asInt()).isPositive();
     for (String command : List.of("ring", "transfers", "hints", "anti-entropy", "pause", "resume"))
       run(ann, command);
     run(ann, "put", "--w", "1", "b/k", "v");

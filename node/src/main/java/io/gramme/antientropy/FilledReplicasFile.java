@@ -35,7 +35,9 @@ public final class FilledReplicasFile {
     return stored;
   }
 
-  /** Writes only known numbers that differ from the file. After a failure, the next call retries. */
+  /**
+   * Writes only known numbers that differ from the file. After a failure, the next call retries.
+   */
   void store(FilledReplicas filled) {
     if (!filled.isKnown() || filled.equals(stored)) return;
     try {

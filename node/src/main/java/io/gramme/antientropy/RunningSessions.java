@@ -35,8 +35,9 @@ public final class RunningSessions<S> {
   private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
 
   /**
-   * Writes with the former {@code n_val} are common for a moment after it has risen, so every member
-   * repeats the sessions of these first ticks. Only their own nodes find {@link LateRecords}.
+   * Writes with the former {@code n_val} are common for a moment after it has risen, so every
+   * member repeats the sessions of these first ticks. Only their own nodes find {@link
+   * LateRecords}.
    */
   static final int TICKS_OF_LATE_WRITES = 3;
 

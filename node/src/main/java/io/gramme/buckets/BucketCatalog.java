@@ -155,8 +155,8 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   }
 
   /**
-   * Whether a scope may once have had fewer replicas. A reset removes the {@code n_val} of a bucket,
-   * so any entry of a bucket can hide one. A type has no reset.
+   * Whether a scope may once have had fewer replicas. A reset removes the {@code n_val} of a
+   * bucket, so any entry of a bucket can hide one. A type has no reset.
    */
   public boolean mayHaveRisen(Scope scope) {
     return scope.isType() ? valuesAt(scope).containsKey(REPLICAS) : entries.containsKey(scope);

@@ -1,8 +1,8 @@
 package io.gramme.buckets;
 
 import com.google.common.hash.Hashing;
-import java.nio.charset.StandardCharsets;
 import io.gramme.buckets.BucketCatalog.Scope;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -28,8 +28,8 @@ public record RaisedReplicas(Map<Scope, Integer> former) {
   }
 
   /**
-   * What a catalog may have raised since a node stored its filled replicas. Without a stored number,
-   * only the first replica is known to be filled, unless {@code n_val} cannot have risen.
+   * What a catalog may have raised since a node stored its filled replicas. Without a stored
+   * number, only the first replica is known to be filled, unless {@code n_val} cannot have risen.
    */
   public static RaisedReplicas since(FilledReplicas stored, BucketCatalog now) {
     Map<Scope, Integer> former = new HashMap<>();

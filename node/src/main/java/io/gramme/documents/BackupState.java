@@ -67,8 +67,8 @@ public record BackupState(
    * @param repairPending whether the node had lost data, and was not repaired yet
    * @param replicasFilled whether the node knew that no replica of a higher {@code n_val} lacks
    *     keys
-   * @param filledDigest equal for nodes that knew the same replicas to be filled; absent if the node
-   *     knew none
+   * @param filledDigest equal for nodes that knew the same replicas to be filled; absent if the
+   *     node knew none
    */
   public record Result(
       Optional<String> backup,
@@ -79,7 +79,7 @@ public record BackupState(
       Optional<Long> pruned,
       Optional<Boolean> repairPending,
       Optional<Boolean> replicasFilled,
-Optional<String> filledDigest) {
+      Optional<String> filledDigest) {
 
     static final Result NONE =
         new Result(

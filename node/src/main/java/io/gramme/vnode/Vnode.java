@@ -420,7 +420,8 @@ public final class Vnode extends AbstractBehavior<Command> {
     private final Function<LocalRecord, Reply> done;
     private final long startNanos = System.nanoTime();
 
-    Acknowledgement(Command command, Key key, Change.Store change, Function<LocalRecord, Reply> done) {
+    Acknowledgement(
+        Command command, Key key, Change.Store change, Function<LocalRecord, Reply> done) {
       this.command = command;
       this.key = key;
       this.change = change;

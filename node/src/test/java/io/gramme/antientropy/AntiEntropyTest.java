@@ -2,12 +2,6 @@ package io.gramme.antientropy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.buckets.BucketCatalog;
-import io.gramme.buckets.BucketCatalog.Scope;
-import io.gramme.buckets.RaisedReplicas;
-import io.gramme.causality.HybridTime;
-import io.gramme.causality.Reconciliation;
-import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.config.NodeSettings.ScrubSettings;
 import io.gramme.hints.HintProtocol;
@@ -21,8 +15,6 @@ import io.gramme.vnode.VnodeProtocol.Get;
 import io.gramme.vnode.VnodeProtocol.KeyRead;
 import io.gramme.vnode.Vnodes;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.awaitility.Awaitility;

@@ -111,7 +111,8 @@ class NewReplicasTest extends TwoReplicasFixture {
 
   private void awaitFile(int filled) {
     Awaitility.await()
-        .until(() -> new FilledReplicasFile(root).read().countOf(CARTS).equals(Optional.of(filled)));
+        .until(
+            () -> new FilledReplicasFile(root).read().countOf(CARTS).equals(Optional.of(filled)));
   }
 
   private static BucketCatalog withReplicas(BucketCatalog catalog, int replicas) {

@@ -3,10 +3,9 @@ package io.gramme.antientropy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.gramme.buckets.BucketCatalog;
-import java.util.Optional;
 import io.gramme.FastTicks;
 import io.gramme.admission.FreeAdmission;
+import io.gramme.buckets.BucketCatalog;
 import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
@@ -37,6 +36,7 @@ import io.gramme.vnode.Vnodes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -90,7 +90,8 @@ public abstract class TwoReplicasFixture {
     annsDisk = MemoryVnodes.open(root.resolve("ann"), ANN);
     bobsDisk = MemoryVnodes.open(root.resolve("bob"), BOB);
     var ofAnn =
-        MemoryVnodes.dependencies(annsDisk, System::currentTimeMillis, verified, new Fences(), lateRecords);
+        MemoryVnodes.dependencies(
+            annsDisk, System::currentTimeMillis, verified, new Fences(), lateRecords);
     annsStats = ofAnn.node().stats();
     ann = kit.spawn(Vnodes.create(annsDisk::store, ofAnn), "vnodes-of-ann");
     bob = kit.spawn(vnodes(bobsDisk, VerifiedReplicas.allVerified()), Vnodes.PATH);
@@ -114,7 +115,7 @@ public abstract class TwoReplicasFixture {
                     verified,
                     new AntiEntropy.RepairLog(annsDisk::pendingRepairs, annsDisk::completeRepair),
                     new FilledReplicasFile(root),
-lateRecords,
+                    lateRecords,
                     new NodeSettings.AntiEntropySettings(
                         Duration.ofMinutes(10), 4, 64, 1 << 18, TIMEOUT),
                     () -> false,

@@ -29,7 +29,8 @@ final class Clusters {
   static RingHealth ring(int lowest, int incomplete, int withoutQuorum) {
     Map<RequestFailure, Integer> failures =
         Map.of(RequestFailure.READS, withoutQuorum, RequestFailure.WRITES, withoutQuorum);
-    Affected all = new Affected(FailingRequests.DEFAULT_BUCKETS, FailingRequests.DEFAULT_BUCKETS, failures);
+    Affected all =
+        new Affected(FailingRequests.DEFAULT_BUCKETS, FailingRequests.DEFAULT_BUCKETS, failures);
     return new RingHealth(
         3,
         new ReplicaAvailability(lowest, incomplete, withoutQuorum),

@@ -8,7 +8,6 @@ import io.gramme.admission.FreeAdmission;
 import io.gramme.antientropy.AntiEntropy;
 import io.gramme.antientropy.FilledReplicasFile;
 import io.gramme.antientropy.LateRecords;
-import java.util.Optional;
 import io.gramme.causality.Identities;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
@@ -44,6 +43,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -328,7 +328,7 @@ class TransfersTest {
             verified,
             new AntiEntropy.RepairLog(annsDisk::pendingRepairs, annsDisk::completeRepair),
             new FilledReplicasFile(root),
-new LateRecords(Optional::empty),
+            new LateRecords(Optional::empty),
             settings,
             () -> false,
             seen -> {}));

@@ -34,19 +34,24 @@ public final class MemoryVnodes {
   /** The dependencies of the vnodes of a data directory. */
   public static Vnode.Dependencies dependencies(
       DataDirectory directory, LongSupplier wallMillis, VerifiedReplicas verified, Fences fences) {
-    return dependencies(directory, wallMillis, verified, fences, (partition, bucket, replicas) -> {});
+    return dependencies(
+        directory, wallMillis, verified, fences, (partition, bucket, replicas) -> {});
   }
 
   /** The same, with a listener for the stored records. */
   public static Vnode.Dependencies dependencies(
-      DataDirectory directory, LongSupplier wallMillis, VerifiedReplicas verified, Fences fences, RecordListener records) {
+      DataDirectory directory,
+      LongSupplier wallMillis,
+      VerifiedReplicas verified,
+      Fences fences,
+      RecordListener records) {
     return new Vnode.Dependencies(
         TestNodes.of(directory.nodeId(), wallMillis, 0, new NodeStats(0)),
         new RecordRules(20, 100, 8 << 20),
         directory::incarnation,
         verified,
         fences,
- records);
+        records);
   }
 
   /** Overwrites the record of {@code carts/ann} in a partition with invalid bytes. */

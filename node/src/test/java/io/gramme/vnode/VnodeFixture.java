@@ -62,7 +62,7 @@ abstract class VnodeFixture {
                     directory::incarnation,
                     verified,
                     new Fences(),
-(partition, bucket, replicas) -> {})));
+                    (partition, bucket, replicas) -> {})));
   }
 
   Merge mergeOf(Key key, Siblings siblings) {

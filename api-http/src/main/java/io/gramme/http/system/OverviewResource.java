@@ -47,7 +47,8 @@ public final class OverviewResource {
   /** Compression needs most of the time of a response. */
   private Response response(Request request, ClusterOverview current) {
     Optional<Shared> known = last.filter(it -> it.source() == current);
-    Response plain = known.map(Shared::plain).orElseGet(() -> json(current.withOperatorPort(operatorPort)));
+    Response plain =
+        known.map(Shared::plain).orElseGet(() -> json(current.withOperatorPort(operatorPort)));
     if (!new GzipEncoding(request).isFor(plain)) return plain;
     if (known.isPresent()) return known.get().compressed();
     Response compressed = plain.adaptedTo(request);

@@ -61,7 +61,9 @@ record UploadReport(
     if (!properties.createdTypes().isEmpty())
       lines.add("Created bucket types: " + String.join(", ", properties.createdTypes()));
     if (properties.changed() > 0)
-      lines.add("Number of buckets and existing types whose properties were set as in the backups: " + properties.changed());
+      lines.add(
+          "Number of buckets and existing types whose properties were set as in the backups: "
+              + properties.changed());
     properties.kept().forEach(each -> lines.add("Unchanged: " + each));
     if (!sent.pendingRepair().isEmpty())
       lines.add(

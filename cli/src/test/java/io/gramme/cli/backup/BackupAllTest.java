@@ -84,10 +84,13 @@ class BackupAllTest {
     endsWith(3, done("n3", false).replace("}", filled.formatted(false, "c")));
     nodes.respond("GET h2:1/admin/backups?of=n1,n2,n3&unrepaired=&unfilled=n3", 200, COVERAGE);
     run("backup", "--all");
-    assertThat(nodes.requests().stream().filter(each -> each.contains("?of=")).map(String::strip))
+    assertThat(
+            nodes.requests().stream()
+                .filter(each -> each.contains("?of="))
+                .map(each -> each.split(" ")[1]))
         .containsExactly(
-            "GET h2:1/admin/backups?of=n1,n2,n3&unrepaired=&unfilled=",
-            "GET h2:1/admin/backups?of=n1,n2,n3&unrepaired=&unfilled=n3");
+            "h2:1/admin/backups?of=n1,n2,n3&unrepaired=&unfilled=",
+            "h2:1/admin/backups?of=n1,n2,n3&unrepaired=&unfilled=n3");
   }
 
   @Test

@@ -66,8 +66,23 @@ public record ClusterOverview(
   /** The same with the operator port of the responding node, which only its HTTP server has. */
   public ClusterOverview withOperatorPort(int port) {
     List<MemberOverview> all =
-        members.stream().map(each -> each.id().equals(asked) ? each.withOperatorPort(port) : each).toList();
-    return new ClusterOverview(asked, timeMillis, commandLine, headline, problems, stopCheck, ring, all, transfers, backups, imports, history, tookMillis);
+        members.stream()
+            .map(each -> each.id().equals(asked) ? each.withOperatorPort(port) : each)
+            .toList();
+    return new ClusterOverview(
+        asked,
+        timeMillis,
+        commandLine,
+        headline,
+        problems,
+        stopCheck,
+        ring,
+        all,
+        transfers,
+        backups,
+        imports,
+        history,
+        tookMillis);
   }
 
   /** Whether an operator should act. */

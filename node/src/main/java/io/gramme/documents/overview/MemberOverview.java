@@ -41,7 +41,23 @@ public record MemberOverview(
     @JsonUnwrapped MemberFigures figures) {
 
   MemberOverview withOperatorPort(int port) {
-    return new MemberOverview(id, http, port, startCommand, zone, capacityPercent, hasAnswered, state, sinceMillis, remark, partitions, partitionsIdeal, version, hintsWaiting, hintsWaitingBytes, figures);
+    return new MemberOverview(
+        id,
+        http,
+        port,
+        startCommand,
+        zone,
+        capacityPercent,
+        hasAnswered,
+        state,
+        sinceMillis,
+        remark,
+        partitions,
+        partitionsIdeal,
+        version,
+        hintsWaiting,
+        hintsWaitingBytes,
+        figures);
   }
 
   /** Whether the overview lacks its hints and faults, as with a version that has no reports. */

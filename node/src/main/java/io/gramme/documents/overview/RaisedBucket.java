@@ -39,6 +39,10 @@ public record RaisedBucket(String name, int replicas) {
   /** The name in a sentence. */
   @Override
   public String toString() {
-    return name + " (" + replicas + (replicas == 1 ? " replica" : " replicas") + " known to be filled)";
+    return name
+        + " ("
+        + replicas
+        + (replicas == 1 ? " replica" : " replicas")
+        + " known to be filled)";
   }
 }

@@ -264,7 +264,7 @@ public final class BackupService implements Backups {
         Optional.of((long) result.pruned()),
         Optional.of(manifest.origin().needsRepair()),
         Optional.of(repairs.filled().isKnown() && repairs.raised().isEmpty()),
-Optional.of(repairs.filled()).filter(FilledReplicas::isKnown).map(FilledReplicas::digest));
+        Optional.of(repairs.filled()).filter(FilledReplicas::isKnown).map(FilledReplicas::digest));
   }
 
   /** The backup of this node below a directory for all nodes; empty without a directory. */

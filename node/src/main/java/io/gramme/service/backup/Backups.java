@@ -20,7 +20,8 @@ public interface Backups {
    * The members that have just made a backup.
    *
    * @param unrepaired those whose backups have {@code repair_pending}
-   * @param unfilled those whose backups lack {@code replicas_filled}, unless they have the {@code filled_digest} of the last backup of this node
+   * @param unfilled those whose backups lack {@code replicas_filled}, unless they have the {@code
+   *     filled_digest} of the last backup of this node
    */
   record Members(Set<NodeId> all, Set<NodeId> unrepaired, Set<NodeId> unfilled) {}
 

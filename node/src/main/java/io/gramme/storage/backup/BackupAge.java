@@ -32,7 +32,8 @@ public record BackupAge(long takenMillis, Duration behind, Standing standing) {
   }
 
   /** The age of a backup that has just ended. */
-  public static final BackupAge NEW = new BackupAge(Long.MAX_VALUE, Duration.ZERO, Standing.CURRENT);
+  public static final BackupAge NEW =
+      new BackupAge(Long.MAX_VALUE, Duration.ZERO, Standing.CURRENT);
 
   /** Shorter than the wait of {@code backup --all} for a paused member. */
   private static final Duration MAX_PAUSE = Duration.ofSeconds(5);

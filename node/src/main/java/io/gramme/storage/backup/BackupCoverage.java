@@ -77,7 +77,9 @@ public record BackupCoverage(
       return switch (age.standing()) {
         case EARLIER_RUN -> "it belongs to an earlier run of backup --all";
         case BEFORE_PAUSE ->
-            "it is " + age.text() + " older than the newest, and not from the same run of backup --all";
+            "it is "
+                + age.text()
+                + " older than the newest, and not from the same run of backup --all";
         case CURRENT -> "another backup has a newer ring";
       };
     }

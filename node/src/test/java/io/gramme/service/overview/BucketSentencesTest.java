@@ -68,7 +68,8 @@ class BucketSentencesTest {
     Overviews five = Overviews.of("ann", "bob", "cat", "dan", "eve").down("dan").down("eve");
     five.with(bucket("cache"), Map.of("n_val", 1)).raising(bucket("cache"), 3, "bob");
     five.with(bucket("pairs"), Map.of("n_val", 2, "r", 1)).raising(bucket("pairs"), 3, "cat");
-    String names = " in bucket cache (1 replica known to be filled) and bucket pairs (2 replicas known to be filled).";
+    String names =
+        " in bucket cache (1 replica known to be filled) and bucket pairs (2 replicas known to be filled).";
     assertThat(five.document().problems().get(0).effect())
         .contains("Reads can return \"not found\" for some keys" + names)
         .contains("Listings are incomplete" + names);
@@ -86,7 +87,8 @@ class BucketSentencesTest {
   @Test
   void formerReplicaMustNotStopBeforeNewOnesAreFilled() {
     three.with(bucket("cache"), Map.of("n_val", 1)).raising(bucket("cache"), 3, "bob");
-    assertThat(three.headline()).endsWith("3 replicas, except in bucket cache (1 replica known to be filled).");
+    assertThat(three.headline())
+        .endsWith("3 replicas, except in bucket cache (1 replica known to be filled).");
     assertThat(three.problem("replicas_unfilled").severity()).isEqualTo(Severity.INFO);
     StopVerdict check = three.document().stopCheck();
     assertThat(check.reasons()).isNotEmpty().allMatch(it -> it.contains("bucket cache"));

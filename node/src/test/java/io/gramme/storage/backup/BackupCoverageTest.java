@@ -170,7 +170,8 @@ class BackupCoverageTest {
         .containsExactly(
             new Gap(Cause.OUTDATED, 1, List.of("bucket cache"), THREE.partitionsOf(CAT)));
     assertThat(coverage.sentences())
-        .contains("The backup of cat (ring epoch 1) does not count: it belongs to an earlier run of backup --all.");
+        .contains(
+            "The backup of cat (ring epoch 1) does not count: it belongs to an earlier run of backup --all.");
   }
 
   @Test
@@ -194,7 +195,7 @@ class BackupCoverageTest {
     assertThat(older.sentences())
         .contains(
             "The backup of cat (ring epoch 1) does not count: it is 30 s older than the newest,"
-+ " and not from the same run of backup --all.");
+                + " and not from the same run of backup --all.");
     List<Source> singlesAfterRun =
         sources(inRun(1, CAT, 970_000), manifest(ANN, 1_000_000, 1), manifest(BOB, 1_000_000, 1));
     assertThat(coverage(history, singlesAfterRun).isComplete()).isFalse();
