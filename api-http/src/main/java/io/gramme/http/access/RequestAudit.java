@@ -11,11 +11,13 @@ import io.gramme.http.route.ChangeLog;
 import io.gramme.http.route.RouteTable;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Adds HTTP requests to the {@link AuditLog}. Thread-safe. */
 public record RequestAudit(AuditLog log) implements ChangeLog {
+
+  /** The routes whose query names the type and the bucket that they change. */
+  private static final String RESTORE = "/admin/restore/";
 
   /** The fields of administrative requests that the log shows. */
   private static final Set<String> SHOWN =
@@ -76,15 +78,19 @@ public record RequestAudit(AuditLog log) implements ChangeLog {
     log.changed(
         new RequestHead(request).attempt(RouteTable.needs(request).orElse(Requirement.ANY_USER)),
         CheckedClient.callerOf(request.client()),
-        path.isEmpty() ? AuditLog.Change.UNNAMED : new AuditLog.Change(path, content(request)),
+        path.isEmpty()
+            ? AuditLog.Change.UNNAMED
+            : new AuditLog.Change(path, content(request, path)),
         status);
   }
 
-  private static String content(Request request) {
-    Optional<Map<String, Object>> fields = Json.object(request.body());
-    if (fields.isEmpty()) return "";
-    Map<String, Object> shown = new LinkedHashMap<>(fields.get());
+  private static String content(Request request, String path) {
+    Map<String, Object> shown = new LinkedHashMap<>(Json.object(request.body()).orElse(Map.of()));
     shown.keySet().retainAll(SHOWN);
+    if (path.startsWith(RESTORE)) {
+      request.query().first("type").ifPresent(type -> shown.put("type", type));
+      request.query().base64("bucket").ifPresent(bucket -> shown.put("bucket", bucket.text()));
+    }
     return shown.isEmpty() ? "" : new Json(shown).bytes().text();
   }
 }

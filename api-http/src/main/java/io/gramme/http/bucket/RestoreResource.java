@@ -8,12 +8,10 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Segment;
 import io.gramme.http.object.RefusalResponse;
-import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.listing.Listing;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -113,8 +111,8 @@ public final class RestoreResource {
     Optional<BucketPath> bucket =
         request
             .query()
-            .first("bucket")
-            .map(name -> new BucketPath(BucketPath.Form.TYPED, type, new Segment(decoded(name))));
+            .base64("bucket")
+            .map(name -> new BucketPath(BucketPath.Form.TYPED, type, new Segment(name)));
     if (!Bucket.isTypeName(type) || bucket.filter(path -> !path.hasValidName()).isPresent())
       return DeferredResponse.now(NO_SUBJECT);
     Optional<BucketProperties> current =
@@ -122,15 +120,6 @@ public final class RestoreResource {
     return current
         .map(existing -> action.apply(new Subject(type, bucket, existing)))
         .orElseGet(() -> DeferredResponse.now(TypesResource.unknown(type)));
-  }
-
-  /** Empty if the text is malformed. */
-  private static Blob decoded(String name) {
-    try {
-      return Blob.wrap(Base64.getUrlDecoder().decode(name));
-    } catch (IllegalArgumentException malformed) {
-      return Blob.EMPTY;
-    }
   }
 
   /** Calls the action only if it is certain whether the subject has keys. */

@@ -1,6 +1,8 @@
 package io.gramme.http.exchange;
 
+import io.gramme.model.Blob;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,6 +40,15 @@ public record Query(List<Parameter> parameters) {
       if (parameter.name().equals(name)) return Optional.of(parameter.text());
     }
     return Optional.empty();
+  }
+
+  /** The bytes of a parameter in the URL form of Base64; none if its text is malformed. */
+  public Optional<Blob> base64(String name) {
+    try {
+      return first(name).map(text -> Blob.wrap(Base64.getUrlDecoder().decode(text)));
+    } catch (IllegalArgumentException malformed) {
+      return Optional.of(Blob.EMPTY);
+    }
   }
 
   /** Whether the first parameter with this name has this text. */

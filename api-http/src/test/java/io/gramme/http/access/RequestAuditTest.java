@@ -59,6 +59,14 @@ class RequestAuditTest {
   }
 
   @Test
+  void showsTypeAndBucketThatRestoreChanges() throws Exception {
+    String path = "/admin/restore/properties";
+    audit.changed(Senders.request("PUT", path + "?type=shop&bucket=Y2FydHM"), path, DONE);
+    assertThat(onlyLine().path("change").asText())
+        .isEqualTo("{\"type\":\"shop\",\"bucket\":\"carts\"}");
+  }
+
+  @Test
   void recordsAChangeWhenItsResponseIsComplete() throws Exception {
     Request request = Senders.request("PUT", "/buckets/b/props");
     DeferredResponse deferred =
