@@ -55,7 +55,7 @@ public final class ByteReader {
     return in.order() == ByteOrder.BIG_ENDIAN ? value : Integer.reverseBytes(value);
   }
 
-  /** A reader of the bytes that follow their length of four bytes. This one skips them. */
+  /** A reader of the bytes that {@link ByteWriter#writeSection} wrote. This one skips them. */
   public ByteReader readSection() {
     int length = readInt();
     if (length < 0) throw new MalformedBytesException("invalid length " + length);

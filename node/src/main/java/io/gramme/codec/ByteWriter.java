@@ -60,7 +60,19 @@ public final class ByteWriter {
   /** Writes four bytes, the most significant first. */
   public ByteWriter writeInt(int value) {
     reserve(4);
-    out.putInt(out.order() == ByteOrder.BIG_ENDIAN ? value : Integer.reverseBytes(value));
+    out.putInt(bigEndian(value));
+    return this;
+  }
+
+  private int bigEndian(int value) {
+    return out.order() == ByteOrder.BIG_ENDIAN ? value : Integer.reverseBytes(value);
+  }
+
+  /** Writes the length of what {@code content} writes to this writer, and then that. */
+  public ByteWriter writeSection(Runnable content) {
+    int start = writeInt(0).out.position();
+    content.run();
+    out.putInt(start - Integer.BYTES, bigEndian(out.position() - start));
     return this;
   }
 

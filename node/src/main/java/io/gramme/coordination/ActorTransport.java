@@ -8,18 +8,19 @@ import io.gramme.model.NodeId;
 import io.gramme.vnode.VnodeProtocol;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * The transport by refs. A message to a node whose address is unknown is lost.
  *
- * @param vnodes vnodes of each node with a known address, including this one
+ * @param vnodes sends to the vnodes of each node with a known address, including this one
  * @param hints hint buffers of each node with a known address, including this one
  * @param coordinators coordinators of the other nodes
  * @param withoutIdentities nodes of an earlier version, which cannot read the identity of a write
  */
 record ActorTransport(
-    Map<NodeId, ActorRef<VnodeProtocol.Command>> vnodes,
+    Map<NodeId, Consumer<VnodeProtocol.Command>> vnodes,
     Map<NodeId, ActorRef<HintProtocol.Command>> hints,
     Map<NodeId, ActorRef<ForwardedWrite>> coordinators,
     Set<NodeId> withoutIdentities,
@@ -37,7 +38,8 @@ record ActorTransport(
 
   @Override
   public void sendToVnode(NodeId node, VnodeProtocol.Command command) {
-    send(vnodes.get(node), command);
+    Consumer<VnodeProtocol.Command> sender = vnodes.get(node);
+    if (sender != null) sender.accept(command);
   }
 
   @Override

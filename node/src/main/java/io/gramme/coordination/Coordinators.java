@@ -13,7 +13,9 @@ import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -262,15 +264,25 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
     return this;
   }
 
+  private Consumer<VnodeProtocol.Command> senderTo(NodeId id, ActorRef<VnodeProtocol.Command> ref) {
+    return peers.peer(id).filter(Peers.Peer::acceptsBatches).isPresent()
+        ? BatchProtocol.batchingCommands(ref, getContext().getExecutionContext())
+        : ref::tell;
+  }
+
   /** Finds all refs once per change of the peers, so that a request only reads maps. */
   private Transport transport() {
     ActorSystem<?> system = getContext().getSystem();
+    Map<NodeId, Consumer<VnodeProtocol.Command>> vnodes = new HashMap<>();
+    NodeRefs.of(Vnodes.PATH, system, node.id(), dependencies.vnodes())
+        .all(peers)
+        .forEach((id, ref) -> vnodes.put(id, senderTo(id, ref)));
     Set<NodeId> withoutIdentities = new HashSet<>();
     for (Peers.Peer peer : peers.byId().values()) {
       if (!peer.acceptsIdentities()) withoutIdentities.add(peer.id());
     }
     return new ActorTransport(
-        NodeRefs.of(Vnodes.PATH, system, node.id(), dependencies.vnodes()).all(peers),
+        vnodes,
         NodeRefs.of(HintBuffers.PATH, system, node.id(), dependencies.hints()).all(peers),
         NodeRefs.<CoordinationProtocol.ForwardedWrite>ofPeers(PATH, system).all(peers),
         withoutIdentities,

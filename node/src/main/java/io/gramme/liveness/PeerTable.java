@@ -1,5 +1,6 @@
 package io.gramme.liveness;
 
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import java.util.Collections;
 import java.util.HashSet;
@@ -135,7 +136,16 @@ record PeerTable(
                 entry.address(),
                 entry.isReachable(reports.apply(entry), nowMillis),
                 false,
+                acceptsBatches(id, entry),
                 entry.acceptsIdentities()));
+  }
+
+  /** Another start of the peer may have an earlier version. */
+  private boolean acceptsBatches(NodeId peer, PeerAddresses.Entry entry) {
+    ProbeAnswer last = lastAnswers.get(peer);
+    return last != null
+        && last.startCount() == entry.startCount()
+        && last.formats().supports(Feature.BATCHES);
   }
 
   /**

@@ -25,6 +25,7 @@ public record Peers(Map<NodeId, Peer> byId) {
    *     it reaches the current start
    * @param isReachable according to this node only (Dynamo §4.8: failure detection is local)
    * @param isSuspected whether the peer became unreachable a moment ago, so that it may be alive
+   * @param acceptsBatches whether this start of the peer has reported the format of batches
    * @param acceptsIdentities false if the peer has last reported a version without the identities
    *     of writes
    */
@@ -33,11 +34,12 @@ public record Peers(Map<NodeId, Peer> byId) {
       String address,
       boolean isReachable,
       boolean isSuspected,
+      boolean acceptsBatches,
       boolean acceptsIdentities) {
 
-    /** A peer of this version. */
+    /** A peer that receives each message alone. */
     public Peer(NodeId id, String address, boolean isReachable, boolean isSuspected) {
-      this(id, address, isReachable, isSuspected, true);
+      this(id, address, isReachable, isSuspected, false, true);
     }
 
     /** A peer that is reachable or down. */
@@ -46,7 +48,7 @@ public record Peers(Map<NodeId, Peer> byId) {
     }
 
     Peer suspected(boolean isTrue) {
-      return new Peer(id, address, isReachable, isTrue, acceptsIdentities);
+      return new Peer(id, address, isReachable, isTrue, acceptsBatches, acceptsIdentities);
     }
   }
 

@@ -8,7 +8,6 @@ import java.util.Arrays;
  */
 public enum Feature {
   USERS("access", 1, "users and security levels"),
-  /** This version reads batches, and sends none. */
   BATCHES("batches", 1, "several messages in one frame"),
   WRITE_IDENTITIES("identities", 1, "writes that take effect once"),
   DATA_TYPES("datatypes", 2, "bucket types with a datatype"),

@@ -109,6 +109,10 @@ public interface VnodeProtocol {
       this(request, partition, UNFENCED, key, deadlineMillis, replyTo);
     }
 
+    Get withReplyTo(ActorRef<Reply> other) {
+      return new Get(request, partition, stamp, key, digestAboveBytes, deadlineMillis, other);
+    }
+
     /**
      * Whether a digest of these versions is sufficient. It never is for tombstones, because a
      * digest does not distinguish an expired value from the tombstone that replaces it.
@@ -211,6 +215,20 @@ public interface VnodeProtocol {
           durability,
           deadlineMillis,
           replyTo);
+    }
+
+    Merge withReplyTo(ActorRef<Reply> other) {
+      return new Merge(
+          request,
+          partition,
+          stamp,
+          key,
+          siblings,
+          policy,
+          cause,
+          durability,
+          deadlineMillis,
+          other);
     }
   }
 

@@ -1,8 +1,9 @@
 package io.gramme.vnode;
 
-import static io.gramme.wire.Format.readOnly;
+import static io.gramme.wire.Format.format;
 
 import io.gramme.codec.ByteReader;
+import io.gramme.codec.ByteWriter;
 import io.gramme.vnode.BatchProtocol.CommandBatch;
 import io.gramme.vnode.BatchProtocol.ReplyBatch;
 import io.gramme.vnode.VnodeProtocol.Command;
@@ -41,17 +42,25 @@ public final class VnodeSerializer extends BinarySerializer {
     var commands = new FormatTable<>("batched message", formats.ofKeys());
     var replies = new FormatTable<>("batched message", ReplyFormats.ofKeys());
     return List.of(
-        readOnly(
+        format(
             "Q",
             CommandBatch.class,
+            (it, out) ->
+                out.writeList(it.commands(), each -> writeOne((WireMessage) each, commands, out)),
             in -> new CommandBatch(in.readList(each -> (Command) readOne(commands, each)))),
-        readOnly(
+        format(
             "q",
             ReplyBatch.class,
+            (it, out) -> out.writeList(it.replies(), each -> writeOne(each, replies, out)),
             in -> new ReplyBatch(in.readList(each -> (Reply) readOne(replies, each)))));
   }
 
   /** Each message of a batch has a length, because some end with an optional field. */
+  private static void writeOne(
+      WireMessage message, FormatTable<String, WireMessage> formats, ByteWriter out) {
+    out.writeText(formats.tagOf(message)).writeSection(() -> formats.write(message, out));
+  }
+
   private static WireMessage readOne(FormatTable<String, WireMessage> formats, ByteReader in) {
     return formats.read(in.readText(), in.readSection());
   }

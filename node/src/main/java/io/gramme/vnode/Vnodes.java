@@ -32,7 +32,11 @@ public final class Vnodes extends AbstractBehavior<Input> {
   private static final Duration MIN_BACKOFF = Duration.ofMillis(200);
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
 
+  /** Twice the members of the largest ring, so that no running peer loses its collector. */
+  private static final int MAX_RECIPIENTS_OF_BATCHES = 8_192;
+
   private final IntFunction<Store> stores;
+  private final ReplyBatches replies;
   private final Vnode.Dependencies dependencies;
   private final Map<Integer, ActorRef<Command>> vnodes = new HashMap<>();
 
@@ -49,6 +53,7 @@ public final class Vnodes extends AbstractBehavior<Input> {
       ActorContext<Input> context, IntFunction<Store> stores, Vnode.Dependencies dependencies) {
     super(context);
     this.stores = stores;
+    this.replies = new ReplyBatches(context, MAX_RECIPIENTS_OF_BATCHES);
     this.dependencies = dependencies;
   }
 
@@ -73,7 +78,7 @@ public final class Vnodes extends AbstractBehavior<Input> {
   }
 
   private Behavior<Input> onCommandBatch(CommandBatch batch) {
-    batch.commands().forEach(this::onCommand);
+    for (Command command : batch.commands()) onCommand(replies.collecting(command));
     return this;
   }
 

@@ -58,10 +58,12 @@ class ByteReaderTest {
 
   @Test
   void endsSectionBeforeFollowingBytes() {
-    ByteReader in = reading(0, 0, 0, 2, 1, 'a', 7);
+    ByteWriter out = ByteWriter.growing(16);
+    out.writeSection(() -> out.writeText("longer than the first buffer")).writeByte(7);
+    ByteReader in = ByteReader.of(out.toByteArray());
     ByteReader section = in.readSection();
     assertThat(in.readByte()).isEqualTo(7);
-    assertThat(section.readText()).isEqualTo("a");
+    assertThat(section.readText()).isEqualTo("longer than the first buffer");
     assertThat(section.isAtEnd()).isTrue();
   }
 

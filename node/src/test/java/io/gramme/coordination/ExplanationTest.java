@@ -341,7 +341,7 @@ class ExplanationTest {
             ANN, rules, 1 << 20, 16 << 10, LONG, LONG, LONG, LONG, () -> false),
         reach,
         new ActorTransport(
-            Map.of(ANN, vnodes.ref(), BOB, vnodes.ref(), CAT, vnodes.ref()),
+            Map.of(ANN, vnodes.ref()::tell, BOB, vnodes.ref()::tell, CAT, vnodes.ref()::tell),
             Map.of(ANN, hints.ref(), DAN, hints.ref()),
             Map.of(BOB, others.ref()),
             Set.of(),

@@ -79,12 +79,12 @@ class VnodesTest {
 
   @Test
   void respondsToEachCommandOfBatch() {
+    TestProbe<VnodeProtocol.Reply> other = kit.createTestProbe();
     List<Command> commands =
-        List.of(
-            new Get(1, -1, CART, 1, replies.getRef()), new Get(2, 4, CART, 1, replies.getRef()));
+        List.of(new Get(1, -1, CART, 1, replies.getRef()), new Get(2, 4, CART, 1, other.getRef()));
     vnodes.<VnodeProtocol.Input>unsafeUpcast().tell(new BatchProtocol.CommandBatch(commands));
     replies.expectMessage(new Refused(1, ANN, Reason.NO_SUCH_PARTITION));
-    replies.expectMessage(new KeyRead(2, ANN, Siblings.NONE, ReplicationPolicy.NONE, true));
+    other.expectMessage(new KeyRead(2, ANN, Siblings.NONE, ReplicationPolicy.NONE, true));
   }
 
   @Test

@@ -277,7 +277,6 @@ class WireProtocolTest {
         new HintProtocol.GetHints(1, 63, CART, 1 << 14, 2, REPLIES));
   }
 
-  /** Only earlier versions send these. */
   private static List<WireMessage> batches() {
     ActorRef<VnodeProtocol.Reply> ignore = KIT.system().ignoreRef();
     return List.of(
@@ -522,13 +521,13 @@ class WireProtocolTest {
       int serializer = Integer.parseInt(parts[0]);
       read.add(SerializationExtension.get(SYSTEM).deserialize(bytes, serializer, parts[1]).get());
     }
-    assertThat(read)
-        .containsExactlyInAnyOrderElementsOf(
-            Stream.concat(sent().stream(), batches().stream()).toList());
+    assertThat(read).containsExactlyInAnyOrderElementsOf(sent());
   }
 
   private static List<WireMessage> sent() {
-    return Stream.concat(messages().stream(), messagesWithOptionalField().stream()).toList();
+    return Stream.of(messages(), messagesWithOptionalField(), batches())
+        .<WireMessage>flatMap(List::stream)
+        .toList();
   }
 
   /** A line has serializer, letter and bytes. Lines are added, and never changed. */
