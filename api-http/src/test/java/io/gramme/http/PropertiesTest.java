@@ -124,7 +124,7 @@ class PropertiesTest {
   void storesPropertiesWithoutEffectAndNamesThemInResponseAndLog() {
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.start();
-    Logger logger = (Logger) LoggerFactory.getLogger("io.gramme.http.bucket");
+    Logger logger = (Logger) LoggerFactory.getLogger("io.gramme.api.buckets");
     logger.addAppender(log);
     RawResponse response =
         change(

@@ -18,9 +18,6 @@ import java.util.Map;
  */
 record ListedNames(Subject subject, boolean isEncoded) {
 
-  /** The quotes and the comma of a name in JSON. */
-  private static final int BYTES_PER_NAME = 3;
-
   /** The name of the list in parameters and documents. */
   String name() {
     return subject instanceof Listing.Keys ? "keys" : "buckets";
@@ -43,12 +40,5 @@ record ListedNames(Subject subject, boolean isEncoded) {
     document.put("uncovered", page.uncovered());
     if (!page.isEnd()) document.put("continuation", page.next().text());
     return document;
-  }
-
-  /** The approximate size of names in a document. */
-  static long bytes(List<Blob> names) {
-    long bytes = 0;
-    for (Blob name : names) bytes += name.size() + BYTES_PER_NAME;
-    return bytes;
   }
 }

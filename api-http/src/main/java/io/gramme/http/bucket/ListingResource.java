@@ -1,5 +1,6 @@
 package io.gramme.http.bucket;
 
+import io.gramme.api.buckets.NamePages;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.limits.Limits;
 import io.gramme.coordination.Refusal;
@@ -64,10 +65,13 @@ public final class ListingResource {
             || request.query().first("continuation").isPresent();
     if (isPaged) return page(request, form, timeout);
     if (request.query().has(form.name(), "true"))
-      return DeferredResponse.later(
-          new WholeList(listing, form, fields, limits.maxListingBytes(), responses, timeout)
-              .gather(request.client().whenDisconnected()),
-          WholeList.Gathered::releaseAndReturn);
+      return new WholeListResponse(
+              NamePages.within(listing, subject, timeout),
+              form,
+              fields,
+              limits.maxListingBytes(),
+              responses)
+          .deferred(request.client().whenDisconnected());
     if (request.query().has(form.name(), "stream")) return stream(request, form, fields, timeout);
     return DeferredResponse.now(Response.json(200, fields));
   }
@@ -110,22 +114,22 @@ public final class ListingResource {
    */
   private DeferredResponse stream(
       Request request, ListedNames form, Map<String, Object> fields, Duration timeout) {
-    if (request.method().equals("HEAD"))
-      return new DeferredResponse.Chunked(
-          Response.JSON, new NamePageStream(listing, form, Duration.ZERO));
-    boolean isBounded = request.query().first("timeout").isPresent();
-    NamePageStream pages = new NamePageStream(listing, form, isBounded ? timeout : Duration.ZERO);
-    CompletionStage<Outcome> first =
-        listing.page(form.subject(), Position.START, NamePageStream.PAGE, timeout);
+    NamePages pages =
+        request.query().first("timeout").isPresent()
+            ? NamePages.within(listing, form.subject(), timeout)
+            : NamePages.withoutDeadline(listing, form.subject(), timeout);
+    NamePageStream stream = new NamePageStream(pages, form);
+    if (request.method().equals("HEAD")) return new DeferredResponse.Chunked(Response.JSON, stream);
+    CompletionStage<Outcome> first = pages.next(NamePages.STREAMED_NAMES);
     return new DeferredResponse.LaterAny(
         first.thenApply(
             outcome -> {
               if (outcome instanceof Listing.Refused refused
                   && !(refused.why() instanceof Refusal.TimedOut))
                 return DeferredResponse.now(refusal(refused));
-              pages.begin(fields, outcome);
-              request.client().whenDisconnected().thenRun(pages::end);
-              return new DeferredResponse.Chunked(Response.JSON, pages);
+              stream.begin(fields, outcome);
+              request.client().whenDisconnected().thenRun(stream::end);
+              return new DeferredResponse.Chunked(Response.JSON, stream);
             }));
   }
 

@@ -1,5 +1,6 @@
 package io.gramme.http.bucket;
 
+import io.gramme.api.buckets.NamePages;
 import io.gramme.coordination.Refusal;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Json;
@@ -8,14 +9,11 @@ import io.gramme.model.Blob;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.listing.Listing.Outcome;
 import io.gramme.service.listing.Listing.Page;
-import io.gramme.service.listing.Listing.Position;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -25,27 +23,13 @@ import java.util.concurrent.CompletionStage;
  */
 final class NamePageStream implements DeferredResponse.ChunkSource {
 
-  /** The maximum number of names in a document. */
-  static final int PAGE = 1_000;
-
-  private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(60);
-
-  private final Listing listing;
+  private final NamePages pages;
   private final ListedNames form;
-  private final Duration timeout;
-  private final long startNanos = System.nanoTime();
   private final Deque<DeferredResponse.Chunk> ready = new ArrayDeque<>();
-  private Position from = Position.START;
-  private volatile CompletableFuture<Outcome> page = new CompletableFuture<>();
-  private volatile boolean isEnded;
 
-  /**
-   * @param timeout the maximum duration of the stream; zero for no limit
-   */
-  NamePageStream(Listing listing, ListedNames form, Duration timeout) {
-    this.listing = listing;
+  NamePageStream(NamePages pages, ListedNames form) {
+    this.pages = pages;
     this.form = form;
-    this.timeout = timeout;
   }
 
   /** Adds the first documents of the stream. */
@@ -57,19 +41,13 @@ final class NamePageStream implements DeferredResponse.ChunkSource {
   @Override
   public CompletionStage<DeferredResponse.Chunk> next() {
     if (!ready.isEmpty()) return CompletableFuture.completedStage(ready.remove());
-    page = listing.page(form.subject(), from, PAGE, timeout()).toCompletableFuture();
-    if (isEnded) page.cancel(false);
-    return page.exceptionally(this::failed)
+    return pages
+        .next(NamePages.STREAMED_NAMES)
         .thenCompose(
             outcome -> {
               add(outcome);
               return next();
             });
-  }
-
-  private Outcome failed(Throwable failure) {
-    if (isEnded) return new Listing.Refused(new Refusal.TimedOut());
-    throw new CompletionException(failure);
   }
 
   @Override
@@ -79,14 +57,7 @@ final class NamePageStream implements DeferredResponse.ChunkSource {
 
   @Override
   public void end() {
-    isEnded = true;
-    page.cancel(false);
-  }
-
-  private Duration timeout() {
-    if (timeout.isZero()) return PAGE_TIMEOUT;
-    Duration left = timeout.minusNanos(System.nanoTime() - startNanos);
-    return left.isNegative() ? Duration.ZERO : left;
+    pages.end();
   }
 
   private void add(Outcome outcome) {
@@ -95,11 +66,10 @@ final class NamePageStream implements DeferredResponse.ChunkSource {
       return;
     }
     Page page = (Page) outcome;
-    from = page.next();
     if (!page.names().isEmpty())
       ready.add(new DeferredResponse.Chunk(form.document(page.names()), false));
     if (!page.isEnd()) return;
-    if (!from.isWhole())
+    if (!page.next().isWhole())
       ready.add(
           new DeferredResponse.Chunk(
               error("incomplete: some partitions could not be read"), false));

@@ -1,15 +1,15 @@
 package io.gramme.http.bucket;
 
+import io.gramme.api.buckets.PropertyChange;
+import io.gramme.api.buckets.PropertyChanges;
+import io.gramme.api.buckets.PropertyOutcome;
 import io.gramme.api.limits.Limits;
 import io.gramme.buckets.BucketProperties;
-import io.gramme.buckets.PropertyRules;
-import io.gramme.buckets.PropertyRules.Problem;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.model.DataType;
 import io.gramme.model.Excerpt;
 import io.gramme.service.data.Buckets;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -31,11 +31,14 @@ public final class PropertiesResource {
   private static final String BAD_FORM =
       "bucket PUT must be a JSON object of the form:\n{\"props\":{...bucket properties...}}";
 
-  private final Buckets buckets;
+  /** The fields of a document that a client has read. */
+  private static final Set<String> FIELDS = Set.of("props", "keys");
+
+  private final PropertyChanges changes;
   private final Limits limits;
 
   public PropertiesResource(Buckets buckets, Limits limits) {
-    this.buckets = buckets;
+    this.changes = new PropertyChanges(buckets, limits);
     this.limits = limits;
   }
 
@@ -49,8 +52,7 @@ public final class PropertiesResource {
     return switch (request.method()) {
       case "GET", "HEAD" -> DeferredResponse.now(shown(path, properties));
       case "PUT" -> change(request, path, properties);
-      case "DELETE" ->
-          DeferredResponse.later(buckets.reset(path.toBucket()), PropertiesResource::response);
+      case "DELETE" -> response(changes.reset(path.toBucket()));
       default -> DeferredResponse.now(Response.notAllowed(request, METHODS));
     };
   }
@@ -62,50 +64,14 @@ public final class PropertiesResource {
    * @param properties the current properties of the type
    */
   public DeferredResponse ofType(Request request, String type, BucketProperties properties) {
-    if (request.method().equals("PUT")) return changeType(request, type, properties);
+    if (request.method().equals("PUT"))
+      return change(request, change -> changes.changeType(type, properties, change));
     if (!request.isRead()) return DeferredResponse.now(Response.notAllowed(request, TYPE_METHODS));
     return DeferredResponse.now(Response.json(200, Map.of("props", properties.asMap())));
   }
 
-  private DeferredResponse changeType(Request request, String type, BucketProperties properties) {
-    return change(
-        request,
-        subject(type),
-        any -> properties,
-        change -> changed(buckets.changeType(type, change)));
-  }
-
-  /** Creates a type. Only this request can give it a convergent data type. */
   DeferredResponse createType(Request request, String type) {
-    return change(
-        request,
-        subject(type),
-        change ->
-            BucketProperties.requestedDataType(change)
-                .map(BucketProperties::newType)
-                .orElse(BucketProperties.NEW_TYPE),
-        change -> create(type, change));
-  }
-
-  private CompletionStage<Response> create(String type, Map<String, Object> change) {
-    Optional<DataType> dataType = BucketProperties.requestedDataType(change);
-    if (dataType.isEmpty()) return changed(buckets.createType(type, change));
-    List<String> others = buckets.membersWithoutDataTypes();
-    if (!others.isEmpty())
-      return CompletableFuture.completedStage(
-          Response.text(
-              409,
-              "these members have a version without datatypes, or an unknown one; upgrade or start"
-                  + " them: "
-                  + String.join(", ", others)
-                  + "\n"));
-    Map<String, Object> all = new HashMap<>(BucketProperties.ownOf(dataType.get()));
-    all.putAll(change);
-    return changed(buckets.createType(type, all));
-  }
-
-  private static String subject(String type) {
-    return "the bucket type " + type;
+    return change(request, change -> changes.createType(type, change));
   }
 
   /** The response with the properties of a bucket. Its name comes first. */
@@ -123,24 +89,12 @@ public final class PropertiesResource {
 
   /** Changes the properties that the request contains. */
   public DeferredResponse change(Request request, BucketPath path, BucketProperties properties) {
-    return change(
-        request,
-        "the bucket " + path.type() + "/" + new Excerpt(path.bucket().text()),
-        any -> properties,
-        change -> changed(buckets.change(path.toBucket(), change)));
+    return change(request, change -> changes.change(path.toBucket(), properties, change));
   }
 
-  /**
-   * Checks a change, then stores it.
-   *
-   * @param subject the bucket or type, for the log
-   * @param current the properties before the change
-   */
+  /** Reads the change in a request, and passes it on. */
   private DeferredResponse change(
-      Request request,
-      String subject,
-      Function<Map<String, Object>, BucketProperties> current,
-      Function<Map<String, Object>, CompletionStage<Response>> store) {
+      Request request, Function<PropertyChange, CompletionStage<PropertyOutcome>> store) {
     if (!request.isJson())
       return DeferredResponse.now(
           Response.text(415, "the Content-Type must be application/json\n"));
@@ -157,66 +111,18 @@ public final class PropertiesResource {
     }
     Optional<Map<String, Object>> change = properties(document);
     if (change.isEmpty()) return DeferredResponse.now(Response.text(400, BAD_FORM));
-    BucketProperties before = current.apply(change.get());
-    Optional<Response> refusal = refusal(change.get(), before);
-    if (refusal.isPresent()) return DeferredResponse.now(refusal.get());
-    PropertyWarnings warnings =
-        PropertyWarnings.of(document.keySet(), change.get(), before.with(change.get()));
-    return DeferredResponse.later(
-        store.apply(change.get()), response -> warnings.reportIn(response, subject));
+    return response(store.apply(new PropertyChange(change.get(), warnings(document))));
   }
 
-  private Optional<Response> refusal(Map<String, Object> change, BucketProperties before) {
-    List<Problem> problems = PropertyRules.problemsIn(change, before);
-    return problems.isEmpty()
-        ? excess(before, before.with(change))
-        : Optional.of(new RefusedProperties(problems).response());
+  private static List<String> warnings(Map<String, Object> document) {
+    return document.keySet().stream()
+        .filter(name -> !FIELDS.contains(name))
+        .map(name -> new Excerpt(name) + " has no effect: it stands outside of props")
+        .toList();
   }
 
-  /**
-   * 413 if all properties of a bucket together exceed a limit, because changes add up. A bucket
-   * that already exceeds the limit accepts changes that make it smaller.
-   */
-  private Optional<Response> excess(BucketProperties before, BucketProperties after) {
-    int number = after.asMap().size();
-    if (number > limits.maxProperties() && number > before.asMap().size())
-      return Optional.of(
-          Response.text(413, "a bucket has at most " + limits.maxProperties() + " properties\n"));
-    int bytes = bytes(after);
-    if (bytes > limits.maxPropertiesBytes() && bytes > bytes(before))
-      return Optional.of(
-          Response.text(
-              413,
-              "all properties of a bucket have at most "
-                  + limits.maxPropertiesBytes()
-                  + " bytes together\n"));
-    return Optional.empty();
-  }
-
-  private static int bytes(BucketProperties properties) {
-    Map<String, Object> changed = properties.asMap();
-    changed.entrySet().removeAll(BucketProperties.DEFAULT_TYPE.asMap().entrySet());
-    return new Json(changed).bytes().size();
-  }
-
-  private static CompletionStage<Response> changed(CompletionStage<Buckets.Changed> outcome) {
-    return outcome.thenApply(PropertiesResource::response);
-  }
-
-  private static Response response(Buckets.Changed outcome) {
-    return switch (outcome) {
-      case DONE -> Response.noContent(Response.JSON);
-      case EXISTS -> Response.text(409, "the bucket type exists; nothing was changed\n");
-      case TOO_MANY ->
-          Response.text(
-              413,
-              "all buckets together have too many properties; reset those of some buckets first\n");
-      case NOT_ENCODABLE -> Response.text(400, "the node cannot store these properties\n");
-      case DISK_FULL -> Response.text(507, "the disk of this node is full; nothing was changed\n");
-      case WRITE_FAILED, TIMED_OUT ->
-          Response.text(503, "the change was not stored in time; try again\n")
-              .with("Retry-After", "1");
-    };
+  private static DeferredResponse response(CompletionStage<PropertyOutcome> outcome) {
+    return DeferredResponse.later(outcome, it -> new ChangeResponse(it).response());
   }
 
   /**

@@ -2,8 +2,9 @@ package io.gramme.http.bucket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.api.buckets.NamePages;
 import io.gramme.api.limits.ByteBudget;
-import io.gramme.http.bucket.WholeList.Gathered;
+import io.gramme.http.exchange.DeferredResponse.Later;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
@@ -18,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-class WholeListTest {
+class WholeListResponseTest {
 
   private static final int ALL = 300_000;
   private static final int PAGES = 10;
@@ -37,9 +38,9 @@ class WholeListTest {
 
   @Test
   void holdsReservationUntilListIsReturned() {
-    Gathered gathered = gather(LONG).join();
+    Later<?> gathered = gather(LONG);
     assertThat(budget.taken()).isGreaterThan(PAGES * NAME.size());
-    Response response = gathered.releaseAndReturn();
+    Response response = response(gathered);
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.body().size()).isGreaterThan(PAGES * NAME.size());
     assertThat(budget.taken()).isZero();
@@ -49,7 +50,7 @@ class WholeListTest {
   void returns503AndReleasesReservationAboveBudget() {
     int others = ALL - 5 * NAME.size();
     budget.take(others).orElseThrow();
-    Response response = gather(LONG).join().releaseAndReturn();
+    Response response = response(gather(LONG));
     assertThat(response.status()).isEqualTo(503);
     assertThat(response.headers()).anyMatch(header -> header.isNamed("Retry-After"));
     assertThat(budget.taken()).isEqualTo(others);
@@ -58,17 +59,20 @@ class WholeListTest {
   @Test
   void stopsReadingWhenClientDisconnects() {
     CompletableFuture<Outcome> page = new CompletableFuture<>();
-    CompletableFuture<Gathered> gathered = gather((subject, from, max, timeout) -> page);
-    assertThat(gathered).isNotCompleted();
+    Later<?> gathered = gather((subject, from, max, timeout) -> page);
+    assertThat(gathered.stage().toCompletableFuture()).isNotCompleted();
     disconnected.complete(null);
     assertThat(page).isCancelled();
-    assertThat(gathered.join().response().status()).isEqualTo(503);
+    assertThat(response(gathered).status()).isEqualTo(503);
   }
 
-  private CompletableFuture<Gathered> gather(Listing listing) {
+  private Later<?> gather(Listing listing) {
     ListedNames form = new ListedNames(new Keys(Bucket.of("carts")), false);
-    return new WholeList(listing, form, Map.of(), 1 << 20, budget, Duration.ofMinutes(1))
-        .gather(disconnected)
-        .toCompletableFuture();
+    NamePages pages = NamePages.within(listing, form.subject(), Duration.ofMinutes(1));
+    return (Later<?>) new WholeListResponse(pages, form, Map.of(), 1 << 20, budget).deferred(disconnected);
+  }
+
+  private static <T> Response response(Later<T> later) {
+    return later.then().apply(later.stage().toCompletableFuture().join());
   }
 }

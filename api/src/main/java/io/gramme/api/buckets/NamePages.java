@@ -1,0 +1,85 @@
+package io.gramme.api.buckets;
+
+import io.gramme.coordination.Refusal;
+import io.gramme.service.listing.Listing;
+import io.gramme.service.listing.Listing.Outcome;
+import io.gramme.service.listing.Listing.Page;
+import io.gramme.service.listing.Listing.Position;
+import io.gramme.service.listing.Listing.Subject;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The pages of one list, in order. It reads a page only on request, so that nothing is read ahead
+ * of a slow client. Callers request one page at a time. Any thread can call {@link #end}.
+ */
+public final class NamePages {
+
+  /** The maximum number of names in a part of a stream. */
+  public static final int STREAMED_NAMES = 1_000;
+
+  private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(60);
+
+  private final Listing listing;
+  private final Subject subject;
+  private final Duration timeout;
+  private final boolean hasDeadline;
+  private final long startNanos = System.nanoTime();
+  private volatile Position from = Position.START;
+  private volatile CompletableFuture<Outcome> page = new CompletableFuture<>();
+  private volatile boolean isEnded;
+
+  private NamePages(Listing listing, Subject subject, Duration timeout, boolean hasDeadline) {
+    this.listing = listing;
+    this.subject = subject;
+    this.timeout = timeout;
+    this.hasDeadline = hasDeadline;
+  }
+
+  /** A list whose pages together take at most {@code timeout}. */
+  public static NamePages within(Listing listing, Subject subject, Duration timeout) {
+    return new NamePages(listing, subject, timeout, true);
+  }
+
+  /** A list that lasts as long as its client reads. Only each page has a timeout. */
+  public static NamePages withoutDeadline(Listing listing, Subject subject, Duration firstTimeout) {
+    return new NamePages(listing, subject, firstTimeout, false);
+  }
+
+  /**
+   * Reads the next page. A page that {@link #end} stops is a timeout.
+   *
+   * @param max the maximum number of names, 1 to {@link Listing#MAX_NAMES}
+   */
+  public CompletionStage<Outcome> next(int max) {
+    CompletableFuture<Outcome> next =
+        listing.page(subject, from, max, pageTimeout()).toCompletableFuture();
+    page = next;
+    if (isEnded) next.cancel(false);
+    return next.handle(this::onPage);
+  }
+
+  /** Stops the read in progress, and all later ones. */
+  public void end() {
+    isEnded = true;
+    page.cancel(false);
+  }
+
+  private Outcome onPage(Outcome outcome, Throwable failure) {
+    if (failure != null && isEnded) return new Listing.Refused(new Refusal.TimedOut());
+    if (failure != null)
+      throw failure instanceof CompletionException wrapped
+          ? wrapped
+          : new CompletionException(failure);
+    if (outcome instanceof Page read) from = read.next();
+    return outcome;
+  }
+
+  private Duration pageTimeout() {
+    if (!hasDeadline) return from.equals(Position.START) ? timeout : PAGE_TIMEOUT;
+    Duration left = timeout.minusNanos(System.nanoTime() - startNanos);
+    return left.isNegative() ? Duration.ZERO : left;
+  }
+}

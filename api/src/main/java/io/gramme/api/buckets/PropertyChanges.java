@@ -1,0 +1,182 @@
+package io.gramme.api.buckets;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gramme.api.buckets.PropertyOutcome.Invalid;
+import io.gramme.api.buckets.PropertyOutcome.NotStored;
+import io.gramme.api.buckets.PropertyOutcome.Reason;
+import io.gramme.api.buckets.PropertyOutcome.Stored;
+import io.gramme.api.limits.Limits;
+import io.gramme.api.text.WarningText;
+import io.gramme.buckets.BucketProperties;
+import io.gramme.buckets.IneffectiveProperty;
+import io.gramme.buckets.PropertyRules;
+import io.gramme.buckets.PropertyRules.Problem;
+import io.gramme.model.Bucket;
+import io.gramme.model.DataType;
+import io.gramme.model.Excerpt;
+import io.gramme.service.data.Buckets;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks changes of properties, and stores them. Riak's clients expect a success for properties
+ * that have no effect here, so the log and the outcome name these. Thread-safe.
+ */
+public record PropertyChanges(Buckets buckets, Limits limits) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PropertyChanges.class);
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int MAX_LOG_CHARACTERS = 20_000;
+
+  /**
+   * Changes some properties of a bucket.
+   *
+   * @param before its current properties
+   */
+  public CompletionStage<PropertyOutcome> change(
+      Bucket bucket, BucketProperties before, PropertyChange change) {
+    String subject = "the bucket " + bucket.type() + "/" + new Excerpt(bucket.name().text());
+    return checked(subject, before, change, () -> stored(buckets.change(bucket, change.values())));
+  }
+
+  /** Resets a bucket to the properties of its type. */
+  public CompletionStage<PropertyOutcome> reset(Bucket bucket) {
+    return stored(buckets.reset(bucket));
+  }
+
+  /**
+   * Changes some properties of a type that exists.
+   *
+   * @param before its current properties
+   */
+  public CompletionStage<PropertyOutcome> changeType(
+      String type, BucketProperties before, PropertyChange change) {
+    return checked(
+        subject(type), before, change, () -> stored(buckets.changeType(type, change.values())));
+  }
+
+  /** Creates a type. Only this request can give it a convergent data type. */
+  public CompletionStage<PropertyOutcome> createType(String type, PropertyChange change) {
+    BucketProperties before =
+        BucketProperties.requestedDataType(change.values())
+            .map(BucketProperties::newType)
+            .orElse(BucketProperties.NEW_TYPE);
+    return checked(subject(type), before, change, () -> create(type, change.values()));
+  }
+
+  private CompletionStage<PropertyOutcome> create(String type, Map<String, Object> values) {
+    Optional<DataType> dataType = BucketProperties.requestedDataType(values);
+    if (dataType.isEmpty()) return stored(buckets.createType(type, values));
+    List<String> others = buckets.membersWithoutDataTypes();
+    if (!others.isEmpty())
+      return CompletableFuture.completedStage(
+          new NotStored(
+              Reason.CONFLICT,
+              "these members have a version without datatypes, or an unknown one; upgrade or start"
+                  + " them: "
+                  + String.join(", ", others)));
+    Map<String, Object> all = new HashMap<>(BucketProperties.ownOf(dataType.get()));
+    all.putAll(values);
+    return stored(buckets.createType(type, all));
+  }
+
+  private static String subject(String type) {
+    return "the bucket type " + type;
+  }
+
+  /**
+   * Checks a change, then stores it.
+   *
+   * @param subject the bucket or type, for the log
+   */
+  private CompletionStage<PropertyOutcome> checked(
+      String subject,
+      BucketProperties before,
+      PropertyChange change,
+      Supplier<CompletionStage<PropertyOutcome>> store) {
+    List<Problem> problems = PropertyRules.problemsIn(change.values(), before);
+    if (!problems.isEmpty()) return CompletableFuture.completedStage(new Invalid(problems));
+    BucketProperties after = before.with(change.values());
+    Optional<String> excess = excess(before, after);
+    if (excess.isPresent())
+      return CompletableFuture.completedStage(new NotStored(Reason.TOO_LARGE, excess.get()));
+    List<String> warnings = warnings(change, after);
+    return store
+        .get()
+        .thenApply(outcome -> outcome instanceof Stored ? logged(subject, warnings) : outcome);
+  }
+
+  private static List<String> warnings(PropertyChange change, BucketProperties after) {
+    Stream<String> ineffective =
+        IneffectiveProperty.among(change.values(), after).stream()
+            .map(IneffectiveProperty::sentence);
+    return Stream.concat(ineffective, change.warnings().stream()).toList();
+  }
+
+  private static Stored logged(String subject, List<String> warnings) {
+    if (!warnings.isEmpty())
+      LOG.warn(
+          "Properties of {} stored: {}",
+          subject,
+          new WarningText(warnings).upTo(MAX_LOG_CHARACTERS));
+    return new Stored(warnings);
+  }
+
+  /**
+   * The limit that all properties of a bucket together exceed, because changes add up. A bucket
+   * that already exceeds a limit accepts changes that make it smaller.
+   */
+  private Optional<String> excess(BucketProperties before, BucketProperties after) {
+    int number = after.asMap().size();
+    if (number > limits.maxProperties() && number > before.asMap().size())
+      return Optional.of("a bucket has at most " + limits.maxProperties() + " properties");
+    int bytes = bytes(after);
+    if (bytes > limits.maxPropertiesBytes() && bytes > bytes(before))
+      return Optional.of(
+          "all properties of a bucket have at most "
+              + limits.maxPropertiesBytes()
+              + " bytes together");
+    return Optional.empty();
+  }
+
+  private static int bytes(BucketProperties properties) {
+    Map<String, Object> changed = properties.asMap();
+    changed.entrySet().removeAll(BucketProperties.DEFAULT_TYPE.asMap().entrySet());
+    try {
+      return JSON.writeValueAsBytes(changed).length;
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException("cannot write the properties as JSON", e);
+    }
+  }
+
+  private static CompletionStage<PropertyOutcome> stored(CompletionStage<Buckets.Changed> change) {
+    return change.thenApply(PropertyChanges::outcome);
+  }
+
+  private static PropertyOutcome outcome(Buckets.Changed changed) {
+    return switch (changed) {
+      case DONE -> new Stored(List.of());
+      case EXISTS -> new NotStored(Reason.CONFLICT, "the bucket type exists; nothing was changed");
+      case TOO_MANY ->
+          new NotStored(
+              Reason.TOO_LARGE,
+              "all buckets together have too many properties; reset those of some buckets first");
+      case NOT_ENCODABLE ->
+          new NotStored(Reason.NOT_ENCODABLE, "the node cannot store these properties");
+      case DISK_FULL ->
+          new NotStored(Reason.DISK_FULL, "the disk of this node is full; nothing was changed");
+      case WRITE_FAILED, TIMED_OUT ->
+          new NotStored(Reason.UNCONFIRMED, "the change was not stored in time; try again");
+    };
+  }
+}

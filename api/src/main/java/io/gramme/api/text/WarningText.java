@@ -1,0 +1,25 @@
+package io.gramme.api.text;
+
+import java.util.List;
+import java.util.StringJoiner;
+
+/**
+ * The line that names the parts of a successful request that have no effect.
+ *
+ * @param sentences one for each part
+ */
+public record WarningText(List<String> sentences) {
+
+  private static final String SEPARATOR = " | ";
+
+  /** As many sentences as fit, then the number of the others. */
+  public String upTo(int maxCharacters) {
+    StringJoiner text = new StringJoiner(SEPARATOR);
+    for (int i = 0; i < sentences.size(); i++) {
+      if (text.length() + sentences.get(i).length() > maxCharacters)
+        return text.add(sentences.size() - i + " more have no effect").toString();
+      text.add(sentences.get(i));
+    }
+    return text.toString();
+  }
+}
