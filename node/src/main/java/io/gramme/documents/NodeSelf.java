@@ -20,6 +20,8 @@ import java.util.Optional;
  * @param clockJumpMillis the difference between its wall clock and the time that it uses
  * @param operatorPort 0 without such a port, and absent for a version that has none. No ring state
  *     contains it, because earlier versions reject unknown fields there
+ * @param pbPort its port for Protocol Buffers; 0 if it is not open, and absent for a version that
+ *     has none
  * @param access absent if the node has counted nothing that the sender may read
  */
 public record NodeSelf(
@@ -35,6 +37,7 @@ public record NodeSelf(
     Optional<Long> clockMillis,
     long clockJumpMillis,
     Optional<Integer> operatorPort,
+    Optional<Integer> pbPort,
     Optional<AccessCounts> access) {
 
   /**
@@ -85,6 +88,7 @@ public record NodeSelf(
         clockMillis,
         clockJumpMillis,
         Optional.of(port),
+        pbPort,
         Optional.of(counts).filter(it -> !it.equals(AccessCounts.NONE)));
   }
 

@@ -4,6 +4,8 @@ import io.gramme.config.BackupSettings;
 import io.gramme.metrics.MetricSample;
 import io.gramme.metrics.MetricSource;
 import io.gramme.metrics.PauseMonitor;
+import io.gramme.service.NodeView;
+import io.gramme.service.ProtobufPort;
 import io.gramme.service.backup.BackupService;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.data.Buckets;
@@ -40,6 +42,7 @@ public final class NodeServices {
   /** The interval at which the sizes on disk are read for {@link #overview}. */
   private static final Duration DISK_SAMPLES = Duration.ofSeconds(10);
 
+  private final NodeView view;
   private final KeyValue keyValue;
   private final Listing listing;
   private final Buckets buckets;
@@ -64,6 +67,7 @@ public final class NodeServices {
       BackupSettings backup) {
     var blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     ServiceFactory services = new ServiceFactory(node, actors, system, blocking);
+    view = node.view();
     keyValue = services.keyValue();
     buckets = services.buckets();
     listing = services.listing();
@@ -153,6 +157,11 @@ public final class NodeServices {
 
   public Backups backups() {
     return backups;
+  }
+
+  /** Sets the port that the probe response and the report of this node name. */
+  public void publish(ProtobufPort port) {
+    view.publishProtobufPort(port);
   }
 
   void changeBackupRate(long bytesPerSecond) {

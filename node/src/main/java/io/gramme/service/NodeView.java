@@ -58,6 +58,7 @@ public final class NodeView {
   private volatile HintsView hints = HintsView.NONE;
   private volatile TransfersView transfers = TransfersView.NONE;
   private volatile Optional<Instant> newestBackup = Optional.empty();
+  private volatile ProtobufPort protobufPort = ProtobufPort.CLOSED;
 
   /** The view of a node whose actors have published nothing yet. */
   public NodeView(SteadyClock time, HybridClock clock, Optional<NodeTls> tls) {
@@ -263,6 +264,14 @@ public final class NodeView {
    */
   public Optional<Instant> newestBackup() {
     return newestBackup;
+  }
+
+  public void publishProtobufPort(ProtobufPort now) {
+    protobufPort = now;
+  }
+
+  public ProtobufPort protobufPort() {
+    return protobufPort;
   }
 
   /** TLS between nodes; empty without a certificate. */

@@ -1,16 +1,12 @@
 package io.gramme.http.app;
 
 import com.typesafe.config.Config;
-import io.gramme.config.NodeSettings;
-import io.gramme.config.SettingRefusedException;
-import io.gramme.pb.PbPort;
-import io.gramme.pb.PbServer;
-import io.gramme.config.PbSettings;
-import io.gramme.pb.connection.ConnectionSettings;
-import io.gramme.pb.exchange.PortServices;
 import io.gramme.api.SharedByPorts;
 import io.gramme.api.socket.OpenFiles;
 import io.gramme.config.ListeningAddress;
+import io.gramme.config.NodeSettings;
+import io.gramme.config.PbSettings;
+import io.gramme.config.SettingRefusedException;
 import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpServer;
 import io.gramme.http.HttpSettings;
@@ -21,6 +17,11 @@ import io.gramme.http.probe.PeerClocks;
 import io.gramme.http.route.Services;
 import io.gramme.node.Node;
 import io.gramme.node.NodeServices;
+import io.gramme.pb.PbPort;
+import io.gramme.pb.PbServer;
+import io.gramme.pb.connection.ConnectionSettings;
+import io.gramme.pb.exchange.PortServices;
+import io.gramme.service.ProtobufPort;
 import io.gramme.tls.Certificates;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -106,6 +107,7 @@ record FrontEnd(
         .bind()
         .toCompletableFuture()
         .join();
+    of.publish(new ProtobufPort(pb.port(), pb::connections));
     if (pb.port() > 0)
       LOG.info("Serving Protocol Buffers at {}:{}", pb.settings().host().inUrl(), pb.port());
   }

@@ -12,6 +12,8 @@ import java.util.Optional;
  * @param cpuPercent 100 for one busy core
  * @param commit the commit of its program
  * @param lastBackupMillis in milliseconds since 1970; empty without a backup
+ * @param pbPort its port for Protocol Buffers; 0 if it is not open
+ * @param pbConnections the open connections at that port
  */
 public record MemberFigures(
     Optional<Long> uptimeSeconds,
@@ -29,10 +31,14 @@ public record MemberFigures(
     Optional<Double> cpuPercent,
     Optional<String> commit,
     Optional<Boolean> hasBackupFolder,
-    Optional<Long> lastBackupMillis) {
+    Optional<Long> lastBackupMillis,
+    Optional<Integer> pbPort,
+    Optional<Integer> pbConnections) {
 
   static final MemberFigures NONE =
       new MemberFigures(
+          Optional.empty(),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),

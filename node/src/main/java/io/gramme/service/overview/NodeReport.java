@@ -16,6 +16,7 @@ import io.gramme.model.BuildVersion;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.service.NodeView;
+import io.gramme.service.ProtobufPort;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.status.Admin;
 import io.gramme.service.status.RingReport;
@@ -244,6 +245,7 @@ public final class NodeReport {
     double period = Math.max(1, Math.min(MINUTE_SECONDS, uptime));
     Latency.Summary reads = sources.stats().reads().lastMinute(nanos);
     Latency.Summary writes = sources.stats().writes().lastMinute(nanos);
+    ProtobufPort protobuf = sources.view().protobufPort();
     Runtime runtime = Runtime.getRuntime();
     return new MemberFigures(
         Optional.of(uptime),
@@ -261,7 +263,9 @@ public final class NodeReport {
         process.cpuPercent(),
         Optional.of(BuildVersion.OURS.commit()),
         Optional.of(sources.view().newestBackup().isPresent()),
-        newestBackupMillis());
+        newestBackupMillis(),
+        Optional.of(protobuf.number()),
+        Optional.of(protobuf.connections().getAsInt()));
   }
 
   private static StoredHints hints(HintsView now) {

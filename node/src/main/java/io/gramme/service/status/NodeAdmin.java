@@ -41,9 +41,6 @@ import java.util.concurrent.CompletionStage;
 /** Answers an operator's queries from the {@link NodeView}. */
 public final class NodeAdmin implements Admin {
 
-  /** The version of Riak whose interface the front end follows. */
-  private static final String RIAK_VERSION = "3.2.1";
-
   private final DataDirectory directory;
   private final NodeView view;
   private final NodeStats stats;
@@ -319,6 +316,7 @@ public final class NodeAdmin implements Admin {
         Optional.of(System.currentTimeMillis()),
         view.time().jumpMillis(),
         Optional.empty(),
+        Optional.of(view.protobufPort().number()),
         Optional.empty());
   }
 
