@@ -38,6 +38,9 @@ interface Member {
   http: string;
   /** 0 if the member has no port for operators, or did not respond. */
   operator_port: number;
+  /** The port for Protocol Buffers; 0 if it is not open. */
+  pb_port?: number;
+  pb_connections?: number;
   start_command: string;
   zone: string;
   state: string;

@@ -90,6 +90,7 @@ function Row({ member, now, color, isChosen, choose }) {
           ${member.id}
         </button>
         <small>${isDown ? member.http : html`<a href=${pageOf(member)}>${member.http}</a>`}${member.zone && `, ${member.zone}`}</small>
+        ${member.pb_port !== undefined && html`<small>${protobufPort(member)}</small>`}
       </th>
       <td class=${`state ${member.state.replace(' ', '-')}`}>${member.state}</td>
       <td data-label="Partitions" class="number">
@@ -115,6 +116,17 @@ function Row({ member, now, color, isChosen, choose }) {
         <span>${known(member.version, String)}${member.commit && html` <small class="commit">(${member.commit})</small>`}</span>
       </td>
     </tr>`;
+}
+
+/**
+ * The port of a member for Protocol Buffers, with its connections.
+ *
+ * @param {Member} member
+ */
+function protobufPort({ pb_port: port, pb_connections: connections = 0 }) {
+  if (!port) return 'protobuf off';
+  const count = connections.toLocaleString('en');
+  return `protobuf ${port}, ${count} connection${connections === 1 ? '' : 's'}`;
 }
 
 /**
