@@ -14,6 +14,7 @@ import io.gramme.config.ConfigReader;
 import io.gramme.config.Configuration;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.NodeSettings;
+import io.gramme.config.PbSettings;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.model.Endpoint;
 import io.gramme.model.Host;
@@ -65,7 +66,8 @@ public final class DoctorCommand {
       all.add(settings(settings.get()));
       for (String warning : Configuration.pathWarnings(config))
         all.add(new Diagnosis(SETTINGS, warning, "Correct this path."));
-      if (!reader.text("tls.dir").isEmpty()) all.add(certificate(reader.path("tls.dir")));
+      boolean hasCertificate = !reader.text("tls.dir").isEmpty();
+      if (hasCertificate) all.add(certificate(reader.path("tls.dir")));
       if (pid.isPresent()) {
         all.add(Diagnosis.good(PORTS, "The node runs as process " + pid.get()));
       } else {
@@ -74,6 +76,9 @@ public final class DoctorCommand {
         all.add(ports);
         if (ports.isGood()) free = addresses;
       }
+      ProtobufChecks protobuf = new ProtobufChecks(PbSettings.from(config));
+      all.add(pid.isPresent() ? protobuf.ofRunning(session) : protobuf.beforeStart());
+      protobuf.exposure(reader.host("http.host"), hasCertificate).ifPresent(all::add);
       Path data = settings.get().dataDirectory();
       all.add(checks.disk(data));
       all.add(new EngineCheck(data, settings.get().storage().engine()).diagnose());

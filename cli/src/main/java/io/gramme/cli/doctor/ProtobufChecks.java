@@ -1,0 +1,110 @@
+package io.gramme.cli.doctor;
+
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.config.PbSettings;
+import io.gramme.config.SettingRefusedException;
+import io.gramme.documents.Documents;
+import io.gramme.documents.NodeSelf;
+import io.gramme.model.Host;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.Optional;
+
+/** The checks of the port for Protocol Buffers, for {@code gramme doctor}. */
+record ProtobufChecks(PbSettings settings) {
+
+  private static final String CHECK = "protocol buffers";
+  private static final String OTHER_PORT = "Set gramme.pb.port to a free port, or to 0 for none";
+  private static final Diagnosis OFF = Diagnosis.good(CHECK, "off, because gramme.pb.port is 0");
+  private static final int TIMEOUT_MILLIS = 2_000;
+
+  /** Checks whether a start can open the port. */
+  Diagnosis beforeStart() {
+    if (!settings.isOpen()) return OFF;
+    try {
+      settings.address().requireFree();
+      return Diagnosis.good(CHECK, address(settings.port()) + " is free");
+    } catch (SettingRefusedException e) {
+      String effect = settings.isPortRequired() ? "" : ". It would serve only HTTP.";
+      return new Diagnosis(CHECK, e.getMessage() + effect, OTHER_PORT + ".");
+    }
+  }
+
+  /** Checks the port that the running node has opened. */
+  Diagnosis ofRunning(NodeSession node) {
+    Optional<Integer> port = openedPort(node);
+    if (port.isEmpty())
+      return Diagnosis.good(CHECK, "not checked, because the node has not named its port");
+    if (port.get() != 0) return reachability(port.get());
+    if (!settings.isOpen()) return OFF;
+    return settings.isPortRequired()
+        ? new Diagnosis(CHECK, "not open; the node has started without it", "Restart the node.")
+        : new Diagnosis(
+            CHECK,
+            "not open, because the default " + address(settings.port()) + " was in use",
+            OTHER_PORT + ", then restart the node.");
+  }
+
+  /**
+   * Compares the address with that of HTTP; empty if the port is no easier to reach.
+   *
+   * @param hasCertificate whether the node can require TLS and users
+   */
+  Optional<Diagnosis> exposure(Host http, boolean hasCertificate) {
+    Host host = settings.host();
+    if (!settings.isOpen() || host.equals(http) || http.isWildcard() || isLoopback(host))
+      return Optional.empty();
+    return Optional.of(
+        Diagnosis.of(
+            CHECK,
+            "other machines can read and write at "
+                + address(settings.port())
+                + ", although HTTP listens only at "
+                + http.inUrl(),
+            !hasCertificate,
+            "Remove gramme.pb.host, or protect the ring. Begin with: gramme cert ca"));
+  }
+
+  /** Empty if the node does not respond, or has an earlier version. */
+  private static Optional<Integer> openedPort(NodeSession node) {
+    try {
+      return Documents.tryRead(node.brief().get("/internal/self").tree(), NodeSelf.class)
+          .flatMap(NodeSelf::pbPort);
+    } catch (NodeUnreachableException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** It sends no frame, which a protected node would count as a rejected request. */
+  private Diagnosis reachability(int port) {
+    try (Socket socket = new Socket()) {
+      InetAddress host =
+          settings.host().isWildcard()
+              ? InetAddress.getLoopbackAddress()
+              : InetAddress.getByName(settings.host().text());
+      socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
+      return Diagnosis.good(CHECK, address(port) + " accepts connections");
+    } catch (IOException e) {
+      return new Diagnosis(
+          CHECK,
+          address(port) + " accepts no connection: " + e.getMessage(),
+          "Open the port in the firewall. If gramme.pb.host has changed, restart the node.");
+    }
+  }
+
+  private static boolean isLoopback(Host host) {
+    try {
+      return InetAddress.getByName(host.text()).isLoopbackAddress();
+    } catch (UnknownHostException e) {
+      return false;
+    }
+  }
+
+  private String address(int port) {
+    return settings.host().inUrl() + ":" + port;
+  }
+}
