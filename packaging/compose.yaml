@@ -19,17 +19,17 @@ services:
   n1:
     <<: *node
     environment: {GRAMME_NODE_ID: n1, GRAMME_HTTP_ADVERTISED: "n1:8098", GRAMME_SEEDS: "n2:8098,n3:8098"}
-    ports: ["127.0.0.1:8098:8098"]
+    ports: ["127.0.0.1:8098:8098", "127.0.0.1:8087:8087"]
     volumes: ["n1:/var/lib/gramme"]
   n2:
     <<: *node
     environment: {GRAMME_NODE_ID: n2, GRAMME_HTTP_ADVERTISED: "n2:8098", GRAMME_SEEDS: "n1:8098,n3:8098"}
-    ports: ["127.0.0.1:8099:8098"]
+    ports: ["127.0.0.1:8099:8098", "127.0.0.1:8088:8087"]
     volumes: ["n2:/var/lib/gramme"]
   n3:
     <<: *node
     environment: {GRAMME_NODE_ID: n3, GRAMME_HTTP_ADVERTISED: "n3:8098", GRAMME_SEEDS: "n1:8098,n2:8098"}
-    ports: ["127.0.0.1:8100:8098"]
+    ports: ["127.0.0.1:8100:8098", "127.0.0.1:8089:8087"]
     volumes: ["n3:/var/lib/gramme"]
 
   # Creates the ring at the first start, and ends.
