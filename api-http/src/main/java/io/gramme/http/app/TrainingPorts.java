@@ -9,13 +9,13 @@ import java.util.stream.IntStream;
 
 /**
  * A block of free ports on the loopback interface. Each node uses several ports for its actors, one
- * per start, and one for HTTP.
+ * per start, one for HTTP, and one for Protocol Buffers.
  *
  * @param first the first port of the block
  */
 record TrainingPorts(int first) {
 
-  private static final int PORTS_WITH_HTTP = NodeSettings.PORTS_PER_NODE + 1;
+  private static final int ALL_PORTS_PER_NODE = NodeSettings.PORTS_PER_NODE + 2;
 
   /** The range is below the ports that Linux assigns to outgoing connections. */
   private static final int MIN_PORT = 12_000;
@@ -30,7 +30,7 @@ record TrainingPorts(int first) {
    * @throws IOException if no free block was found
    */
   static TrainingPorts free(int nodes) throws IOException {
-    int size = nodes * PORTS_WITH_HTTP;
+    int size = nodes * ALL_PORTS_PER_NODE;
     for (int i = 0; i < MAX_ATTEMPTS; i++) {
       int first = ThreadLocalRandom.current().nextInt(MIN_PORT, MAX_PORT - size);
       if (IntStream.range(first, first + size).allMatch(TrainingPorts::isFree))
@@ -41,12 +41,17 @@ record TrainingPorts(int first) {
 
   /** The first port of a node's actors. */
   int artery(int node) {
-    return first + node * PORTS_WITH_HTTP;
+    return first + node * ALL_PORTS_PER_NODE;
   }
 
   /** The HTTP port of a node. */
   int http(int node) {
     return artery(node) + NodeSettings.PORTS_PER_NODE;
+  }
+
+  /** The Protocol Buffers port of a node. The default one belongs to the real node of the host. */
+  int protobuf(int node) {
+    return http(node) + 1;
   }
 
   private static boolean isFree(int port) {

@@ -121,8 +121,10 @@ public final class TrainingRun {
             ports.http(number),
             "gramme.artery.host",
             "127.0.0.1",
+            "gramme.pb.host",
+            "127.0.0.1",
             "gramme.pb.port",
-            0,
+            ports.protobuf(number),
             "gramme.artery.base-port",
             ports.artery(number));
     Config config = ConfigFactory.parseMap(own).withFallback(Configuration.loadChecked());
