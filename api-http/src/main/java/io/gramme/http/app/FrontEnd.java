@@ -76,6 +76,16 @@ record FrontEnd(
     if (pb.isPortRequired()) pb.address().requireFree();
   }
 
+  /** The warning for a default port that another process uses; empty if there is none. */
+  static Optional<String> defaultPortWarning(PbSettings pb) {
+    try {
+      if (pb.isOpen() && !pb.isPortRequired()) pb.address().requireFree();
+      return Optional.empty();
+    } catch (SettingRefusedException e) {
+      return Optional.of(e.getMessage() + ". It serves only HTTP. Set another port, or 0 for none.");
+    }
+  }
+
   /**
    * Opens the ports of a node that has just started. If it cannot listen, the node stops.
    *

@@ -175,6 +175,8 @@ public final class Main {
     warnings.forEach(LOG::warn);
     // The certificates have logged it.
     certificates.flatMap(Certificates::fault).ifPresent(warnings::add);
+    // The port logs it when it tries to listen.
+    FrontEnd.defaultPortWarning(PbSettings.from(config)).ifPresent(warnings::add);
     folder.writeWarnings(warnings);
   }
 
