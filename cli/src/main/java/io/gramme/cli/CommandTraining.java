@@ -16,7 +16,8 @@ public final class CommandTraining {
   private static final String OBJECT = "{\"epoch\":1,\"nodes\":[{}],\"history\":[{}]}";
   private static final String LIST = "[{}]";
   private static final List<String> COMMANDS =
-      List.of("put a/b c", "get a/b", "get a/b --json", "status", "members", "ring", "props a", "ls");
+      List.of(
+          "put a/b c", "get a/b", "get a/b --json", "status", "members", "ring", "props a", "ls");
 
   private CommandTraining() {}
 

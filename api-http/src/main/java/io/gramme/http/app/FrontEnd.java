@@ -82,7 +82,8 @@ record FrontEnd(
       if (pb.isOpen() && !pb.isPortRequired()) pb.address().requireFree();
       return Optional.empty();
     } catch (SettingRefusedException e) {
-      return Optional.of(e.getMessage() + ". It serves only HTTP. Set another port, or 0 for none.");
+      return Optional.of(
+          e.getMessage() + ". It serves only HTTP. Set another port, or 0 for none.");
     }
   }
 
@@ -152,14 +153,12 @@ record FrontEnd(
             shared,
             ports,
             node::isRestarting);
-      var binding = server.bind().toCompletableFuture().join();
-      LOG.info("Serving HTTP at {}:{}", settings.host().inUrl(), binding.localAddress().getPort());
-      OperatorPort operators = settings.operators();
-      if (operators.isOpen())
-        LOG.info(
-            "Serving operators and other nodes at {}:{}",
-            operators.host().inUrl(),
-            operators.port());
+    var binding = server.bind().toCompletableFuture().join();
+    LOG.info("Serving HTTP at {}:{}", settings.host().inUrl(), binding.localAddress().getPort());
+    OperatorPort operators = settings.operators();
+    if (operators.isOpen())
+      LOG.info(
+          "Serving operators and other nodes at {}:{}", operators.host().inUrl(), operators.port());
   }
 
   private SharedByPorts shared(Node node, HttpSettings settings) {
@@ -168,6 +167,8 @@ record FrontEnd(
         SharedByPorts.Sources.of(node.services()),
         settings.bytesInFlightLimit(),
         certificates,
-        OpenFiles.dividedAmong(settings.listener().maxConnections(), pb.settings().isOpen() ? pb.settings().maxConnections() : 0));
+        OpenFiles.dividedAmong(
+            settings.listener().maxConnections(),
+            pb.settings().isOpen() ? pb.settings().maxConnections() : 0));
   }
 }

@@ -11,6 +11,7 @@ import io.gramme.config.HeapFraction;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.MemoryPlan;
 import io.gramme.config.NodeSettings;
+import io.gramme.config.PbSettings;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpSettings;
@@ -21,9 +22,8 @@ import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.model.BuildVersion;
 import io.gramme.node.Node;
-import io.gramme.pb.PbPort;
-import io.gramme.config.PbSettings;
 import io.gramme.node.PlatformSettings;
+import io.gramme.pb.PbPort;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.tls.Certificates;
@@ -171,7 +171,8 @@ public final class Main {
     RunDirectory folder = RunDirectory.ofThisProcess();
     folder.writeFolders(settings.dataDirectory(), certificates.map(Certificates::folder));
     List<String> warnings = new ArrayList<>(Configuration.pathWarnings(config));
-    if (certificates.isEmpty()) Exposure.of(settings, http, PbSettings.from(config)).warning().ifPresent(warnings::add);
+    if (certificates.isEmpty())
+      Exposure.of(settings, http, PbSettings.from(config)).warning().ifPresent(warnings::add);
     warnings.forEach(LOG::warn);
     // The certificates have logged it.
     certificates.flatMap(Certificates::fault).ifPresent(warnings::add);

@@ -151,7 +151,8 @@ public final class TrainingRun {
             clocks,
             probe,
             Optional.empty(),
-            new HttpPorts(), pb)
+            new HttpPorts(),
+            pb)
         .open(node);
   }
 

@@ -69,7 +69,8 @@ class WholeListResponseTest {
   private Later<?> gather(Listing listing) {
     ListedNames form = new ListedNames(new Keys(Bucket.of("carts")), false);
     NamePages pages = NamePages.within(listing, form.subject(), Duration.ofMinutes(1));
-    return (Later<?>) new WholeListResponse(pages, form, Map.of(), 1 << 20, budget).deferred(disconnected);
+    return (Later<?>)
+        new WholeListResponse(pages, form, Map.of(), 1 << 20, budget).deferred(disconnected);
   }
 
   private static <T> Response response(Later<T> later) {
