@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs two nodes in one process, to load all classes that the first seconds of a node need. The JVM
  * writes them to an archive when it ends ({@code -XX:ArchiveClassesAtExit}). The nodes create a
- * ring, form one cluster, and store a value. They listen only on the loopback interface.
+ * ring, form one cluster, and store values through both ports. They listen only on the loopback
+ * interface.
  */
 public final class TrainingRun {
 
@@ -100,6 +101,7 @@ public final class TrainingRun {
     try {
       for (int number = 0; number < NODES; number++) start(number, probe);
       sendRequests();
+      sendFrames();
     } finally {
       nodes.forEach(Node::stop);
       nodes.forEach(node -> node.whenEnded().toCompletableFuture().join());
@@ -172,6 +174,13 @@ public final class TrainingRun {
       send(i / 2 % NODES, "GET", key, "");
     }
     send(0, "DELETE", KEY, "");
+  }
+
+  private void sendFrames() throws IOException {
+    try (TrainingFrames frames = new TrainingFrames(ports.protobuf(0), REQUEST_TIMEOUT)) {
+      frames.sendFirstRequests();
+      for (int i = 0; i < requests; i += 2) frames.writeAndRead(Integer.toString(i % KEYS), VALUE);
+    }
   }
 
   private void awaitReady(int number) throws IOException, InterruptedException {
