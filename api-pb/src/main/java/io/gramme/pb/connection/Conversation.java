@@ -1,0 +1,313 @@
+package io.gramme.pb.connection;
+
+import io.gramme.api.metrics.RequestOutcome;
+import io.gramme.pb.exchange.Reply;
+import io.gramme.pb.frame.Frame;
+import io.gramme.pb.frame.FrameHead;
+import io.gramme.pb.frame.FrameReader;
+import io.gramme.pb.route.Admission;
+import io.gramme.pb.route.Exchange;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * The requests and responses of one connection. It takes a step only after the socket has accepted all
+ * earlier bytes. Requests therefore run in their order, and a client that does not read occupies
+ * one frame.
+ *
+ * <pre>
+ *   HEAD ──▶ MESSAGE ──▶ WAITING ◀──▶ SENDING ──▶ HEAD, HANDSHAKE or CLOSING
+ *     └────▶ DROPPING ──────────────────▲
+ * </pre>
+ */
+final class Conversation {
+
+  private static final Reply GIVEN_UP = Reply.error("timeout", RequestOutcome.UNAVAILABLE);
+
+  private enum Phase {
+    /** Between requests, or inside the length and code of a frame. */
+    HEAD,
+    MESSAGE,
+    DROPPING,
+    /** The node checks or performs a request. */
+    WAITING,
+    SENDING,
+    HANDSHAKE,
+    /** Another thread computes a step of the handshake. */
+    COMPUTING,
+    /** The last frame is sent. The node drops what the client still sends. */
+    CLOSING
+  }
+
+  /** The stream of a conversation. */
+  interface Shell {
+
+    /** Sends bytes. The next step follows when the socket has accepted them. */
+    void write(ByteString bytes);
+
+    /** Requests bytes. Returns false if it has done so before. */
+    boolean read();
+
+    /** Whether bytes are requested, and none have arrived. */
+    boolean isReading();
+
+    /** Whether the client has closed its side. */
+    boolean isAtEnd();
+
+    /** Closes the connection after the last byte. */
+    void close();
+
+    /** Ends the stream, and resets a connection that does not leave it. */
+    void abort();
+
+    /** Runs an action on the thread of the stream, then the next step. Thread-safe. */
+    void execute(Runnable action);
+  }
+
+  private final Shell shell;
+  private final Connection connection;
+  private final ConnectionSettings settings;
+  private final Client client;
+  private final FrameReader frames;
+  private final Transport transport;
+  private final Deadline deadline;
+
+  private Phase phase = Phase.HEAD;
+  private Optional<Exchange> exchange = Optional.empty();
+
+  /** The reply that is being sent, or that follows a dropped message. */
+  private Reply reply = Reply.EMPTY;
+
+  private long startNanos;
+  private boolean isFinishing;
+  private boolean isLeaving;
+
+  /** The thread of a handshake reads it. */
+  private volatile boolean isStopped;
+
+  Conversation(Connection connection, Deadline deadline, Shell shell) {
+    this.shell = shell;
+    this.deadline = deadline;
+    this.connection = connection;
+    this.settings = connection.settings;
+    this.client = connection.client;
+    this.frames = client.frames;
+    this.transport = client.transport;
+  }
+
+  /** Takes a step while the socket has room. Returns whether another one is possible. */
+  boolean step() throws SSLException {
+    if (transport.hasOutput()) return sendPiece();
+    return switch (phase) {
+      case HEAD -> readHead();
+      case MESSAGE -> readMessage();
+      case DROPPING -> frames.skip() ? send(reply) : awaitBytes(settings.bodyTimeout());
+      case SENDING -> onSent();
+      case HANDSHAKE -> shakeHands();
+      case CLOSING -> {
+ shell.close();
+ yield true;
+}
+      case WAITING, COMPUTING -> false;
+    };
+  }
+
+  private boolean enter(Phase next) {
+    phase = next;
+    deadline.clear();
+    return true;
+  }
+
+  private boolean readHead() {
+    if (isFinishing) return close();
+    if (frames.hasBytes() && !frames.isInFrame()) startNanos = System.nanoTime();
+    Optional<FrameHead> head = frames.head();
+    if (head.isEmpty()) return awaitBytes(settings.headTimeout());
+    exchange = Optional.of(connection.begin(head.get()));
+    return await(exchange.get().admit(settings.maxDrainedBytes()), this::onAdmission);
+  }
+
+  private void onAdmission(Admission admission) {
+    if (admission instanceof Admission.Close close) sendLast(close.error());
+    else if (admission instanceof Admission.Drop drop) drop(drop.error());
+    else if (exchange.orElseThrow().reserve()) enter(Phase.MESSAGE);
+    else drop(Reply.OVERLOAD);
+  }
+
+  private void drop(Reply error) {
+    reply = error;
+    enter(Phase.DROPPING);
+  }
+
+  private boolean readMessage() {
+    var message = frames.message();
+    return message.isPresent()
+        ? await(exchange.orElseThrow().respond(message.get()), this::send)
+        : awaitBytes(settings.bodyTimeout());
+  }
+
+  /** An idle connection has no deadline. A begun frame keeps the one that it has. */
+  private boolean awaitBytes(Duration timeout) {
+    if (shell.isAtEnd() || transport.isEnded()) return close();
+    if (frames.isInFrame()) {
+      long now = System.nanoTime();
+      connection.forBytes.begin(now);
+      if (!deadline.isSet()) deadline.set(timeout, now);
+    }
+    // The socket may have bytes for this demand. The order arrives after them.
+    if (shell.read() && isLeaving) connection.order(Order.LEAVE);
+    return false;
+  }
+
+  /** Continues with a result, at once if it exists. A connection that gave up drops it. */
+  private <T> boolean await(CompletionStage<T> stage, Consumer<T> then) {
+    enter(Phase.WAITING);
+    CompletableFuture<T> result = stage.toCompletableFuture();
+    if (result.isDone()) then.accept(result.join());
+    else result.thenAccept(value -> resume(Phase.WAITING, () -> then.accept(value)));
+    return true;
+  }
+
+  /** Runs an action on the thread of the stream, if the connection is still in a phase. */
+  private void resume(Phase expected, Runnable action) {
+    shell.execute(
+        () -> {
+          if (phase == expected) action.run();
+        });
+  }
+
+  private boolean send(Reply next) {
+    Optional<Frame> frame = exchange.orElseThrow().frame(next);
+    if (frame.isEmpty()) return send(Reply.OVERLOAD);
+    if (next instanceof Reply.Changed changed) client.state = changed.state();
+    // Anyone on the network could have added these bytes.
+    if (startsTls() && frames.hasBytes()) return close();
+    // Only a stream needs its reply again. Another would hold its value twice.
+    reply = next instanceof Reply.Part ? next : Reply.EMPTY;
+    transport.send(frame.get().toBytes());
+    return enter(Phase.SENDING);
+  }
+
+  private void sendLast(Reply error) {
+    isFinishing = true;
+    reply = Reply.EMPTY;
+    transport.send(new Frame(Frame.ERROR, error.message()).toBytes());
+    enter(Phase.SENDING);
+    // The socket may still have earlier bytes of TLS.
+    deadline.set(settings.bodyTimeout(), System.nanoTime());
+  }
+
+  private boolean sendPiece() throws SSLException {
+    if (phase == Phase.SENDING) deadline.set(settings.bodyTimeout(), System.nanoTime());
+    shell.write(transport.takeOutput());
+    return false;
+  }
+
+  private boolean onSent() {
+    if (reply instanceof Reply.Part part)
+      return await(exchange.orElseThrow().next(part), this::send);
+    endRequest();
+    if (isFinishing || client.state.isEnded()) return close();
+    if (!startsTls()) return enter(Phase.HEAD);
+    transport.startTls(connection.tls());
+    phase = Phase.HANDSHAKE;
+    deadline.set(settings.headTimeout(), System.nanoTime());
+    return true;
+  }
+
+  private void endRequest() {
+    exchange.ifPresent(Exchange::end);
+    exchange = Optional.empty();
+    connection.recordWaits(startNanos);
+  }
+
+  private boolean startsTls() {
+    return client.state.isEncrypted() && !transport.isEncrypted();
+  }
+
+  private boolean shakeHands() {
+    if (transport.finishHandshake(connection.tls())) return enter(Phase.HEAD);
+    Optional<Runnable> task = transport.task();
+    if (task.isEmpty()) return awaitBytes(settings.headTimeout());
+    phase = Phase.COMPUTING;
+    connection.tls().compute(() -> compute(task.get()));
+    return false;
+  }
+
+  private void compute(Runnable task) {
+    if (isStopped) return;
+    task.run();
+    resume(
+        Phase.COMPUTING,
+        () -> {
+          phase = Phase.HANDSHAKE;
+          onBytes(ByteString.emptyByteString());
+        });
+  }
+
+  /** A failed handshake sends its reason. A later failure resets the connection. */
+  void onBytes(ByteString bytes) {
+    // Only a connection that closes has requested bytes before these phases.
+    if (phase == Phase.CLOSING || phase == Phase.SENDING) return;
+    if (connection.forBytes.isWaiting()) connection.forBytes.end(System.nanoTime());
+    try {
+      frames.add(transport.received(bytes));
+    } catch (SSLException e) {
+      if (phase == Phase.HANDSHAKE) {
+        connection.tls().handshakeFailed(client.address, e);
+        close();
+      } else {
+        shell.abort();
+      }
+    }
+  }
+
+  private boolean close() {
+    endRequest();
+    transport.end();
+    phase = Phase.CLOSING;
+    deadline.set(settings.bodyTimeout(), System.nanoTime());
+    return true;
+  }
+
+  void onDeadline() {
+    switch (phase) {
+      case HEAD -> sendLast(tooSlow(settings.headTimeout()));
+      case MESSAGE, DROPPING -> sendLast(tooSlow(settings.bodyTimeout()));
+      default -> shell.abort();
+    }
+  }
+
+  private static Reply tooSlow(Duration timeout) {
+    return Reply.refused("the frame did not arrive within " + timeout.toMillis() + " ms");
+  }
+
+  void onOrder(Order order) {
+    switch (order) {
+      case FINISH -> isFinishing = true;
+      case LEAVE -> leaveIfIdle();
+      case GIVE_UP -> {
+        if (phase == Phase.WAITING) sendLast(GIVEN_UP);
+        else if (phase != Phase.CLOSING) shell.abort();
+      }
+    }
+  }
+
+  private void leaveIfIdle() {
+    isLeaving = true;
+    if (phase != Phase.HEAD || !shell.isReading() || transport.hasOutput()) return;
+    connection.leave();
+    shell.abort();
+  }
+
+  /** Releases the request in flight when the stream has ended. */
+  void onStopped() {
+    isStopped = true;
+    endRequest();
+  }
+}
