@@ -102,7 +102,8 @@ class PbFramesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"POST / HTTP/1.1\r\n", "GET / HTTP/1.1\r\n", "!!!! /", "\026\003\001\0\1"})
+  @ValueSource(
+      strings = {"POST / HTTP/1.1\r\n", "GET / HTTP/1.1\r\n", "!!!! /", "\026\003\001\0\1"})
   void closesConnectionOfBrowser(String start) {
     pb.sendBytes(start.getBytes(US_ASCII));
     assertThat(pb.receive().error()).contains("neither HTTP nor TLS");

@@ -1,10 +1,10 @@
 package io.gramme.http;
 
+import io.gramme.config.PbSettings;
 import io.gramme.http.app.PbConnection;
 import io.gramme.http.app.WholeNode;
 import io.gramme.pb.PbPort;
 import io.gramme.pb.PbServer;
-import io.gramme.config.PbSettings;
 import io.gramme.pb.connection.ConnectionSettings;
 import io.gramme.pb.exchange.PortServices;
 

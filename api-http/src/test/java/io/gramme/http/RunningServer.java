@@ -89,14 +89,13 @@ final class RunningServer implements AutoCloseable {
   }
 
   private SharedByPorts shared(HttpSettings settings) {
-    return
-        SharedByPorts.open(
-            system,
-            new SharedByPorts.Sources(
-                admin, access, security.nodes(), MetricSource.NONE, store::nowMillis),
-            settings.bytesInFlightLimit(),
-            certificates,
-            OpenFiles.dividedAmong(settings.listener().maxConnections()));
+    return SharedByPorts.open(
+        system,
+        new SharedByPorts.Sources(
+            admin, access, security.nodes(), MetricSource.NONE, store::nowMillis),
+        settings.bytesInFlightLimit(),
+        certificates,
+        OpenFiles.dividedAmong(settings.listener().maxConnections()));
   }
 
   private Binding bound(HttpSettings settings) {

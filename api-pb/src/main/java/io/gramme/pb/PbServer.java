@@ -50,7 +50,9 @@ public record PbServer(
   public CompletionStage<Done> bind() {
     Optional<Acceptor> acceptor =
         port.open(services.shared().files().connections(port.settings().maxConnections()));
-    services.metrics().add(() -> List.of(MetricSample.of(Metric.PB_CONNECTIONS, port.connections())));
+    services
+        .metrics()
+        .add(() -> List.of(MetricSample.of(Metric.PB_CONNECTIONS, port.connections())));
     return acceptor.map(this::serve).orElseGet(PbServer::done);
   }
 

@@ -1,8 +1,8 @@
 package io.gramme.http.app;
 
 import io.gramme.config.NodeSettings;
-import io.gramme.http.HttpSettings;
 import io.gramme.config.PbSettings;
+import io.gramme.http.HttpSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

@@ -6,8 +6,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.config.Configuration;
 import io.gramme.config.NodeSettings;
-import io.gramme.http.HttpSettings;
 import io.gramme.config.PbSettings;
+import io.gramme.http.HttpSettings;
 import org.junit.jupiter.api.Test;
 
 class ExposureTest {
@@ -15,7 +15,8 @@ class ExposureTest {
   private static Exposure of(String settings) {
     Config config =
         ConfigFactory.parseString(settings).withFallback(Configuration.load()).resolve();
-    return Exposure.of(NodeSettings.from(config), HttpSettings.from(config), PbSettings.from(config));
+    return Exposure.of(
+        NodeSettings.from(config), HttpSettings.from(config), PbSettings.from(config));
   }
 
   @Test
@@ -42,6 +43,7 @@ class ExposureTest {
     assertThat(exposure.addresses())
         .containsExactly("0.0.0.0:8098", "0.0.0.0:8087", "[::]:8099", "10.0.0.11:25520");
     assertThat(exposure.warning().orElseThrow())
-        .contains("0.0.0.0:8098, 0.0.0.0:8087, [::]:8099, 10.0.0.11:25520", "scripts/gramme cert ca");
+        .contains(
+            "0.0.0.0:8098, 0.0.0.0:8087, [::]:8099, 10.0.0.11:25520", "scripts/gramme cert ca");
   }
 }

@@ -98,7 +98,8 @@ public final class WholeNode {
             clocks,
             probe,
             Optional.empty(),
-            new HttpPorts(), pb)
+            new HttpPorts(),
+            pb)
         .open(node);
   }
 

@@ -16,9 +16,9 @@ import javax.net.ssl.SSLException;
 import org.apache.pekko.util.ByteString;
 
 /**
- * The requests and responses of one connection. It takes a step only after the socket has accepted all
- * earlier bytes. Requests therefore run in their order, and a client that does not read occupies
- * one frame.
+ * The requests and responses of one connection. It takes a step only after the socket has accepted
+ * all earlier bytes. Requests therefore run in their order, and a client that does not read
+ * occupies one frame.
  *
  * <pre>
  *   HEAD ──▶ MESSAGE ──▶ WAITING ◀──▶ SENDING ──▶ HEAD, HANDSHAKE or CLOSING
@@ -110,9 +110,9 @@ final class Conversation {
       case SENDING -> onSent();
       case HANDSHAKE -> shakeHands();
       case CLOSING -> {
- shell.close();
- yield true;
-}
+        shell.close();
+        yield true;
+      }
       case WAITING, COMPUTING -> false;
     };
   }

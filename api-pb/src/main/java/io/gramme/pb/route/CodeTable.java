@@ -28,7 +28,8 @@ final class CodeTable {
           Row.ofConnection(
               7, "server info", Empty.parser(), ANY_USER, ConnectionRequests::serverInfo),
           // The login checks the credentials in its message.
-          Row.ofConnection(253, "log in", LoginRequest.parser(), NOTHING, ConnectionRequests::logIn),
+          Row.ofConnection(
+              253, "log in", LoginRequest.parser(), NOTHING, ConnectionRequests::logIn),
           Row.ofConnection(
                   START_TLS, "start TLS", Empty.parser(), NOTHING, ConnectionRequests::startTls)
               .respondsWith(START_TLS));

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One request, from the head of its frame to the last frame of its response. It applies the limits,
- * the access check and the metrics. Only the thread of its connection calls it, and its stages never
- * fail.
+ * the access check and the metrics. Only the thread of its connection calls it, and its stages
+ * never fail.
  *
  * <pre>
  *   {@link #admit} ──▶ {@link #reserve} ──▶ {@link #respond} ──▶ {@link #frame} ──▶ {@link #end}

@@ -18,7 +18,9 @@ class FieldCountTest {
   @Test
   void countsFieldsOfNestedMessagesButNotOfValues() throws Exception {
     Content links =
-        Content.newBuilder().addAllLinks(Collections.nCopies(50, Link.getDefaultInstance())).build();
+        Content.newBuilder()
+            .addAllLinks(Collections.nCopies(50, Link.getDefaultInstance()))
+            .build();
     PutRequest put =
         PutRequest.newBuilder()
             .setContent(links.toBuilder().setValue(links.toByteString()))
