@@ -40,13 +40,18 @@ require_plain_cluster() {
   ! is_secure || die "The cluster was started with --secure, and this script uses http. To replace it: scripts/dev-cluster wipe, scripts/dev-cluster start" 2
 }
 
-# Sets targets to the running nodes, as HOST:PORT@PID, and runs to their run directories.
+# Prints HOST:PORT of a node's Protocol Buffers port, or nothing for a node of a released version: pb_address RUN_DIR
+pb_address() { cat "$1/pb-address" 2>/dev/null || true; }
+
+# Sets targets to the running nodes, as HOST:PORT@PID, pb_targets to the same with the ports of Protocol Buffers, and runs
+# to their run directories.
 find_running_nodes() {
   local run pid
-  targets=() runs=()
+  targets=() pb_targets=() runs=()
   for run in "$STATE"/n*/; do
     pid=$(node_pid "${run%/}") || continue
     targets+=("$(node_address "${run%/}")@$pid")
+    pb_targets+=("$(pb_address "${run%/}")@$pid")
     runs+=("${run%/}")
   done
 }
@@ -62,13 +67,15 @@ require_running_nodes() {
   done
 }
 
-# Exports the ready nodes in GRAMME_DEV_NODES, the default of the programs that send requests. If no node is ready, the
-# programs use the default ports.
+# Exports the ready nodes in GRAMME_DEV_NODES, and their ports of Protocol Buffers in GRAMME_DEV_PB_NODES. These are the
+# defaults of the programs that send requests. If no node is ready, the programs use the default ports.
 export_ready_nodes() {
-  local target ready=()
+  local i ready=() pb_ready=()
   find_running_nodes
-  for target in ${targets[@]+"${targets[@]}"}; do
-    if is_ready "${target%@*}"; then ready+=("${target%@*}"); fi
+  for ((i = 0; i < ${#targets[@]}; i++)); do
+    is_ready "${targets[i]%@*}" || continue
+    ready+=("${targets[i]%@*}")
+    pb_ready+=("${pb_targets[i]%@*}")
   done
-  [ "${#ready[@]}" -eq 0 ] || export GRAMME_DEV_NODES="${ready[*]}"
+  [ "${#ready[@]}" -eq 0 ] || export GRAMME_DEV_NODES="${ready[*]}" GRAMME_DEV_PB_NODES="${pb_ready[*]}"
 }

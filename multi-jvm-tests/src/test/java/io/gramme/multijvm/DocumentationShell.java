@@ -107,6 +107,7 @@ record DocumentationShell(Path root, Ports ports, Path room) {
         "GRAMME_DEV_BUILD", "never",
         "GRAMME_DEV_STATE", room.resolve("cluster").toString(),
         "GRAMME_DEV_HTTP_PORT", Integer.toString(ports.http(0)),
+        "GRAMME_DEV_PB_PORT", Integer.toString(ports.pb(0)),
         "GRAMME_DEV_ARTERY_PORT", Integer.toString(ports.artery(0)),
         "GRAMME_NODE", "127.0.0.1:" + ports.http(0),
         // Several nodes share few cores, and run for a few minutes.

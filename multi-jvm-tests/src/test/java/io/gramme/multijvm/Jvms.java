@@ -336,6 +336,6 @@ final class Jvms
             + Network.actors(number)
             + "\"");
     Path configuration = Files.write(folder.resolve("node.conf"), lines);
-    return new NodeProcess("n" + number, folder, configuration, ports.http(number - 1), options);
+    return new NodeProcess("n" + number, folder, configuration, ports, number - 1, options);
   }
 }

@@ -117,8 +117,7 @@ class MovedNodesTest {
             "gramme.artery.base-port = " + ports.artery(index),
             "gramme.ring.partitions = 16");
     Path configuration = Files.write(folder.resolve("node.conf"), lines);
-    NodeProcess node =
-        new NodeProcess(id, folder, configuration, ports.http(index), List.of(options));
+    NodeProcess node = new NodeProcess(id, folder, configuration, ports, index, List.of(options));
     node.start();
     started.add(node);
     return node;

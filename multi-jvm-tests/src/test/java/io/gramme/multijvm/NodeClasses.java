@@ -57,6 +57,11 @@ record NodeClasses(List<String> options, String mainClass) {
     }
   }
 
+  /** Whether this version has the port for Protocol Buffers. Releases reject its settings. */
+  boolean hasPbPort() {
+    return equals(THIS_BUILD);
+  }
+
   private static List<String> found() {
     try {
       Path origin = Path.of(Main.class.getProtectionDomain().getCodeSource().getLocation().toURI());

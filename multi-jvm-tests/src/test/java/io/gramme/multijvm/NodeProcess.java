@@ -2,11 +2,13 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.config.PbSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,9 +20,10 @@ final class NodeProcess {
   private final String id;
   private final Path configuration;
   private final Path folder;
-  private final StoreClient client;
+  private final int pbPort;
   private final List<String> launcher;
   private final List<String> options;
+  private volatile StoreClient client;
   private NodeClasses classes = NodeClasses.ofThisBuild();
   private Optional<Jvm> running = Optional.empty();
   private boolean paused;
@@ -28,10 +31,19 @@ final class NodeProcess {
   /**
    * A node on this machine.
    *
+   * @param index the position of the node's ports in their block
    * @param options additional Java options
    */
-  NodeProcess(String id, Path folder, Path configuration, int httpPort, List<String> options) {
-    this(id, folder, configuration, new StoreClient(httpPort), List.of(), options);
+  NodeProcess(
+      String id, Path folder, Path configuration, Ports ports, int index, List<String> options) {
+    this(
+        id,
+        folder,
+        configuration,
+        new StoreClient(ports.http(index)),
+        ports.pb(index),
+        List.of(),
+        options);
   }
 
   /**
@@ -42,7 +54,7 @@ final class NodeProcess {
    */
   NodeProcess(
       String id, Path folder, Path configuration, StoreClient client, List<String> launcher) {
-    this(id, folder, configuration, client, launcher, List.of());
+    this(id, folder, configuration, client, PbSettings.DEFAULT_PORT, launcher, List.of());
   }
 
   private NodeProcess(
@@ -50,12 +62,14 @@ final class NodeProcess {
       Path folder,
       Path configuration,
       StoreClient client,
+      int pbPort,
       List<String> launcher,
       List<String> options) {
     this.id = id;
     this.folder = folder;
     this.configuration = configuration;
     this.client = client;
+    this.pbPort = pbPort;
     this.launcher = List.copyOf(launcher);
     this.options = List.copyOf(options);
   }
@@ -67,6 +81,16 @@ final class NodeProcess {
   /** A client of this node. */
   StoreClient client() {
     return client;
+  }
+
+  /** Sends all later requests of {@link #client} as a user. */
+  void logIn(RingUser user) {
+    client = user.at(this);
+  }
+
+  /** The port for Protocol Buffers on the loopback interface. */
+  int pbPort() {
+    return pbPort;
   }
 
   /** The data directory. */
@@ -121,9 +145,15 @@ final class NodeProcess {
    * @param other the beginning of its command
    */
   void startBy(List<String> other) {
+    launch(other, id, options);
+  }
+
+  private void launch(List<String> by, String name, List<String> given) {
     if (isRunning()) throw new IllegalStateException(id + " runs already");
+    List<String> all = new ArrayList<>(given);
+    if (classes.hasPbPort()) all.add("-Dgramme.pb.port=" + pbPort);
     Path log = folder.resolve("log.txt");
-    running = Optional.of(Jvm.startBy(other, classes, id, configuration, log, options));
+    running = Optional.of(Jvm.startBy(by, classes, name, configuration, log, all));
     paused = false;
   }
 
@@ -136,11 +166,7 @@ final class NodeProcess {
   void startAtThePortOf(Map<String, Object> before) {
     int port = AddressFromURIString.parse((String) before.get("address")).getPort().get();
     int offset = (int) ((startsOf(before) + 1) % Ports.PER_NODE);
-    Path log = folder.resolve("log.txt");
-    running =
-        Optional.of(
-            Jvm.start(id, configuration, log, "-Dgramme.artery.base-port=" + (port - offset)));
-    paused = false;
+    launch(launcher, id, List.of("-Dgramme.artery.base-port=" + (port - offset)));
   }
 
   /** The number of starts, as the node counts them. */
@@ -154,15 +180,10 @@ final class NodeProcess {
 
   /** Starts a process with the ports of this node and the id of another. */
   void startAs(NodeProcess other, NodeProcess seed) {
-    running =
-        Optional.of(
-            Jvm.start(
-                id + " as " + other.id(),
-                configuration,
-                folder.resolve("log.txt"),
-                "-Dgramme.node.id=" + other.id(),
-                "-Dgramme.seeds.0=" + seed.client().address()));
-    paused = false;
+    launch(
+        launcher,
+        id + " as " + other.id(),
+        List.of("-Dgramme.node.id=" + other.id(), "-Dgramme.seeds.0=" + seed.client().address()));
   }
 
   /** The reason why the node is not ready. */
@@ -178,6 +199,7 @@ final class NodeProcess {
         configuration,
         folder.resolve("intruder.txt"),
         "-Dgramme.http.port=" + ports.http(1),
+        "-Dgramme.pb.port=" + ports.pb(1),
         "-Dgramme.artery.base-port=" + ports.artery(1));
   }
 

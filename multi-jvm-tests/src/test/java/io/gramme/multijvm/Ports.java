@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 
 /**
  * A block of free ports on the loopback interface, for six nodes: sixteen for the actors of each
- * node, because each start uses the next one, and one for HTTP. A block belongs to its process
- * until that ends, also while its nodes are stopped.
+ * node, because each start uses the next one, one for HTTP and one for Protocol Buffers. A block
+ * belongs to its process until that ends, also while its nodes are stopped.
  *
  * @param first the first port of the block
  */
@@ -23,7 +23,7 @@ record Ports(int first) {
   /** The number of ports that the actors of a node use in turn. */
   static final int PER_NODE = 16;
 
-  private static final int SIZE = 112;
+  private static final int SIZE = 128;
 
   /** The range is below the ports that Linux assigns to outgoing connections. */
   private static final int LOWEST = 12_000;
@@ -56,6 +56,11 @@ record Ports(int first) {
   /** The HTTP port of a node. */
   int http(int node) {
     return first + NODES * PER_NODE + node;
+  }
+
+  /** The Protocol Buffers port of a node. */
+  int pb(int node) {
+    return first + (NODES + 1) * PER_NODE + node;
   }
 
   /** Listens at the last port, which no node uses. Returns false if the block is reserved. */

@@ -43,6 +43,7 @@ class SoakTest {
   private static Map<String, String> environment(Ports ports) {
     return Map.of(
         "GRAMME_DEV_HTTP_PORT", Integer.toString(ports.http(0)),
+        "GRAMME_DEV_PB_PORT", Integer.toString(ports.pb(0)),
         "GRAMME_DEV_ARTERY_PORT", Integer.toString(ports.artery(0)),
         // Five nodes share few cores, and run for a few minutes.
         "GRAMME_JVM_OPTIONS", "-XX:TieredStopAtLevel=1",
