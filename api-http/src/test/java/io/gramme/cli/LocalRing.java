@@ -11,6 +11,7 @@ import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
+import io.gramme.http.app.PbConnection;
 import io.gramme.http.app.WholeNode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,6 +92,11 @@ final class LocalRing {
 
   String address() {
     return "127.0.0.1:" + ports.get(0);
+  }
+
+  /** Opens a connection to the port for Protocol Buffers. */
+  PbConnection connect() {
+    return running.get(0).connect();
   }
 
   /** The folder with the backups of all members. */

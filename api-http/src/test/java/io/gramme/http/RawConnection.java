@@ -19,14 +19,14 @@ import javax.net.ssl.SSLSocket;
  * A connection that sends requests without changes. In a request head, a line feed represents CR
  * LF, and each char is one byte.
  */
-final class RawConnection implements AutoCloseable {
+public final class RawConnection implements AutoCloseable {
 
   private static final int ANSWER_WITHIN_MS = 10_000;
 
   private final Socket socket;
   private final InputStream in;
 
-  RawConnection(int port) {
+  public RawConnection(int port) {
     this(() -> new Socket(InetAddress.getLoopbackAddress(), port));
   }
 
@@ -67,7 +67,7 @@ final class RawConnection implements AutoCloseable {
    *
    * @param request the head, an empty line, and the body
    */
-  RawResponse send(String request) {
+  public RawResponse send(String request) {
     write(completed(request));
     return read(request.startsWith("HEAD "));
   }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A response as the server sent it. Each char is one byte. */
-record RawResponse(int status, List<String> headerLines, String body) {
+public record RawResponse(int status, List<String> headerLines, String body) {
 
   /** The text of the only header with this name. */
   String header(String name) {

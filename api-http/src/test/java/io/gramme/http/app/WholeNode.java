@@ -119,7 +119,7 @@ public final class WholeNode {
   }
 
   /** Opens a connection to the Protocol Buffers port. */
-  PbConnection connect() {
+  public PbConnection connect() {
     return new PbConnection(pb.port());
   }
 

@@ -4,8 +4,15 @@ import static io.gramme.api.access.Requirement.ANY_USER;
 import static io.gramme.api.access.Requirement.NOTHING;
 
 import com.google.protobuf.Empty;
+import io.gramme.api.metrics.Operation;
+import io.gramme.pb.key.KeyDeletes;
+import io.gramme.pb.key.KeyReads;
+import io.gramme.pb.key.KeyWrites;
 import io.gramme.pb.wire.ClientId;
+import io.gramme.pb.wire.DeleteRequest;
+import io.gramme.pb.wire.GetRequest;
 import io.gramme.pb.wire.LoginRequest;
+import io.gramme.pb.wire.PutRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +34,12 @@ final class CodeTable {
               5, "set client id", ClientId.parser(), ANY_USER, ConnectionRequests::setClientId),
           Row.ofConnection(
               7, "server info", Empty.parser(), ANY_USER, ConnectionRequests::serverInfo),
+          Row.of(9, "get", GetRequest.parser(), KeyReads::needs, KeyReads::get)
+              .measuredAs(Operation.GET),
+          Row.of(11, "put", PutRequest.parser(), KeyWrites::needs, KeyWrites::put)
+              .measuredAs(Operation.PUT),
+          Row.of(13, "delete", DeleteRequest.parser(), KeyDeletes::needs, KeyDeletes::delete)
+              .measuredAs(Operation.DELETE),
           // The login checks the credentials in its message.
           Row.ofConnection(
               253, "log in", LoginRequest.parser(), NOTHING, ConnectionRequests::logIn),

@@ -1,0 +1,126 @@
+package io.gramme.pb.key;
+
+import io.gramme.access.Permission;
+import io.gramme.api.access.Requirement;
+import io.gramme.api.datatypes.DataTypeRules;
+import io.gramme.api.keys.KeyChange;
+import io.gramme.api.metrics.RequestOutcome;
+import io.gramme.causality.Context;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.WriteOutcome;
+import io.gramme.model.DataType;
+import io.gramme.model.Key;
+import io.gramme.model.Value;
+import io.gramme.pb.exchange.Call;
+import io.gramme.pb.exchange.Needs;
+import io.gramme.pb.exchange.Reply;
+import io.gramme.pb.field.Bytes;
+import io.gramme.pb.field.Contexts;
+import io.gramme.pb.field.ErrorText;
+import io.gramme.pb.field.NamedBucket;
+import io.gramme.pb.field.Names;
+import io.gramme.pb.field.Options;
+import io.gramme.pb.field.RejectedException;
+import io.gramme.pb.wire.PutRequest;
+import io.gramme.pb.wire.PutResponse;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** The handler of a put. A put whose content is {@code deleted} deletes the key. */
+public final class KeyWrites {
+
+  private final PutRequest request;
+  private final KeyChange change;
+
+  private KeyWrites(PutRequest request, KeyChange change) {
+    this.request = request;
+    this.change = change;
+  }
+
+  /** What the sender of a put needs. The response can contain the values of other clients. */
+  public static Requirement needs(PutRequest request) {
+    Permission toChange = request.getContent().getDeleted() ? Permission.DELETE : Permission.PUT;
+    return returnsContents(request)
+        ? Needs.onBucket(request.getType(), request.getBucket(), toChange, Permission.GET)
+        : Needs.onBucket(request.getType(), request.getBucket(), toChange);
+  }
+
+  /** Writes a key. */
+  public static CompletionStage<Reply> put(PutRequest request, Call call) throws RejectedException {
+    NamedBucket bucket =
+        new Names(call.services().buckets())
+            .bucket(request.hasType(), request.getType(), request.getBucket());
+    KeyWrites write = new KeyWrites(request, change(request, bucket, call));
+    if (request.getContent().getDeleted()) return write.delete();
+    Optional<DataType> dataType = bucket.properties().dataType();
+    if (dataType.isPresent())
+      throw new RejectedException(DataTypeRules.valuesRefused(dataType.get()));
+    return write.store(new SentContent(request.getContent(), call.limits()).toValue());
+  }
+
+  private static KeyChange change(PutRequest request, NamedBucket bucket, Call call)
+      throws RejectedException {
+    Key key = request.hasKey() ? bucket.key(request.getKey()) : bucket.newKey();
+    if (request.getAsis())
+      throw new RejectedException("asis is not supported: each put creates a new version");
+    Options options =
+        new Options(bucket.properties(), call.timeout(request.getTimeout()))
+            .w(request.hasW(), request.getW())
+            .dw(request.hasDw(), request.getDw())
+            .pw(request.hasPw(), request.getPw())
+            .nodeConfirms(request.hasNodeConfirms(), request.getNodeConfirms())
+            .sloppyQuorum(request.hasSloppyQuorum(), request.getSloppyQuorum())
+            .replicas(request.hasNVal(), request.getNVal());
+    Optional<Context> own = Contexts.parse(request.getVclock());
+    return new KeyChange(call.services().store(), key, own, options.reading(), options.writing());
+  }
+
+  private CompletionStage<Reply> store(Value value) {
+    return hasCondition()
+        ? change.putIf(this::failure, value).thenApply(this::replyAfterCondition)
+        : change.put(value).thenApply(this::reply);
+  }
+
+  private CompletionStage<Reply> delete() {
+    return hasCondition()
+        ? change.deleteIf(this::failure).thenApply(this::replyAfterCondition)
+        : change.delete().thenApply(this::reply);
+  }
+
+  private boolean hasCondition() {
+    return request.getIfNoneMatch() || request.getIfNotModified();
+  }
+
+  /** Riak's text for a condition that does not hold. Programs compare it. */
+  private Optional<String> failure(ReadOutcome read) {
+    if (!(read instanceof ReadOutcome.Found found) || found.siblings().isDeleted())
+      return request.getIfNotModified() ? Optional.of("notfound") : Optional.empty();
+    if (request.getIfNoneMatch()) return Optional.of("match_found");
+    return change.own().filter(found.context()::hasSameVersionsAs).isPresent()
+        ? Optional.empty()
+        : Optional.of("modified");
+  }
+
+  private Reply replyAfterCondition(KeyChange.Outcome<String> outcome) {
+    return outcome instanceof KeyChange.Attempted<String> attempted
+        ? reply(attempted.outcome())
+        : Reply.error(((KeyChange.Failed<String>) outcome).failure(), RequestOutcome.CONFLICT);
+  }
+
+  private Reply reply(WriteOutcome outcome) {
+    if (outcome instanceof WriteOutcome.Refused refused)
+      return new ErrorText(refused.why()).reply();
+    PutResponse.Builder response = PutResponse.newBuilder();
+    if (!request.hasKey()) response.setKey(Bytes.of(change.key().name()));
+    if (!returnsContents(request) || !(outcome instanceof WriteOutcome.Written written))
+      return Reply.of(response.build());
+    response.setVclock(Contexts.of(written.context()));
+    if (written.siblings().isDeleted()) return Reply.of(response.build());
+    return new Contents(written.siblings(), request.getReturnBody())
+        .reply(contents -> response.addAllContent(contents).build());
+  }
+
+  private static boolean returnsContents(PutRequest request) {
+    return request.getReturnBody() || request.getReturnHead();
+  }
+}
