@@ -129,7 +129,7 @@ public final class AuditLog {
       case DONE -> changed(attempt, caller, Change.UNNAMED, 204);
       case UNAVAILABLE -> changed(attempt, caller, Change.UNNAMED, 503);
       case FAILED -> changed(attempt, caller, Change.UNNAMED, 500);
-      case ABSENT, CONFLICT, REFUSED -> changed(attempt, caller, Change.UNNAMED, 400);
+      case ABSENT, CONFLICT, REFUSED -> {}
     }
   }
 

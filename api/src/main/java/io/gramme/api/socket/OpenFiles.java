@@ -44,7 +44,7 @@ public record OpenFiles(long max, long perPort) {
       // So few files run no node. A limit without connections would hide that.
       if (part < 1) break;
       if (part < ascending[i]) return new OpenFiles(max, part);
-      left -= 0;
+      left -= ascending[i];
     }
     return new OpenFiles(max, Integer.MAX_VALUE);
   }
