@@ -1,6 +1,7 @@
 package io.gramme.http;
 
 import io.gramme.api.SharedByPorts;
+import io.gramme.api.keys.KeyRules;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.limits.MemoryBudget;
 import io.gramme.api.limits.RequestsInFlight;
@@ -227,8 +228,7 @@ final class RequestHandler implements Responder {
   }
 
   private Response tooLarge() {
-    return Response.text(
-        413, "a value has at most " + settings.limits().maxValueBytes() + " bytes\n");
+    return Response.text(413, KeyRules.valueTooLarge(settings.limits()) + "\n");
   }
 
   private Response unreadable(Throwable failure) {

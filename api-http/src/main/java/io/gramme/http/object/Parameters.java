@@ -192,9 +192,7 @@ public final class Parameters {
       unsatisfiable(new RefusalResponse(new Refusal.TimedOut()).response());
       return limits.defaultTimeout();
     }
-    Duration requested =
-        text.length() > 15 ? limits.maxTimeout() : Duration.ofMillis(Long.parseLong(text));
-    return requested.compareTo(limits.maxTimeout()) < 0 ? requested : limits.maxTimeout();
+    return text.length() > 15 ? limits.maxTimeout() : limits.timeout(Long.parseLong(text));
   }
 
   private void malformed(Response response) {

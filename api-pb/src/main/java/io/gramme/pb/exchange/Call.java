@@ -51,9 +51,7 @@ public final class Call {
    * @param millis the unsigned field of a message; 0 for {@code default-timeout}
    */
   public Duration timeout(int millis) {
-    if (millis == 0) return limits.defaultTimeout();
-    return Duration.ofMillis(
-        Math.min(Integer.toUnsignedLong(millis), limits.maxTimeout().toMillis()));
+    return millis == 0 ? limits.defaultTimeout() : limits.timeout(Integer.toUnsignedLong(millis));
   }
 
   /** Runs an action when the last frame is sent or the connection closes; at once after that. */

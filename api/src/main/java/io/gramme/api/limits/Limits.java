@@ -31,4 +31,10 @@ public record Limits(
     if (defaultTimeout.isNegative() || defaultTimeout.compareTo(maxTimeout) > 0)
       throw new IllegalArgumentException("default-timeout above max-timeout, or negative");
   }
+
+  /** The timeout of a request that asks for {@code millis}. */
+  public Duration timeout(long millis) {
+    Duration requested = Duration.ofMillis(millis);
+    return requested.compareTo(maxTimeout) < 0 ? requested : maxTimeout;
+  }
 }
