@@ -182,7 +182,8 @@ public final class BucketProperties {
     return new TreeMap<>(values);
   }
 
-  static Optional<Quorum> quorum(Object value) {
+  /** The quorum that a JSON value states; empty if it states none. */
+  public static Optional<Quorum> quorum(Object value) {
     if (value instanceof Integer number && number >= 0) return Optional.of(Quorum.of(number));
     if (value instanceof String word && !word.equals("default") && !word.matches("[0-9]+"))
       return Quorum.parse(word);

@@ -59,6 +59,20 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
             options.basicQuorum().or(bucket.basicQuorum())));
   }
 
+  /**
+   * The nodes that a read asks first. They do not depend on its quorums.
+   *
+   * @param reachable the reachable nodes, including this one
+   */
+  public ReadTargets targets(Key key, Set<NodeId> reachable) {
+    int partition = ring.partitionOf(key);
+    ReplicaSet replicas = ReplicaSet.of(ring, partition, bucket.replicas());
+    List<NodeId> fallbacks = fallbacks(partition, replicas);
+    return ReadTargets.of(
+        new ReadPlan(key, partition, replicas, fallbacks, List.of(), policy(), true, false),
+        reachable);
+  }
+
   public Planned<WritePlan> write(Key key, Context seen, Payload payload, WriteOptions options) {
     return write(key, ring.partitionOf(key), seen, payload, options);
   }

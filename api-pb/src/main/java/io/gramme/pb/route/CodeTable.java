@@ -1,18 +1,33 @@
 package io.gramme.pb.route;
 
+import static io.gramme.access.Permission.GET_BUCKET;
+import static io.gramme.access.Permission.GET_BUCKET_TYPE;
+import static io.gramme.access.Permission.LIST_BUCKETS;
+import static io.gramme.access.Permission.LIST_KEYS;
+import static io.gramme.access.Permission.SET_BUCKET;
+import static io.gramme.access.Permission.SET_BUCKET_TYPE;
 import static io.gramme.api.access.Requirement.ANY_USER;
 import static io.gramme.api.access.Requirement.NOTHING;
 
 import com.google.protobuf.Empty;
 import io.gramme.api.metrics.Operation;
+import io.gramme.pb.bucket.ListRequests;
+import io.gramme.pb.bucket.PropertyRequests;
+import io.gramme.pb.exchange.Needs;
 import io.gramme.pb.key.KeyDeletes;
 import io.gramme.pb.key.KeyReads;
 import io.gramme.pb.key.KeyWrites;
+import io.gramme.pb.wire.BucketRequest;
 import io.gramme.pb.wire.ClientId;
 import io.gramme.pb.wire.DeleteRequest;
 import io.gramme.pb.wire.GetRequest;
+import io.gramme.pb.wire.GetTypeRequest;
+import io.gramme.pb.wire.ListBucketsRequest;
+import io.gramme.pb.wire.ListKeysRequest;
 import io.gramme.pb.wire.LoginRequest;
 import io.gramme.pb.wire.PutRequest;
+import io.gramme.pb.wire.SetBucketRequest;
+import io.gramme.pb.wire.SetTypeRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +55,58 @@ final class CodeTable {
               .measuredAs(Operation.PUT),
           Row.of(13, "delete", DeleteRequest.parser(), KeyDeletes::needs, KeyDeletes::delete)
               .measuredAs(Operation.DELETE),
+          Row.of(
+                  15,
+                  "list buckets",
+                  ListBucketsRequest.parser(),
+                  it -> Needs.onType(it.getType(), LIST_BUCKETS),
+                  (it, call) -> new ListRequests(call).buckets(it))
+              .measuredAs(Operation.LIST),
+          Row.of(
+                  17,
+                  "list keys",
+                  ListKeysRequest.parser(),
+                  it -> Needs.onBucket(it.getType(), it.getBucket(), LIST_KEYS),
+                  (it, call) -> new ListRequests(call).keys(it))
+              .measuredAs(Operation.LIST),
+          Row.of(
+                  19,
+                  "get bucket",
+                  BucketRequest.parser(),
+                  it -> Needs.onBucket(it.getType(), it.getBucket(), GET_BUCKET),
+                  (it, call) -> new PropertyRequests(call).getBucket(it))
+              .measuredAs(Operation.PROPERTIES),
+          Row.of(
+                  21,
+                  "set bucket",
+                  SetBucketRequest.parser(),
+                  it -> Needs.onBucket(it.getType(), it.getBucket(), SET_BUCKET),
+                  (it, call) -> new PropertyRequests(call).setBucket(it))
+              .measuredAs(Operation.PROPERTIES)
+              .logged(),
+          Row.of(
+                  29,
+                  "reset bucket",
+                  BucketRequest.parser(),
+                  it -> Needs.onBucket(it.getType(), it.getBucket(), SET_BUCKET),
+                  (it, call) -> new PropertyRequests(call).resetBucket(it))
+              .measuredAs(Operation.PROPERTIES)
+              .logged(),
+          Row.of(
+                  31,
+                  "get type",
+                  GetTypeRequest.parser(),
+                  it -> Needs.onType(it.getType(), GET_BUCKET_TYPE),
+                  (it, call) -> new PropertyRequests(call).getType(it))
+              .respondsWith(20),
+          Row.of(
+                  32,
+                  "set type",
+                  SetTypeRequest.parser(),
+                  it -> Needs.onType(it.getType(), SET_BUCKET_TYPE),
+                  (it, call) -> new PropertyRequests(call).setType(it))
+              .respondsWith(22)
+              .logged(),
           // The login checks the credentials in its message.
           Row.ofConnection(
               253, "log in", LoginRequest.parser(), NOTHING, ConnectionRequests::logIn),
