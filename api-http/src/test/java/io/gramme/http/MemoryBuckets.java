@@ -75,6 +75,11 @@ final class MemoryBuckets implements Buckets {
   }
 
   @Override
+  public List<String> membersWithoutOldCounters(boolean isInUse) {
+    return List.of();
+  }
+
+  @Override
   public CompletionStage<Changed> reset(Bucket bucket) {
     changes.remove(bucket);
     return CompletableFuture.completedFuture(Changed.DONE);

@@ -90,6 +90,11 @@ final class MemoryStore implements KeyValue {
     return outcome != null ? outcome : CompletableFuture.completedFuture(read(key));
   }
 
+  @Override
+  public CompletionStage<ReadOutcome> getState(Key key, ReadOptions options) {
+    return get(key, options);
+  }
+
   private ReadOutcome read(Key key) {
     if (refused.containsKey(key)) return new ReadOutcome.Refused(refused.get(key));
     Siblings siblings = siblings(key);
@@ -108,7 +113,8 @@ final class MemoryStore implements KeyValue {
   @Override
   public CompletionStage<WriteOutcome> update(
       Key key, Context seen, Operation operation, WriteOptions options) {
-    DataType type = buckets.of(key.bucket()).flatMap(BucketProperties::dataType).orElseThrow();
+    DataType type =
+        buckets.of(key.bucket()).flatMap(BucketProperties::dataType).orElse(DataType.COUNTER);
     return CompletableFuture.completedFuture(
         write(key, seen, OperationFormat.encode(type, operation)));
   }

@@ -94,7 +94,8 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    *
    * <p>The record's writer id is used again, except in two cases: another incarnation created it,
    * or a vector contains a higher counter than the record. Then the record has lost data, and only
-   * a new writer id guarantees that no dot is used twice.
+   * a new writer id guarantees that no dot is used twice. A write beside a state that it has not
+   * read takes a new writer id too: states merge as if a dot had seen all earlier ones of its id.
    *
    * <p>The version's time is later than the times of all versions that the client has read,
    * whatever the clocks show. With last-write-wins, a version therefore never loses against one
@@ -106,7 +107,8 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    */
   public Written write(Write write, long incarnation, LongSupplier writerIds) {
     VersionVector seen = isOverTombstones(write) ? siblings.seen() : write.seen();
-    Dot dot = nextDot(canContinue(seen, incarnation), incarnation, writerIds);
+    boolean canContinue = canContinue(seen, incarnation) && !siblings.hasStateBeyond(seen);
+    Dot dot = nextDot(canContinue, incarnation, writerIds);
     HybridTime time = write.time().atLeastAfter(seen.latestTime());
     VersionVector read = seen.withoutMarks();
     VersionVector past = read.pruned(write.vectorLimit());

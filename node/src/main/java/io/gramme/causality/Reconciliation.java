@@ -7,8 +7,10 @@ public enum Reconciliation {
   /** The newest version stays. Each discarded version is counted. */
   LAST_WRITE_WINS;
 
-  /** The versions that stay. */
+  /** The versions that stay. Siblings of a convergent data type are parts of one value. */
   public Siblings resolve(Siblings siblings) {
-    return this == LAST_WRITE_WINS ? siblings.newest() : siblings;
+    return this == LAST_WRITE_WINS && siblings.size() > 1 && siblings.dataType().isEmpty()
+        ? siblings.newest()
+        : siblings;
   }
 }

@@ -229,6 +229,19 @@ public record Siblings(List<Version> versions) {
     return Optional.empty();
   }
 
+  /** Whether a version is an ordinary value. Beside an old counter, it is no part of the state. */
+  public boolean hasOrdinaryValue() {
+    for (Version version : versions) if (version.payload() instanceof Value) return true;
+    return false;
+  }
+
+  /** Whether a version with the state of a convergent data type is not among those read. */
+  public boolean hasStateBeyond(VersionVector seen) {
+    for (Version version : versions)
+      if (version.payload() instanceof DataTypeState && !seen.covers(version.dot())) return true;
+    return false;
+  }
+
   /** The merged state of a key with a convergent data type. */
   public State state() {
     if (isEmpty()) return State.EMPTY;

@@ -16,7 +16,7 @@ public sealed interface DataValue {
   /** A counter, or the estimate of a HyperLogLog. */
   record Number(BigInteger value) implements DataValue {}
 
-  /** A set, in the order of the UTF-8 bytes. */
+  /** A set, in the order of the bytes. */
   record Elements(List<Blob> values) implements DataValue {
     public Elements {
       values = List.copyOf(values);

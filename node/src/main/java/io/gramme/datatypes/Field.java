@@ -2,6 +2,7 @@ package io.gramme.datatypes;
 
 import io.gramme.model.Blob;
 import io.gramme.model.DataType;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -12,12 +13,25 @@ import java.util.Optional;
  */
 public record Field(Blob text, DataType type) implements Comparable<Field> {
 
+  /** The field with a name of any bytes. */
+  public static Field of(Blob name, DataType type) {
+    byte[] suffix = Blob.utf8("_" + type.text()).bytes();
+    byte[] text = Arrays.copyOf(name.bytes(), name.size() + suffix.length);
+    System.arraycopy(suffix, 0, text, name.size(), suffix.length);
+    return new Field(Blob.wrap(text), type);
+  }
+
   /** Parses a name that ends with an underscore and a type. */
   public static Optional<Field> parse(Blob text) {
     String full = text.text();
     return DataType.parse(full.substring(full.lastIndexOf('_') + 1))
         .filter(type -> full.contains("_") && type.isForFields())
         .map(type -> new Field(text, type));
+  }
+
+  /** The name without the type. */
+  public Blob name() {
+    return Blob.wrap(Arrays.copyOf(text.bytes(), text.size() - type.text().length() - 1));
   }
 
   @Override

@@ -11,6 +11,11 @@ public enum Feature {
   BATCHES("batches", 1, "several messages in one frame"),
   WRITE_IDENTITIES("identities", 1, "writes that take effect once"),
   DATA_TYPES("datatypes", 2, "bucket types with a datatype"),
+  /**
+   * Versions with data types store and repair old counters, so the format stays. Their increment
+   * would replace a value that is a sibling of the counter.
+   */
+  OLD_COUNTERS("counters", 1, "counters under ordinary keys"),
   /** The only feature that depends on the settings of a node: it needs a certificate. */
   TLS("tls", 1, "encrypted connections");
 

@@ -17,6 +17,7 @@ import io.gramme.service.data.Buckets;
 import io.gramme.service.data.CoordinatedKeyValue;
 import io.gramme.service.data.GossipedBuckets;
 import io.gramme.service.data.KeyValue;
+import io.gramme.service.data.OldCounters;
 import io.gramme.service.listing.CoveringListing;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.overview.ClientReport;
@@ -143,7 +144,14 @@ final class ServiceFactory {
             backup.bytesPerSecond(),
             settings.repair().tombstones().grace()),
         view,
-        new RecordImport(view, vnodes, actors.hints(), actors.admission(), system)::take);
+        new RecordImport(
+                view,
+                vnodes,
+                actors.hints(),
+                actors.admission(),
+                new OldCounters(buckets()),
+                system)
+            ::take);
   }
 
   Admin admin() {

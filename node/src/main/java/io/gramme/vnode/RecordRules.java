@@ -2,7 +2,6 @@ package io.gramme.vnode;
 
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.LocalRecord;
-import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.VersionVector;
@@ -130,10 +129,9 @@ public record RecordRules(
       WriteIdentity identity, long wallMillis, long incarnation, LongSupplier writerIds) {}
 
   static LocalRecord resolve(LocalRecord record) {
-    // Siblings of a convergent data type are parts of one value.
-    return record.policy().reconciliation() == Reconciliation.LAST_WRITE_WINS
-            && record.siblings().dataType().isEmpty()
-        ? record.newestOnly()
-        : record;
+    Siblings kept = record.policy().reconciliation().resolve(record.siblings());
+    return kept == record.siblings()
+        ? record
+        : new LocalRecord(kept, record.dots(), record.policy());
   }
 }

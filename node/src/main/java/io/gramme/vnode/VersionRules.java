@@ -14,10 +14,12 @@ import io.gramme.datatypes.OperationFormat;
 import io.gramme.model.DataType;
 import io.gramme.model.DataTypeUpdate;
 import io.gramme.model.Payload;
+import io.gramme.model.Tombstone;
 import io.gramme.vnode.RecordRules.Change;
 import io.gramme.vnode.RecordRules.VersionSource;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The decision of the replica that coordinates one copy of a write. If the record shows that
@@ -40,12 +42,12 @@ record VersionRules(
 
   private Change write(Payload payload) {
     Siblings before = record.siblings();
-    if (before.dataType().isPresent()) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     // With last-write-wins, the time alone keeps a late copy from winning.
     boolean isMarked = record.policy().reconciliation() == Reconciliation.KEEP_SIBLINGS;
     VersionVector dots = isMarked ? before.seen() : VersionVector.EMPTY;
     RequestMarks stored = dots.marks();
     if (stored.contains(identity()) || !isMarked && hasCopyOf(payload)) return unchanged();
+    if (!accepts(payload)) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     if (needsLaterTime()) return laterVersion();
     if (stored.mayHaveLost(identity(), Limits.VALUE, dots, seen)) return tooLate();
     RequestMarks.Change marks =
@@ -70,6 +72,9 @@ record VersionRules(
   private Change update(DataTypeUpdate update) {
     if (!accepts(update.type())) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     Operation operation = OperationFormat.decode(update);
+    // The new state would supersede the value, which no client has read.
+    if (operation instanceof Operation.Increment && hasCurrentValue())
+      return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     VersionVector dots = record.siblings().seen();
     RequestMarks stored = dots.marks();
     if (stored.contains(identity())) return unchanged();
@@ -147,9 +152,24 @@ record VersionRules(
     return new Change.Store(record, 0, 0, 0);
   }
 
+  /**
+   * An old counter has an ordinary key, so a tombstone deletes what it has read of it. A value
+   * replaces it only to resolve the siblings that a concurrent value has left.
+   */
+  private boolean accepts(Payload payload) {
+    Optional<DataType> stored = record.siblings().dataType();
+    if (stored.isEmpty()) return true;
+    if (stored.get() != DataType.COUNTER) return false;
+    return payload instanceof Tombstone
+        || hasCurrentValue() && !record.siblings().hasStateBeyond(seen);
+  }
+
   private boolean accepts(DataType type) {
-    Siblings siblings = record.siblings();
-    return siblings.dataType().map(type::equals).orElse(siblings.values().findAny().isEmpty());
+    return record.siblings().dataType().map(type::equals).orElseGet(() -> !hasCurrentValue());
+  }
+
+  private boolean hasCurrentValue() {
+    return record.siblings().asOf(source.wallMillis()).hasOrdinaryValue();
   }
 
   /**

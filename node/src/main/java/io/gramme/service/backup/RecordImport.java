@@ -23,6 +23,7 @@ import io.gramme.quorum.Tally;
 import io.gramme.ring.Ring;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
+import io.gramme.service.data.OldCounters;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.Merge;
 import io.gramme.vnode.VnodeProtocol.MergeCause;
@@ -49,6 +50,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
  * @param vnodes the vnodes of all nodes
  * @param hints ref of this node's hints, which record range repairs
  * @param admission grants slices for background work
+ * @param counters decides whether the ring may store old counters
  * @param system the actor system
  */
 public record RecordImport(
@@ -56,6 +58,7 @@ public record RecordImport(
     NodeRefs<VnodeProtocol.Command> vnodes,
     ActorRef<HintProtocol.Command> hints,
     ActorRef<Admission.Command> admission,
+    OldCounters counters,
     ActorSystem<?> system) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -78,7 +81,7 @@ public record RecordImport(
                     + item.key().bucket().type()
                     + " in this ring: create it with its old properties, then continue"));
       Optional<DataType> stored = item.siblings().dataType();
-      if (stored.isPresent() && !stored.equals(bucket.get().dataType()))
+      if (stored.isPresent() && !isOldCounter(item) && !stored.equals(bucket.get().dataType()))
         return CompletableFuture.completedStage(
             AdminResult.refused(
                 "the bucket type "
@@ -87,6 +90,25 @@ public record RecordImport(
                     + stored.get().text()));
       records.add(new PendingRecord(item, ring.get(), bucket.get()));
     }
+    if (batch.items().stream().noneMatch(RecordImport::isOldCounter)) return whenAdmitted(records);
+    return counters
+        .obstacle()
+        .thenCompose(
+            obstacle -> obstacle.map(RecordImport::refused).orElseGet(() -> whenAdmitted(records)));
+  }
+
+  private static boolean isOldCounter(RecordBatch.Item item) {
+    return OldCounters.canBeIn(item.key().bucket())
+        && item.siblings().dataType().equals(Optional.of(DataType.COUNTER));
+  }
+
+  private static CompletionStage<AdminResult> refused(OldCounters.Obstacle obstacle) {
+    return obstacle.isTemporary()
+        ? noAnswer("the journal of this node")
+        : CompletableFuture.completedStage(AdminResult.refused(obstacle.sentence()));
+  }
+
+  private CompletionStage<AdminResult> whenAdmitted(List<PendingRecord> records) {
     return admitted()
         .thenCompose(
             isAdmitted ->

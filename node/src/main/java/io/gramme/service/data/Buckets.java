@@ -72,6 +72,13 @@ public interface Buckets {
    */
   List<String> membersWithoutDataTypes();
 
+  /**
+   * The other members that prevent the increment of an old counter.
+   *
+   * @param isInUse whether the ring has had an increment
+   */
+  List<String> membersWithoutOldCounters(boolean isInUse);
+
   /** Resets a bucket to the properties of its type. */
   CompletionStage<Changed> reset(Bucket bucket);
 }

@@ -2,6 +2,7 @@ package io.gramme.service.data;
 
 import io.gramme.buckets.BucketProperties;
 import io.gramme.causality.Context;
+import io.gramme.causality.Siblings;
 import io.gramme.coordination.Coordinators;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOutcome;
@@ -15,8 +16,10 @@ import io.gramme.coordination.WriteOutcome;
 import io.gramme.coordination.WritePlan;
 import io.gramme.datatypes.Operation;
 import io.gramme.datatypes.OperationFormat;
+import io.gramme.datatypes.StateAsValue;
 import io.gramme.model.Bucket;
 import io.gramme.model.DataType;
+import io.gramme.model.DataTypeUpdate;
 import io.gramme.model.Excerpt;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
@@ -83,6 +86,27 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public CompletionStage<ReadOutcome> get(Key key, ReadOptions options) {
+    return getState(key, options).thenApply(outcome -> withCounterAsValue(key, outcome));
+  }
+
+  private ReadOutcome withCounterAsValue(Key key, ReadOutcome outcome) {
+    return outcome instanceof ReadOutcome.Found found && isOldCounter(key, found.siblings())
+        ? new ReadOutcome.Found(StateAsValue.ofCounter(found.siblings()), found.context())
+        : outcome;
+  }
+
+  private WriteOutcome withCounterAsValue(Key key, WriteOutcome outcome) {
+    return outcome instanceof WriteOutcome.Written written && isOldCounter(key, written.siblings())
+        ? new WriteOutcome.Written(StateAsValue.ofCounter(written.siblings()), written.context())
+        : outcome;
+  }
+
+  private static boolean isOldCounter(Key key, Siblings siblings) {
+    return siblings.dataType().isPresent() && OldCounters.canBeIn(key.bucket());
+  }
+
+  @Override
+  public CompletionStage<ReadOutcome> getState(Key key, ReadOptions options) {
     long startNanos = System.nanoTime();
     Optional<RequestPlanner> planner = planner(key);
     if (planner.isEmpty()) return readRefused(failed(key, notReady()));
@@ -120,7 +144,7 @@ public final class CoordinatedKeyValue implements KeyValue {
   @Override
   public CompletionStage<WriteOutcome> update(
       Key key, Context seen, Operation operation, WriteOptions options) {
-    return dataType(key)
+    return (OldCounters.canBeIn(key.bucket()) ? Optional.of(DataType.COUNTER) : dataType(key))
         .map(type -> write(key, seen, OperationFormat.encode(type, operation), options))
         .orElseGet(() -> writeRefused(failed(key, notReady())));
   }
@@ -128,7 +152,7 @@ public final class CoordinatedKeyValue implements KeyValue {
   @Override
   public CompletionStage<WriteOutcome> update(
       Key key, ReadOptions reading, Operation operation, WriteOptions options) {
-    return get(key, reading)
+    return getState(key, reading)
         .thenCompose(
             outcome -> {
               if (outcome instanceof ReadOutcome.Refused refused)
@@ -152,7 +176,7 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public CompletionStage<WriteOutcome> delete(Key key, ReadOptions reading, WriteOptions options) {
-    return get(key, reading)
+    return getState(key, reading)
         .thenCompose(
             outcome -> {
               if (outcome instanceof ReadOutcome.Refused refused)
@@ -205,7 +229,7 @@ public final class CoordinatedKeyValue implements KeyValue {
                 stats.writes().record(tookNanos);
                 view.publishAcknowledgedWrite();
               }
-              return current;
+              return payload instanceof DataTypeUpdate ? current : withCounterAsValue(key, current);
             });
   }
 

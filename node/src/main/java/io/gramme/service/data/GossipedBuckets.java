@@ -81,9 +81,16 @@ public final class GossipedBuckets implements Buckets {
 
   @Override
   public List<String> membersWithoutDataTypes() {
-    return view.membersLacking(Feature.DATA_TYPES, catalog().hasDataTypes()).stream()
-        .map(NodeId::value)
-        .toList();
+    return membersLacking(Feature.DATA_TYPES, catalog().hasDataTypes());
+  }
+
+  @Override
+  public List<String> membersWithoutOldCounters(boolean isInUse) {
+    return membersLacking(Feature.OLD_COUNTERS, isInUse);
+  }
+
+  private List<String> membersLacking(Feature feature, boolean isInUse) {
+    return view.membersLacking(feature, isInUse).stream().map(NodeId::value).toList();
   }
 
   @Override

@@ -22,8 +22,11 @@ public interface KeyValue {
   /** The clock for the expiry of values, in milliseconds since 1970. */
   long nowMillis();
 
-  /** Reads a key. */
+  /** Reads a key. An old counter is a value with its number as text. */
   CompletionStage<ReadOutcome> get(Key key, ReadOptions options);
+
+  /** Reads a key as the replicas store it: an old counter is a state, as other data types are. */
+  CompletionStage<ReadOutcome> getState(Key key, ReadOptions options);
 
   /**
    * Writes a value.
@@ -33,7 +36,8 @@ public interface KeyValue {
   CompletionStage<WriteOutcome> put(Key key, Context seen, Value value, WriteOptions options);
 
   /**
-   * Updates a key whose bucket has a convergent data type.
+   * Updates a key whose bucket has a convergent data type. In the type {@code default}, it
+   * increments an old counter: ask {@link OldCounters#obstacle} first.
    *
    * @param seen the context of the client's last read; removes concern only what it covers
    */

@@ -3,7 +3,6 @@ package io.gramme.storage.backup;
 import io.gramme.access.AccessEntries;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.causality.LocalRecord;
-import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.model.Key;
@@ -253,9 +252,7 @@ public final class BackupSet implements AutoCloseable {
       policy = policy.merge(record.policy());
       advance(head.cursor(), heads);
     }
-    boolean keepsAll =
-        policy.reconciliation() == Reconciliation.KEEP_SIBLINGS || siblings.dataType().isPresent();
-    return keepsAll ? siblings : siblings.newest();
+    return policy.reconciliation().resolve(siblings);
   }
 
   private static void advance(RecordCursor cursor, Queue<Head> heads) {

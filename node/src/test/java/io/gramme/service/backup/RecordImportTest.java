@@ -7,6 +7,7 @@ import io.gramme.admission.Admission;
 import io.gramme.admission.Admission.Granted;
 import io.gramme.admission.WorkKind;
 import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.BucketKeeper;
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.Reconciliation;
@@ -18,6 +19,8 @@ import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.ProbeAnswer;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
+import io.gramme.model.DataType;
+import io.gramme.model.DataTypeState;
 import io.gramme.model.Key;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
@@ -28,6 +31,8 @@ import io.gramme.ringstate.MembershipStatus;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
+import io.gramme.service.data.GossipedBuckets;
+import io.gramme.service.data.OldCounters;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.Merge;
 import io.gramme.vnode.Vnodes;
@@ -56,12 +61,14 @@ class RecordImportTest {
   private final TestProbe<VnodeProtocol.Command> vnodes = kit.createTestProbe();
   private final TestProbe<HintProtocol.Command> hints = kit.createTestProbe();
   private final TestProbe<Admission.Command> admission = kit.createTestProbe();
+  private final TestProbe<BucketKeeper.Command> keeper = kit.createTestProbe();
   private final RecordImport recordImport =
       new RecordImport(
           view,
           NodeRefs.of(Vnodes.PATH, kit.system(), ANN, vnodes.ref()),
           hints.ref(),
           admission.ref(),
+          new OldCounters(new GossipedBuckets(view, keeper.ref(), kit.scheduler())),
           kit.system());
 
   @BeforeAll
@@ -80,6 +87,31 @@ class RecordImportTest {
     assertThat(taken).isNotDone();
     merge.replyTo().tell(new VnodeProtocol.Stored(merge.request(), ANN));
     assertThat(taken.join()).isInstanceOf(AdminResult.Done.class);
+  }
+
+  @Test
+  void createsTheTypeOfOldCountersBeforeItImportsOne() {
+    ringOf(ANN);
+    recordImport.take(oldCounter());
+    var create = keeper.expectMessageClass(BucketKeeper.Create.class);
+    assertThat(create.scope().type()).isEqualTo(OldCounters.MARKING_TYPE);
+    assertThat(create.values()).containsEntry("gramme_datatype", "counter");
+  }
+
+  @Test
+  void rejectsOldCounterWhileTheVersionOfAMemberIsUnknown() {
+    ringOf(ANN, new NodeId("bob"));
+    assertThat(recordImport.take(oldCounter()).toCompletableFuture().join())
+        .isEqualTo(
+            AdminResult.refused(
+                "these members have a version without old counters, or an unknown one; upgrade or"
+                    + " start them: bob"));
+  }
+
+  private static RecordBatch oldCounter() {
+    var state = new DataTypeState(DataType.COUNTER, true, Blob.EMPTY);
+    var version = new Version(new Dot(9, 4), HybridTime.ofMillis(6), VersionVector.EMPTY, state);
+    return new RecordBatch(List.of(new RecordBatch.Item(CART, Siblings.of(version))));
   }
 
   @Test
