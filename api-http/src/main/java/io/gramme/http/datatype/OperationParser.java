@@ -1,5 +1,6 @@
 package io.gramme.http.datatype;
 
+import io.gramme.api.datatypes.DataTypeRules;
 import io.gramme.datatypes.Field;
 import io.gramme.datatypes.Operation;
 import io.gramme.datatypes.Operation.AddToSketch;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -28,9 +30,6 @@ import java.util.TreeSet;
  * @param precision precision of a HyperLogLog
  */
 record OperationParser(int precision) {
-
-  /** The maximum number of maps from the key to its deepest field. */
-  static final int MAX_MAPS = 16;
 
   private static final Set<String> ADDS = Set.of("add", "add_all");
   private static final Set<String> SET_UPDATES = Set.of("add", "add_all", "remove", "remove_all");
@@ -92,8 +91,8 @@ record OperationParser(int precision) {
   }
 
   private UpdateMap map(Map<String, Object> operations, int maps) {
-    if (maps > MAX_MAPS)
-      throw new IllegalArgumentException("maps are nested at most " + MAX_MAPS + " deep");
+    Optional<String> tooDeep = DataTypeRules.depthProblem(maps);
+    if (tooDeep.isPresent()) throw new IllegalArgumentException(tooDeep.get());
     SortedMap<Field, Operation> updated = new TreeMap<>();
     Object updates = operations.getOrDefault("update", Map.of());
     if (!(updates instanceof Map<?, ?> fields))

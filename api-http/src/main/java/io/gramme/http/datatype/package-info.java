@@ -3,6 +3,6 @@
  *
  * <p>Main types: {@link io.gramme.http.datatype.DataTypeResource} (the requests), {@link
  * io.gramme.http.datatype.OperationParser} (the body of an update), {@link
- * io.gramme.http.datatype.DataTypeDocument} (the response to a read).
+ * io.gramme.http.datatype.CounterResource} (old counters).
  */
 package io.gramme.http.datatype;

@@ -63,7 +63,7 @@ public record Resources(
     return new Resources(
         services,
         new ObjectResource(services.store(), limits),
-        new DataTypeResource(services.store(), limits),
+        new DataTypeResource(services.store(), services.buckets(), limits),
         new ListingResource(services.listing(), limits, memory.responses()),
         properties,
         types,

@@ -1,0 +1,54 @@
+package io.gramme.http.datatype;
+
+import io.gramme.api.datatypes.DataTypeDocument;
+import io.gramme.api.datatypes.DataTypeRead;
+import io.gramme.api.datatypes.DataTypeRules;
+import io.gramme.api.datatypes.UpdateOutcome;
+import io.gramme.http.exchange.Response;
+import io.gramme.http.object.RefusalResponse;
+import io.gramme.model.DataType;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The responses for a key with a convergent data type.
+ *
+ * @param hasContext whether a set or map shows its context
+ */
+record DataTypeResponse(DataType type, boolean hasContext) {
+
+  private static final String DELETED = "X-Riak-Deleted";
+
+  Response of(DataTypeRead read) {
+    if (read instanceof DataTypeRead.Refused refused)
+      return new RefusalResponse(refused.why()).responseToRead();
+    if (read instanceof DataTypeRead.Deleted) return notFound().with(DELETED, "true");
+    if (!(read instanceof DataTypeRead.Found found)) return notFound();
+    Map<String, Object> document = new DataTypeDocument(type, found.value()).tree();
+    if (hasContext && DataTypeRules.hasContext(type))
+      document.put("context", found.context().encoded());
+    return Response.json(200, document);
+  }
+
+  Response of(UpdateOutcome outcome) {
+    return outcome instanceof UpdateOutcome.Returned returned && returned.hasQuorum()
+        ? of(returned.after())
+        : withoutValue(outcome, Response.JSON);
+  }
+
+  /** The response to an update that has failed or returns no value. */
+  static Response withoutValue(UpdateOutcome outcome, String contentType) {
+    if (outcome instanceof UpdateOutcome.NotPermitted notPermitted)
+      return Response.text(409, notPermitted.sentence());
+    if (!(outcome instanceof UpdateOutcome.Refused refused)) return Response.noContent(contentType);
+    RefusalResponse refusal = new RefusalResponse(refused.why());
+    return refused.isRepeatable() ? refusal.response() : refusal.responseToIncrement();
+  }
+
+  private Response notFound() {
+    Map<String, Object> document = new LinkedHashMap<>();
+    document.put("type", type.text());
+    document.put("error", "notfound");
+    return Response.json(404, document);
+  }
+}

@@ -1,0 +1,116 @@
+package io.gramme.api.datatypes;
+
+import io.gramme.buckets.BucketProperties;
+import io.gramme.causality.Context;
+import io.gramme.causality.Siblings;
+import io.gramme.coordination.ReadOptions;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.Refusal;
+import io.gramme.coordination.WriteOutcome;
+import io.gramme.datatypes.DataValue;
+import io.gramme.datatypes.Operation;
+import io.gramme.model.DataType;
+import io.gramme.model.Key;
+import io.gramme.service.data.Buckets;
+import io.gramme.service.data.KeyValue;
+import io.gramme.service.data.OldCounters;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Reads and updates one key with a convergent data type, or one old counter.
+ *
+ * @param key a key whose bucket has a data type, or is of the type {@code default}
+ * @param properties the properties of its bucket
+ */
+public record DataTypeKey(KeyValue store, Buckets buckets, Key key, BucketProperties properties) {
+
+  /** Riak's text, which programs compare. */
+  private static final String NEEDS_SIBLINGS = "Counters require bucket property 'allow_mult=true'";
+
+  /** The data type of the key. */
+  public DataType type() {
+    return properties.dataType().orElse(DataType.COUNTER);
+  }
+
+  /** Reads the key. An old counter stays readable if its bucket stops keeping siblings. */
+  public CompletionStage<DataTypeRead> read(ReadOptions options) {
+    return store.getState(key, options).thenApply(this::outcome);
+  }
+
+  private DataTypeRead outcome(ReadOutcome outcome) {
+    if (outcome instanceof ReadOutcome.Refused refused)
+      return new DataTypeRead.Refused(refused.why());
+    return outcome instanceof ReadOutcome.Found found
+        ? outcome(found.siblings(), found.context())
+        : new DataTypeRead.NotFound();
+  }
+
+  private DataTypeRead outcome(Siblings siblings, Context context) {
+    if (siblings.isDeleted()) return new DataTypeRead.Deleted(context);
+    if (isOldCounter() && siblings.dataType().isEmpty())
+      return new DataTypeRead.Refused(new Refusal.WrongDataType());
+    return new DataTypeRead.Found(DataValue.of(type(), siblings.state().root()), context);
+  }
+
+  /** Updates the key. */
+  public CompletionStage<UpdateOutcome> update(RequestedUpdate update) {
+    if (!isOldCounter()) return apply(update);
+    if (!properties.keepsSiblings()) return now(new UpdateOutcome.NotPermitted(NEEDS_SIBLINGS));
+    return new OldCounters(buckets)
+        .obstacle()
+        .thenCompose(obstacle -> obstacle.isEmpty() ? apply(update) : now(refusal(obstacle.get())));
+  }
+
+  private static UpdateOutcome refusal(OldCounters.Obstacle obstacle) {
+    return obstacle.isTemporary()
+        ? new UpdateOutcome.Refused(new Refusal.NotReady(obstacle.sentence()), false)
+        : new UpdateOutcome.NotPermitted(obstacle.sentence());
+  }
+
+  private CompletionStage<UpdateOutcome> apply(RequestedUpdate update) {
+    return send(update)
+        .thenCompose(
+            outcome -> {
+              if (outcome instanceof WriteOutcome.Refused refused)
+                return now(
+                    new UpdateOutcome.Refused(refused.why(), update.operation().isRepeatable()));
+              return outcome instanceof WriteOutcome.Written written && update.returnsValue()
+                  ? value(written, update.reading())
+                  : now(new UpdateOutcome.Applied());
+            });
+  }
+
+  private CompletionStage<WriteOutcome> send(RequestedUpdate update) {
+    Operation operation = update.operation();
+    return update.seen().isEmpty() && operation.isRemoving()
+        ? store.update(key, update.reading(), operation, update.writing())
+        : store.update(key, update.seen().orElse(Context.NONE), operation, update.writing());
+  }
+
+  /**
+   * The value after an update: what a quorum returns, merged with what the coordinating replica has
+   * written. That replica alone may be stale.
+   */
+  private CompletionStage<UpdateOutcome> value(WriteOutcome.Written written, ReadOptions reading) {
+    return store
+        .getState(key, reading)
+        .thenApply(
+            outcome -> {
+              if (!(outcome instanceof ReadOutcome.Found found))
+                return new UpdateOutcome.Returned(
+                    outcome(written.siblings(), written.context()), false);
+              Siblings siblings = found.siblings().merge(written.siblings());
+              Context context = new Context(siblings.context(), found.context().fastest());
+              return new UpdateOutcome.Returned(outcome(siblings, context), true);
+            });
+  }
+
+  private boolean isOldCounter() {
+    return properties.dataType().isEmpty();
+  }
+
+  private static CompletionStage<UpdateOutcome> now(UpdateOutcome outcome) {
+    return CompletableFuture.completedStage(outcome);
+  }
+}

@@ -1,0 +1,29 @@
+package io.gramme.api.datatypes;
+
+import io.gramme.coordination.Refusal;
+
+/** The outcome of an update of a convergent data type. */
+public sealed interface UpdateOutcome {
+
+  /** The update is stored, and the client has not asked for the value. */
+  record Applied() implements UpdateOutcome {}
+
+  /**
+   * The update is stored.
+   *
+   * @param after the key with the update
+   * @param hasQuorum whether the read after the update has succeeded. Otherwise the value is that
+   *     of the coordinating replica, which may lack other updates
+   */
+  record Returned(DataTypeRead after, boolean hasQuorum) implements UpdateOutcome {}
+
+  /** The bucket or the ring permits no old counter. Nothing was written. */
+  record NotPermitted(String sentence) implements UpdateOutcome {}
+
+  /**
+   * The update has failed.
+   *
+   * @param isRepeatable whether the client may send it again if it may have been applied
+   */
+  record Refused(Refusal why, boolean isRepeatable) implements UpdateOutcome {}
+}
