@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 final class RandomContents {
 
   private static final String EXPIRES_IN = "x-gramme-expires-in";
+  private static final String COUNTERS = "/buckets/old-counters";
   private static final int KEYS_PER_BUCKET = 5;
   private static final Pattern CONTEXT = Pattern.compile("\"context\":\"([^\"]+)\"");
   private static final int SIBLINGS = 300;
@@ -64,6 +65,8 @@ final class RandomContents {
       if (random.nextBoolean()) ring.configure("/types/" + type, anyProperty());
       for (String name : NAMES) add(ring, type, name, List.of());
     }
+    ring.configure(COUNTERS, "'allow_mult':true");
+    places.add(new Place(COUNTERS, List.of("1#", "-1#")));
     for (String type : OPERATIONS.keySet()) {
       String precision = type.equals("hll") ? ",'hll_precision':" + (8 + random.nextInt(9)) : "";
       ring.createType(type, "'datatype':'" + type + "'," + anyProperty() + precision);
@@ -116,7 +119,10 @@ final class RandomContents {
     if (!place.operations().isEmpty())
       return LocalRing.json(
           "POST",
-          place.path() + "/datatypes/" + name + quorums,
+          place.path()
+              + (place.path().equals(COUNTERS) ? "/counters/" : "/datatypes/")
+              + name
+              + quorums,
           anyOf(place.operations()).replace("#", Integer.toString(random.nextInt(10))));
     ObjectRequest put =
         LocalRing.put(key + quorums, "value " + random.nextInt())

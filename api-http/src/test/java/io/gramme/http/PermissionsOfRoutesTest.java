@@ -101,6 +101,8 @@ class PermissionsOfRoutesTest {
           Map.entry("/types/default/buckets/b/keys/k", KEY),
           Map.entry("/buckets/b/keys/k", KEY),
           Map.entry("/riak/b/k", KEY),
+          Map.entry("/buckets/b/counters/k", KEY),
+          Map.entry("/buckets/b/counters/k?returnvalue=true", "get put,get put,get delete"),
           Map.entry("/types/default/buckets/b/datatypes/k", KEY),
           Map.entry("/types/default/buckets/b/keys", "list_keys put"),
           Map.entry("/buckets/b/keys", "list_keys put"),

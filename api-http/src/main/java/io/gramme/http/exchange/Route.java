@@ -63,12 +63,19 @@ public sealed interface Route {
     }
   }
 
-  /**
-   * {@code .../keys/K}, {@code /riak/B/K} and {@code .../datatypes/K}.
-   *
-   * @param isDataType whether the path has the last of these forms
-   */
-  record OfKey(BucketPath bucket, Segment key, boolean isDataType) implements Route {}
+  /** A key of a bucket. */
+  record OfKey(BucketPath bucket, Segment key, Content content) implements Route {
+
+    /** What a path addresses under its key. */
+    public enum Content {
+      /** {@code .../keys/K} and {@code /riak/B/K}. */
+      VALUE,
+      /** {@code .../datatypes/K}. */
+      DATA_TYPE,
+      /** {@code /buckets/B/counters/K}. */
+      OLD_COUNTER
+    }
+  }
 
   /** Whether the path begins with {@code /types}, {@code /buckets} or {@code /riak}. */
   default boolean isData() {
@@ -107,11 +114,17 @@ public sealed interface Route {
     boolean hasKey = rest.size() == 3;
     return switch (rest.get(1).text()) {
       case "keys" ->
-          hasKey ? new OfKey(bucket, rest.get(2), false) : new OfBucket(bucket, OfBucket.Part.KEYS);
+          hasKey
+              ? new OfKey(bucket, rest.get(2), OfKey.Content.VALUE)
+              : new OfBucket(bucket, OfBucket.Part.KEYS);
       case "datatypes" ->
           hasKey
-              ? new OfKey(bucket, rest.get(2), true)
+              ? new OfKey(bucket, rest.get(2), OfKey.Content.DATA_TYPE)
               : new OfBucket(bucket, OfBucket.Part.DATATYPES);
+      case "counters" ->
+          hasKey && form == Form.PLAIN
+              ? new OfKey(bucket, rest.get(2), OfKey.Content.OLD_COUNTER)
+              : new Nothing(true);
       case "props" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.PROPERTIES);
       default -> new Nothing(true);
     };
@@ -122,7 +135,7 @@ public sealed interface Route {
     BucketPath bucket = new BucketPath(Form.OLD, Bucket.DEFAULT_TYPE, rest.get(0));
     return switch (rest.size()) {
       case 1 -> new OfBucket(bucket, OfBucket.Part.ITSELF);
-      case 2 -> new OfKey(bucket, rest.get(1), false);
+      case 2 -> new OfKey(bucket, rest.get(1), OfKey.Content.VALUE);
       default -> new Nothing(true);
     };
   }

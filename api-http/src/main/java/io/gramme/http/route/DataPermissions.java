@@ -63,7 +63,9 @@ final class DataPermissions {
   /** The response to a write can contain the stored value, or describe it. */
   private static Requirement put(Request head, GrantScope on) {
     boolean returnsValue =
-        head.query().has("returnbody", "true") || head.header(EXPLAIN).isPresent();
+        head.query().has("returnbody", "true")
+            || head.query().has("returnvalue", "true")
+            || head.header(EXPLAIN).isPresent();
     return returnsValue
         ? Requirement.of(on, Permission.PUT, Permission.GET)
         : Requirement.of(on, Permission.PUT);

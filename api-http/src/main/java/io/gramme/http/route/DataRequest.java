@@ -53,9 +53,11 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
     return measuredByMethod(
         path,
         () ->
-            route.isDataType()
-                ? to.dataTypes().deferred(request, path, props, route.key())
-                : value(path, props, route.key()));
+            switch (route.content()) {
+              case VALUE -> value(path, props, route.key());
+              case DATA_TYPE -> to.dataTypes().deferred(request, path, props, route.key());
+              case OLD_COUNTER -> to.counters().deferred(request, path, props, route.key());
+            });
   }
 
   /** A bucket with a data type accepts operations in place of values. */

@@ -13,6 +13,7 @@ import io.gramme.http.bucket.ListingResource;
 import io.gramme.http.bucket.PropertiesResource;
 import io.gramme.http.bucket.RestoreResource;
 import io.gramme.http.bucket.TypesResource;
+import io.gramme.http.datatype.CounterResource;
 import io.gramme.http.datatype.DataTypeResource;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.metrics.MetricsResource;
@@ -31,6 +32,7 @@ public record Resources(
     Services services,
     ObjectResource objects,
     DataTypeResource dataTypes,
+    CounterResource counters,
     ListingResource listing,
     PropertiesResource properties,
     TypesResource types,
@@ -64,6 +66,7 @@ public record Resources(
         services,
         new ObjectResource(services.store(), limits),
         new DataTypeResource(services.store(), services.buckets(), limits),
+        new CounterResource(services.store(), services.buckets(), limits),
         new ListingResource(services.listing(), limits, memory.responses()),
         properties,
         types,
