@@ -1,0 +1,52 @@
+package io.gramme.pb.datatype;
+
+import com.google.protobuf.MessageLite;
+import io.gramme.api.datatypes.DataTypeRead;
+import io.gramme.api.datatypes.UpdateOutcome;
+import io.gramme.api.metrics.RequestOutcome;
+import io.gramme.causality.Context;
+import io.gramme.model.DataType;
+import io.gramme.pb.exchange.Reply;
+import io.gramme.pb.field.ErrorText;
+import io.gramme.pb.wire.DataValue;
+import java.util.function.BiFunction;
+
+/**
+ * Converts the outcomes of one request to its reply.
+ *
+ * @param withoutValue the response if the key is absent, or the client has not asked for its value
+ * @param withValue makes the response from the value and its context
+ */
+record Replies(
+    DataType type,
+    MessageLite withoutValue,
+    BiFunction<DataValue, Context, MessageLite> withValue) {
+
+  Reply of(DataTypeRead read) {
+    if (read instanceof DataTypeRead.Refused refused) return new ErrorText(refused.why()).reply();
+    return read instanceof DataTypeRead.Found found
+        ? found(found, ValueMessage.TOO_LARGE)
+        : Reply.of(withoutValue, RequestOutcome.ABSENT);
+  }
+
+  /** A value without a quorum is returned too: clients take an empty response for 0. */
+  Reply of(UpdateOutcome outcome) {
+    if (outcome instanceof UpdateOutcome.NotPermitted notPermitted)
+      return Reply.error(notPermitted.sentence(), RequestOutcome.CONFLICT);
+    if (outcome instanceof UpdateOutcome.Refused refused) {
+      ErrorText error = new ErrorText(refused.why());
+      return refused.isRepeatable() ? error.reply() : error.replyToIncrement();
+    }
+    return outcome instanceof UpdateOutcome.Returned returned
+            && returned.after() instanceof DataTypeRead.Found found
+        ? found(found, "the update is stored, but " + ValueMessage.TOO_LARGE)
+        : Reply.of(withoutValue);
+  }
+
+  private Reply found(DataTypeRead.Found found, String tooLarge) {
+    ValueMessage value = new ValueMessage(type, found.value());
+    return value.fits()
+        ? Reply.of(withValue.apply(value.message(), found.context()))
+        : Reply.refused(tooLarge);
+  }
+}
