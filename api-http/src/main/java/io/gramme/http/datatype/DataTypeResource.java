@@ -4,6 +4,7 @@ import io.gramme.api.datatypes.DataTypeKey;
 import io.gramme.api.datatypes.DataTypeRead;
 import io.gramme.api.datatypes.DataTypeRules;
 import io.gramme.api.datatypes.RequestedUpdate;
+import io.gramme.api.keys.KeyRules;
 import io.gramme.api.limits.Limits;
 import io.gramme.api.text.Tag;
 import io.gramme.buckets.BucketProperties;
@@ -96,9 +97,7 @@ public final class DataTypeResource {
   }
 
   static Optional<Response> keyProblem(Segment name) {
-    return name.bytes().size() <= Key.MAX_NAME_BYTES
-        ? Optional.empty()
-        : Optional.of(Response.text(400, "a key has at most " + Key.MAX_NAME_BYTES + " bytes\n"));
+    return KeyRules.keyProblem(name.bytes()).map(problem -> Response.text(400, problem + "\n"));
   }
 
   private DataTypeKey key(BucketPath path, Blob name, BucketProperties properties) {
