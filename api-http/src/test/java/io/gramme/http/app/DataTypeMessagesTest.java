@@ -15,6 +15,11 @@ import io.gramme.pb.wire.GetDataTypeResponse;
 import io.gramme.pb.wire.UpdateCounterRequest;
 import io.gramme.pb.wire.UpdateDataTypeRequest;
 import io.gramme.pb.wire.UpdateDataTypeResponse;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -29,6 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DataTypeMessagesTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   @TempDir static Path directory;
 
@@ -217,8 +224,12 @@ class DataTypeMessagesTest {
 
   private static void allowSiblings(String bucket, boolean isAllowed) throws Exception {
     String change = "{\"props\":{\"allow_mult\":" + isAllowed + "}}";
-    String path = "/buckets/" + bucket + "/props";
-    assertThat(node.putJson(path, change).statusCode()).isEqualTo(204);
+    var request =
+        HttpRequest.newBuilder(
+                URI.create("http://%s/buckets/%s/props".formatted(node.address(), bucket)))
+            .header("Content-Type", "application/json")
+            .PUT(BodyPublishers.ofString(change));
+    assertThat(HTTP.send(request.build(), BodyHandlers.discarding()).statusCode()).isEqualTo(204);
   }
 
   private UpdateCounterRequest.Builder increment(String bucket, long amount) {

@@ -1,10 +1,13 @@
 package io.gramme.pb.datatype;
 
 import com.google.protobuf.ByteString;
+import io.gramme.access.Permission;
+import io.gramme.api.access.Requirement;
 import io.gramme.api.datatypes.RequestedUpdate;
 import io.gramme.datatypes.Operation;
 import io.gramme.model.DataType;
 import io.gramme.pb.exchange.Call;
+import io.gramme.pb.exchange.Needs;
 import io.gramme.pb.exchange.Reply;
 import io.gramme.pb.field.NamedBucket;
 import io.gramme.pb.field.Names;
@@ -26,6 +29,17 @@ public final class CounterHandlers {
           (value, context) -> CounterResponse.newBuilder().setValue(value.getCounter()).build());
 
   private CounterHandlers() {}
+
+  /** What code 50 needs. */
+  public static Requirement needsToUpdate(UpdateCounterRequest request) {
+    return DataTypeHandlers.needsToUpdate(
+        ByteString.EMPTY, request.getBucket(), request.getReturnvalue());
+  }
+
+  /** What code 52 needs. */
+  public static Requirement needsToGet(GetCounterRequest request) {
+    return Needs.onBucket(ByteString.EMPTY, request.getBucket(), Permission.GET);
+  }
 
   /** Code 50. */
   public static CompletionStage<Reply> update(UpdateCounterRequest request, Call call)

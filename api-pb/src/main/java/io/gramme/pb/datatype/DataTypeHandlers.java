@@ -1,6 +1,8 @@
 package io.gramme.pb.datatype;
 
 import com.google.protobuf.ByteString;
+import io.gramme.access.Permission;
+import io.gramme.api.access.Requirement;
 import io.gramme.api.datatypes.DataTypeKey;
 import io.gramme.api.datatypes.DataTypeRules;
 import io.gramme.api.datatypes.RequestedUpdate;
@@ -8,6 +10,7 @@ import io.gramme.causality.Context;
 import io.gramme.datatypes.Operation;
 import io.gramme.model.Key;
 import io.gramme.pb.exchange.Call;
+import io.gramme.pb.exchange.Needs;
 import io.gramme.pb.exchange.Reply;
 import io.gramme.pb.field.Bytes;
 import io.gramme.pb.field.Contexts;
@@ -30,6 +33,22 @@ import java.util.concurrent.CompletionStage;
 public final class DataTypeHandlers {
 
   private DataTypeHandlers() {}
+
+  /** What code 80 needs. */
+  public static Requirement needsToGet(GetDataTypeRequest request) {
+    return Needs.onBucket(request.getType(), request.getBucket(), Permission.GET);
+  }
+
+  /** What code 82 needs. */
+  public static Requirement needsToUpdate(UpdateDataTypeRequest request) {
+    return needsToUpdate(request.getType(), request.getBucket(), request.getReturnBody());
+  }
+
+  static Requirement needsToUpdate(ByteString type, ByteString bucket, boolean returnsValue) {
+    return returnsValue
+        ? Needs.onBucket(type, bucket, Permission.PUT, Permission.GET)
+        : Needs.onBucket(type, bucket, Permission.PUT);
+  }
 
   /** Code 80. An absent or deleted key has only its type. */
   public static CompletionStage<Reply> get(GetDataTypeRequest request, Call call)

@@ -13,6 +13,8 @@ import com.google.protobuf.Empty;
 import io.gramme.api.metrics.Operation;
 import io.gramme.pb.bucket.ListRequests;
 import io.gramme.pb.bucket.PropertyRequests;
+import io.gramme.pb.datatype.CounterHandlers;
+import io.gramme.pb.datatype.DataTypeHandlers;
 import io.gramme.pb.exchange.Needs;
 import io.gramme.pb.key.KeyDeletes;
 import io.gramme.pb.key.KeyReads;
@@ -20,6 +22,8 @@ import io.gramme.pb.key.KeyWrites;
 import io.gramme.pb.wire.BucketRequest;
 import io.gramme.pb.wire.ClientId;
 import io.gramme.pb.wire.DeleteRequest;
+import io.gramme.pb.wire.GetCounterRequest;
+import io.gramme.pb.wire.GetDataTypeRequest;
 import io.gramme.pb.wire.GetRequest;
 import io.gramme.pb.wire.GetTypeRequest;
 import io.gramme.pb.wire.ListBucketsRequest;
@@ -28,6 +32,8 @@ import io.gramme.pb.wire.LoginRequest;
 import io.gramme.pb.wire.PutRequest;
 import io.gramme.pb.wire.SetBucketRequest;
 import io.gramme.pb.wire.SetTypeRequest;
+import io.gramme.pb.wire.UpdateCounterRequest;
+import io.gramme.pb.wire.UpdateDataTypeRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,6 +113,34 @@ final class CodeTable {
                   (it, call) -> new PropertyRequests(call).setType(it))
               .respondsWith(22)
               .logged(),
+          Row.of(
+                  50,
+                  "update counter",
+                  UpdateCounterRequest.parser(),
+                  CounterHandlers::needsToUpdate,
+                  CounterHandlers::update)
+              .measuredAs(Operation.PUT),
+          Row.of(
+                  52,
+                  "get counter",
+                  GetCounterRequest.parser(),
+                  CounterHandlers::needsToGet,
+                  CounterHandlers::get)
+              .measuredAs(Operation.GET),
+          Row.of(
+                  80,
+                  "get data type",
+                  GetDataTypeRequest.parser(),
+                  DataTypeHandlers::needsToGet,
+                  DataTypeHandlers::get)
+              .measuredAs(Operation.GET),
+          Row.of(
+                  82,
+                  "update data type",
+                  UpdateDataTypeRequest.parser(),
+                  DataTypeHandlers::needsToUpdate,
+                  DataTypeHandlers::update)
+              .measuredAs(Operation.PUT),
           // The login checks the credentials in its message.
           Row.ofConnection(
               253, "log in", LoginRequest.parser(), NOTHING, ConnectionRequests::logIn),

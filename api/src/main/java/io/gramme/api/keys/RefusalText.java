@@ -65,7 +65,8 @@ public record RefusalText(Refusal refusal) {
           + tooLarge.limitBytes()
           + " bytes; read them, merge them, and write the result with its X-Riak-Vclock";
     if (refusal instanceof Refusal.WrongDataType)
-      return "the key contains another datatype, or a value, that its bucket type does not have";
+      return "the key contains another datatype, or a value, that its bucket type does not have;"
+          + " a key is an old counter or has values, so delete it before it changes";
     if (refusal instanceof Refusal.StateTooLarge tooLarge)
       return "the key would have more than "
           + tooLarge.limitBytes()
