@@ -10,6 +10,7 @@ import io.gramme.causality.Siblings;
 import io.gramme.causality.StateEdit;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.ReadTargets;
 import io.gramme.coordination.Refusal;
 import io.gramme.coordination.WriteOptions;
 import io.gramme.coordination.WriteOutcome;
@@ -101,6 +102,11 @@ final class MemoryStore implements KeyValue {
     return siblings.isEmpty()
         ? new ReadOutcome.NotFound()
         : new ReadOutcome.Found(siblings, new Context(siblings.seen(), "ann"));
+  }
+
+  @Override
+  public Optional<ReadTargets> targets(Key key) {
+    return Optional.empty();
   }
 
   @Override

@@ -12,6 +12,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import io.gramme.documents.Documents;
+import io.gramme.model.Key;
+import io.gramme.model.Partitions;
 import io.gramme.pb.wire.BucketRequest;
 import io.gramme.pb.wire.Fun;
 import io.gramme.pb.wire.GetTypeRequest;
@@ -20,6 +22,9 @@ import io.gramme.pb.wire.ListBucketsRequest;
 import io.gramme.pb.wire.ListBucketsResponse;
 import io.gramme.pb.wire.ListKeysRequest;
 import io.gramme.pb.wire.ListKeysResponse;
+import io.gramme.pb.wire.PreflistItem;
+import io.gramme.pb.wire.PreflistRequest;
+import io.gramme.pb.wire.PreflistResponse;
 import io.gramme.pb.wire.Props;
 import io.gramme.pb.wire.PropsResponse;
 import io.gramme.pb.wire.SetBucketRequest;
@@ -320,6 +325,20 @@ class PbBucketsTest {
         .isEqualTo("Type cannot be zero-length");
     assertThat(pb.error(17, ListKeysRequest.getDefaultInstance()))
         .isEqualTo("Bucket cannot be zero-length");
+    assertThat(pb.error(33, PreflistRequest.newBuilder().setBucket(bytes("b")).build()))
+        .isEqualTo("Key cannot be zero-length");
+  }
+
+  @Test
+  void namesPartitionAndNodeOfKey() throws Exception {
+    var request = PreflistRequest.newBuilder().setBucket(bytes("carts")).setKey(bytes("ann"));
+    assertThat(pb.call(33, request.build(), 34, PreflistResponse.parser()).getItemsList())
+        .containsExactly(
+            PreflistItem.newBuilder()
+                .setPartition(new Partitions(8).of(Key.of("carts", "ann")))
+                .setNode(bytes("ann"))
+                .setPrimary(true)
+                .build());
   }
 
   @Test

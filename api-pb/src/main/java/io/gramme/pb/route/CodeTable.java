@@ -2,6 +2,7 @@ package io.gramme.pb.route;
 
 import static io.gramme.access.Permission.GET_BUCKET;
 import static io.gramme.access.Permission.GET_BUCKET_TYPE;
+import static io.gramme.access.Permission.GET_PREFLIST;
 import static io.gramme.access.Permission.LIST_BUCKETS;
 import static io.gramme.access.Permission.LIST_KEYS;
 import static io.gramme.access.Permission.SET_BUCKET;
@@ -12,6 +13,7 @@ import static io.gramme.api.access.Requirement.NOTHING;
 import com.google.protobuf.Empty;
 import io.gramme.api.metrics.Operation;
 import io.gramme.pb.bucket.ListRequests;
+import io.gramme.pb.bucket.PreflistRequests;
 import io.gramme.pb.bucket.PropertyRequests;
 import io.gramme.pb.datatype.CounterHandlers;
 import io.gramme.pb.datatype.DataTypeHandlers;
@@ -29,6 +31,7 @@ import io.gramme.pb.wire.GetTypeRequest;
 import io.gramme.pb.wire.ListBucketsRequest;
 import io.gramme.pb.wire.ListKeysRequest;
 import io.gramme.pb.wire.LoginRequest;
+import io.gramme.pb.wire.PreflistRequest;
 import io.gramme.pb.wire.PutRequest;
 import io.gramme.pb.wire.SetBucketRequest;
 import io.gramme.pb.wire.SetTypeRequest;
@@ -113,6 +116,12 @@ final class CodeTable {
                   (it, call) -> new PropertyRequests(call).setType(it))
               .respondsWith(22)
               .logged(),
+          Row.of(
+              33,
+              "get preflist",
+              PreflistRequest.parser(),
+              it -> Needs.onBucket(it.getType(), it.getBucket(), GET_PREFLIST),
+              (it, call) -> new PreflistRequests(call).get(it)),
           Row.of(
                   50,
                   "update counter",

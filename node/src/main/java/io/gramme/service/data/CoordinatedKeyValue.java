@@ -7,6 +7,7 @@ import io.gramme.coordination.Coordinators;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOutcome;
 import io.gramme.coordination.ReadPlan;
+import io.gramme.coordination.ReadTargets;
 import io.gramme.coordination.Refusal;
 import io.gramme.coordination.RequestPlanner;
 import io.gramme.coordination.RequestPlanner.Impossible;
@@ -31,6 +32,7 @@ import io.gramme.stats.Latency;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -133,6 +135,13 @@ public final class CoordinatedKeyValue implements KeyValue {
               }
               return current;
             });
+  }
+
+  @Override
+  public Optional<ReadTargets> targets(Key key) {
+    Set<NodeId> reachable = new HashSet<>(view.peers().reachable());
+    view.self().ifPresent(self -> reachable.add(self.id()));
+    return planner(key).map(planner -> planner.targets(key, reachable));
   }
 
   @Override

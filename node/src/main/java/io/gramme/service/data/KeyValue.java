@@ -3,11 +3,13 @@ package io.gramme.service.data;
 import io.gramme.causality.Context;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.ReadTargets;
 import io.gramme.coordination.WriteOptions;
 import io.gramme.coordination.WriteOutcome;
 import io.gramme.datatypes.Operation;
 import io.gramme.model.Key;
 import io.gramme.model.Value;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -27,6 +29,9 @@ public interface KeyValue {
 
   /** Reads a key as the replicas store it: an old counter is a state, as other data types are. */
   CompletionStage<ReadOutcome> getState(Key key, ReadOptions options);
+
+  /** The nodes that a read of a key would ask now; empty if this node does not serve yet. */
+  Optional<ReadTargets> targets(Key key);
 
   /**
    * Writes a value.
