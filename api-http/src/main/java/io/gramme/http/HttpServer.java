@@ -1,5 +1,6 @@
 package io.gramme.http;
 
+import io.gramme.api.PortShutdown;
 import io.gramme.api.SharedByPorts;
 import io.gramme.api.limits.MemoryBudget;
 import io.gramme.http.access.RequestAudit;
@@ -14,14 +15,11 @@ import io.gramme.http.route.Services;
 import io.gramme.model.Host;
 import io.gramme.service.status.Admin;
 import io.gramme.stats.SlowRequests;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -41,9 +39,6 @@ public record HttpServer(
     SharedByPorts shared,
     HttpPorts ports,
     BooleanSupplier isRestarting) {
-
-  /** The part of the shutdown timeout that is left for the delivery of the last responses. */
-  private static final Duration DELIVERY_TIME = Duration.ofMillis(500);
 
   /**
    * Starts to listen at the client port, and at the operator port if there is one. The stage fails
@@ -102,46 +97,25 @@ public record HttpServer(
     return ports.bind(listener, host, port).thenApply(this::endedWithSystem);
   }
 
-  /**
-   * Waits for the requests in flight, and responds with 503 to those that take too long. The server
-   * does not wait for clients that leave their side open. Only the first task asks whether the node
-   * restarts, so that both tasks agree.
-   */
+  /** The server does not wait for clients that leave their side open. */
   private Binding endedWithSystem(Binding binding) {
-    AtomicBoolean isKept = new AtomicBoolean();
-    CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
-    shutdown.addTask(
-        CoordinatedShutdown.PhaseServiceUnbind(),
-        "http-unbind",
-        () -> {
-          isKept.set(isRestarting.getAsBoolean());
-          return isKept.get()
-              ? CompletableFuture.completedStage(Done.getInstance())
-              : binding.unbind();
-        });
-    shutdown.addTask(
-        CoordinatedShutdown.PhaseServiceRequestsDone(),
-        "http-end",
-        () -> {
-          Duration limit = settings.shutdownTimeout();
-          Duration forRequests = limit.minus(DELIVERY_TIME);
-          CompletableFuture.delayedExecutor(forRequests.toMillis(), TimeUnit.MILLISECONDS)
-              .execute(binding::giveUp);
+    PortShutdown shutdown = new PortShutdown(settings.shutdownTimeout(), isRestarting);
+    shutdown.register(
+        system,
+        "http",
+        isKept -> isKept ? CompletableFuture.completedStage(Done.getInstance()) : binding.unbind(),
+        isKept -> {
           // From now on, each response closes its connection.
           CompletionStage<Void> finished =
-              within(forRequests, shared.inFlight().whenFinished(), null);
-          return within(
-              limit,
-              isKept.get() ? binding.pause() : finished.thenCompose(all -> binding.end()),
-              Done.getInstance());
-        });
+              shared
+                  .inFlight()
+                  .whenFinished()
+                  .toCompletableFuture()
+                  .completeOnTimeout(
+                      null, shutdown.forRequests().toMillis(), TimeUnit.MILLISECONDS);
+          return isKept ? binding.pause() : finished.thenCompose(all -> binding.end());
+        },
+        binding::giveUp);
     return binding;
-  }
-
-  private static <T> CompletionStage<T> within(
-      Duration limit, CompletionStage<T> stage, T otherwise) {
-    return stage
-        .toCompletableFuture()
-        .completeOnTimeout(otherwise, limit.toMillis(), TimeUnit.MILLISECONDS);
   }
 }

@@ -1,5 +1,6 @@
 package io.gramme.pb;
 
+import io.gramme.api.PortShutdown;
 import io.gramme.api.socket.Sockets;
 import io.gramme.metrics.MetricSample;
 import io.gramme.pb.connection.Acceptor;
@@ -8,16 +9,12 @@ import io.gramme.pb.connection.Connections;
 import io.gramme.pb.exchange.PortServices;
 import io.gramme.stats.FailedRequests;
 import io.gramme.stats.Metric;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.stream.SystemMaterializer;
@@ -37,9 +34,6 @@ public record PbServer(
     ConnectionSettings settings,
     PortServices services,
     BooleanSupplier isRestarting) {
-
-  /** The part of the shutdown timeout that is left for the delivery of the last responses. */
-  private static final Duration DELIVERY_TIME = Duration.ofMillis(500);
 
   /**
    * Starts to serve, if the process has the port. At shutdown, the server stops to accept
@@ -74,32 +68,18 @@ public record PbServer(
             });
   }
 
-  /** Only the first task asks whether the node restarts, so that both tasks agree. */
   private void endWithSystem(Acceptor acceptor, Connections connections) {
-    AtomicBoolean isKept = new AtomicBoolean();
-    CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
-    shutdown.addTask(
-        CoordinatedShutdown.PhaseServiceUnbind(),
-        "pb-unbind",
-        () -> {
-          isKept.set(isRestarting.getAsBoolean());
-          if (isKept.get()) acceptor.pause();
-          else acceptor.close();
-          return done();
-        });
-    shutdown.addTask(
-        CoordinatedShutdown.PhaseServiceRequestsDone(),
-        "pb-end",
-        () -> {
-          Duration limit = settings.shutdownTimeout();
-          CompletableFuture.delayedExecutor(
-                  limit.minus(DELIVERY_TIME).toMillis(), TimeUnit.MILLISECONDS)
-              .execute(connections::giveUp);
-          return (isKept.get() ? connections.leave() : connections.finish())
-              .thenApply(all -> Done.getInstance())
-              .toCompletableFuture()
-              .completeOnTimeout(Done.getInstance(), limit.toMillis(), TimeUnit.MILLISECONDS);
-        });
+    new PortShutdown(settings.shutdownTimeout(), isRestarting)
+        .register(
+            system,
+            "pb",
+            isKept -> {
+              if (isKept) acceptor.pause();
+              else acceptor.close();
+              return done();
+            },
+            isKept -> isKept ? connections.leave() : connections.finish(),
+            connections::giveUp);
   }
 
   private static CompletionStage<Done> done() {

@@ -13,20 +13,14 @@ public final class Needs {
   private Needs() {}
 
   /**
-   * Permissions on a bucket. An invalid name is no bucket, and needs a grant for the whole type.
+   * Permissions on a bucket.
    *
    * @param type empty for the type {@code default}
    */
   public static Requirement onBucket(
       ByteString type, ByteString bucket, Permission... permissions) {
-    String typeName = typeName(type);
-    boolean isValid =
-        Bucket.isTypeName(typeName) && !bucket.isEmpty() && bucket.size() <= Bucket.MAX_NAME_BYTES;
-    return Requirement.of(
-        isValid
-            ? GrantScope.of(new Bucket(typeName, Blob.wrap(bucket.toByteArray())))
-            : GrantScope.ofType(typeName),
-        permissions);
+    Blob name = Blob.wrap(cut(bucket).toByteArray());
+    return Requirement.of(Requirement.scopeOf(typeName(type), name), permissions);
   }
 
   /**
@@ -38,9 +32,12 @@ public final class Needs {
     return Requirement.of(GrantScope.ofType(typeName(type)), permissions);
   }
 
-  /** An error repeats the name, so a text that is too long for any name is cut. */
   private static String typeName(ByteString type) {
-    if (type.isEmpty()) return Bucket.DEFAULT_TYPE;
-    return type.substring(0, Math.min(type.size(), Bucket.MAX_NAME_BYTES + 1)).toStringUtf8();
+    return type.isEmpty() ? Bucket.DEFAULT_TYPE : cut(type).toStringUtf8();
+  }
+
+  /** An error repeats a name, so a text that is too long for any name is cut. It stays invalid. */
+  private static ByteString cut(ByteString name) {
+    return name.substring(0, Math.min(name.size(), Bucket.MAX_NAME_BYTES + 1));
   }
 }

@@ -2,6 +2,8 @@ package io.gramme.api.access;
 
 import io.gramme.access.GrantScope;
 import io.gramme.access.Permission;
+import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -47,6 +49,15 @@ public record Requirement(Sender sender, List<Permission> permissions, GrantScop
   /** A node with its certificate, or a user with all of the permissions, if there are any. */
   public static Requirement of(Sender nodes, Permission... instead) {
     return new Requirement(nodes, List.of(instead), GrantScope.ANY);
+  }
+
+  /**
+   * The scope of the names in a request. An invalid name is no bucket, and needs the whole type.
+   */
+  public static GrantScope scopeOf(String type, Blob bucket) {
+    boolean isValid =
+        Bucket.isTypeName(type) && bucket.size() > 0 && bucket.size() <= Bucket.MAX_NAME_BYTES;
+    return isValid ? GrantScope.of(new Bucket(type, bucket)) : GrantScope.ofType(type);
   }
 
   /** Whether a user can never send the request. */
