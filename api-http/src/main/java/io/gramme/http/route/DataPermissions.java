@@ -6,7 +6,6 @@ import io.gramme.api.access.Requirement;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Route;
-import io.gramme.model.Bucket;
 import java.util.Optional;
 
 /**
@@ -80,10 +79,7 @@ final class DataPermissions {
         on, head.isChange() ? Permission.SET_BUCKET_TYPE : Permission.GET_BUCKET_TYPE);
   }
 
-  /** An invalid name is no bucket. Its request needs a grant for the whole type. */
   private static GrantScope scope(BucketPath path) {
-    return Bucket.isTypeName(path.type()) && path.hasValidName()
-        ? GrantScope.of(path.toBucket())
-        : GrantScope.ofType(path.type());
+    return Requirement.scopeOf(path.type(), path.bucket().bytes());
   }
 }

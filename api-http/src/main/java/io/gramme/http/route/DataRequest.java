@@ -1,5 +1,6 @@
 package io.gramme.http.route;
 
+import io.gramme.api.keys.KeyRules;
 import io.gramme.api.metrics.Operation;
 import io.gramme.api.metrics.RequestMetrics;
 import io.gramme.buckets.BucketProperties;
@@ -16,6 +17,7 @@ import io.gramme.http.metrics.MeasuredRequest;
 import io.gramme.model.Bucket;
 import io.gramme.service.listing.Listing;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -37,9 +39,8 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
   private DeferredResponse in(BucketPath path, Function<BucketProperties, DeferredResponse> then) {
     if (!Bucket.isTypeName(path.type())) return unknownType(path.type());
     if (path.bucket().isEmpty()) return notFound();
-    if (!path.hasValidName())
-      return DeferredResponse.now(
-          Response.text(400, "a bucket's name has at most " + Bucket.MAX_NAME_BYTES + " bytes\n"));
+    Optional<String> problem = KeyRules.bucketProblem(path.bucket().bytes());
+    if (problem.isPresent()) return DeferredResponse.now(Response.text(400, problem.get() + "\n"));
     return to.services()
         .buckets()
         .of(path.toBucket())
