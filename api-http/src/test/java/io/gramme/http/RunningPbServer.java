@@ -5,7 +5,6 @@ import io.gramme.http.app.PbConnection;
 import io.gramme.http.app.WholeNode;
 import io.gramme.pb.PbPort;
 import io.gramme.pb.PbServer;
-import io.gramme.pb.connection.ConnectionSettings;
 import io.gramme.pb.exchange.PortServices;
 
 /** A {@link RunningServer} that also serves Protocol Buffers. */
@@ -18,13 +17,7 @@ final class RunningPbServer implements AutoCloseable {
     this.http = http;
     this.port = port;
     HttpSettings settings = HttpSettings.from(http.config);
-    var connections =
-        new ConnectionSettings(
-            settings.listener().headTimeout(),
-            settings.bodyTimeout(),
-            settings.shutdownTimeout(),
-            settings.maxDrainedBytes(),
-            settings.listener().plainFrom());
+    var connections = WholeNode.connectionSettings(settings);
     var services =
         new PortServices(
             http.store, http.listing, http.buckets, http.admin, http.shared, settings::limits);

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import io.gramme.causality.SteadyClock;
 import io.gramme.config.Configuration;
 import io.gramme.http.HttpPorts;
+import io.gramme.http.HttpSettings;
 import io.gramme.http.OperatorPort;
 import io.gramme.http.probe.HttpPeerProbe;
 import io.gramme.http.probe.PeerClocks;
@@ -17,6 +18,7 @@ import io.gramme.http.probe.RingProbe;
 import io.gramme.model.Host;
 import io.gramme.node.Node;
 import io.gramme.pb.PbPort;
+import io.gramme.pb.connection.ConnectionSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -175,6 +177,11 @@ public final class WholeNode {
     node.stop();
     node.whenEnded().toCompletableFuture().get(2, TimeUnit.MINUTES);
     probe.close();
+  }
+
+  /** What the process derives from the settings of HTTP for the Protocol Buffers port. */
+  public static ConnectionSettings connectionSettings(HttpSettings http) {
+    return FrontEnd.connectionSettings(http);
   }
 
   /** A port of the loopback interface that no other test takes. */
