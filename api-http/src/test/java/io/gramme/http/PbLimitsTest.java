@@ -113,10 +113,11 @@ class PbLimitsTest {
   @Test
   void closesClientThatNeverReadsAndFreesItsMemory() {
     try (RunningPbServer server =
-            RunningPbServer.with(SMALL_BUDGET + "gramme.http.body-timeout = 1s");
+            RunningPbServer.with(SMALL_BUDGET + "gramme.http.body-timeout = 2s");
         PbConnection pb = server.connect();
         PbConnection deaf = server.connect()) {
       pb.call(11, put("large", MIB), 12);
+      deaf.ping();
       for (int i = 0; i < 200; i++) deaf.send(9, get("large"));
       await().until(() -> server.metrics().contains("\ngramme_pb_connections 1.0\n"));
       await().until(() -> server.reservedBytes() == 0);
