@@ -2,6 +2,7 @@ package io.gramme.http;
 
 import io.gramme.api.SharedByPorts;
 import io.gramme.api.keys.KeyRules;
+import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.limits.MemoryBudget;
 import io.gramme.api.limits.RequestsInFlight;
@@ -308,7 +309,7 @@ final class RequestHandler implements Responder {
         request.target().segments().size(),
         failure);
     return responses.small(
-        Response.text(500, "internal error; the server's log says more\n").adaptedTo(request));
+        Response.text(500, RefusalText.INTERNAL_ERROR + "\n").adaptedTo(request));
   }
 
   private static HttpResponse closing(HttpResponse response) {

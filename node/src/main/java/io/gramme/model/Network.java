@@ -2,6 +2,7 @@ package io.gramme.model;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,6 +22,11 @@ public record Network(Blob prefix, int bits) {
     for (int bit = bits; bit < all; bit++)
       first[bit / Byte.SIZE] &= (byte) ~(0x80 >> bit % Byte.SIZE);
     prefix = Blob.wrap(first);
+  }
+
+  /** Whether one of the networks contains an address. */
+  public static boolean anyContains(List<Network> networks, InetAddress address) {
+    return networks.stream().anyMatch(network -> network.contains(address));
   }
 
   /** Parses {@code 10.1.0.0/16}, {@code fd00::/8} or one address; empty for any other text. */

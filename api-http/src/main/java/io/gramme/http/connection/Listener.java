@@ -6,6 +6,7 @@ import io.gramme.api.socket.ServerTls;
 import io.gramme.api.socket.SocketStage;
 import io.gramme.api.socket.Sockets;
 import io.gramme.api.socket.TlsChannel;
+import io.gramme.model.Network;
 import io.gramme.stats.SlowRequests;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -141,7 +142,7 @@ public final class Listener {
     connections.addSocket();
     try {
       Optional<TlsChannel> encryption = socket.tls().or(() -> handshake(first));
-      boolean isProtected = settings.plainFrom().stream().anyMatch(it -> it.contains(client));
+      boolean isProtected = Network.anyContains(settings.plainFrom(), client);
       Connection connection = new Connection(limits, client, isProtected, plainRequests, slow);
       OwnedSocket owned =
           new OwnedSocket(new ClientSocket(socket.channel(), encryption), connection, connections);

@@ -65,9 +65,7 @@ final class DataPermissions {
         head.query().has("returnbody", "true")
             || head.query().has("returnvalue", "true")
             || head.header(EXPLAIN).isPresent();
-    return returnsValue
-        ? Requirement.of(on, Permission.PUT, Permission.GET)
-        : Requirement.of(on, Permission.PUT);
+    return Requirement.of(on, Permission.PUT).withReadIf(returnsValue);
   }
 
   private static Requirement properties(Request head, GrantScope on) {

@@ -4,6 +4,7 @@ import io.gramme.api.access.Peer;
 import io.gramme.api.socket.ServerTls;
 import io.gramme.api.socket.SocketOwner;
 import io.gramme.api.socket.SocketWait;
+import io.gramme.model.Network;
 import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.PortServices;
 import io.gramme.pb.frame.FrameHead;
@@ -42,7 +43,7 @@ final class Connection implements SocketOwner {
     this.all = all;
     this.settings = settings;
     this.services = services;
-    this.isProtected = settings.protects(client.address);
+    this.isProtected = Network.anyContains(settings.plainFrom(), client.address);
   }
 
   /** Sends an order, at the latest when the stream has started. Thread-safe. */

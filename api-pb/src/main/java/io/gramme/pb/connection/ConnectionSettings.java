@@ -1,7 +1,6 @@
 package io.gramme.pb.connection;
 
 import io.gramme.model.Network;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 
@@ -23,10 +22,5 @@ public record ConnectionSettings(
 
   public ConnectionSettings {
     plainFrom = List.copyOf(plainFrom);
-  }
-
-  /** Whether the plain connections of a client count as encrypted. */
-  boolean protects(InetAddress client) {
-    return plainFrom.stream().anyMatch(network -> network.contains(client));
   }
 }

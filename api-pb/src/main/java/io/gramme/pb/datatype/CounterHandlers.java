@@ -32,8 +32,8 @@ public final class CounterHandlers {
 
   /** What code 50 needs. */
   public static Requirement needsToUpdate(UpdateCounterRequest request) {
-    return DataTypeHandlers.needsToUpdate(
-        ByteString.EMPTY, request.getBucket(), request.getReturnvalue());
+    return Needs.onBucket(ByteString.EMPTY, request.getBucket(), Permission.PUT)
+        .withReadIf(request.getReturnvalue());
   }
 
   /** What code 52 needs. */

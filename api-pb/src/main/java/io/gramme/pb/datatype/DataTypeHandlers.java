@@ -41,13 +41,8 @@ public final class DataTypeHandlers {
 
   /** What code 82 needs. */
   public static Requirement needsToUpdate(UpdateDataTypeRequest request) {
-    return needsToUpdate(request.getType(), request.getBucket(), request.getReturnBody());
-  }
-
-  static Requirement needsToUpdate(ByteString type, ByteString bucket, boolean returnsValue) {
-    return returnsValue
-        ? Needs.onBucket(type, bucket, Permission.PUT, Permission.GET)
-        : Needs.onBucket(type, bucket, Permission.PUT);
+    return Needs.onBucket(request.getType(), request.getBucket(), Permission.PUT)
+        .withReadIf(request.getReturnBody());
   }
 
   /** Code 80. An absent or deleted key has only its type. */

@@ -37,12 +37,11 @@ public final class KeyWrites {
     this.change = change;
   }
 
-  /** What the sender of a put needs. The response can contain the values of other clients. */
+  /** What the sender of a put needs. */
   public static Requirement needs(PutRequest request) {
     Permission toChange = request.getContent().getDeleted() ? Permission.DELETE : Permission.PUT;
-    return returnsContents(request)
-        ? Needs.onBucket(request.getType(), request.getBucket(), toChange, Permission.GET)
-        : Needs.onBucket(request.getType(), request.getBucket(), toChange);
+    return Needs.onBucket(request.getType(), request.getBucket(), toChange)
+        .withReadIf(returnsContents(request));
   }
 
   /** Writes a key. */

@@ -7,6 +7,7 @@ import io.gramme.api.SharedByPorts;
 import io.gramme.api.access.Caller;
 import io.gramme.api.access.Decision;
 import io.gramme.api.access.Requirement;
+import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.metrics.RequestMetrics;
 import io.gramme.api.metrics.RequestOutcome;
@@ -39,7 +40,7 @@ public final class Exchange {
   private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
 
   private static final Reply INTERNAL_ERROR =
-      Reply.error("internal error; the server's log says more", RequestOutcome.FAILED);
+      Reply.error(RefusalText.INTERNAL_ERROR, RequestOutcome.FAILED);
 
   /** The memory of one parsed field, with what a handler makes of it. */
   private static final int FIELD_BYTES = 128;

@@ -6,6 +6,7 @@ import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the sender of a request needs.
@@ -58,6 +59,14 @@ public record Requirement(Sender sender, List<Permission> permissions, GrantScop
     boolean isValid =
         Bucket.isTypeName(type) && bucket.size() > 0 && bucket.size() <= Bucket.MAX_NAME_BYTES;
     return isValid ? GrantScope.of(new Bucket(type, bucket)) : GrantScope.ofType(type);
+  }
+
+  /** The requirement of a write. Its response can show the values of other clients. */
+  public Requirement withReadIf(boolean returnsValue) {
+    if (!returnsValue) return this;
+    return of(
+        on,
+        Stream.concat(permissions.stream(), Stream.of(Permission.GET)).toArray(Permission[]::new));
   }
 
   /** Whether a user can never send the request. */

@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
  */
 public record RefusalText(Refusal refusal) {
 
+  /** The sentence for a fault of the node's own code. It tells a client nothing about that code. */
+  public static final String INTERNAL_ERROR = "internal error; the server's log says more";
+
   /**
    * The sentence for a quorum above N.
    *
