@@ -1,5 +1,6 @@
 package io.gramme.http;
 
+import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Header;
@@ -46,7 +47,13 @@ record ResponseWriter(
     return budget
         .take(size)
         .map(reservation -> large(response.adaptedTo(request), reservation))
-        .orElseGet(() -> small(Response.overloaded(budget.refusal()).adaptedTo(request)));
+        .orElseGet(() -> small(inPlaceOf(request, response).adaptedTo(request)));
+  }
+
+  private Response inPlaceOf(Request request, Response tooLarge) {
+    return request.isChange() && !tooLarge.isProblem()
+        ? Response.text(503, RefusalText.STORED_WITHOUT_RESPONSE + "\n")
+        : Response.overloaded(budget.refusal());
   }
 
   private HttpResponse head(Response response) {

@@ -18,6 +18,7 @@ import io.gramme.pb.wire.Link;
 import io.gramme.pb.wire.PutRequest;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
@@ -133,6 +134,21 @@ class PbLimitsTest {
       assertThat(pb.error(9, get("large"))).isEqualTo("overload");
       others.release();
       pb.ping();
+    }
+  }
+
+  @Test
+  void saysAtBothPortsThatWriteIsStoredIfItsResponseIsAboveTheBudget() {
+    try (PbConnection pb = SERVER.connect()) {
+      var others = SERVER.http.shared.memory().responses().take(MIB).orElseThrow();
+      String overPb = pb.error(11, put("returned", MIB).toBuilder().setReturnBody(true).build());
+      String head = "PUT /buckets/b/keys/returned?returnbody=true HTTP/1.1\nContent-Type: a/b\n\n";
+      RawResponse overHttp = SERVER.http.send(head + "x".repeat(MIB));
+      others.release();
+      assertThat(List.of(overPb, overHttp.body()))
+          .allMatch(it -> it.startsWith("the change is stored"));
+      assertThat(overHttp.status()).isEqualTo(503);
+      assertThat(overHttp.find("Retry-After")).isEmpty();
     }
   }
 

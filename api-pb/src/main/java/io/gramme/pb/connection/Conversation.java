@@ -183,7 +183,7 @@ final class Conversation {
 
   private boolean send(Reply next) {
     Optional<Frame> frame = exchange.orElseThrow().frame(next);
-    if (frame.isEmpty()) return send(Reply.OVERLOAD);
+    if (frame.isEmpty()) return send(exchange.orElseThrow().inPlaceOf(next));
     if (next instanceof Reply.Changed changed) client.state = changed.state();
     // Anyone on the network could have added these bytes.
     if (startsTls() && frames.hasBytes()) return close();

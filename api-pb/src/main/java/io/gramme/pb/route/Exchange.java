@@ -9,6 +9,7 @@ import io.gramme.api.access.Decision;
 import io.gramme.api.access.Requirement;
 import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.ByteBudget;
+import io.gramme.api.metrics.Operation;
 import io.gramme.api.metrics.RequestMetrics;
 import io.gramme.api.metrics.RequestOutcome;
 import io.gramme.model.Bucket;
@@ -210,6 +211,14 @@ public final class Exchange {
     int code = reply.isError() ? Frame.ERROR : row.orElseThrow().responseCode();
     Frame frame = new Frame(code, reply.message());
     return responseBytes.resize(frame.size()) ? Optional.of(frame) : Optional.empty();
+  }
+
+  /** The error for a reply whose frame is above the budget. */
+  public Reply inPlaceOf(Reply tooLarge) {
+    boolean isWrite = row.flatMap(Row::operation).filter(Operation.PUT::equals).isPresent();
+    return isWrite && !tooLarge.isError()
+        ? Reply.error(RefusalText.STORED_WITHOUT_RESPONSE, RequestOutcome.UNAVAILABLE)
+        : Reply.OVERLOAD;
   }
 
   /** Releases the memory, after the last frame or when the connection closes. */

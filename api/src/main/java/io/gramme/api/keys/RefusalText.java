@@ -14,6 +14,11 @@ public record RefusalText(Refusal refusal) {
   /** The sentence for a fault of the node's own code. It tells a client nothing about that code. */
   public static final String INTERNAL_ERROR = "internal error; the server's log says more";
 
+  /** In place of "overloaded", after which a client would repeat an increment. */
+  public static final String STORED_WITHOUT_RESPONSE =
+      "the change is stored, but the node has no memory for its response; read the result, and do"
+          + " not repeat the change";
+
   /**
    * The sentence for a quorum above N.
    *
