@@ -4,15 +4,6 @@
 # Directory of the cluster. n1, n2, ... in it are the run directories of the nodes.
 STATE=${GRAMME_DEV_STATE:-$ROOT/target/dev-cluster}
 
-# Replaces this shell by a command of the measuring program: exec_measure HEAP COMMAND ARGUMENT...
-# The commands create little garbage. The serial collector leaves the cores to the nodes.
-exec_measure() {
-  local heap=$1
-  shift
-  common_flags
-  exec "$JAVA" "-Xmx$heap" "${JVM_FLAGS[0]}" -XX:+UseSerialGC -cp "$DIST/lib/*" io.gramme.bench.Measure "$@"
-}
-
 # Whether the cluster was started with --secure.
 is_secure() { [ -e "$STATE/secure" ]; }
 
