@@ -36,6 +36,17 @@
       <artifactId>java-driver-core</artifactId>
       <version>4.19.4</version>
     </dependency>
+    <dependency>
+      <groupId>com.basho.riak</groupId>
+      <artifactId>riak-client</artifactId>
+      <exclusions>
+        <exclusion>
+          <!-- It uses the newer Netty of Cassandra's driver, whose jars have other names. -->
+          <groupId>io.netty</groupId>
+          <artifactId>netty-all</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

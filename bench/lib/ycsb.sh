@@ -58,7 +58,7 @@ ycsb_errors() {
 }
 
 # Prints the operations per second between two times of a run: ycsb_rate FROM_SECOND TO_SECOND <LOG
-# YCSB continues to report while a client closes, which takes two seconds with Cassandra's driver.
+# YCSB continues to report while a client closes.
 ycsb_rate() {
   awk -v after="$1" -v last="$2" '
     match($0, / [0-9]+ sec: [0-9]+ operations/) {

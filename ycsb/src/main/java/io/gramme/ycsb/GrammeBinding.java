@@ -4,7 +4,6 @@ import io.gramme.client.Bucket;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import site.ycsb.ByteArrayByteIterator;
 import site.ycsb.ByteIterator;
 import site.ycsb.Status;
 
@@ -22,16 +21,7 @@ public final class GrammeBinding extends ClientBinding {
   @Override
   public Status read(
       String table, String key, Set<String> wanted, Map<String, ByteIterator> result) {
-    return status(
-        () -> {
-          Map<String, byte[]> found = bucket(table).get(key).value().orElse(Map.of());
-          found.forEach(
-              (field, value) -> {
-                if (wanted == null || wanted.contains(field))
-                  result.put(field, new ByteArrayByteIterator(value));
-              });
-          return found.isEmpty() ? Status.NOT_FOUND : Status.OK;
-        });
+    return status(() -> found(bucket(table).get(key).value().orElse(Map.of()), wanted, result));
   }
 
   @Override
@@ -74,11 +64,5 @@ public final class GrammeBinding extends ClientBinding {
 
   private static Bucket<Map<String, byte[]>> bucket(String table) {
     return client().bucket(table, new RecordCodec());
-  }
-
-  private static Map<String, byte[]> bytes(Map<String, ByteIterator> values) {
-    Map<String, byte[]> bytes = new HashMap<>();
-    values.forEach((field, value) -> bytes.put(field, value.toArray()));
-    return bytes;
   }
 }

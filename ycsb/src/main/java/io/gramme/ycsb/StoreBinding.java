@@ -1,8 +1,10 @@
 package io.gramme.ycsb;
 
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.Vector;
+import site.ycsb.ByteArrayByteIterator;
 import site.ycsb.ByteIterator;
 import site.ycsb.DB;
 import site.ycsb.Status;
@@ -25,6 +27,29 @@ abstract class StoreBinding extends DB {
     } catch (RuntimeException e) {
       return statusOf(e);
     }
+  }
+
+  /** The fields of a record as bytes. */
+  static Map<String, byte[]> bytes(Map<String, ByteIterator> values) {
+    Map<String, byte[]> bytes = new HashMap<>();
+    values.forEach((field, value) -> bytes.put(field, value.toArray()));
+    return bytes;
+  }
+
+  /**
+   * Puts the fields of a record into the result of a read.
+   *
+   * @param record empty if it does not exist
+   * @param wanted null for all fields, as in YCSB
+   */
+  static Status found(
+      Map<String, byte[]> record, Set<String> wanted, Map<String, ByteIterator> result) {
+    record.forEach(
+        (field, value) -> {
+          if (wanted == null || wanted.contains(field))
+            result.put(field, new ByteArrayByteIterator(value));
+        });
+    return record.isEmpty() ? Status.NOT_FOUND : Status.OK;
   }
 
   /** The number of fields of a record. */
