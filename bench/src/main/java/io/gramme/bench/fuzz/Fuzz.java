@@ -2,6 +2,7 @@ package io.gramme.bench.fuzz;
 
 import io.gramme.bench.options.CannotStartException;
 import io.gramme.bench.options.NodeList;
+import io.gramme.bench.options.Protocol;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -16,23 +17,28 @@ import picocli.CommandLine.Spec;
 /**
  * Sends random requests to running nodes.
  *
- * <p>Exit codes: 0 if all nodes run, none responded with 500, and no acknowledged value is lost. 1
- * if not. 2 if the run could not start.
+ * <p>Exit codes: 0 if all nodes run, none had an internal error, and no acknowledged value is lost.
+ * 1 if not. 2 if the run could not start.
  */
 @Command(
     name = "fuzz",
     mixinStandardHelpOptions = true,
     description = {
       "Sends random variations of valid requests over raw sockets, and writes values between them.",
-      "Afterwards, every node must run, none may have responded with 500, and all acknowledged"
+      "Afterwards, every node must run, none may have had an internal error, and all acknowledged"
           + " values",
-      "must read back. Use it only for rings without data: it writes to the bucket \"fuzz\"."
+      "must read back. Use it only for rings without data: it changes buckets and their properties."
     })
 public final class Fuzz implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
   @Mixin private NodeList nodeList;
+
+  @Option(
+      names = "--protocol",
+      description = "http (default), or pb for frames to the Protocol Buffers ports of the nodes")
+  private Protocol protocol = Protocol.HTTP;
 
   @Option(names = "--requests", description = "to send (default: ${DEFAULT-VALUE})")
   private long requests = 100_000;
@@ -74,7 +80,7 @@ public final class Fuzz implements Callable<Integer> {
 
   private FuzzRun run() {
     try {
-      return new FuzzRun(nodeList.all(), seed, requests, threads, path);
+      return new FuzzRun(nodeList.all(), protocol, seed, requests, threads, path);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }

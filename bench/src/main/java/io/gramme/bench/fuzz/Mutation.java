@@ -1,13 +1,12 @@
 package io.gramme.bench.fuzz;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Creates random requests by some changes of valid ones.
+ * Creates random HTTP requests by some changes of valid ones.
  *
  * @param random the source of all decisions
  * @param valid the requests to change; at least one
@@ -18,9 +17,6 @@ record Mutation(RandomGenerator random, List<byte[]> valid) {
   static final int MAX_BYTES = 512 << 10;
 
   private static final int MAX_CHANGES = 4;
-  private static final int MAX_INSERTED_BYTES = 16;
-  private static final int MAX_COPIES = 2_000;
-  private static final int MAX_RANGE_BYTES = 64;
   private static final byte[] END_OF_HEAD = ascii("\r\n\r\n");
 
   /** Texts with a special meaning for parsers and checks. */
@@ -62,7 +58,7 @@ record Mutation(RandomGenerator random, List<byte[]> valid) {
 
   /** The next request. */
   byte[] next() {
-    byte[] request = anyOf(valid);
+    byte[] request = valid.get(random.nextInt(valid.size()));
     int changes = random.nextInt(MAX_CHANGES + 1);
     for (int i = 0; i < changes; i++) request = changed(request);
     // Otherwise, most changes of a body would only test a wrong length.
@@ -70,48 +66,8 @@ record Mutation(RandomGenerator random, List<byte[]> valid) {
   }
 
   private byte[] changed(byte[] request) {
-    int at = random.nextInt(request.length + 1);
-    int length = Math.min(1 + random.nextInt(MAX_RANGE_BYTES), request.length - at);
-    byte[] changed =
-        switch (random.nextInt(7)) {
-          case 0 -> replaced(request, at, length, randomBytes());
-          case 1 -> replaced(request, at, 0, randomBytes());
-          case 2 -> replaced(request, at, length, new byte[0]);
-          case 3 -> replaced(request, at, 0, copies(request, at, length));
-          case 4 -> replaced(request, at, request.length - at, tail(anyOf(valid)));
-          case 5 -> replaced(request, at, length, anyOf(TOKENS));
-          default -> replaced(request, at, 0, anyOf(TOKENS));
-        };
+    byte[] changed = new ByteChanges(random, valid, TOKENS).changed(request);
     return changed.length <= MAX_BYTES ? changed : Arrays.copyOf(changed, MAX_BYTES);
-  }
-
-  private byte[] randomBytes() {
-    byte[] bytes = new byte[1 + random.nextInt(MAX_INSERTED_BYTES)];
-    random.nextBytes(bytes);
-    return bytes;
-  }
-
-  private byte[] tail(byte[] other) {
-    return Arrays.copyOfRange(other, random.nextInt(other.length), other.length);
-  }
-
-  private byte[] copies(byte[] request, int from, int length) {
-    int copies = 1 + random.nextInt(random.nextInt(20) == 0 ? MAX_COPIES : 3);
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    for (int i = 0; i < copies; i++) out.write(request, from, length);
-    return out.toByteArray();
-  }
-
-  private <T> T anyOf(List<T> all) {
-    return all.get(random.nextInt(all.size()));
-  }
-
-  private static byte[] replaced(byte[] request, int at, int length, byte[] by) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    out.write(request, 0, at);
-    out.writeBytes(by);
-    out.write(request, at + length, request.length - at - length);
-    return out.toByteArray();
   }
 
   /** Corrects the {@code Content-Length} header, if there is one. */

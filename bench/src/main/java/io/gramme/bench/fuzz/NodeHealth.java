@@ -14,7 +14,7 @@ import java.util.List;
 /**
  * The health of a node.
  *
- * @param internalErrors the number of responses with status 500 since its start; -1 if the node
+ * @param internalErrors the number of internal errors of both ports since its start; -1 if the node
  *     does not respond
  */
 record NodeHealth(Node node, long internalErrors) {
@@ -30,7 +30,7 @@ record NodeHealth(Node node, long internalErrors) {
     return all;
   }
 
-  /** The nodes that ended, restarted, or responded with 500 between two checks. */
+  /** The nodes that ended, restarted, or had an internal error between two checks. */
   static List<String> faults(List<NodeHealth> before, List<NodeHealth> after) {
     List<String> faults = new ArrayList<>();
     for (int i = 0; i < after.size(); i++) {
@@ -39,7 +39,7 @@ record NodeHealth(Node node, long internalErrors) {
       if (now.internalErrors < 0) faults.add(now.node + " does not respond");
       else if (errors < 0) faults.add(now.node + " has restarted");
       else if (errors > 0)
-        faults.add(now.node + " responded 500 " + errors + " times; see its log");
+        faults.add(now.node + " had " + errors + " internal errors; see its log");
     }
     return faults;
   }

@@ -4,9 +4,9 @@ import io.gramme.bench.http.Node;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -26,7 +26,7 @@ final class RawConnection implements AutoCloseable {
       socket.setTcpNoDelay(true);
       // Close with a reset. Otherwise, thousands of closed connections would occupy ports.
       socket.setSoLinger(true, 0);
-      socket.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_MILLIS);
+      socket.connect(node.address(), CONNECT_MILLIS);
       in = socket.getInputStream();
     } catch (IOException e) {
       socket.close();
@@ -36,6 +36,24 @@ final class RawConnection implements AutoCloseable {
 
   void send(byte[] bytes) throws IOException {
     socket.getOutputStream().write(bytes);
+  }
+
+  /** Ends this side of the connection; responses can still arrive. */
+  void endOutput() throws IOException {
+    socket.shutdownOutput();
+  }
+
+  /**
+   * Replaces the content of a buffer by the next bytes.
+   *
+   * @param silenceMillis the longest time without data
+   * @return false if the node has closed the connection
+   */
+  boolean receive(ByteBuffer piece, int silenceMillis) throws IOException {
+    socket.setSoTimeout(silenceMillis);
+    int length = in.read(piece.array());
+    piece.clear().limit(Math.max(0, length));
+    return length >= 0;
   }
 
   /**

@@ -21,7 +21,7 @@ final class RequestCorpus {
   static final List<String> DATA_TYPES = List.of("counter", "set", "gset", "map", "hll");
 
   /** A context of writes that no node has seen. */
-  private static final String CONTEXT = "AQABAAAAAAAAAAcDAAAAAAAAAADmOyAY";
+  static final String CONTEXT = "AQABAAAAAAAAAAcDAAAAAAAAAADmOyAY";
 
   /** HTTP/1.1 requests with their bodies. */
   static final List<byte[]> REQUESTS = requests();

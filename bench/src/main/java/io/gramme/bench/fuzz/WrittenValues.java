@@ -1,53 +1,131 @@
 package io.gramme.bench.fuzz;
 
+import com.google.protobuf.ByteString;
 import io.gramme.bench.http.Node;
+import io.gramme.bench.options.Protocol;
+import io.gramme.bench.pb.Code;
+import io.gramme.bench.pb.Frame;
+import io.gramme.pb.wire.Content;
+import io.gramme.pb.wire.Pair;
+import io.gramme.pb.wire.PutRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAccumulator;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.regex.Pattern;
 
 /**
  * Random values with random bytes in a header, in a bucket type that no other request uses. Every
- * acknowledged value must read back unchanged. Thread-safe.
- *
- * @param seed determines the value of each number
- * @param acknowledged the numbers of the acknowledged values
+ * acknowledged value must read back unchanged over HTTP. Thread-safe.
  */
-record WrittenValues(long seed, Queue<Integer> acknowledged) {
+final class WrittenValues {
 
-  private static final String TYPE = "/types/fuzz-kept";
+  private static final String TYPE = "fuzz-kept";
+  private static final String BUCKET = "kept";
   private static final String HEADER = "X-Riak-Meta-Bytes";
   private static final int MAX_BYTES = 2_000;
   private static final int MAX_HEADER_BYTES = 40;
   private static final int SILENCE_MILLIS = 70_000;
   private static final int ATTEMPTS = 20;
 
+  /** The errors of the Protocol Buffers port for which HTTP has the status 503. */
+  private static final Pattern UNAVAILABLE =
+      Pattern.compile("overload|timeout|\\{.*_unsatisfied,.*");
+
+  private final long seed;
+  private final AtomicInteger begun = new AtomicInteger();
+  private final Queue<Integer> acknowledged = new ConcurrentLinkedQueue<>();
+  private final LongAdder rejected = new LongAdder();
+  private final LongAccumulator slowestNanos = new LongAccumulator(Math::max, 0);
+
+  /**
+   * Creates an empty set of values.
+   *
+   * @param seed determines the value of each number
+   */
   WrittenValues(long seed) {
-    this(seed, new ConcurrentLinkedQueue<>());
+    this.seed = seed;
   }
 
   /** Creates the bucket type, unless it exists. */
   static void prepare(Node node) throws IOException {
     byte[] props = ascii("{\"props\":{\"allow_mult\":false}}");
     String lines = "Content-Type: application/json\r\n";
-    int status = ask(node, "POST " + TYPE, ascii(lines), props).status();
+    int status = ask(node, "POST /types/" + TYPE, ascii(lines), props).status();
     if (status != 204 && status != 409)
       throw new IOException(node + " responds " + status + " to a new bucket type");
   }
 
-  /** Writes a value once. Responses other than 204 and 503 are faults. */
-  void write(Node node, int number) throws IOException {
+  /** The number of writes that have begun. */
+  long begun() {
+    return begun.get();
+  }
+
+  /** The numbers of the acknowledged values. */
+  List<Integer> acknowledged() {
+    return List.copyOf(acknowledged);
+  }
+
+  FuzzReport.Writes writes() {
+    return new FuzzReport.Writes(
+        acknowledged.size(), rejected.sum(), Duration.ofNanos(slowestNanos.get()));
+  }
+
+  /**
+   * Writes the next value once.
+   *
+   * @throws IOException unless the node acknowledges it, or is unavailable at the moment
+   */
+  void write(Node port, Protocol protocol) throws IOException {
+    int number = begun.getAndIncrement();
+    long start = System.nanoTime();
+    boolean isStored =
+        switch (protocol) {
+          case HTTP -> putOverHttp(port, number);
+          case PB -> putAsFrame(port, number);
+        };
+    slowestNanos.accumulate(System.nanoTime() - start);
+    if (isStored) acknowledged.add(number);
+    else rejected.increment();
+  }
+
+  private boolean putAsFrame(Node port, int number) throws IOException {
+    Pair.Builder header =
+        Pair.newBuilder()
+            .setKey(ByteString.copyFromUtf8(HEADER))
+            .setValue(ByteString.copyFrom(headerOf(number)));
+    PutRequest put =
+        PutRequest.newBuilder()
+            .setType(ByteString.copyFromUtf8(TYPE))
+            .setBucket(ByteString.copyFromUtf8(BUCKET))
+            .setKey(ByteString.copyFromUtf8(key(number)))
+            .setContent(
+                Content.newBuilder()
+                    .setValue(ByteString.copyFrom(valueOf(number)))
+                    .addUsermeta(header))
+            .build();
+    Frame response = FrameConnection.ask(port, Code.PUT.frame(put));
+    if (!response.isError()) return true;
+    if (UNAVAILABLE.matcher(response.errorText()).matches()) return false;
+    throw new IOException(response.errorText());
+  }
+
+  private boolean putOverHttp(Node node, int number) throws IOException {
     ByteArrayOutputStream headers = new ByteArrayOutputStream();
     headers.writeBytes(ascii("Content-Type: application/octet-stream\r\n" + HEADER + ": "));
     headers.writeBytes(headerOf(number));
     headers.writeBytes(ascii("\r\n"));
     int status = ask(node, "PUT " + path(number), headers.toByteArray(), valueOf(number)).status();
-    if (status == 204) acknowledged.add(number);
-    else if (status != 503) throw new IOException(status + " for a valid write");
+    if (status != 204 && status != 503) throw new IOException("status " + status);
+    return status == 204;
   }
 
   /**
@@ -89,7 +167,11 @@ record WrittenValues(long seed, Queue<Integer> acknowledged) {
   }
 
   private String path(int number) {
-    return TYPE + "/buckets/kept/keys/" + Long.toHexString(seed) + "-" + number;
+    return "/types/" + TYPE + "/buckets/" + BUCKET + "/keys/" + key(number);
+  }
+
+  private String key(int number) {
+    return Long.toHexString(seed) + "-" + number;
   }
 
   private byte[] valueOf(int number) {

@@ -1,0 +1,39 @@
+package io.gramme.bench.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.bench.pb.Code;
+import io.gramme.bench.pb.Frame;
+import java.util.IntSummaryStatistics;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class FrameMutationTest {
+
+  @Test
+  void corpusHasEveryRequest() {
+    assertThat(FrameCorpus.REQUESTS).extracting(FrameCorpus.Request::code).contains(Code.values());
+  }
+
+  @Test
+  void equalSeedsGiveEqualFrames() {
+    assertThat(frames(7, 2_000).toList()).isEqualTo(frames(7, 2_000).toList());
+  }
+
+  @Test
+  void returnsEveryCode() {
+    assertThat(frames(1, 40_000).map(Frame::code).distinct().count()).isEqualTo(256);
+  }
+
+  @Test
+  void returnsFramesFromEmptyToOversized() {
+    IntSummaryStatistics sizes = frames(1, 40_000).mapToInt(Frame::size).summaryStatistics();
+    assertThat(sizes.getMin()).isEqualTo(Frame.HEAD_BYTES);
+    assertThat(sizes.getMax()).isBetween(1_200_000, 1_300_000);
+  }
+
+  private static Stream<Frame> frames(long seed, int count) {
+    return Stream.generate(new FrameMutation(new SplittableRandom(seed))::next).limit(count);
+  }
+}
