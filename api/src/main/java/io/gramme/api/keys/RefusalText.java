@@ -74,7 +74,7 @@ public record RefusalText(Refusal refusal) {
           + " bytes; read them, merge them, and write the result with its X-Riak-Vclock";
     if (refusal instanceof Refusal.WrongDataType)
       return "the key contains another datatype, or a value, that its bucket type does not have;"
-          + " a key is an old counter or has values, so delete it before it changes";
+          + " to put a value under the key of an old counter, or the reverse, delete the key first";
     if (refusal instanceof Refusal.StateTooLarge tooLarge)
       return "the key would have more than "
           + tooLarge.limitBytes()
