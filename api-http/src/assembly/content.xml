@@ -50,9 +50,10 @@
       <includes>
         <include>LICENSE</include>
         <include>SECURITY.md</include>
-        <!-- Pages in docs/ link to these two. -->
+        <!-- Pages in docs/ link to these. -->
         <include>CONTRIBUTING.md</include>
         <include>bench/scenarios.conf</include>
+        <include>api-pb/src/main/proto/riak.proto</include>
       </includes>
     </fileSet>
     <fileSet>
