@@ -144,10 +144,10 @@ class PbKeysTest {
   }
 
   @Test
-  void returnsOnlyUnchangedForCurrentContext() throws Exception {
+  void returnsUnchangedWithoutValuesForCurrentContext() throws Exception {
     ByteString first = keys.send(keys.toPut("cached", "1").setReturnHead(true)).getVclock();
     assertThat(keys.send(keys.toGet("cached").setIfModified(first)))
-        .isEqualTo(GetResponse.newBuilder().setUnchanged(true).build());
+        .isEqualTo(GetResponse.newBuilder().setVclock(first).setUnchanged(true).build());
     keys.send(keys.toPut("cached", "2").setVclock(first));
     assertThat(keys.send(keys.toGet("cached").setIfModified(first))).isEqualTo(keys.get("cached"));
   }

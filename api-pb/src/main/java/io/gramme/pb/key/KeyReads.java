@@ -26,8 +26,6 @@ public final class KeyReads {
 
   private static final Reply NOT_FOUND =
       Reply.of(GetResponse.getDefaultInstance(), RequestOutcome.ABSENT);
-  private static final Reply UNCHANGED =
-      Reply.of(GetResponse.newBuilder().setUnchanged(true).build());
 
   private KeyReads() {}
 
@@ -75,7 +73,9 @@ public final class KeyReads {
       return request.getDeletedvclock()
           ? Reply.of(withContext(found).build(), RequestOutcome.ABSENT)
           : NOT_FOUND;
-    if (known.filter(found.context()::hasSameVersionsAs).isPresent()) return UNCHANGED;
+    // Riak omits the context here, but its client for Node.js fails without one.
+    if (known.filter(found.context()::hasSameVersionsAs).isPresent())
+      return Reply.of(withContext(found).setUnchanged(true).build());
     return new Contents(found.siblings(), !request.getHead())
         .reply(contents -> withContext(found).addAllContent(contents).build());
   }
