@@ -64,8 +64,9 @@
 
     <!-- On two cores, Java 17 otherwise starts a thread for each callback of a future. -->
     <jvm.args>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4</jvm.args>
-    <!-- Most test code runs too briefly for the optimizing compiler, which would use half of the CPU time. -->
-    <test.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --add-exports java.base/sun.security.tools.keytool=ALL-UNNAMED</test.jvm.args>
+    <!-- Most test code runs too briefly for the optimizing compiler, which would use half of the CPU time. The Netty
+         of Riak's client needs the two open packages. -->
+    <test.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --add-exports java.base/sun.security.tools.keytool=ALL-UNNAMED --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</test.jvm.args>
 
     <!-- Time limits of one test and of all tests of a module. A test at its limit fails with a thread dump. -->
     <test.minutes>5</test.minutes>

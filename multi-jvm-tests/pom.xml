@@ -19,7 +19,8 @@
     <test.paired>
       BackupTest, ClosedRingTest, ContractTest, DistributionTest, ElasticityTest, ForegroundNodeTest, JoiningNodeTest,
       LauncherTest, LongSimulationTest, LostMemberTest, MovedNodesTest, OutdatedDiskTest, RandomRequestsTest, ReadmeTest,
-      ReplacementTest, SecurityTest, SettingsTest, SoakTest, StatusUnderFaultsTest, UnreachableReplicaTest, UpgradeTest
+      ReplacementTest, RiakJavaClientTest, SecurityTest, SettingsTest, SoakTest, StatusUnderFaultsTest,
+      UnreachableReplicaTest, UpgradeTest
     </test.paired>
     <!-- Tests without this tag run in the profile "cluster". -->
     <test.tags.first>quick</test.tags.first>
@@ -51,6 +52,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.basho.riak</groupId>
+      <artifactId>riak-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
       <scope>test</scope>
@@ -62,6 +68,31 @@
       <id>cluster</id>
       <build>
         <plugins>
+          <plugin>
+            <!-- Installs Riak's clients for Node.js, as package-lock.json names them. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>riak-clients</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <executable>npm</executable>
+                  <arguments>
+                    <argument>ci</argument>
+                    <argument>--ignore-scripts</argument>
+                    <argument>--loglevel=error</argument>
+                    <argument>--no-audit</argument>
+                    <argument>--no-fund</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>

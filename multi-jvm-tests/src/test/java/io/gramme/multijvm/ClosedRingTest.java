@@ -21,7 +21,7 @@ class ClosedRingTest {
           "closed",
           5,
           "gramme.ring.partitions = 16",
-          "gramme.tls.dir = \"" + CERTIFICATES.folder() + "/nodes/\"${gramme.node.id}",
+          CERTIFICATES.setting(),
           "pekko.log-dead-letters = on");
 
   private static final int SOME = 40;

@@ -27,10 +27,7 @@ class GrantsTest {
   /** Plain requests of {@link Jvms} count as those of a proxy that encrypts. */
   @RegisterExtension
   static final Jvms JVMS =
-      Jvms.three(
-          "grants",
-          "gramme.http.plain-from = [\"127.0.0.0/8\"]",
-          "gramme.tls.dir = \"" + CERTIFICATES.folder() + "/nodes/\"${gramme.node.id}");
+      Jvms.three("grants", "gramme.http.plain-from = [\"127.0.0.0/8\"]", CERTIFICATES.setting());
 
   private static IssuedCertificates certificates() {
     IssuedCertificates issued =

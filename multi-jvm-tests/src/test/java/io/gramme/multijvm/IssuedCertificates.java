@@ -71,6 +71,24 @@ record IssuedCertificates(Path folder) {
     return Tls.trusting(authorities()).context();
   }
 
+  /** A key store with these CAs. */
+  KeyStore trustStore() {
+    try {
+      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+      store.load(null, null);
+      for (X509Certificate authority : certificates(authorities()))
+        store.setCertificateEntry("ca-" + store.size(), authority);
+      return store;
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** The setting with which each node finds its files. */
+  String setting() {
+    return "gramme.tls.dir = \"" + folder + "/nodes/\"${gramme.node.id}";
+  }
+
   /** Creates a CA that replaces this one. Its {@code ca.pem} contains both. */
   IssuedCertificates successor(Path target) {
     new DataDirectory(target).wipe();
