@@ -90,6 +90,36 @@ class ReadmeTest {
   }
 
   @Test
+  @Order(2)
+  void clientsOfRiakForJavaAndJavaScriptAddToOneCart() throws IOException {
+    Document page = Document.read(ROOT, "docs/CLIENTS.md");
+    run.typed("curl -X PUT -d jam http://127.0.0.1:8098/types/siblings/buckets/carts/keys/eve");
+    run.typed("curl -X PUT -d tea http://127.0.0.1:8098/types/siblings/buckets/carts/keys/eve");
+    String java =
+        "java -XX:TieredStopAtLevel=1 --add-opens java.base/java.nio=ALL-UNNAMED"
+            + " --add-opens java.base/sun.nio.ch=ALL-UNNAMED -cp "
+            + System.getProperty("java.class.path");
+
+    assertThat(add("milk", java, "Cart.java", page.block("import com.basho")))
+        .contains("[jam, milk, tea]");
+    assertThat(add("salt", "node", "basho.js", page.block("const Riak = require(\"basho")))
+        .contains("jam,milk,salt,tea\n");
+    assertThat(add("bread", "node", "no-riak.js", page.block("const Riak = require(\"no-riak")))
+        .isEqualTo("bread,jam,milk,salt,tea\n");
+    assertThat(run.typed("scripts/gramme get --type siblings carts/eve").text())
+        .isEqualTo("bread,jam,milk,salt,tea");
+  }
+
+  /** Runs an example in this module, where Maven has installed the packages from npm. */
+  private static String add(String article, String runtime, String name, Block example)
+      throws IOException {
+    run.markAsTyped(example);
+    String source = example.text().replace("8087", Integer.toString(run.shell().ports().pb(0)));
+    Path file = Files.writeString(run.shell().room().resolve(name), source);
+    return run.typed(runtime + " " + file + " " + article).text();
+  }
+
+  @Test
   @Order(3)
   void keepsBothConcurrentWrites() {
     String shown = last(run.typed(EXAMPLES.block("cart=")));
