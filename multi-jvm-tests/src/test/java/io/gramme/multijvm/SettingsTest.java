@@ -55,6 +55,7 @@ final class SettingsTest {
           data-dir = "%s"
           http { host = "%s", port = %d }
           artery { host = "%s", base-port = %d }
+          pb.port = %d
         }
         %s
         """
@@ -65,6 +66,7 @@ final class SettingsTest {
                 PORTS.http(node),
                 host,
                 PORTS.artery(node),
+                PORTS.pb(node),
                 more);
     Files.createDirectories(folder(node));
     Map<String, String> texts =
