@@ -54,8 +54,7 @@ final class SettingsTest {
         \tnode.id = "n%d"
           data-dir = "%s"
           http { host = "%s", port = %d }
-          artery { host = "%s", base-port = %d }
-          pb.port = %d
+          artery { host = "%s", base-port = %d }, pb.port = %d
         }
         %s
         """
