@@ -152,6 +152,7 @@ class ArchitectureTest {
           "BucketKeeper",
           "CatalogRules",
           "CommandFormats",
+          "ReplyBatches",
           "ReplicaRouter",
           "Transport",
           "ActorTransport",
