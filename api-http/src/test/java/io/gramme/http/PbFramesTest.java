@@ -157,9 +157,9 @@ class PbFramesTest {
         assertThat(second.receive().error()).isEqualTo("overload");
         assertThat(second.isClosed()).isTrue();
         first.ping();
-        assertThat(small.metrics()).contains("\ngramme_pb_connections 1.0\n");
+        assertThat(small.metrics()).contains("\ngramme_protobuf_connections 1.0\n");
       }
-      await().until(() -> small.metrics().contains("\ngramme_pb_connections 0.0\n"));
+      await().until(() -> small.metrics().contains("\ngramme_protobuf_connections 0.0\n"));
       try (PbConnection third = small.connect()) {
         third.ping();
       }

@@ -120,7 +120,7 @@ class PbLimitsTest {
       pb.call(11, put("large", MIB), 12);
       deaf.ping();
       for (int i = 0; i < 200; i++) deaf.send(9, get("large"));
-      await().until(() -> server.metrics().contains("\ngramme_pb_connections 1.0\n"));
+      await().until(() -> server.metrics().contains("\ngramme_protobuf_connections 1.0\n"));
       await().until(() -> server.reservedBytes() == 0);
       assertThat(pb.call(9, get("large"), 10, GetResponse.parser()).getContentCount()).isOne();
     }

@@ -46,7 +46,7 @@ public record PbServer(
         port.open(services.shared().files().connections(port.settings().maxConnections()));
     services
         .metrics()
-        .add(() -> List.of(MetricSample.of(Metric.PB_CONNECTIONS, port.connections())));
+        .add(() -> List.of(MetricSample.of(Metric.PROTOBUF_CONNECTIONS, port.connections())));
     return acceptor.map(this::serve).orElseGet(PbServer::done);
   }
 

@@ -290,7 +290,7 @@ class NodeMetricsTest {
             Metric.HTTP_BODIES_IN_FLIGHT_BYTES,
             Metric.HTTP_BODIES_REFUSED,
             Metric.HTTP_INTERNAL_ERRORS,
-            Metric.PB_CONNECTIONS,
+            Metric.PROTOBUF_CONNECTIONS,
             Metric.READY,
             Metric.CERTIFICATE_EXPIRES_SECONDS,
             Metric.CLOCK_SKEW_SECONDS,
