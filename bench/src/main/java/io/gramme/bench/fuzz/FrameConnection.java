@@ -16,8 +16,8 @@ import java.util.Optional;
 /** A connection that sends arbitrary bytes to a Protocol Buffers port, and receives frames. */
 final class FrameConnection implements AutoCloseable {
 
-  /** Longer than the default timeout of a request. */
-  private static final int SILENCE_MILLIS = 70_000;
+  /** Longer than the maximum timeout of a request, which a mutated field can ask for. */
+  private static final int SILENCE_MILLIS = 130_000;
 
   private static final int PIECE_BYTES = 16 << 10;
 
