@@ -2,6 +2,7 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.client.Backoff;
 import io.gramme.client.Bucket;
 import io.gramme.client.BucketName;
 import io.gramme.client.ClientSettings;
@@ -28,6 +29,13 @@ final class Overwrites implements AutoCloseable {
   /** Below the clock tolerance, so that a node still accepts an attempt that was given up. */
   private static final Duration ATTEMPT = Duration.ofMillis(700);
 
+  /**
+   * Nodes that have just started answer so many programs later than {@link #ATTEMPT}. Only the time
+   * of the operation therefore ends its attempts, and the pauses let the nodes catch up.
+   */
+  private static final Backoff BACKOFF =
+      new Backoff(Duration.ofMillis(100), Duration.ofSeconds(4), 100);
+
   private final GrammeClient client;
   private final String name;
   private final List<Bucket<String>> buckets;
@@ -35,8 +43,8 @@ final class Overwrites implements AutoCloseable {
   /** The bucket type {@code sets} must exist. */
   Overwrites(String name, List<NodeProcess> nodes) {
     String[] seeds = nodes.stream().map(node -> node.client().address()).toArray(String[]::new);
-    Timeouts timeouts = new Timeouts(Duration.ofSeconds(2), ATTEMPT, Duration.ofSeconds(30));
-    this.client = GrammeClient.connect(ClientSettings.of(seeds).with(timeouts));
+    Timeouts timeouts = new Timeouts(Duration.ofSeconds(2), ATTEMPT, Duration.ofSeconds(60));
+    this.client = GrammeClient.connect(ClientSettings.of(seeds).with(timeouts).with(BACKOFF));
     this.name = name;
     Options repeating = Options.DEFAULTS.repeatingBlindWrites();
     this.buckets =
