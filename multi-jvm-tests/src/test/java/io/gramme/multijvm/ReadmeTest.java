@@ -93,8 +93,8 @@ class ReadmeTest {
   @Order(2)
   void clientsOfRiakForJavaAndJavaScriptAddToOneCart() throws IOException {
     Document page = Document.read(ROOT, "docs/CLIENTS.md");
-    run.typed("curl -X PUT -d jam http://127.0.0.1:8098/types/siblings/buckets/carts/keys/eve");
-    run.typed("curl -X PUT -d tea http://127.0.0.1:8098/types/siblings/buckets/carts/keys/eve");
+    run.typed("curl -X PUT -d jam http://127.0.0.1:8098/types/siblings/buckets/carts/keys/fay");
+    run.typed("curl -X PUT -d tea http://127.0.0.1:8098/types/siblings/buckets/carts/keys/fay");
     String java =
         "java -XX:TieredStopAtLevel=1 --add-opens java.base/java.nio=ALL-UNNAMED"
             + " --add-opens java.base/sun.nio.ch=ALL-UNNAMED -cp "
@@ -106,7 +106,7 @@ class ReadmeTest {
         .contains("jam,milk,salt,tea\n");
     assertThat(add("bread", "node", "no-riak.js", page.block("const Riak = require(\"no-riak")))
         .isEqualTo("bread,jam,milk,salt,tea\n");
-    assertThat(run.typed("scripts/gramme get --type siblings carts/eve").text())
+    assertThat(run.typed("scripts/gramme get --type siblings carts/fay").text())
         .isEqualTo("bread,jam,milk,salt,tea");
   }
 
