@@ -17,7 +17,7 @@ record WriterTotals(long amount) implements ContentChange {
   public SortedEntries<Dot, Blob> apply(SortedEntries<Dot, Blob> totals, Dot dot, HybridTime time) {
     SortedEntries<Dot, Blob> others = totals.only(it -> it.writerId() != dot.writerId());
     BigInteger own = sum(totals.only(it -> it.writerId() == dot.writerId()));
-    Blob total = Blob.wrap(own.add(BigInteger.valueOf(amount)).toByteArray());
+    Blob total = encoded(own.add(BigInteger.valueOf(amount)));
     return others.with(SortedEntries.of(dot, total));
   }
 
@@ -26,6 +26,11 @@ record WriterTotals(long amount) implements ContentChange {
     return totals.values().stream()
         .map(WriterTotals::read)
         .reduce(BigInteger.ZERO, BigInteger::add);
+  }
+
+  /** The payload of one total. */
+  static Blob encoded(BigInteger total) {
+    return Blob.wrap(total.toByteArray());
   }
 
   private static BigInteger read(Blob total) {

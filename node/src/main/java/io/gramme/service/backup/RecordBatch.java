@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records from a backup for the import into another ring.
+ * Records from a backup or another source, for the import into a ring.
  *
  * @param items at most {@link #MAX_ITEMS}
  */
@@ -34,7 +34,7 @@ public record RecordBatch(List<Item> items) {
   /**
    * One record.
    *
-   * @param siblings all versions of the key in the backup
+   * @param siblings the versions that the replicas merge
    */
   public record Item(Key key, Siblings siblings) {
 
@@ -61,7 +61,7 @@ public record RecordBatch(List<Item> items) {
     }
 
     /** Types and metadata become HTTP headers, in which a line break would start another header. */
-    private static boolean fitsHeaders(Payload payload) {
+    public static boolean fitsHeaders(Payload payload) {
       return !(payload instanceof Value value)
           || isOneLine(value.contentType())
               && value.attributes().stream()
