@@ -86,6 +86,9 @@ public final class NodeMetrics implements MetricSource {
     all.addAll(background.admission());
     all.addAll(background.hints(stats.lastMinute(Metric.HINTS_DELIVERED, nanos)));
     all.addAll(background.antiEntropy());
+    all.add(
+        MetricSample.of(
+            Metric.INDEX_PARTITIONS_INCOMPLETE, records.partitionsWithIncompleteIndexes()));
     all.addAll(background.transfers());
     all.addAll(ring());
     all.addAll(failingPartitions());

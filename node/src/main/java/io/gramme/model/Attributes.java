@@ -15,6 +15,9 @@ public final class Attributes {
   /** The prefix of an index name. The text contains one or several terms. */
   public static final String INDEX = "x-riak-index-";
 
+  /** One term that no header can contain: index and term, percent-encoded, with a slash between. */
+  public static final String ESCAPED_INDEX = "Escaped-Index";
+
   /** One link. */
   public static final String LINK = "Link";
 
@@ -50,6 +53,7 @@ public final class Attributes {
 
   /** The terms in the text of an attribute. Binary terms can contain commas without a space. */
   public static List<String> terms(String index, String text) {
+    if (text.indexOf(',') < 0) return List.of(text);
     return List.of((hasIntegers(index) ? COMMA : COMMA_AND_SPACE).split(text));
   }
 }

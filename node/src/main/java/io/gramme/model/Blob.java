@@ -49,6 +49,11 @@ public final class Blob implements Comparable<Blob> {
     return new String(bytes, StandardCharsets.UTF_8);
   }
 
+  /** The lowest bytes above these. */
+  public Blob successor() {
+    return new Blob(Arrays.copyOf(bytes, bytes.length + 1));
+  }
+
   @Override
   public int compareTo(Blob other) {
     return Arrays.compareUnsigned(bytes, other.bytes);

@@ -31,12 +31,14 @@ import io.gramme.ringstate.RingKeeper;
 import io.gramme.ringstate.RingProtocol;
 import io.gramme.ringstate.StorageReport;
 import io.gramme.scanning.ExpiryPlan;
+import io.gramme.scanning.IndexBuildPlan;
 import io.gramme.scanning.PartitionScanner;
 import io.gramme.scanning.ScrubPlan;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.journal.JournalCopy;
 import io.gramme.storage.journal.JournalRoom;
 import io.gramme.storage.records.Compactions;
+import io.gramme.storage.records.IndexState;
 import io.gramme.transfer.Checkpoints;
 import io.gramme.transfer.Transfers;
 import io.gramme.vnode.Fences;
@@ -340,6 +342,16 @@ final class ActorFactory {
     SplittableRandom random = new SplittableRandom(node.randomness().getAsLong());
     return PartitionScanner.create(
         new ScrubPlan(dependencies.settings().repair().scrub(), verified, random),
+        new PartitionScanner.Dependencies(vnodes, admission, SCRUB_TIMEOUT, node.wallMillis()));
+  }
+
+  Behavior<PartitionScanner.Command> indexBuilder(
+      ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
+    DataDirectory directory = dependencies.directory();
+    return PartitionScanner.create(
+        new IndexBuildPlan(
+            dependencies.settings().repair().scrub().sliceEntries(),
+            partition -> directory.store(partition).indexState() == IndexState.COMPLETE),
         new PartitionScanner.Dependencies(vnodes, admission, SCRUB_TIMEOUT, node.wallMillis()));
   }
 

@@ -187,6 +187,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     scanners =
         List.of(
             start(actors.scrubber(vnodes, admission), "scrubber"),
+            start(actors.indexBuilder(vnodes, admission), "index-builder"),
             start(actors.expirer(vnodes, admission), "expirer"));
     transfers =
         startBlocking(actors.transfers(vnodes, comparisons, ring, admission), Transfers.PATH);

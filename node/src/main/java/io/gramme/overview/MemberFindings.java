@@ -1,6 +1,7 @@
 package io.gramme.overview;
 
 import io.gramme.documents.overview.DiskSpace;
+import io.gramme.documents.overview.IndexBuild;
 import io.gramme.documents.overview.LastBackup;
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.documents.overview.Problem;
@@ -36,6 +37,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
     report.figures().largeSkewMillis().map(this::wrongClock).ifPresent(found::add);
     if (report.hints().isNearLimit()) found.add(hintsNearLimit(report.hints()));
     addUnverified(found, report.unverified());
+    report.figures().indexBuild().map(this::indexBuild).ifPresent(found::add);
     addDamagedTable(found, report.damagedTableSinceMillis());
     addDamage(found, report);
     if (report.backup().hasFailed()) found.add(failedBackup(report.backup()));
@@ -189,6 +191,22 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
                 + (failsReads ? effectOfLoss() : "Its \"not found\" does not count until then."),
             "The members compare them when all are up. Find unreachable members, and bring them back:",
             cluster.commandLine().command("members")));
+  }
+
+  private Problem indexBuild(IndexBuild build) {
+    return problem(
+        Severity.INFO,
+        "indexes_building",
+        member.id()
+            + " builds its indexes: "
+            + (build.partitions() - build.partitionsLeft())
+            + " of "
+            + new Count(build.partitions(), "partition")
+            + " are complete.",
+        "Index queries use other replicas meanwhile, and fail if too few are complete. Reads and"
+            + " writes continue.",
+        "Wait for the end of the build. Show its progress:",
+        cluster.commandLine().command("status"));
   }
 
   private void addDamagedTable(List<Problem> found, long sinceMillis) {

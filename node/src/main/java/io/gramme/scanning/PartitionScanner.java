@@ -1,6 +1,7 @@
 package io.gramme.scanning;
 
 import io.gramme.admission.Admission;
+import io.gramme.scanning.ScanPlan.BuildEntries;
 import io.gramme.scanning.ScanPlan.CheckRecords;
 import io.gramme.scanning.ScanPlan.ExpireValues;
 import io.gramme.scanning.ScanPlan.RequestSlice;
@@ -134,7 +135,7 @@ public final class PartitionScanner extends AbstractBehavior<PartitionScanner.Co
   }
 
   private static boolean isCommand(ScanPlan.Next next) {
-    return next instanceof ExpireValues || next instanceof CheckRecords;
+    return !(next instanceof Wait || next instanceof RequestSlice);
   }
 
   private VnodeProtocol.Command command(ScanPlan.Next next) {
@@ -143,6 +144,9 @@ public final class PartitionScanner extends AbstractBehavior<PartitionScanner.Co
     if (next instanceof ExpireValues expire)
       return new MaintenanceProtocol.Expire(
           request, expire.partition(), expire.beforeMillis(), expire.limit(), deadline, replies);
+    if (next instanceof BuildEntries build)
+      return new MaintenanceProtocol.BuildIndexes(
+          request, build.partition(), build.limit(), deadline, replies);
     CheckRecords check = (CheckRecords) next;
     return new MaintenanceProtocol.ScrubEntries(
         request, check.partition(), check.after(), check.limit(), deadline, replies);

@@ -33,6 +33,13 @@ public interface ScanPlan {
    */
   record CheckRecords(int partition, Blob after, int limit) implements Next {}
 
+  /**
+   * Continue the build of the secondary indexes. {@link #onReply} or {@link #onFailure} follows.
+   *
+   * @param limit maximum number of entries and records; 0 completes only an empty partition
+   */
+  record BuildEntries(int partition, int limit) implements Next {}
+
   /** The kind of work for which the scanner requests slices. */
   WorkKind work();
 

@@ -82,6 +82,7 @@ public enum Metric {
   ANTI_ENTROPY_AGREEMENT_AGE_SECONDS(Kind.GAUGE, "rank", "Time since pairs were equal."),
   PARTITIONS_UNVERIFIED(Kind.GAUGE, "Unverified partitions of this node."),
   FULL_REPAIRS_PENDING(Kind.GAUGE, "Starts of this node that require a full repair."),
+  INDEX_PARTITIONS_INCOMPLETE(Kind.GAUGE, "Partitions whose secondary indexes need a build."),
   TOMBSTONES(Kind.GAUGE, "Tombstones in the partitions of this node."),
   TOMBSTONE_OLDEST_SECONDS(Kind.GAUGE, "Age of the oldest tombstone."),
   REAP_ROUNDS_BLOCKED(Kind.TOTAL, "Reap rounds without a confirmation from all replicas."),

@@ -19,6 +19,7 @@ import io.gramme.storage.records.Compactions;
 import io.gramme.storage.records.DatabaseSnapshot;
 import io.gramme.storage.records.FailureMarkingEngine;
 import io.gramme.storage.records.HintStore;
+import io.gramme.storage.records.IndexState;
 import io.gramme.storage.records.Store;
 import io.gramme.storage.records.Sweep;
 import java.io.File;
@@ -335,7 +336,14 @@ public final class DataDirectory implements AutoCloseable {
    */
   public Store store(int partition) {
     Objects.checkIndex(partition, Partitions.MAX_COUNT);
-    return stores.computeIfAbsent(partition, p -> new Store(p, writer, state, state.validity()));
+    return stores.computeIfAbsent(
+        partition, p -> new Store(p, writer, state, state.validity(), state.indexSeries()));
+  }
+
+  /** The number of partitions whose secondary indexes are known to need a build. It never waits. */
+  public int partitionsWithIncompleteIndexes() {
+    return (int)
+        stores.values().stream().filter(each -> each.indexState() == IndexState.INCOMPLETE).count();
   }
 
   /** The hints. A directory contains either hints or partitions. */

@@ -6,6 +6,7 @@ import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.DamageReporter;
+import io.gramme.storage.records.IndexSeries;
 import io.gramme.storage.records.PendingRepairs;
 import io.gramme.storage.records.TreeValidity;
 import java.io.IOException;
@@ -62,6 +63,7 @@ final class DirectoryState implements DamageReporter {
   private final Database.Past past;
   private final int previousStart;
   private final TreeValidity validity;
+  private final IndexSeries indexSeries;
   private Identity identity;
   private volatile long incarnation;
   private volatile boolean isEmptied;
@@ -108,6 +110,22 @@ final class DirectoryState implements DamageReporter {
     this.isEmptied = areEmptied(repairs);
     this.validity =
         TreeValidity.read(new DurableFile(root.resolve("failed-writes")), identity.startCount());
+    this.indexSeries = recordIndexSeries(before, start);
+  }
+
+  /**
+   * A machine that stops can lose the end of one log and keep the next log. The terms of the later
+   * writes then lack those of the earlier ones.
+   */
+  private IndexSeries recordIndexSeries(Optional<Identity> before, Start start) {
+    DurableFile seriesFile = new DurableFile(root.resolve("index-series"));
+    int count = identity.startCount();
+    IndexSeries series;
+    if (before.isEmpty()) series = IndexSeries.ofEmpty(count);
+    else if (isRestarted(before.get(), start)) series = IndexSeries.beginningAt(count);
+    else series = IndexSeries.continuing(seriesFile, previousStart, count);
+    series.writeTo(seriesFile);
+    return series;
   }
 
   private static Optional<Identity> recorded(DurableFile file, Path database) throws IOException {
@@ -166,8 +184,11 @@ final class DirectoryState implements DamageReporter {
   private static Optional<String> repairReason(Optional<Identity> before, Start start) {
     if (before.isEmpty()) return Optional.of(NEW);
     if (!start.isLasting()) return Optional.of(FORGETFUL);
-    boolean isRestarted = !before.get().clean() && !before.get().boot().equals(start.boot());
-    return isRestarted ? Optional.of(RESTARTED) : Optional.empty();
+    return isRestarted(before.get(), start) ? Optional.of(RESTARTED) : Optional.empty();
+  }
+
+  private static boolean isRestarted(Identity before, Start start) {
+    return !before.clean() && !before.boot().equals(start.boot());
   }
 
   Database.Past past() {
@@ -190,6 +211,10 @@ final class DirectoryState implements DamageReporter {
 
   TreeValidity validity() {
     return validity;
+  }
+
+  IndexSeries indexSeries() {
+    return indexSeries;
   }
 
   /** The pending repairs by start count, with their reasons. */

@@ -10,8 +10,8 @@ import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * The deletion of tombstones and expired values, and the check of stored entries. Part of the
- * {@link VnodeProtocol}.
+ * The deletion of tombstones and expired values, the check of stored entries, and the build of
+ * indexes. Part of the {@link VnodeProtocol}.
  */
 public interface MaintenanceProtocol {
 
@@ -96,6 +96,16 @@ public interface MaintenanceProtocol {
       ActorRef<Reply> replyTo)
       implements Command {}
 
+  /**
+   * Continues the build of the secondary indexes. Only this node sends it. The response is {@link
+   * IndexesBuilt}.
+   *
+   * @param limit maximum number of entries and records; 0 completes only an empty partition
+   */
+  record BuildIndexes(
+      long request, int partition, int limit, long deadlineMillis, ActorRef<Reply> replyTo)
+      implements Command {}
+
   /** The entries that match the replica's records exactly and are synced to disk. */
   record MatchingSynced(long request, NodeId from, List<LeafEntry> entries) implements Reply {
 
@@ -150,4 +160,11 @@ public interface MaintenanceProtocol {
    * @param removed number of damaged records that were removed
    */
   record EntriesScrubbed(long request, NodeId from, Blob last, int removed) implements Reply {}
+
+  /**
+   * A slice of the build has ended.
+   *
+   * @param isComplete whether the replica now answers queries
+   */
+  record IndexesBuilt(long request, NodeId from, boolean isComplete) implements Reply {}
 }

@@ -14,10 +14,12 @@ import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.ScrubResult;
 import io.gramme.storage.records.Store;
+import io.gramme.vnode.MaintenanceProtocol.BuildIndexes;
 import io.gramme.vnode.MaintenanceProtocol.EntriesScrubbed;
 import io.gramme.vnode.MaintenanceProtocol.Expire;
 import io.gramme.vnode.MaintenanceProtocol.Expired;
 import io.gramme.vnode.MaintenanceProtocol.FindTombstones;
+import io.gramme.vnode.MaintenanceProtocol.IndexesBuilt;
 import io.gramme.vnode.MaintenanceProtocol.MatchingSynced;
 import io.gramme.vnode.MaintenanceProtocol.ReapTombstones;
 import io.gramme.vnode.MaintenanceProtocol.ScrubEntries;
@@ -115,6 +117,7 @@ public final class Vnode extends AbstractBehavior<Command> {
         .onMessage(FindTombstones.class, find -> reply(find, () -> reader.tombstones(find)))
         .onMessage(Expire.class, this::onExpire)
         .onMessage(ScrubEntries.class, this::onScrubEntries)
+        .onMessage(BuildIndexes.class, this::onBuildIndexes)
         .onMessage(Fence.class, this::onFence)
         .onMessage(FetchRecords.class, fetch -> reply(fetch, () -> reader.page(fetch)))
         .onMessage(FindMatching.class, ask -> reply(ask, () -> reader.matching(ask)))
@@ -292,6 +295,12 @@ public final class Vnode extends AbstractBehavior<Command> {
           return new EntriesScrubbed(
               scrub.request(), node.id(), slice.last().orElse(Blob.EMPTY), slice.removed().size());
         });
+  }
+
+  private Behavior<Command> onBuildIndexes(BuildIndexes build) {
+    return reply(
+        build,
+        () -> new IndexesBuilt(build.request(), node.id(), store.buildIndexes(build.limit())));
   }
 
   /** Earlier requests are already in the store, and later ones meet the fence. */

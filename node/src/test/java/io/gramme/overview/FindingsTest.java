@@ -171,6 +171,19 @@ class FindingsTest {
   }
 
   @Test
+  void describesBuildOfIndexes() {
+    expect(
+        reported("figures", Map.of("index_build", Map.of("partitions", 64, "partitions_left", 4))),
+        Severity.INFO,
+        "indexes_building",
+        "cat builds its indexes: 60 of 64 partitions are complete.",
+        "Index queries use other replicas meanwhile, and fail if too few are complete. Reads and"
+            + " writes continue.",
+        "Wait for the end of the build. Show its progress:",
+        "scripts/gramme status");
+  }
+
+  @Test
   void describesHintsNearLimit() {
     expect(
         reported("hints", Map.of("bytes", 85, "bytes_limit", 100)),

@@ -9,12 +9,15 @@ import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
+import io.gramme.model.Attributes;
+import io.gramme.model.Blob;
 import io.gramme.model.Expiry;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.model.Payload;
 import io.gramme.model.Tombstone;
 import io.gramme.model.Value;
+import java.util.List;
 
 /** Keys and records for tests. Records are equal if and only if their numbers are. */
 public final class Cart {
@@ -38,6 +41,10 @@ public final class Cart {
     return created(number, Value.text(text), 3);
   }
 
+  public static LocalRecord holding(int number, Value value) {
+    return created(number, value, 3);
+  }
+
   /** A record with another number of replicas than 3. */
   public static LocalRecord holding(int number, int replicas) {
     return created(number, Value.text("item " + number), replicas);
@@ -52,6 +59,18 @@ public final class Cart {
   public static LocalRecord expiring(int number, int replicas) {
     Value value = Value.text("item " + number).expiring(new Expiry.At(number + LIFETIME_MILLIS));
     return created(number, value, replicas);
+  }
+
+  /** A value with the header of an index. */
+  public static Value tagged(String index, String terms) {
+    Value.Attribute header = new Value.Attribute(Attributes.INDEX + index, terms);
+    return new Value("text/plain", List.of(header), Blob.EMPTY);
+  }
+
+  /** A version that is concurrent with those of all other writers. */
+  public static Siblings sibling(int writer, Payload payload) {
+    HybridTime time = HybridTime.ofMillis(writer);
+    return Siblings.of(new Version(new Dot(writer, 1), time, VersionVector.EMPTY, payload));
   }
 
   private static LocalRecord created(int number, Payload payload, int replicas) {

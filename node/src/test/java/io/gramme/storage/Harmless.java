@@ -4,6 +4,7 @@ import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.records.DamageReporter;
+import io.gramme.storage.records.IndexSeries;
 import io.gramme.storage.records.Store;
 import io.gramme.storage.records.TreeValidity;
 import java.io.IOException;
@@ -14,9 +15,13 @@ import java.nio.file.Path;
 public record Harmless() implements DamageReporter {
 
   public static Store store(GroupCommit writer) {
+    return store(writer, IndexSeries.ofEmpty(1));
+  }
+
+  public static Store store(GroupCommit writer, IndexSeries series) {
     try {
       TreeValidity none = TreeValidity.read(new DurableFile(Path.of("there-is-no-such-file")), 1);
-      return new Store(1, writer, new Harmless(), none);
+      return new Store(1, writer, new Harmless(), none, series);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -22,11 +22,13 @@ import io.gramme.model.Key;
 import io.gramme.model.Tombstone;
 import io.gramme.model.Value;
 import io.gramme.stats.Metric;
+import io.gramme.vnode.MaintenanceProtocol.BuildIndexes;
 import io.gramme.vnode.MaintenanceProtocol.DeletedKey;
 import io.gramme.vnode.MaintenanceProtocol.EntriesScrubbed;
 import io.gramme.vnode.MaintenanceProtocol.Expire;
 import io.gramme.vnode.MaintenanceProtocol.Expired;
 import io.gramme.vnode.MaintenanceProtocol.FindTombstones;
+import io.gramme.vnode.MaintenanceProtocol.IndexesBuilt;
 import io.gramme.vnode.MaintenanceProtocol.MatchingSynced;
 import io.gramme.vnode.MaintenanceProtocol.ReapTombstones;
 import io.gramme.vnode.MaintenanceProtocol.ScrubEntries;
@@ -61,6 +63,18 @@ class VnodeMaintenanceTest extends VnodeFixture {
     assertThat(answerTo(get(NOW)))
         .isEqualTo(new KeyRead(1, ANN, Siblings.NONE, ReplicationPolicy.NONE, false));
     assertThat(stats.total(Metric.SCRUB_DAMAGED)).isEqualTo(1);
+  }
+
+  @Test
+  void buildsIndexesInSlicesAfterRemovalOfDamagedRecord() {
+    answerTo(create("milk", VersionVector.EMPTY));
+    MemoryVnodes.damage(directory, 7);
+    answerTo(scrub());
+    answerTo(create("bread", VersionVector.EMPTY));
+    assertThat(answerTo(new BuildIndexes(1, 7, 0, NOW, replies.getRef())))
+        .isEqualTo(new IndexesBuilt(1, ANN, false));
+    assertThat(answerTo(new BuildIndexes(1, 7, 9, NOW, replies.getRef())))
+        .isEqualTo(new IndexesBuilt(1, ANN, true));
   }
 
   @Test

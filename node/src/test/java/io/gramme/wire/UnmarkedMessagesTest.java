@@ -37,7 +37,7 @@ class UnmarkedMessagesTest {
       Coordinators: ChangeLimits PeersChanged Read Write
       HintBuffers: DamageFound PeersChanged PendingRepairFound RingChanged TargetChanged TargetCounted
       HintProtocol: CreateHintedVersion RequireRepair
-      MaintenanceProtocol: Expire FindTombstones ScrubEntries
+      MaintenanceProtocol: BuildIndexes Expire FindTombstones ScrubEntries
       RingGossip: Broadcast PeersAnswered PeersChanged RingHostsFound RingStateChanged
       RingGossip: SeedStatusChanged
       RingKeeper: MergeDelta PeersChanged

@@ -1,6 +1,6 @@
 package io.gramme.http.exchange;
 
-import io.gramme.api.text.HeaderText;
+import io.gramme.codec.HeaderText;
 
 /**
  * One header line.

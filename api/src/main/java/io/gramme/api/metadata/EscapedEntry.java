@@ -26,7 +26,7 @@ public record EscapedEntry(Kind kind, List<Blob> parts) {
     /** The name and the value of user metadata. */
     META("Escaped-Meta", 2),
     /** The name of an index, and one term. */
-    INDEX("Escaped-Index", 2),
+    INDEX(Attributes.ESCAPED_INDEX, 2),
     /** The bucket, the key and the tag of a link. */
     LINK("Escaped-Link", 3);
 

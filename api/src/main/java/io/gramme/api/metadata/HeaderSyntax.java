@@ -1,6 +1,6 @@
 package io.gramme.api.metadata;
 
-import io.gramme.api.text.HeaderText;
+import io.gramme.codec.HeaderText;
 import io.gramme.model.Blob;
 
 /** The bytes that a header can contain (RFC 9110, section 5), and their stored text. */

@@ -3,10 +3,15 @@ package io.gramme.api.metadata;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.index.IndexName;
+import io.gramme.index.IndexTerm;
+import io.gramme.index.RecordTerms;
 import io.gramme.model.Blob;
 import io.gramme.model.Value;
 import io.gramme.model.Value.Attribute;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -28,6 +33,16 @@ class MetadataProperties {
     assertThat(read.links()).isEqualTo(sent.links());
     assertThat(read.userMetadata()).isEqualTo(sent.userMetadata());
     assertThat(read.indexes()).containsExactlyInAnyOrderElementsOf(sent.indexes());
+  }
+
+  @Property(tries = 500)
+  void indexesExactlyTheSentTerms(@ForAll("metadata") Metadata sent) {
+    Set<IndexTerm> terms = new HashSet<>();
+    for (IndexEntry entry : sent.indexes()) {
+      IndexName index = new IndexName(entry.index());
+      terms.add(new IndexTerm(index, index.term(entry.term()).orElseThrow()));
+    }
+    assertThat(Set.copyOf(RecordTerms.of(sent.toValue(Blob.EMPTY)))).isEqualTo(terms);
   }
 
   @Property(tries = 500)

@@ -3,6 +3,7 @@ package io.gramme.service.overview;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.overview.DiskSpace;
 import io.gramme.documents.overview.IncomingMoves;
+import io.gramme.documents.overview.IndexBuild;
 import io.gramme.documents.overview.Installation;
 import io.gramme.documents.overview.LastBackup;
 import io.gramme.documents.overview.MemberFigures;
@@ -265,7 +266,14 @@ public final class NodeReport {
         Optional.of(sources.view().newestBackup().isPresent()),
         newestBackupMillis(),
         Optional.of(protobuf.number()),
-        Optional.of(protobuf.connections().getAsInt()));
+        Optional.of(protobuf.connections().getAsInt()),
+        indexBuild());
+  }
+
+  private Optional<IndexBuild> indexBuild() {
+    int left = sources.directory().partitionsWithIncompleteIndexes();
+    if (left == 0) return Optional.empty();
+    return sources.view().ring().map(ring -> new IndexBuild(ring.partitions(), left));
   }
 
   private static StoredHints hints(HintsView now) {

@@ -16,6 +16,8 @@ import io.gramme.storage.records.StoredKey;
  *   leaf                partition 'l' replicas leaf                            hash
  *   record              partition 'r' key                                      record
  *   tombstone           partition 't' millis key                               nothing
+ *   term                partition 'x' type bucket index term name              expiry
+ *   built               partition 'z'                                          start
  *   stop                partition, the letter before a kind, nothing or 0      nothing
  * database of hints
  *   hint                'h' target 0 partition key                             millis record
@@ -28,6 +30,9 @@ import io.gramme.storage.records.StoredKey;
  * milliseconds have eight. All are big-endian, so the entries sort by number. The target is ASCII.
  * {@link StoredKey} describes the key, {@link io.gramme.causality.LocalRecord} the record. Each
  * value has a {@link ChecksummedValue checksum}.
+ *
+ * <p>The letter before a kind of a partition belongs to its {@linkplain DeadRanges stops}, so no
+ * two kinds are neighbors. A stop among the records would be read as a damaged record.
  */
 public enum EntryKind {
   /** The last start in which the hash trees of the partition were rebuilt from its records. */
@@ -42,6 +47,10 @@ public enum EntryKind {
   RECORD('r'),
   /** An entry for each record that contains only tombstones, by the time of the latest one. */
   TOMBSTONE('t'),
+  /** An entry for each term of a record in a secondary index, with its latest expiry. */
+  TERM('x'),
+  /** The start in which the terms of the partition became complete. */
+  BUILT('z'),
   /** A hint. */
   HINT('h'),
   /** A partition in which another node missed a write without a hint. */

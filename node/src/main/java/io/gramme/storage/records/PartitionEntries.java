@@ -41,6 +41,20 @@ record PartitionEntries(int partition, GroupCommit writer) {
     return value.isPresent() ? decodedRecord(stored, value.get()) : LocalRecord.NONE;
   }
 
+  /**
+   * The record of a key; empty if it is damaged. The check of the record itself reports the damage.
+   */
+  Optional<LocalRecord> readable(Key key) {
+    byte[] stored = new StoredKey(partition, key).toBytes();
+    Optional<byte[]> value = writer.get(stored);
+    if (value.isEmpty()) return Optional.of(LocalRecord.NONE);
+    try {
+      return Optional.of(decodedRecord(stored, value.get()));
+    } catch (StoreDamagedException damaged) {
+      return Optional.empty();
+    }
+  }
+
   static LocalRecord decodedRecord(byte[] key, byte[] value) {
     try {
       return LocalRecord.readFrom(ChecksummedValue.read(key, value));

@@ -19,17 +19,20 @@ import java.util.Optional;
  * Checks one slice of a partition's entries, of all kinds, in the order of their keys.
  *
  * <p>A record is correct if its checksum matches. Every other entry must match the records. Each
- * record needs its index entry and its entries by time, and no others may exist. The hash of a leaf
- * must be the XOR of its index entries, on disk and in memory.
+ * record needs its index entry, its entries by time and its terms, and no others may exist. The
+ * hash of a leaf must be the XOR of its index entries, on disk and in memory.
  *
- * <p>Wrong entries are corrected immediately, an index entry together with its leaf. Slices do not
- * depend on each other, so writes can come between them. An instance checks one slice.
+ * <p>Incomplete terms are no damage, and are left to their build. Wrong entries are corrected
+ * immediately, an index entry together with its leaf. Slices do not depend on each other, so writes
+ * can come between them. An instance checks one slice.
  */
 final class ScrubPass {
 
   private final PartitionEntries entries;
   private final PartitionTrees trees;
+  private final PartitionIndexes indexes;
   private final DamageReporter damage;
+  private final TermCheck terms;
 
   private final List<String> removed = new ArrayList<>();
   private int checked;
@@ -38,10 +41,16 @@ final class ScrubPass {
   private byte[] last = {};
   private long lastPosition = -1;
 
-  ScrubPass(PartitionEntries entries, PartitionTrees trees, DamageReporter damage) {
+  ScrubPass(
+      PartitionEntries entries,
+      PartitionTrees trees,
+      PartitionIndexes indexes,
+      DamageReporter damage) {
     this.entries = entries;
     this.trees = trees;
+    this.indexes = indexes;
     this.damage = damage;
+    this.terms = new TermCheck(entries, this::repair);
   }
 
   /**
@@ -62,7 +71,7 @@ final class ScrubPass {
             from,
             partitionStart(entries.partition() + 1),
             (key, value) -> {
-              hasMore = checked == limit;
+              hasMore = checked == limit || terms.hasWorkedEnough();
               if (hasMore) return false;
               checked++;
               last = key;
@@ -100,6 +109,7 @@ final class ScrubPass {
       repair(new EntryChange.Delete(key));
     }
     if (EntryKind.RECORD.isKindOf(key)) checkRecord(key, value);
+    else if (EntryKind.TERM.isKindOf(key) && indexes.areComplete()) terms.checkEntry(key, value);
   }
 
   private void checkIndex(IndexKey at, byte[] key, byte[] value) {
@@ -107,7 +117,7 @@ final class ScrubPass {
     long position = (long) at.replicas() << Integer.SIZE | leaf;
     if (position != lastPosition) checkLeaf(new LeafKey(at.partition(), at.replicas(), leaf));
     lastPosition = position;
-    Optional<LocalRecord> record = readable(at.key());
+    Optional<LocalRecord> record = entries.readable(at.key());
     if (record.isEmpty()) return;
     EntryDigest digest = EntryDigest.of(at.key(), record.get().siblings());
     boolean belongs =
@@ -115,20 +125,6 @@ final class ScrubPass {
     long correct = belongs ? digest.digest() : EntryDigest.ABSENT;
     long found = PartitionEntries.digestOrAbsent(key, value);
     if (correct == EntryDigest.ABSENT || found != correct) repairIndex(at, found, correct);
-  }
-
-  /**
-   * The record of a key; empty if it is damaged. The check of the record itself reports the damage.
-   */
-  private Optional<LocalRecord> readable(Key key) {
-    byte[] stored = new StoredKey(entries.partition(), key).toBytes();
-    Optional<byte[]> value = entries.writer().get(stored);
-    if (value.isEmpty()) return Optional.of(LocalRecord.NONE);
-    try {
-      return Optional.of(PartitionEntries.decodedRecord(stored, value.get()));
-    } catch (StoreDamagedException damaged) {
-      return Optional.empty();
-    }
   }
 
   private void checkLeaf(LeafKey at) {
@@ -163,6 +159,7 @@ final class ScrubPass {
     if (found != digest.digest()) repairIndex(at, found, digest.digest());
     repairMissing(TimeIndexKey.ofTombstone(entries.partition(), name, record));
     repairMissing(TimeIndexKey.ofExpiry(entries.partition(), name, record));
+    if (indexes.areComplete()) terms.checkRecord(name, record);
   }
 
   private void repairMissing(Optional<TimeIndexKey> required) {
@@ -174,7 +171,7 @@ final class ScrubPass {
 
   /**
    * Removes the entries that belong to the record first. After a crash the next pass therefore
-   * finds the record again.
+   * finds the record again. Its terms are unknown, so only a build finds them.
    */
   private void remove(byte[] key, StoreDamagedException reason) {
     String path = HexFormat.of().formatHex(key);
@@ -188,7 +185,8 @@ final class ScrubPass {
       damage.reportRemoval(
           new StoreDamagedException("the record at " + path + " has a damaged key"));
     }
-    entries.repair(List.of(new EntryChange.Delete(key)));
+    entries.repair(List.of(new EntryChange.Delete(key), indexes.revocation()));
+    indexes.restartBuild();
     removed.add(path);
   }
 
@@ -205,7 +203,7 @@ final class ScrubPass {
 
   private void checkTimeIndex(EntryKind kind, byte[] key, byte[] value) {
     TimeIndexKey at = PartitionEntries.decodedTimeIndexKey(kind, key);
-    Optional<LocalRecord> record = readable(at.key());
+    Optional<LocalRecord> record = entries.readable(at.key());
     if (record.isEmpty()) return;
     boolean correct = at.asOf(record.get()).filter(at::equals).isPresent();
     if (!correct) repair(new EntryChange.Delete(key));

@@ -1,6 +1,8 @@
 package io.gramme.storage.records;
 
 import io.gramme.causality.LocalRecord;
+import io.gramme.index.TermEntry;
+import io.gramme.index.TermRange;
 import io.gramme.merkle.Branch;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.merkle.TreeNode;
@@ -27,18 +29,18 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /**
- * The records of one partition, with their index, their hash trees, and their entries by time for
- * tombstones and expiry.
+ * The records of one partition, with their index, their hash trees, their entries by time for
+ * tombstones and expiry, and their terms in the secondary indexes.
  *
  * <p>Any number of threads can read, but only one caller writes. Each write states the record that
  * it replaces. Writes take effect in the order of the calls, and later reads include them. If a
  * write fails, reads return the previous record, and the incarnation of the {@link DataDirectory}
  * has changed by then.
  *
- * <p>A record, its index entry, the hash of its leaf and its entries by time change in one batch.
- * There is one hash tree of {@link TreeShape#DEFAULT} per number of replicas in use. The first use
- * loads the trees from their stored leaves. After a failed write they may differ from the records.
- * The store then rebuilds them before it returns any hash, also after a restart.
+ * <p>A record, its index entry, the hash of its leaf, its entries by time and its terms change in
+ * one batch. There is one hash tree of {@link TreeShape#DEFAULT} per number of replicas in use. The
+ * first use loads the trees from their stored leaves. After a failed write they may differ from the
+ * records. The store then rebuilds them before it returns any hash, also after a restart.
  *
  * <p>Each entry has a checksum of its key and value, so damage causes an exception and never
  * another record.
@@ -57,6 +59,19 @@ public final class Store {
     boolean visit(Key key, LocalRecord record);
   }
 
+  /** Receives the entries of a secondary index. */
+  @FunctionalInterface
+  public interface TermVisitor {
+
+    /**
+     * Receives the next entry.
+     *
+     * @param expiresMillis as in {@link io.gramme.index.RecordTerms}
+     * @return whether to continue
+     */
+    boolean visit(TermEntry entry, long expiresMillis);
+  }
+
   /** A key whose record contains only tombstones, and its position in their order by time. */
   public record Deleted(Key key, Blob position) {}
 
@@ -71,16 +86,23 @@ public final class Store {
   private final PartitionEntries entries;
   private final PartitionTrees trees;
   private final TimeIndexes times;
+  private final PartitionIndexes indexes;
   private boolean tombstonesCounted;
   private long tombstones;
 
-  public Store(int partition, GroupCommit writer, DamageReporter damage, TreeValidity validity) {
+  public Store(
+      int partition,
+      GroupCommit writer,
+      DamageReporter damage,
+      TreeValidity validity,
+      IndexSeries series) {
     this.partition = partition;
     this.writer = writer;
     this.damage = damage;
     this.entries = new PartitionEntries(partition, writer);
     this.trees = new PartitionTrees(entries, validity);
     this.times = new TimeIndexes(partition, writer);
+    this.indexes = new PartitionIndexes(entries, series.after(validity));
   }
 
   /**
@@ -124,6 +146,7 @@ public final class Store {
     RecordUpdate update = RecordUpdate.of(partition, key, before, after);
     List<EntryChange> changes = new ArrayList<>(update.changes());
     if (areTreesValid) changes.addAll(trees.changes(update.leafChanges()));
+    if (update.lacksTerms()) changes.add(indexes.revocation());
     boolean isAccepted =
         RecordUpdate.isShrinking(before, after)
             ? writer.submitShrinking(
@@ -131,6 +154,7 @@ public final class Store {
             : writer.submit(changes, durability, listener);
     if (!isAccepted) return;
     if (areTreesValid) trees.flip(update.leafChanges());
+    if (update.lacksTerms()) indexes.restartBuild();
     tombstones += update.tombstones();
     update.timeEntries().forEach(times::added);
   }
@@ -263,7 +287,40 @@ public final class Store {
   public synchronized ScrubResult scrub(Optional<Blob> after, int limit) {
     if (limit < 1) throw new IllegalArgumentException("limit is " + limit + ", must be at least 1");
     clearSummaries();
-    return reading(() -> new ScrubPass(entries, trees, damage).slice(after, limit));
+    return reading(() -> new ScrubPass(entries, trees, indexes, damage).slice(after, limit));
+  }
+
+  /** The state of the secondary indexes. The call never waits. */
+  public IndexState indexState() {
+    return indexes.state();
+  }
+
+  /** Whether the terms match the records. The first call reads the disk, like {@link #get}. */
+  public synchronized boolean hasCompleteIndexes() {
+    return indexes.areComplete();
+  }
+
+  /**
+   * Continues the build of the secondary indexes, if they need one. Writes can come between the
+   * calls. Throws like {@link #roots}.
+   *
+   * @param limit the maximum number of terms and records; 0 completes only an empty partition
+   * @return whether the indexes are complete
+   */
+  public synchronized boolean buildIndexes(int limit) {
+    return reading(() -> indexes.build(limit));
+  }
+
+  /**
+   * Visits the entries of a range after a position, in order and with expired ones. Throws like
+   * {@link #forEach}. They are reliable only if {@link #hasCompleteIndexes}.
+   */
+  public void forEachTerm(Bucket bucket, TermRange range, TermEntry after, TermVisitor visitor) {
+    reading(
+        () -> {
+          indexes.forEach(bucket, range, after, visitor);
+          return true;
+        });
   }
 
   /** Corrections and failed writes change entries without {@link #put}. */
@@ -298,7 +355,12 @@ public final class Store {
 
   /** Visits the records of a bucket, like {@link #forEach}. */
   public void forEachIn(Bucket bucket, RecordVisitor visitor) {
-    scan(StoredKey.firstOf(partition, bucket), StoredKey.endOf(partition, bucket), visitor);
+    forEachIn(bucket, Blob.EMPTY, visitor);
+  }
+
+  /** Visits the records of a bucket from a name on, inclusive, like {@link #forEach}. */
+  public void forEachIn(Bucket bucket, Blob from, RecordVisitor visitor) {
+    scan(StoredKey.firstOf(partition, bucket, from), StoredKey.endOf(partition, bucket), visitor);
   }
 
   /** Visits the records of all buckets of a type, like {@link #forEach}. */

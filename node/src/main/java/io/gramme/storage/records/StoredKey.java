@@ -53,6 +53,13 @@ public record StoredKey(int partition, Key key) {
     return out.toByteArray();
   }
 
+  /** The lower bound of the records of a bucket from a name of any length on, inclusive. */
+  static byte[] firstOf(int partition, Bucket bucket, Blob name) {
+    ByteWriter out = EntryKind.RECORD.begin(partition);
+    writeBucket(out, bucket);
+    return out.writeRaw(name.bytes()).toByteArray();
+  }
+
   /** The upper bound of the records of a bucket, exclusive. */
   static byte[] endOf(int partition, Bucket bucket) {
     byte[] end = firstOf(partition, bucket);
@@ -110,17 +117,29 @@ public record StoredKey(int partition, Key key) {
    */
   static Key readKey(ByteReader in) {
     try {
-      Blob type = readType(in);
-      Bucket bucket = new Bucket(new String(type.bytes(), StandardCharsets.US_ASCII), readName(in));
-      return new Key(bucket, in.readRest());
+      return new Key(readBucket(in), in.readRest());
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("a stored key with " + e.getMessage());
     }
   }
 
-  private static void writeBucket(ByteWriter out, Bucket bucket) {
+  static void writeBucket(ByteWriter out, Bucket bucket) {
     out.writeRaw(bucket.type().getBytes(StandardCharsets.US_ASCII)).writeByte(ZERO);
-    for (byte each : bucket.name().bytes()) {
+    writeName(out, bucket.name());
+  }
+
+  /**
+   * Reads a bucket that {@link #writeBucket} wrote.
+   *
+   * @throws IllegalArgumentException if its type or its name is invalid
+   */
+  static Bucket readBucket(ByteReader in) {
+    return new Bucket(new String(readType(in).bytes(), StandardCharsets.US_ASCII), readName(in));
+  }
+
+  /** Writes any bytes and their end, so that the entries sort by them first. */
+  static void writeName(ByteWriter out, Blob name) {
+    for (byte each : name.bytes()) {
       out.writeByte(each);
       if (each == ZERO) out.writeByte(ESCAPED);
     }
@@ -133,7 +152,7 @@ public record StoredKey(int partition, Key key) {
     return Blob.wrap(type.toByteArray());
   }
 
-  private static Blob readName(ByteReader in) {
+  static Blob readName(ByteReader in) {
     ByteWriter name = ByteWriter.growing(32);
     while (true) {
       int next = in.readByte();

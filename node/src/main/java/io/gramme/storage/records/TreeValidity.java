@@ -78,6 +78,11 @@ public final class TreeValidity {
     }
   }
 
+  /** The first start after the last failure of an earlier start; 0 without a failure. */
+  int firstValidStart() {
+    return failedBefore == NEVER ? 0 : failedBefore + 1;
+  }
+
   /**
    * Whether the stored leaves of a partition match its records, if this process has not changed
    * them.

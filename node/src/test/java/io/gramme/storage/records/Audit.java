@@ -3,6 +3,7 @@ package io.gramme.storage.records;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.causality.LocalRecord;
+import io.gramme.index.RecordTerms;
 import io.gramme.merkle.EntryDigest;
 import io.gramme.merkle.HashTree;
 import io.gramme.merkle.LeafEntry;
@@ -21,8 +22,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Computes the trees, the index and the entries by time of a partition from its records, and
- * compares them with the store.
+ * Computes the trees, the index, the entries by time and the terms of a partition from its records,
+ * and compares them with the store.
  */
 public final class Audit {
 
@@ -37,8 +38,13 @@ public final class Audit {
     this.partition = partition;
   }
 
-  /** Compares the entries on disk, and the results of all methods of the store. */
+  /**
+   * Compares the entries on disk, and the results of all methods of the store. It first runs a
+   * build if the store asks for one.
+   */
   public static void check(DataDirectory directory, int partition) {
+    boolean isComplete = false;
+    while (!isComplete) isComplete = directory.store(partition).buildIndexes(3);
     Audit audit = recorded(directory, partition);
     audit.checkStore(directory.store(partition));
     assertThat(derived(directory, partition)).isEqualTo(audit.entries);
@@ -73,6 +79,9 @@ public final class Audit {
         new IndexKey(partition, replicas, digest.keyHash(), key).toBytes(),
         longOf(digest.digest()));
     addTimeIndex(key, record);
+    RecordTerms.of(record.siblings())
+        .forEach(
+            (term, expiry) -> put(new TermKey(partition, key, term).toBytes(), longOf(expiry)));
   }
 
   private void addTimeIndex(Key key, LocalRecord record) {

@@ -9,6 +9,7 @@ import io.gramme.causality.LocalRecord;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import io.gramme.model.Durability;
+import io.gramme.model.Expiry;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.storage.Answer;
@@ -98,6 +99,17 @@ class EntryBytesTest {
   void writesExpiringValueWithTimeEntry() {
     put(Cart.CART, expiring(1_234, 3));
     assertThat(entries()).startsWith(EXPIRY).endsWith(RECORD_THAT_EXPIRES);
+  }
+
+  @Test
+  void writesTermsAfterTheirRecord() {
+    put(Cart.CART, holding(1, Cart.tagged("n_int", "-12, 0, 7").expiring(new Expiry.At(9))));
+    String index = "000000037864656661756c740073686f7000016e5f696e740001";
+    assertThat(entries().stream().map(line -> line.replaceFirst(" .{8}", " ")))
+        .endsWith(
+            index + "7dcecd000163617274 0000000000000009",
+            index + "80000163617274 0000000000000009",
+            index + "8137000163617274 0000000000000009");
   }
 
   @Test

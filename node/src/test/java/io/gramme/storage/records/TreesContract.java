@@ -8,20 +8,28 @@ import static io.gramme.storage.Cart.key;
 import io.gramme.causality.LocalRecord;
 import io.gramme.model.Blob;
 import io.gramme.model.Durability;
+import io.gramme.model.Expiry;
+import io.gramme.model.Value;
 import io.gramme.storage.Answer;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.EngineWithoutTerms;
 import io.gramme.storage.FailingEngine;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StorageSettings;
+import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.StorageFailedException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -30,7 +38,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 
-/** After any sequence of events, the trees, the index and the entries by time match the records. */
+/**
+ * After any sequence of events, the trees, the index, the entries by time and the terms match the
+ * records.
+ */
 abstract class TreesContract {
 
   private static final int PARTITION = 3;
@@ -42,6 +53,8 @@ abstract class TreesContract {
   enum Event {
     PUT,
     PUT_EXPIRING,
+    PUT_TERMS,
+    ADD_SIBLING,
     EXPIRE,
     DELETE,
     REMOVE,
@@ -51,6 +64,8 @@ abstract class TreesContract {
     CRASH,
     AUDIT,
     RECOUNT,
+    GO_BACK,
+    BUILD_SLICE,
     SCRUB
   }
 
@@ -69,6 +84,10 @@ abstract class TreesContract {
       switch (action.event()) {
         case PUT -> put(action, holding(action.number(), action.replicas()));
         case PUT_EXPIRING -> put(action, expiring(action.number(), action.replicas()));
+        case PUT_TERMS -> put(action, holding(action.number(), tagged(action)));
+        case ADD_SIBLING -> addSibling(action);
+        case GO_BACK -> goBack(action);
+        case BUILD_SLICE -> buildSlice(action.replicas());
         case EXPIRE -> expire(action);
         case DELETE -> put(action, deleted(action.number(), action.replicas()));
         case REMOVE -> put(action, LocalRecord.NONE);
@@ -90,6 +109,43 @@ abstract class TreesContract {
 
     private void expire(Action action) {
       put(action, directory.store(PARTITION).get(key(action.key())).asOf(Long.MAX_VALUE));
+    }
+
+    private void addSibling(Action action) {
+      LocalRecord record = directory.store(PARTITION).get(key(action.key()));
+      put(action, record.merge(Cart.sibling(100 + action.number(), tagged(action))));
+    }
+
+    /** Few terms and expiries, so that records share them. */
+    private static Value tagged(Action action) {
+      int number = action.number();
+      return Cart.tagged("n_int", number % 3 + ", " + number % 5)
+          .expiring(action.replicas() == 2 ? new Expiry.At(1 + number % 2) : Expiry.NEVER);
+    }
+
+    /** A version without indexes writes a record, and does not change the file of the series. */
+    private void goBack(Action action) {
+      if (engine() == EngineChoice.MEMORY) return;
+      directory.close();
+      DurableFile series = new DurableFile(data.resolve("index-series"));
+      try {
+        String text = series.text();
+        directory = open(EngineWithoutTerms::new);
+        put(action, holding(action.number(), tagged(action)));
+        series.replace(text);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      reopen();
+    }
+
+    /** A write that is due to fail hits the slice. */
+    private void buildSlice(int limit) {
+      try {
+        directory.store(PARTITION).buildIndexes(limit);
+      } catch (StorageFailedException refused) {
+        awaitWrites();
+      }
     }
 
     private void reopen() {
@@ -151,6 +207,10 @@ abstract class TreesContract {
     }
 
     private DataDirectory open() {
+      return open(engine -> new FailingEngine(engine, broken));
+    }
+
+    private DataDirectory open(UnaryOperator<Engine> engines) {
       StorageSettings usual = EngineContract.SMALL.withEngine(engine());
       StorageSettings shortTimeout =
           new StorageSettings(
@@ -165,11 +225,7 @@ abstract class TreesContract {
           recorded -> Cart.ANN,
           shortTimeout,
           new DataDirectory.Dependencies(
-              world.randomness(),
-              world.freeBytes(),
-              world.nanos(),
-              engine -> new FailingEngine(engine, broken),
-              world.boot()));
+              world.randomness(), world.freeBytes(), world.nanos(), engines, world.boot()));
     }
 
     @Override
@@ -191,7 +247,11 @@ abstract class TreesContract {
   Arbitrary<List<Action>> actions() {
     Arbitrary<Event> events =
         Arbitraries.frequency(
-            Tuple.of(20, Event.PUT),
+            Tuple.of(12, Event.PUT),
+            Tuple.of(16, Event.PUT_TERMS),
+            Tuple.of(6, Event.ADD_SIBLING),
+            Tuple.of(1, Event.GO_BACK),
+            Tuple.of(6, Event.BUILD_SLICE),
             Tuple.of(8, Event.PUT_EXPIRING),
             Tuple.of(6, Event.EXPIRE),
             Tuple.of(8, Event.DELETE),

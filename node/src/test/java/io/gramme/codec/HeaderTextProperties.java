@@ -1,4 +1,4 @@
-package io.gramme.api.text;
+package io.gramme.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.gramme.api.text;
+package io.gramme.codec;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
