@@ -8,6 +8,7 @@ import io.gramme.cli.doctor.DoctorCommand;
 import io.gramme.cli.keys.DataTypeCommands;
 import io.gramme.cli.keys.KeyCommands;
 import io.gramme.cli.keys.ListCommand;
+import io.gramme.cli.keys.QueryCommand;
 import io.gramme.cli.keys.TypeCommands;
 import io.gramme.cli.ring.OverviewCommands;
 import io.gramme.cli.ring.ReloadCommand;
@@ -127,8 +128,9 @@ public record Gramme(
 
   /** Writes UTF-8 in every locale, because names can be in any script. */
   private static PrintWriter writer(OutputStream stream, boolean isTerminal) {
-    OutputStreamWriter writer = new OutputStreamWriter(stream, StandardCharsets.UTF_8);
-    return isTerminal ? new TerminalWriter(writer) : new PrintWriter(writer, true);
+    // Only a writer that wraps the stream itself reports its errors.
+    if (!isTerminal) return new PrintWriter(stream, true, StandardCharsets.UTF_8);
+    return new TerminalWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8));
   }
 
   /** Returns the parser with all commands. */
@@ -192,7 +194,7 @@ public record Gramme(
     return Stream.<Supplier<List<Action>>>of(
             KeyCommands::all,
             DataTypeCommands::all,
-            () -> List.of(ListCommand.list()),
+            () -> List.of(ListCommand.list(), QueryCommand.action()),
             TypeCommands::all,
             RingCommands::all,
             StatusCommands::all,
@@ -228,7 +230,7 @@ public record Gramme(
   static OptionSpec option(Action.Option option) {
     return OptionSpec.builder(option.name())
         .paramLabel(option.label())
-        .type(option.isFlag() ? boolean.class : option.isList() ? List.class : String.class)
+        .type(option.isFlag() ? boolean.class : option.hasManyValues() ? List.class : String.class)
         .auxiliaryTypes(option.isFlag() ? boolean.class : String.class)
         .arity(option.isFlag() ? "0" : option.isList() ? "1..*" : "1")
         .required(option.kind() == Action.Option.Kind.REQUIRED_LIST)

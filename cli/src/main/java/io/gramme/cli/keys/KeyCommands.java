@@ -26,6 +26,8 @@ public final class KeyCommands {
 
   static final Option TYPE = new Option("--type", "TYPE", "Type of the bucket (default: default).");
   static final Option ENCODED = Option.flag("--encoded", "Names are percent-encoded: a%20b, %FF.");
+  static final Option READ_QUORUM = new Option("--r", "N", "Number of replicas that must respond.");
+  static final Option TIMEOUT = new Option("--timeout", "MILLIS", "Timeout of the request.");
 
   private static final Argument KEY =
       Argument.one(
@@ -43,19 +45,18 @@ public final class KeyCommands {
       Option.flag("--if-none-match", "Write only if the key has no value.");
   private static final Option EXPIRES_IN =
       new Option("--expires-in", "SECONDS", "Time until the value is deleted; 0: never.");
+  private static final Option INDEX =
+      Option.repeated(
+          "--index", "NAME=TERM", "An index entry; NAME ends in _bin or _int. Can be repeated.");
   private static final Option EXPLAIN =
       Option.flag("--explain", "Show the requests to the nodes and their responses.");
   private static final List<Option> READ_COUNTS =
-      List.of(
-          new Option("--r", "N", "Number of replicas that must respond."),
-          new Option("--pr", "N", "Number of primaries that must respond."));
+      List.of(READ_QUORUM, new Option("--pr", "N", "Number of primaries that must respond."));
   private static final List<Option> WRITE_COUNTS =
       List.of(
           new Option("--w", "N", "Number of replicas that must store the write."),
           new Option("--pw", "N", "Number of primaries that must store the write."),
           new Option("--dw", "N", "Number of replicas that must write it to disk."));
-  private static final Option TIMEOUT =
-      new Option("--timeout", "MILLIS", "Timeout of the request.");
 
   private static final String TEXT_TYPE = "text/plain";
   private static final String BYTES_TYPE = "application/octet-stream";
@@ -97,8 +98,9 @@ public final class KeyCommands {
             KeyCommands::write,
             Action::confirmation)
         .withExample("put --type siblings --context seen carts/ann @cart.txt")
+        .withExample("put people/ann @ann.json --index city_bin=Oslo --index age_int=34")
         .with(TYPE, CONTENT_TYPE, context("File that get --context has written."))
-        .with(IF_NONE_MATCH, EXPIRES_IN)
+        .with(INDEX, IF_NONE_MATCH, EXPIRES_IN)
         .with(WRITE_COUNTS.toArray(Option[]::new))
         .with(TIMEOUT, ENCODED, EXPLAIN);
   }
@@ -138,6 +140,7 @@ public final class KeyCommands {
     if (!response.isDone() && response.status() != HttpStatus.SC_MULTIPLE_CHOICES)
       return response.status() == 404 ? notFound(response, objectPath) : response.refusal();
     KeyContents contents = KeyContents.of(response);
+    if (file.isPresent()) warnOfEntries(contents, session.console());
     if (parsed.has("--json")) return NodeResponse.of(contents.tree());
     if (parsed.has(SIBLINGS.name())) {
       ObjectNode tree = contents.tree().deepCopy();
@@ -157,6 +160,15 @@ public final class KeyCommands {
     target.write(single.get());
     String size = new Quantity(single.get().length).bytes();
     return NodeResponse.of(NodeSession.document("done", "Wrote " + size + " to " + target + "."));
+  }
+
+  /** The file of a context does not contain the entries, so a write has to repeat them. */
+  private static void warnOfEntries(KeyContents contents, Console console) {
+    List<String> entries = contents.entries();
+    if (!entries.isEmpty())
+      console.errorLine(
+          "put replaces the index entries too. Repeat with --index those to keep: "
+              + String.join(", ", entries));
   }
 
   /** Formats a single value byte by byte, and siblings as lines with their metadata. */
@@ -184,6 +196,7 @@ public final class KeyCommands {
                 "Content-Type",
                 parsed.option(CONTENT_TYPE.name()).orElseGet(() -> contentTypeOf(argument)))
             .with(value);
+    request = IndexEntries.parse(parsed.values(INDEX)).addedTo(request);
     if (parsed.has(IF_NONE_MATCH.name())) request = request.with("If-None-Match", "*");
     Optional<String> expires = parsed.option(EXPIRES_IN.name());
     if (expires.isPresent()) request = request.with("X-Gramme-Expires-In", expires.get());
@@ -252,7 +265,7 @@ public final class KeyCommands {
   }
 
   /** Returns the query: options that are parameters of the same name, and an optional parameter. */
-  private static String query(ParsedArguments parsed, String parameter) {
+  static String query(ParsedArguments parsed, String parameter) {
     List<String> parameters = new ArrayList<>();
     for (String name : List.of("r", "pr", "w", "pw", "dw", "timeout"))
       parsed

@@ -13,15 +13,15 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * The siblings of a key as one document: {@code context}, and {@code siblings} with the {@code
- * tag}, {@code content_type}, {@code modified} and {@code value} of each. A value that is not UTF-8
- * is in {@code value_base64}.
+ * tag}, {@code content_type}, {@code modified}, {@code indexes} and {@code value} of each. A value
+ * that is not UTF-8 is in {@code value_base64}.
  *
  * @param tree the document
  */
@@ -52,6 +52,8 @@ record KeyContents(JsonNode tree) {
         .filter(header -> header.getKey().startsWith("x-riak-meta-"))
         .sorted(Map.Entry.comparingByKey())
         .forEach(header -> sibling.put(header.getKey(), header.getValue()));
+    ObjectNode indexes = IndexEntries.of(part).tree();
+    if (!indexes.isEmpty()) sibling.set("indexes", indexes);
     text(part.body())
         .ifPresentOrElse(
             text -> sibling.put("value", text),
@@ -84,6 +86,20 @@ record KeyContents(JsonNode tree) {
         : Base64.getDecoder().decode(sibling.path("value_base64").asText());
   }
 
+  /** Returns the index entries of all siblings as {@code NAME=TERM}, each once. */
+  List<String> entries() {
+    List<String> entries = new ArrayList<>();
+    tree.path("siblings").forEach(sibling -> entries.addAll(entries(sibling)));
+    return entries.stream().distinct().toList();
+  }
+
+  private static List<String> entries(JsonNode sibling) {
+    List<String> entries = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> index : sibling.path("indexes").properties())
+      index.getValue().forEach(term -> entries.add(index.getKey() + "=" + term.asText()));
+    return entries;
+  }
+
   /** Formats all siblings, each below a line with its metadata. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();
@@ -98,7 +114,8 @@ record KeyContents(JsonNode tree) {
               + (isDeleted ? "deleted" : each.path("content_type").asText())
               + "  "
               + each.path("modified").asText()
-              + expires);
+              + expires
+              + entries(each).stream().map(entry -> "  " + entry).collect(Collectors.joining()));
       if (!isDeleted) lines.add(text(each));
     }
     return lines;
@@ -134,9 +151,8 @@ record KeyContents(JsonNode tree) {
     for (String line : text.substring(0, Math.max(0, blank)).split(LINE)) {
       int colon = line.indexOf(':');
       if (colon > 0)
-        headers.putIfAbsent(
-            line.substring(0, colon).strip().toLowerCase(Locale.ROOT),
-            line.substring(colon + 1).strip());
+        ObjectResponse.addHeader(
+            headers, line.substring(0, colon).strip(), line.substring(colon + 1).strip());
     }
     String value = text.substring(blank + LINE.length() * 2);
     return new ObjectResponse(200, headers, value.getBytes(StandardCharsets.ISO_8859_1));

@@ -57,6 +57,11 @@ public record ObjectPath(String type, String bucket, String key) {
     return bucketsPath() + "/" + bucket + "/keys";
   }
 
+  /** Returns the path below which the bucket's indexes are. */
+  String indexesPath() {
+    return bucketsPath() + "/" + bucket + "/index";
+  }
+
   /** Returns the path of the type's buckets. */
   public String bucketsPath() {
     return "/types/" + type + "/buckets";
@@ -73,7 +78,12 @@ public record ObjectPath(String type, String bucket, String key) {
     return key.isEmpty() ? bucket : bucket + "/" + key;
   }
 
-  private static String encoded(String text, boolean isEncoded) {
+  /**
+   * Returns an argument as a part of a URL.
+   *
+   * @throws IllegalArgumentException if {@code isEncoded} is true and the text is not encoded
+   */
+  static String encoded(String text, boolean isEncoded) {
     if (!isEncoded) return escaped(text);
     if (!text.matches("([A-Za-z0-9._~*+!$'(),:;=@-]|%[0-9A-Fa-f]{2})*"))
       throw new IllegalArgumentException(

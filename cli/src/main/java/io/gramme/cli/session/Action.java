@@ -82,6 +82,8 @@ public record Action(
     public enum Kind {
       /** One value, or none for a flag. */
       SINGLE,
+      /** One value, and the option can be repeated. */
+      REPEATED,
       /** One or more values. */
       LIST,
       /** The same, and the command needs the option. */
@@ -100,6 +102,15 @@ public record Action(
 
     public static Option list(String name, String label, String summary) {
       return new Option(name, label, summary, Kind.LIST);
+    }
+
+    public static Option repeated(String name, String label, String summary) {
+      return new Option(name, label, summary, Kind.REPEATED);
+    }
+
+    /** Whether the option can have several values in one call. */
+    public boolean hasManyValues() {
+      return isList() || kind == Kind.REPEATED;
     }
 
     public boolean isList() {
@@ -149,9 +160,14 @@ public record Action(
       return Optional.ofNullable(values.get(name)).map(all -> String.join(",", all));
     }
 
+    /** Returns the values of an option as they were given. */
+    public List<String> values(Option option) {
+      return values.getOrDefault(option.name(), List.of());
+    }
+
     /** Returns the values of an option as paths, which can contain commas. */
     public List<Path> paths(Option option) {
-      return values.getOrDefault(option.name(), List.of()).stream().map(Path::of).toList();
+      return values(option).stream().map(Path::of).toList();
     }
 
     public Optional<Path> path(Option option) {

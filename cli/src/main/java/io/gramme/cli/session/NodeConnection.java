@@ -3,9 +3,9 @@ package io.gramme.cli.session;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -46,7 +46,8 @@ final class NodeConnection extends DefaultBHttpClientConnection {
    */
   NodeConnection(String address, Optional<SSLContext> encryption, Duration timeout)
       throws IOException {
-    super(LIMITS);
+    // Index terms are texts in any script.
+    super(LIMITS, null, StandardCharsets.UTF_8.newEncoder());
     this.address = address;
     int colon = address.lastIndexOf(':');
     String host = address.substring(0, colon).replaceAll("[\\[\\]]", "");
@@ -95,7 +96,7 @@ final class NodeConnection extends DefaultBHttpClientConnection {
       }
       Map<String, String> headers = new HashMap<>();
       for (Header each : response.getHeaders())
-        headers.putIfAbsent(each.getName().toLowerCase(Locale.ROOT), each.getValue());
+        ObjectResponse.addHeader(headers, each.getName(), each.getValue());
       return new ObjectResponse(response.getCode(), headers, body);
     } catch (HttpException e) {
       throw new IOException("invalid HTTP/1.1 response: " + e.getMessage(), e);

@@ -1,7 +1,9 @@
 package io.gramme.cli.session;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.gramme.model.Attributes;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.hc.core5.http.HttpStatus;
@@ -10,13 +12,22 @@ import org.apache.hc.core5.http.HttpStatus;
  * The response to a request for a key.
  *
  * @param status the HTTP status
- * @param headers the first value of each header, by its name in lower case
+ * @param headers as {@link #addHeader} collects them
  * @param body the body
  */
 public record ObjectResponse(int status, Map<String, String> headers, byte[] body) {
 
   public ObjectResponse {
     headers = Map.copyOf(headers);
+  }
+
+  /** Adds a header by its name in lower case. Only an index keeps more than its first line. */
+  public static void addHeader(Map<String, String> headers, String name, String text) {
+    String lower = name.toLowerCase(Locale.ROOT);
+    headers.merge(
+        lower,
+        text,
+        (first, next) -> lower.startsWith(Attributes.INDEX) ? first + ", " + next : first);
   }
 
   /** Returns a header by its name in lower case. */

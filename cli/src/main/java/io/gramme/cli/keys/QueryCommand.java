@@ -1,0 +1,96 @@
+package io.gramme.cli.keys;
+
+import io.gramme.cli.session.Action;
+import io.gramme.cli.session.Action.Argument;
+import io.gramme.cli.session.Action.Option;
+import io.gramme.cli.session.Action.ParsedArguments;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
+import java.util.List;
+import org.apache.hc.core5.http.HttpStatus;
+
+/** The command that finds keys by an index. */
+public final class QueryCommand {
+
+  private static final String ALL_KEYS = "$bucket";
+  private static final Option TERMS =
+      Option.flag("--terms", "Print the term and a tab before each key.");
+  private static final Option REGEX =
+      new Option("--regex", "EXPRESSION", "Keep only the terms that contain a match.");
+  private static final Option LIMIT = new Option("--limit", "N", "Print only the first N results.");
+
+  private QueryCommand() {}
+
+  public static Action action() {
+    return Action.printing(
+            "query",
+            "Finds the keys with a term, or with terms in a range, ordered by term and key. It"
+                + " fails if it cannot return all of them.",
+            "query orders customer_bin 13047",
+            List.of(
+                Argument.one("BUCKET", "The bucket of the keys."),
+                Argument.one("INDEX", "NAME_bin, NAME_int, '$key', or '$bucket' for all keys."),
+                Argument.optional("TERM", "The term, or the first one of a range."),
+                Argument.optional("TO", "The last term of the range.")),
+            QueryCommand::query)
+        .withExample("query orders date_bin 2011-03-01 2011-03-31 --terms --limit 20")
+        .with(KeyCommands.TYPE, TERMS, REGEX, LIMIT, Listing.OUTPUT_FILE)
+        .with(KeyCommands.READ_QUORUM, KeyCommands.TIMEOUT, KeyCommands.ENCODED);
+  }
+
+  private static NodeResponse query(NodeSession session, ParsedArguments parsed)
+      throws NodeUnreachableException {
+    NodeResponse response = new Listing(session, parsed, source(parsed)).print();
+    boolean hasNoRoute =
+        response.status() == HttpStatus.SC_NOT_FOUND && response.text().strip().equals("not found");
+    if (!hasNoRoute) return response;
+    String reason = "The node at " + session.node() + " has no indexes. Upgrade it.";
+    return new NodeResponse(response.status(), response.tree(), reason);
+  }
+
+  private static Listing.Source source(ParsedArguments parsed) {
+    // In $key and $bucket, the term is the key.
+    boolean hasTerms = parsed.has(TERMS.name()) && !parsed.second().startsWith("$");
+    String regex =
+        parsed
+            .option(REGEX.name())
+            .map(it -> "&term_regex=" + ObjectPath.encoded(it, false))
+            .orElse("");
+    return new Listing.Source(
+        path(parsed, hasTerms) + KeyCommands.query(parsed, "return_terms=" + hasTerms + regex),
+        "max_results",
+        hasTerms ? "results" : "keys",
+        limit(parsed));
+  }
+
+  private static String path(ParsedArguments parsed, boolean hasTerms) {
+    boolean isEncoded = parsed.has(KeyCommands.ENCODED.name());
+    ObjectPath bucket = ObjectPath.parse(parsed.first(), KeyCommands.typeOf(parsed), isEncoded);
+    if (bucket.bucket().isEmpty() || !bucket.key().isEmpty())
+      throw new IllegalArgumentException("query needs BUCKET, not '" + parsed.first() + "'");
+    StringBuilder path = new StringBuilder(bucket.indexesPath());
+    for (String part : indexAndTerms(parsed.arguments(), hasTerms)) {
+      if (part.isEmpty()) throw new IllegalArgumentException("an index or a term is empty");
+      path.append('/').append(ObjectPath.encoded(part, isEncoded));
+    }
+    return path.toString();
+  }
+
+  private static List<String> indexAndTerms(List<String> arguments, boolean hasTerms) {
+    List<String> parts = arguments.subList(1, arguments.size());
+    String index = parts.get(0);
+    if (index.equalsIgnoreCase(ALL_KEYS)) return List.of(index, "_");
+    if (parts.size() == 1)
+      throw new IllegalArgumentException("query needs a term after the index '" + index + "'");
+    // Only a range returns its terms.
+    return parts.size() == 2 && hasTerms ? List.of(index, parts.get(1), parts.get(1)) : parts;
+  }
+
+  private static long limit(ParsedArguments parsed) {
+    if (!parsed.has(LIMIT.name())) return Listing.NO_LIMIT;
+    String text = parsed.option(LIMIT.name()).orElseThrow();
+    if (text.matches("[1-9][0-9]{0,17}")) return Long.parseLong(text);
+    throw new IllegalArgumentException("--limit is a number above 0, not " + text);
+  }
+}
