@@ -1,6 +1,9 @@
 package io.gramme.client;
 
+import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -31,33 +34,35 @@ public final class AsyncBucket<T> {
 
   /** Like {@link Bucket#put(Name, Object, Context)}. */
   public CompletableFuture<Void> put(Name key, T value, Context seen) {
-    return withBytes(
+    return encoded(
         value,
-        body -> {
-          operations.put(key, body, seen);
+        seen,
+        write -> {
+          operations.put(key, write, seen);
           return null;
         });
   }
 
   /** Like {@link Bucket#putIfAbsent(Name, Object)}. */
   public CompletableFuture<Boolean> putIfAbsent(Name key, T value) {
-    return withBytes(value, body -> operations.putIf(Condition.absent(), key, body));
+    return encoded(value, Context.NONE, write -> operations.putIf(Condition.absent(), key, write));
   }
 
   /** Like {@link Bucket#putIfUnchanged(Name, Object, Found)}. */
   public CompletableFuture<Boolean> putIfUnchanged(Name key, T value, Found<T> read) {
-    return withBytes(value, body -> operations.putIf(Condition.unchanged(read), key, body));
+    return encoded(
+        value, read.context(), write -> operations.putIf(Condition.unchanged(read), key, write));
   }
 
   /** Encodes the value before it returns, because the caller may change the value afterwards. */
-  private <R> CompletableFuture<R> withBytes(T value, Function<byte[], R> write) {
-    byte[] body;
+  private <R> CompletableFuture<R> encoded(T value, Context seen, Function<EncodedWrite, R> send) {
+    EncodedWrite write;
     try {
-      body = operations.encoded(value);
-    } catch (GrammeException e) {
+      write = operations.encoded(value, seen);
+    } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
-    return runner.later(() -> write.apply(body));
+    return runner.later(() -> send.apply(write));
   }
 
   /** Like {@link Bucket#delete(Name, Context)}. */
@@ -79,9 +84,35 @@ public final class AsyncBucket<T> {
     return runner.later(() -> operations.update(key, ifAbsent, change));
   }
 
+  /**
+   * Passes the results of {@link Bucket#query(Query)} to a consumer, on one thread of the client.
+   * It reads the next page when the consumer has returned from the last result of a page.
+   *
+   * @return completes after the last result. Cancelling it ends the query
+   */
+  public CompletableFuture<Void> query(Query query, Consumer<? super Match> consumer) {
+    MatchSequence.Pages pages = (max, from) -> operations.listings().query(query, max, from);
+    AtomicBoolean isEnded = new AtomicBoolean();
+    CompletableFuture<Void> all =
+        runner.later(
+            () -> {
+              Iterator<Match> matches = MatchSequence.stream(pages).iterator();
+              while (!isEnded.get() && matches.hasNext()) consumer.accept(matches.next());
+              return null;
+            });
+    all.whenComplete((none, failure) -> isEnded.set(true));
+    return all;
+  }
+
+  /** Like {@link Bucket#query(Query, int, String)}. */
+  public CompletableFuture<MatchPage> query(Query query, int max, String continuation) {
+    MatchPage.checkSize(max);
+    return runner.later(() -> operations.listings().query(query, max, continuation));
+  }
+
   /** Like {@link Bucket#keys(int, String)}. */
   public CompletableFuture<KeyPage> keys(int max, String continuation) {
     KeyPage.checkSize(max);
-    return runner.later(() -> operations.keys(max, continuation));
+    return runner.later(() -> operations.listings().keys(max, continuation));
   }
 }

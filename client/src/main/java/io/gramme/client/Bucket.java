@@ -1,7 +1,10 @@
 package io.gramme.client;
 
+import java.util.Collection;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The values of one type in one bucket. Each operation blocks until it has ended; {@link #async}
@@ -49,6 +52,24 @@ public final class Bucket<T> {
     return new Bucket<>(runner, operations.resolving(resolver));
   }
 
+  /**
+   * The same bucket, whose writes add each value to an index.
+   *
+   * <pre>{@code
+   * Bucket<Order> indexed = orders.indexing("customer_bin", it -> List.of(Term.of(it.customer())));
+   * }</pre>
+   *
+   * <p>The terms replace those that the value had in this index. A write with a {@link Context}
+   * keeps the entries of all other indexes.
+   *
+   * @param index a name that ends in {@code _bin} or {@code _int}
+   * @param terms returns the terms of a value, or none; a write passes on its exceptions
+   * @throws IllegalArgumentException if the name has another ending
+   */
+  public Bucket<T> indexing(String index, Function<? super T, ? extends Collection<Term>> terms) {
+    return new Bucket<>(runner, operations.indexing(index, terms));
+  }
+
   /** The same bucket with other request options. */
   public Bucket<T> with(Options options) {
     return new Bucket<>(runner, operations.with(options));
@@ -82,16 +103,17 @@ public final class Bucket<T> {
   /**
    * Writes a key.
    *
-   * @param seen the context of an earlier read; the write replaces the values of that read
+   * @param seen the context of an earlier read; the write replaces the values of that read, and
+   *     keeps their index entries
    * @throws TooLargeException if the value exceeds a limit of the client or the server
    * @throws TooManySiblingsException if the key has reached its limit of siblings
    * @throws UnreadableValueException if the codec cannot encode the value
    */
   public void put(Name key, T value, Context seen) {
-    byte[] body = operations.encoded(value);
+    EncodedWrite write = operations.encoded(value, seen);
     runner.begin();
     try {
-      operations.put(key, body, seen);
+      operations.put(key, write, seen);
     } finally {
       runner.end();
     }
@@ -131,8 +153,8 @@ public final class Bucket<T> {
    *     The write {@link UnavailableException#mayHaveSucceeded may have succeeded} then
    */
   public boolean putIfAbsent(Name key, T value) {
-    byte[] body = operations.encoded(value);
-    return runner.now(() -> operations.putIf(Condition.absent(), key, body));
+    EncodedWrite write = operations.encoded(value, Context.NONE);
+    return runner.now(() -> operations.putIf(Condition.absent(), key, write));
   }
 
   /** {@link #putIfAbsent(Name, Object)} with a text key. */
@@ -155,8 +177,8 @@ public final class Bucket<T> {
    * @return true if the value was written; false if the key has changed
    */
   public boolean putIfUnchanged(Name key, T value, Found<T> read) {
-    byte[] body = operations.encoded(value);
-    return runner.now(() -> operations.putIf(Condition.unchanged(read), key, body));
+    EncodedWrite write = operations.encoded(value, read.context());
+    return runner.now(() -> operations.putIf(Condition.unchanged(read), key, write));
   }
 
   /** {@link #putIfUnchanged(Name, Object, Found)} with a text key. */
@@ -239,6 +261,35 @@ public final class Bucket<T> {
   }
 
   /**
+   * Finds keys by an index, ordered by term and then by key. The stream reads a page when it needs
+   * one, so memory use does not depend on the number of results. It needs no closing.
+   *
+   * <p>The results are complete, or the stream throws. They are no snapshot. Of the {@link
+   * Options}, R and the timeout apply.
+   *
+   * @return a stream that throws the exceptions of {@link #query(Query, int, String)}
+   */
+  public Stream<Match> query(Query query) {
+    return MatchSequence.stream((max, continuation) -> query(query, max, continuation));
+  }
+
+  /**
+   * Reads one page of the results of a query.
+   *
+   * @param max the number of results, 1 to {@link MatchPage#MAX_MATCHES}
+   * @param continuation of the previous page; empty for the first
+   * @throws UnavailableException also if a partition has fewer than R replicas with complete
+   *     entries
+   * @throws RefusedRequestException if a term, the expression or the continuation is invalid
+   * @throws TooLargeException if the page exceeds a limit of the client or the server
+   * @throws UnsupportedRequestException if the server has no indexes
+   */
+  public MatchPage query(Query query, int max, String continuation) {
+    MatchPage.checkSize(max);
+    return runner.now(() -> operations.listings().query(query, max, continuation));
+  }
+
+  /**
    * Reads one page of the bucket's keys. Keys that are written during the listing may be missing.
    *
    * @param max the number of keys, 1 to {@link KeyPage#MAX_KEYS}; the server may return fewer
@@ -247,7 +298,7 @@ public final class Bucket<T> {
    */
   public KeyPage keys(int max, String continuation) {
     KeyPage.checkSize(max);
-    return runner.now(() -> operations.keys(max, continuation));
+    return runner.now(() -> operations.listings().keys(max, continuation));
   }
 
   /**

@@ -1,12 +1,12 @@
 package io.gramme.client;
 
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpStatus;
@@ -29,6 +29,7 @@ final class BucketOperations<T> {
   private final BucketName name;
   private final Codec<T> codec;
   private final Resolver<T> resolver;
+  private final Indexing<T> indexing;
   private final Options options;
 
   // Parts that all requests for the bucket share.
@@ -43,12 +44,14 @@ final class BucketOperations<T> {
       BucketName name,
       Codec<T> codec,
       Resolver<T> resolver,
+      Indexing<T> indexing,
       Options options) {
     this.requests = requests;
     this.limits = limits;
     this.name = name;
     this.codec = codec;
     this.resolver = resolver;
+    this.indexing = indexing;
     this.options = options;
     this.keysPath = name.path() + "/keys/";
     this.readQuery = query(options.reading());
@@ -63,11 +66,17 @@ final class BucketOperations<T> {
   }
 
   BucketOperations<T> resolving(Resolver<T> other) {
-    return new BucketOperations<>(requests, limits, name, codec, other, options);
+    return new BucketOperations<>(requests, limits, name, codec, other, indexing, options);
+  }
+
+  BucketOperations<T> indexing(
+      String index, Function<? super T, ? extends Collection<Term>> terms) {
+    return new BucketOperations<>(
+        requests, limits, name, codec, resolver, indexing.with(index, terms), options);
   }
 
   BucketOperations<T> with(Options other) {
-    return new BucketOperations<>(requests, limits, name, codec, resolver, other);
+    return new BucketOperations<>(requests, limits, name, codec, resolver, indexing, other);
   }
 
   Found<T> get(Name key) {
@@ -88,13 +97,13 @@ final class BucketOperations<T> {
         PreparedRequest.get(path(key, readQuery), SIBLINGS_AS_PARTS, limits.answerBytes()));
   }
 
-  void put(Name key, byte[] body, Context seen) {
-    List<Header> headers = seen.isNone() ? valueHeaders : valueHeaders(contextHeader(seen));
-    requireSuccess(send("PUT", key, writeQuery, headers, body, isRepeatable(seen)));
+  void put(Name key, EncodedWrite value, Context seen) {
+    List<Header> headers = headers(value, contextHeader(seen));
+    requireSuccess(send("PUT", key, writeQuery, headers, value.body(), isRepeatable(seen)));
   }
 
   void delete(Name key, Context seen) {
-    List<Header> headers = seen.isNone() ? List.of() : contextHeader(seen);
+    List<Header> headers = contextHeader(seen);
     requireAbsent(
         send("DELETE", key, writeQuery, headers, PreparedRequest.NO_BODY, isRepeatable(seen)));
   }
@@ -103,11 +112,11 @@ final class BucketOperations<T> {
     return !seen.isNone() || options.repeatsBlindWrites();
   }
 
-  boolean putIf(Condition condition, Name key, byte[] body) {
+  boolean putIf(Condition condition, Name key, EncodedWrite value) {
     WriteMark mark = WriteMark.random();
-    List<Header> headers = valueHeaders(condition.headers());
+    List<Header> headers = headers(value, condition.headers());
     headers.add(new BasicHeader(WriteMark.HEADER, mark.text()));
-    Response response = send("PUT", key, readingAndWriting(), headers, body, true);
+    Response response = send("PUT", key, readingAndWriting(), headers, value.body(), true);
     if (response.status() == HttpStatus.SC_PRECONDITION_FAILED)
       return response.isRepeated() && hasSucceeded(mark.isOn(read(key)));
     requireSuccess(response);
@@ -139,7 +148,7 @@ final class BucketOperations<T> {
       Found<T> found = get(key);
       T value = change.apply(found.value().orElse(ifAbsent));
       try {
-        put(key, encoded(value), found.context());
+        put(key, encoded(value, found.context()), found.context());
         return value;
       } catch (TooManySiblingsException e) {
         // The server has not stored the write, so the change can be applied again. The next read
@@ -149,18 +158,8 @@ final class BucketOperations<T> {
     }
   }
 
-  KeyPage keys(int max, String continuation) {
-    String from =
-        continuation.isEmpty()
-            ? ""
-            : "&continuation=" + URLEncoder.encode(continuation, StandardCharsets.UTF_8);
-    // Encoded, because JSON cannot represent names that are not UTF-8.
-    String path = name.path() + "/keys?keys=true&encoded=true&max=" + max + from;
-    List<Header> accept = List.of(new BasicHeader("Accept", "application/json"));
-    Response response =
-        requests.sendAnywhere(PreparedRequest.get(path, accept, limits.answerBytes()));
-    if (response.status() != HttpStatus.SC_OK) throw response.problem();
-    return KeyPage.parse(response.body());
+  BucketListings listings() {
+    return new BucketListings(requests, limits, name, options);
   }
 
   /** A conditional write first reads, so it uses the parameters of both. */
@@ -189,12 +188,13 @@ final class BucketOperations<T> {
   }
 
   /**
-   * Encodes a value.
+   * Encodes a value with its index entries.
    *
+   * @param seen the context of the write
    * @throws UnreadableValueException if the codec cannot encode it
    * @throws TooLargeException if it exceeds the client's limit
    */
-  byte[] encoded(T value) {
+  EncodedWrite encoded(T value, Context seen) {
     byte[] body;
     try {
       body = codec.encode(value);
@@ -204,7 +204,7 @@ final class BucketOperations<T> {
     if (body.length > limits.valueBytes())
       throw new TooLargeException(
           "a value has %d bytes; the limit is %d".formatted(body.length, limits.valueBytes()));
-    return body;
+    return new EncodedWrite(body, IndexHeaders.of(indexing.entries(value, seen)));
   }
 
   private T decoded(byte[] bytes) {
@@ -216,12 +216,13 @@ final class BucketOperations<T> {
   }
 
   private static List<Header> contextHeader(Context seen) {
-    return List.of(new BasicHeader("X-Riak-Vclock", seen.encoded()));
+    return seen.isNone() ? List.of() : List.of(new BasicHeader("X-Riak-Vclock", seen.encoded()));
   }
 
   /** The headers of a value, and others. */
-  private List<Header> valueHeaders(List<Header> others) {
+  private List<Header> headers(EncodedWrite value, List<Header> others) {
     List<Header> headers = new ArrayList<>(valueHeaders);
+    headers.addAll(value.indexHeaders());
     headers.addAll(others);
     return headers;
   }

@@ -28,6 +28,11 @@ public record Found<T>(List<T> siblings, Context context, long secondsLeft, Reso
     siblings = List.copyOf(siblings);
   }
 
+  /** The index entries of all siblings, each once. A write with the context keeps them. */
+  public List<IndexEntry> entries() {
+    return context.entries();
+  }
+
   /** Whether there is no value. */
   public boolean isEmpty() {
     return siblings.isEmpty();

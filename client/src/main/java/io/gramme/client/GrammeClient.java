@@ -63,7 +63,13 @@ public final class GrammeClient implements AutoCloseable {
     return new Bucket<>(
         runner,
         new BucketOperations<>(
-            requests, settings.limits(), name, codec, Resolver.refusing(), Options.DEFAULTS));
+            requests,
+            settings.limits(),
+            name,
+            codec,
+            Resolver.refusing(),
+            Indexing.none(),
+            Options.DEFAULTS));
   }
 
   /** A counter, for example in {@code BucketName.of("pages").inType("counters")}. */

@@ -51,7 +51,7 @@ final class HttpConnection extends DefaultBHttpClientConnection {
 
   /** Creates a connection that is not open yet. */
   HttpConnection(Endpoint node) throws IOException {
-    super(LIMITS);
+    super(LIMITS, null, null, null, null, RequestHeadWriter::new, null);
     host = new BasicHeader("Host", node.hostHeader());
     channel = SocketChannel.open();
     channel.socket().setTcpNoDelay(true);

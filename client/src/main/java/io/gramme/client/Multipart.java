@@ -21,7 +21,7 @@ record Multipart(List<Part> parts) {
   /**
    * One sibling.
    *
-   * @param headers by name in lower case
+   * @param headers by name in lower case; commas join repeated ones
    * @param value its bytes
    */
   record Part(Map<String, String> headers, byte[] value) {
@@ -79,9 +79,10 @@ record Multipart(List<Part> parts) {
     for (String line : text.substring(0, blank).split(LINE)) {
       int colon = line.indexOf(':');
       if (colon > 0)
-        headers.put(
+        headers.merge(
             line.substring(0, colon).trim().toLowerCase(Locale.ROOT),
-            line.substring(colon + 1).trim());
+            line.substring(colon + 1).trim(),
+            (first, next) -> first + ", " + next);
     }
     String value = text.substring(blank + BLANK_LINE.length());
     return new Part(headers, value.getBytes(StandardCharsets.ISO_8859_1));

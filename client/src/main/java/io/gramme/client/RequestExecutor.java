@@ -64,26 +64,28 @@ final class RequestExecutor {
   Response send(KeyLocation location, PreparedRequest prepared) {
     RingView view = ring.view();
     boolean isClientDriven = settings.coordination() == Coordination.CLIENT_DRIVEN;
-    return send(isClientDriven ? view.membersFor(location) : List.of(), view.replicas(), prepared);
+    Route route =
+        route(isClientDriven ? view.membersFor(location) : List.of(), view.replicas(), prepared);
+    return new Operation(prepared, route, prepared.isRead()).run();
   }
 
-  /** Sends a request that every node can answer. */
+  /** Sends a request that reads all partitions. A hedge would double the work of every node. */
   Response sendAnywhere(PreparedRequest prepared) {
-    return send(List.of(), 1, prepared);
+    return new Operation(prepared, route(List.of(), 1, prepared), false).run();
   }
 
-  private Response send(List<Endpoint> preferenceList, int replicas, PreparedRequest prepared) {
+  private Route route(List<Endpoint> preferenceList, int replicas, PreparedRequest prepared) {
     long now = System.nanoTime();
     Set<Endpoint> last = suspects.at(now, prepared.isRepeatable());
     int turn = Route.turn(firstTurn, Thread.currentThread().getId(), now);
-    Route route = Route.of(preferenceList, replicas, settings.seeds(), turn, last);
-    return new Operation(prepared, route).run();
+    return Route.of(preferenceList, replicas, settings.seeds(), turn, last);
   }
 
   /** One request with its retries. */
   private final class Operation implements Consumer<HedgedAttempt> {
 
     private final Route route;
+    private final boolean isHedged;
     private final long begun = System.nanoTime();
 
     /** Changes only for writes, which have one thread. */
@@ -91,9 +93,10 @@ final class RequestExecutor {
 
     private boolean mayBeStored;
 
-    Operation(PreparedRequest prepared, Route route) {
+    Operation(PreparedRequest prepared, Route route, boolean isHedged) {
       this.prepared = prepared;
       this.route = route;
+      this.isHedged = isHedged;
     }
 
     Response run() {
@@ -105,7 +108,7 @@ final class RequestExecutor {
         Outcome outcome = attemptWithAccess(0);
         Response response =
             outcome instanceof Outcome.Answered answered ? answered.response() : retried(outcome);
-        if (prepared.isRead()) readLatencies.add(System.nanoTime() - begun);
+        if (isHedged) readLatencies.add(System.nanoTime() - begun);
         return response;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -156,8 +159,7 @@ final class RequestExecutor {
     /** Sends the request to one node. If a read is slow, also sends it to a second node. */
     private Outcome attempt(int made) throws InterruptedException {
       Endpoint node = route.at(made);
-      Optional<Duration> slowAfter =
-          prepared.isRead() ? readLatencies.slowAfter() : Optional.empty();
+      Optional<Duration> slowAfter = isHedged ? readLatencies.slowAfter() : Optional.empty();
       if (slowAfter.isEmpty()) return sent(node, Deadline.in(timeout()));
       HedgedAttempt attempt = new HedgedAttempt(made, timeout(), slowAfter.get(), this);
       Outcome outcome = attempt.firstEnded(sent(node, attempt.first()));

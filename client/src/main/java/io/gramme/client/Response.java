@@ -17,6 +17,7 @@ import org.apache.hc.core5.http.MessageHeaders;
  */
 record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated) {
 
+  private static final String NOT_FOUND = "not found";
   private static final String OVERLOADED = "overloaded: ";
   private static final String DISK_ERROR = "disk error: ";
   private static final String PERMISSION_DENIED = "Permission denied";
@@ -49,6 +50,11 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
   Context context() {
     Optional<String> encoded = header("x-riak-vclock");
     return encoded.isEmpty() ? Context.NONE : new Context(encoded.get());
+  }
+
+  /** Whether the path names nothing. An unknown bucket type has the same status. */
+  boolean isNotFound() {
+    return status == HttpStatus.SC_NOT_FOUND && text().equals(NOT_FOUND);
   }
 
   /** Whether the node could not perform the request, so that another attempt can succeed. */
