@@ -89,6 +89,11 @@ final class ClientProgram implements AutoCloseable {
             address + ": org.apache.hc.core5.http.NoHttpResponseException");
   }
 
+  /** Ends {@link #acceptResetsBy}, when no node of a release is left. */
+  void acceptNoResets() {
+    endings = List.of();
+  }
+
   /** Waits for more requests, and asserts that none has failed. */
   void awaitMore(int count) {
     int enough = rounds.get() + count;

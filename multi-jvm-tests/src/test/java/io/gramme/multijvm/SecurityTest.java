@@ -40,7 +40,11 @@ class SecurityTest {
     for (IssuedCertificates each : List.of(certificates, next)) each.issue("n1", "n2", "n3");
     try (Registers registers = Registers.begin("levels", nodes);
         ClientProgram plain = ClientProgram.begin("plain", nodes)) {
-      for (NodeProcess node : nodes) restart(node, certificates.at(node.id()).toString());
+      for (NodeProcess node : nodes) {
+        plain.acceptResetsBy(node);
+        restart(node, certificates.at(node.id()).toString());
+      }
+      plain.acceptNoResets();
       try (ClientProgram encrypted = ClientProgram.begin("encrypted", https())) {
         change("speak");
         // By the steps of SECURITY.md.
