@@ -84,12 +84,22 @@ class GoldenOverviewTest {
   }
 
   @Test
+  void buildOfIndexesHasProgress() {
+    expect(
+        "building",
+        SETTLED,
+        today("ann", "healthy"),
+        today("bob", "building"),
+        today("cat", "healthy"));
+  }
+
+  @Test
   void ringOfStartingNodeIsNull() {
     expect("starting", Optional.empty(), today("ann", "starting"));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"healthy", "faults", "starting", "sending", "receiving"})
+  @ValueSource(strings = {"healthy", "faults", "starting", "sending", "receiving", "building"})
   void reportKeepsItsFields(String name) {
     MemberReport read = report(name);
     assertThat(Documents.tree(read.withOperatorPort(read.operatorPort())).toPrettyString())
