@@ -44,6 +44,7 @@
     <rocksdbjni.version>11.8.1</rocksdbjni.version>
     <httpcore.version>5.5.1</httpcore.version>
     <guava.version>33.8.0-jre</guava.version>
+    <re2j.version>1.8</re2j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
     <micrometer.version>1.18.1</micrometer.version>
@@ -147,6 +148,11 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

@@ -40,7 +40,8 @@ public record FilledReplicas(Map<Scope, Integer> counts) {
     return new FilledReplicas(counts);
   }
 
-  private static int count(Scope scope, BucketCatalog catalog, RaisedReplicas raised) {
+  /** The number for one type or bucket. */
+  public static int count(Scope scope, BucketCatalog catalog, RaisedReplicas raised) {
     int replicas = catalog.replicas(scope);
     int ofType = raised.former().getOrDefault(Scope.ofType(scope.type()), replicas);
     return Math.min(replicas, Math.min(ofType, raised.former().getOrDefault(scope, replicas)));

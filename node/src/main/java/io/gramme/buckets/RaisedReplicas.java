@@ -1,6 +1,7 @@
 package io.gramme.buckets;
 
 import io.gramme.buckets.BucketCatalog.Scope;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -13,6 +14,9 @@ import java.util.Map;
 public record RaisedReplicas(Map<Scope, Integer> former) {
 
   public static final RaisedReplicas NONE = new RaisedReplicas(Map.of());
+
+  /** Within this time, anti-entropy copies all keys to the replicas that a rise has added. */
+  public static final long FILL_MILLIS = Duration.ofDays(1).toMillis();
 
   public RaisedReplicas {
     former = Map.copyOf(former);

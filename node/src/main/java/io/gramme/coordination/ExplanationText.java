@@ -62,6 +62,8 @@ final class ExplanationText {
       case TOO_MANY_PENDING_REMOVES -> "too many removes of the key wait for their writes";
       case CONTEXT_OUTDATED -> "the context is older than a delete of the key";
       case REPEAT_TOO_LATE -> "the retry came too late to be recognized";
+      case UNVERIFIED -> "the replica is unverified";
+      case INDEXES_INCOMPLETE -> "the indexes of the replica are incomplete";
     };
   }
 

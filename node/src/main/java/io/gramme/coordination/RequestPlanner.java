@@ -187,7 +187,8 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
         .orElse(SyncOnWrite.BACKEND);
   }
 
-  private ReplicationPolicy policy() {
+  /** The bucket's number of replicas and conflict resolution. */
+  public ReplicationPolicy policy() {
     return new ReplicationPolicy(
         bucket.replicas(),
         bucket.keepsSiblings() ? Reconciliation.KEEP_SIBLINGS : Reconciliation.LAST_WRITE_WINS);

@@ -178,7 +178,9 @@ public sealed interface DeliveryRound {
             STATE_TOO_LARGE,
             TOO_MANY_PENDING_REMOVES,
             CONTEXT_OUTDATED,
-            REPEAT_TOO_LATE ->
+            REPEAT_TOO_LATE,
+            UNVERIFIED,
+            INDEXES_INCOMPLETE ->
             next.with(new StopReason(stopReason.ending(), detail)).advance();
         case OVERLOADED, HINTS_FULL, DEADLINE_PASSED, DISK_FULL, STORE_FAILED ->
             next.stopping(Ending.REFUSED, detail).advance();

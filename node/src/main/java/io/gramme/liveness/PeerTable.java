@@ -136,16 +136,17 @@ record PeerTable(
                 entry.address(),
                 entry.isReachable(reports.apply(entry), nowMillis),
                 false,
-                acceptsBatches(id, entry),
+                supports(id, entry, Feature.BATCHES),
+                supports(id, entry, Feature.INDEXES),
                 entry.acceptsIdentities()));
   }
 
   /** Another start of the peer may have an earlier version. */
-  private boolean acceptsBatches(NodeId peer, PeerAddresses.Entry entry) {
+  private boolean supports(NodeId peer, PeerAddresses.Entry entry, Feature feature) {
     ProbeAnswer last = lastAnswers.get(peer);
     return last != null
         && last.startCount() == entry.startCount()
-        && last.formats().supports(Feature.BATCHES);
+        && last.formats().supports(feature);
   }
 
   /**

@@ -26,6 +26,7 @@ public record Peers(Map<NodeId, Peer> byId) {
    * @param isReachable according to this node only (Dynamo §4.8: failure detection is local)
    * @param isSuspected whether the peer became unreachable a moment ago, so that it may be alive
    * @param acceptsBatches whether this start of the peer has reported the format of batches
+   * @param acceptsQueries whether this start of the peer has reported the format of queries
    * @param acceptsIdentities false if the peer has last reported a version without the identities
    *     of writes
    */
@@ -35,11 +36,12 @@ public record Peers(Map<NodeId, Peer> byId) {
       boolean isReachable,
       boolean isSuspected,
       boolean acceptsBatches,
+      boolean acceptsQueries,
       boolean acceptsIdentities) {
 
-    /** A peer that receives each message alone. */
+    /** A peer that receives each message alone, and no queries. */
     public Peer(NodeId id, String address, boolean isReachable, boolean isSuspected) {
-      this(id, address, isReachable, isSuspected, false, true);
+      this(id, address, isReachable, isSuspected, false, false, true);
     }
 
     /** A peer that is reachable or down. */
@@ -48,7 +50,8 @@ public record Peers(Map<NodeId, Peer> byId) {
     }
 
     Peer suspected(boolean isTrue) {
-      return new Peer(id, address, isReachable, isTrue, acceptsBatches, acceptsIdentities);
+      return new Peer(
+          id, address, isReachable, isTrue, acceptsBatches, acceptsQueries, acceptsIdentities);
     }
   }
 

@@ -10,6 +10,7 @@ public enum Feature {
   USERS("access", 1, "users and security levels"),
   BATCHES("batches", 1, "several messages in one frame"),
   WRITE_IDENTITIES("identities", 1, "writes that take effect once"),
+  INDEXES("indexes", 1, "queries by index"),
   DATA_TYPES("datatypes", 2, "bucket types with a datatype"),
   /**
    * Versions with data types store and repair old counters, so the format stays. Their increment

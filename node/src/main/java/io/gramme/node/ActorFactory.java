@@ -17,6 +17,7 @@ import io.gramme.hints.HintBuffers;
 import io.gramme.hints.HintProtocol;
 import io.gramme.hints.HintRules;
 import io.gramme.liveness.Bootstrap;
+import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.OwnDisk;
 import io.gramme.liveness.PeerMonitor;
 import io.gramme.liveness.PortCheck;
@@ -34,6 +35,7 @@ import io.gramme.scanning.ExpiryPlan;
 import io.gramme.scanning.IndexBuildPlan;
 import io.gramme.scanning.PartitionScanner;
 import io.gramme.scanning.ScrubPlan;
+import io.gramme.service.query.QueryCoordinator;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.journal.JournalCopy;
 import io.gramme.storage.journal.JournalRoom;
@@ -59,6 +61,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** Creates the actors of a node with their dependencies. The {@link NodeGuardian} starts them. */
@@ -118,6 +121,18 @@ final class ActorFactory {
         dependencies.directory()::store,
         new Vnode.Dependencies(
             node, rules, dependencies.directory()::incarnation, verified, fences, lateRecords));
+  }
+
+  Behavior<QueryCoordinator.Command> queries(
+      ActorSystem<?> system,
+      ActorRef<VnodeProtocol.Command> vnodes,
+      ActorRef<Coordinators.Command> coordinators) {
+    return QueryCoordinator.create(
+        new QueryCoordinator.Dependencies(
+            dependencies.view(),
+            NodeRefs.of(Vnodes.PATH, system, node.id(), vnodes),
+            coordinators,
+            dependencies.settings().requests().timeout()));
   }
 
   Behavior<Admission.Command> admission() {

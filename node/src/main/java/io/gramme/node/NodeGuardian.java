@@ -25,6 +25,7 @@ import io.gramme.ringstate.RingProtocol;
 import io.gramme.ringstate.RingState;
 import io.gramme.scanning.PartitionScanner;
 import io.gramme.service.NodeView;
+import io.gramme.service.query.QueryCoordinator;
 import io.gramme.stats.NodeStats;
 import io.gramme.storage.DamageRestarts;
 import io.gramme.storage.DataDirectory;
@@ -111,6 +112,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   /** The actors that the services use. */
   record ServiceRefs(
       ActorRef<Coordinators.Command> coordinators,
+      ActorRef<QueryCoordinator.Command> queries,
       ActorRef<BucketKeeper.Command> buckets,
       ActorRef<AccessKeeper.Change> access,
       ActorRef<VnodeProtocol.Command> vnodes,
@@ -167,6 +169,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     hintBuffers = startBlocking(actors.hintBuffers(vnodes, admission), HintBuffers.PATH);
     ActorRef<HintProtocol.Command> hints = hintBuffers.unsafeUpcast();
     coordinators = start(actors.coordinators(vnodes, hints), Coordinators.PATH);
+    var queries =
+        start(actors.queries(context.getSystem(), vnodes, coordinators), QueryCoordinator.PATH);
     start(OversizedMessages.create(dependencies.stats()), "oversized-messages");
     buckets = start(actors.bucketKeeper(catalogs), BucketKeeper.PATH);
     access = start(actors.accessKeeper(catalogs), AccessKeeper.PATH);
@@ -197,6 +201,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         .complete(
             new ServiceRefs(
                 coordinators,
+                queries,
                 buckets.narrow(),
                 access.narrow(),
                 vnodes,

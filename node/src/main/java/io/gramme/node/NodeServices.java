@@ -15,6 +15,7 @@ import io.gramme.service.overview.ClientReport;
 import io.gramme.service.overview.NodeReport;
 import io.gramme.service.overview.Overview;
 import io.gramme.service.overview.OverviewService;
+import io.gramme.service.query.Queries;
 import io.gramme.service.ring.RingAdmin;
 import io.gramme.service.security.Access;
 import io.gramme.service.security.NodeLevels;
@@ -45,6 +46,7 @@ public final class NodeServices {
   private final NodeView view;
   private final KeyValue keyValue;
   private final Listing listing;
+  private final Queries queries;
   private final Buckets buckets;
   private final Access access;
   private final Admin admin;
@@ -71,6 +73,7 @@ public final class NodeServices {
     keyValue = services.keyValue();
     buckets = services.buckets();
     listing = services.listing();
+    queries = services.queries();
     access = services.access();
     nodeLevels = services.nodeLevels();
     ringAdmin = services.ringAdmin();
@@ -123,6 +126,10 @@ public final class NodeServices {
 
   public Listing listing() {
     return listing;
+  }
+
+  public Queries queries() {
+    return queries;
   }
 
   public Buckets buckets() {

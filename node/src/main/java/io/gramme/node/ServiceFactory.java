@@ -23,6 +23,8 @@ import io.gramme.service.listing.Listing;
 import io.gramme.service.overview.ClientReport;
 import io.gramme.service.overview.NodeReport;
 import io.gramme.service.overview.OverviewService;
+import io.gramme.service.query.CoordinatedQueries;
+import io.gramme.service.query.Queries;
 import io.gramme.service.ring.RingAdmin;
 import io.gramme.service.ring.RingAdminService;
 import io.gramme.service.ring.TransferService;
@@ -93,6 +95,16 @@ final class ServiceFactory {
 
   Listing listing() {
     return new CoveringListing(view, vnodes, actors.admission(), system, node.stats().failed());
+  }
+
+  Queries queries() {
+    return new CoordinatedQueries(
+        directory.nodeId(),
+        view,
+        actors.queries(),
+        actors.admission(),
+        scheduler,
+        node.stats().failed());
   }
 
   Access access() {

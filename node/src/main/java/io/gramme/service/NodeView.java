@@ -96,6 +96,13 @@ public final class NodeView {
         : membershipStatus;
   }
 
+  /** The reason for a client while this node may not serve, or lacks its ring or its buckets. */
+  public String whyNotReady() {
+    return membershipStatus().mayServe()
+        ? "this node is starting: its buckets are not read from disk yet"
+        : membershipStatus().message();
+  }
+
   /** Sets whether the node must compare its disk with other members before it serves. */
   public void publishComparingDisk(boolean now) {
     isComparingDisk = now;

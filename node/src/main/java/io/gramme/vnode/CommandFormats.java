@@ -4,12 +4,20 @@ import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.codec.ByteReader;
 import io.gramme.codec.ByteWriter;
+import io.gramme.index.Query;
+import io.gramme.index.TermEntry;
+import io.gramme.index.TermExpression;
+import io.gramme.index.TermRange;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.merkle.TreeNode;
+import io.gramme.model.Bucket;
 import io.gramme.model.Durability;
 import io.gramme.model.Key;
 import io.gramme.vnode.MaintenanceProtocol.ReapTombstones;
 import io.gramme.vnode.MaintenanceProtocol.SyncMatching;
+import io.gramme.vnode.QueryProtocol.SearchPartitions;
+import io.gramme.vnode.QueryProtocol.Target;
+import io.gramme.vnode.QueryProtocol.TermSearch;
 import io.gramme.vnode.TransferProtocol.Fence;
 import io.gramme.vnode.TransferProtocol.FetchRecords;
 import io.gramme.vnode.TransferProtocol.FindMatching;
@@ -149,6 +157,44 @@ final class CommandFormats {
             (request, partition, deadline, replyTo, in) ->
                 new FindMatching(
                     request, partition, in.readList(LeafEntry::readFrom), deadline, replyTo)));
+  }
+
+  /** A search has several partitions, so it lacks the fields of the commands. */
+  Format<String, SearchPartitions> search() {
+    return Format.format(
+        "T",
+        SearchPartitions.class,
+        (it, out) -> {
+          write(it.search(), out);
+          out.writeList(
+              it.targets(),
+              each ->
+                  out.writeLong(each.request())
+                      .writeVarLong(each.partition())
+                      .writeLong(each.stamp()));
+          refs.write(it.replyTo(), out.writeLong(it.deadlineMillis()));
+        },
+        in ->
+            new SearchPartitions(
+                readSearch(in),
+                in.readList(
+                    each -> new Target(each.readLong(), each.readVarInt(), each.readLong())),
+                in.readLong(),
+                refs.read(in)));
+  }
+
+  private static void write(TermSearch search, ByteWriter out) {
+    Query query = search.query();
+    query.range().writeTo(out.writeText(query.bucket().type()).writeBlob(query.bucket().name()));
+    search.after().writeTo(out.writeBlob(query.expression().text()));
+    out.writeVarLong(search.limit()).writeVarLong(search.maxBytes());
+  }
+
+  /** The expression passes its guard again, and is compiled once for all partitions. */
+  private static TermSearch readSearch(ByteReader in) {
+    Bucket bucket = new Bucket(in.readText(), in.readBlob());
+    Query query = new Query(bucket, TermRange.readFrom(in), TermExpression.parse(in.readBlob()));
+    return new TermSearch(query, TermEntry.readFrom(in), in.readVarInt(), in.readVarLong());
   }
 
   /** The size limit is an optional last field: the first release neither sends nor reads it. */

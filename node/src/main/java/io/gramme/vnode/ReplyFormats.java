@@ -4,11 +4,14 @@ import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
 import io.gramme.codec.ByteReader;
 import io.gramme.codec.ByteWriter;
+import io.gramme.index.IndexPage;
+import io.gramme.index.TermEntry;
 import io.gramme.merkle.Branch;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.NodeId;
 import io.gramme.vnode.MaintenanceProtocol.MatchingSynced;
 import io.gramme.vnode.MaintenanceProtocol.TombstonesReaped;
+import io.gramme.vnode.QueryProtocol.TermsFound;
 import io.gramme.vnode.TransferProtocol.Fenced;
 import io.gramme.vnode.TransferProtocol.MatchingFound;
 import io.gramme.vnode.TransferProtocol.RecordCopy;
@@ -145,6 +148,27 @@ final class ReplyFormats {
             (it, out) -> out.writeList(it.entries(), entry -> entry.writeTo(out)),
             (request, from, in) ->
                 new MatchingFound(request, from, in.readList(LeafEntry::readFrom))));
+  }
+
+  /** The response to a search. Its position is sent only if the last entry differs from it. */
+  static Format<String, TermsFound> termsFound() {
+    return format(
+        "t",
+        TermsFound.class,
+        (it, out) -> {
+          List<TermEntry> entries = it.page().entries();
+          TermEntry last = it.page().last();
+          boolean isLastEntry = !entries.isEmpty() && entries.get(entries.size() - 1).equals(last);
+          out.writeList(entries, entry -> entry.writeTo(out)).writeBoolean(isLastEntry);
+          if (!isLastEntry) last.writeTo(out);
+          out.writeBoolean(it.page().isEnd());
+        },
+        (request, from, in) -> {
+          List<TermEntry> entries = in.readList(TermEntry::readFrom);
+          boolean isLastEntry = in.readBoolean() && !entries.isEmpty();
+          TermEntry last = isLastEntry ? entries.get(entries.size() - 1) : TermEntry.readFrom(in);
+          return new TermsFound(request, from, new IndexPage(entries, last, in.readBoolean()));
+        });
   }
 
   private static SortedMap<Integer, Long> readRoots(ByteReader in) {

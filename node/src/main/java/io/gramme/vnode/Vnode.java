@@ -25,6 +25,7 @@ import io.gramme.vnode.MaintenanceProtocol.ReapTombstones;
 import io.gramme.vnode.MaintenanceProtocol.ScrubEntries;
 import io.gramme.vnode.MaintenanceProtocol.SyncMatching;
 import io.gramme.vnode.MaintenanceProtocol.TombstonesReaped;
+import io.gramme.vnode.QueryProtocol.FindTerms;
 import io.gramme.vnode.RecordRules.Change;
 import io.gramme.vnode.RecordRules.VersionSource;
 import io.gramme.vnode.TransferProtocol.CleanUpRecords;
@@ -123,6 +124,7 @@ public final class Vnode extends AbstractBehavior<Command> {
         .onMessage(FindMatching.class, ask -> reply(ask, () -> reader.matching(ask)))
         .onMessage(CleanUpRecords.class, this::onCleanUpRecords)
         .onMessage(ListNames.class, this::onListNames)
+        .onMessage(FindTerms.class, this::onFindTerms)
         .build();
   }
 
@@ -338,6 +340,11 @@ public final class Vnode extends AbstractBehavior<Command> {
         () ->
             new NamePageReader(listNames, node.nowMillis())
                 .read(store, node.id(), dependencies.verified().isVerified(listNames.partition())));
+  }
+
+  private Behavior<Command> onFindTerms(FindTerms find) {
+    boolean isVerified = dependencies.verified().isVerified(find.partition());
+    return reply(find, () -> find.answer(store, node.id(), isVerified, node.nowMillis()));
   }
 
   /** Responds with the result of a read, or with the reason why it failed. */

@@ -30,7 +30,8 @@ public interface VnodeProtocol {
   long UNFENCED = Long.MAX_VALUE;
 
   /** What the vnodes of a node receive. */
-  sealed interface Input permits Command, BatchProtocol.CommandBatch {}
+  sealed interface Input
+      permits Command, BatchProtocol.CommandBatch, QueryProtocol.SearchPartitions {}
 
   /** A request to one partition of the node that receives it. */
   sealed interface Command extends Input
@@ -38,6 +39,7 @@ public interface VnodeProtocol {
           CreateVersion,
           Merge,
           ListNames,
+          QueryProtocol.FindTerms,
           TreeProtocol.GetRoots,
           TreeProtocol.GetBranches,
           TreeProtocol.GetLeaves,
@@ -300,6 +302,7 @@ public interface VnodeProtocol {
           Stored,
           Refused,
           NamesListed,
+          QueryProtocol.TermsFound,
           TreeProtocol.Roots,
           TreeProtocol.Branches,
           TreeProtocol.Leaves,
@@ -427,6 +430,12 @@ public interface VnodeProtocol {
     /** The same, and those writes are too old to be under way. */
     CONTEXT_OUTDATED,
     /** So many writes have followed that the replica cannot tell whether another copy ran. */
-    REPEAT_TOO_LATE
+    REPEAT_TOO_LATE,
+    /**
+     * Only for queries: the replica may have lost data, and is not compared with the others yet.
+     */
+    UNVERIFIED,
+    /** Only for queries: the entries of the replica's records are still being built. */
+    INDEXES_INCOMPLETE
   }
 }

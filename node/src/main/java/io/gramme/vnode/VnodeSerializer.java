@@ -34,13 +34,17 @@ public final class VnodeSerializer extends BinarySerializer {
     all.addAll(commands.ofPartitions());
     all.addAll(ReplyFormats.ofKeys());
     all.addAll(ReplyFormats.ofPartitions());
+    all.add(commands.search());
+    all.add(ReplyFormats.termsFound());
     all.addAll(batches(commands));
     return all;
   }
 
   private static List<Format<String, ? extends WireMessage>> batches(CommandFormats formats) {
     var commands = new FormatTable<>("batched message", formats.ofKeys());
-    var replies = new FormatTable<>("batched message", ReplyFormats.ofKeys());
+    List<Format<String, ? extends WireMessage>> batched = new ArrayList<>(ReplyFormats.ofKeys());
+    batched.add(ReplyFormats.termsFound());
+    var replies = new FormatTable<>("batched message", batched);
     return List.of(
         format(
             "Q",

@@ -3,10 +3,12 @@ package io.gramme.vnode;
 import io.gramme.model.Partitions;
 import io.gramme.storage.records.Store;
 import io.gramme.vnode.BatchProtocol.CommandBatch;
+import io.gramme.vnode.QueryProtocol.SearchPartitions;
 import io.gramme.vnode.VnodeProtocol.Command;
 import io.gramme.vnode.VnodeProtocol.Input;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import io.gramme.vnode.VnodeProtocol.Refused;
+import io.gramme.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,6 +33,12 @@ public final class Vnodes extends AbstractBehavior<Input> {
 
   private static final Duration MIN_BACKOFF = Duration.ofMillis(200);
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
+
+  /** The longest time for which the responses to a search are forwarded. */
+  private static final Duration MAX_SEARCH = Duration.ofMinutes(10);
+
+  private static final DispatcherSelector DISPATCHER =
+      DispatcherSelector.fromConfig("gramme.vnode-dispatcher");
 
   /** Twice the members of the largest ring, so that no running peer loses its collector. */
   private static final int MAX_RECIPIENTS_OF_BATCHES = 8_192;
@@ -62,6 +70,7 @@ public final class Vnodes extends AbstractBehavior<Input> {
     return newReceiveBuilder()
         .onMessage(Command.class, this::onCommand)
         .onMessage(CommandBatch.class, this::onCommandBatch)
+        .onMessage(SearchPartitions.class, this::onSearchPartitions)
         .build();
   }
 
@@ -82,6 +91,21 @@ public final class Vnodes extends AbstractBehavior<Input> {
     return this;
   }
 
+  private Behavior<Input> onSearchPartitions(SearchPartitions search) {
+    ActorRef<Reply> replyTo = search.targets().size() == 1 ? search.replyTo() : collector(search);
+    for (Command command : search.commands(replyTo)) onCommand(command);
+    return this;
+  }
+
+  /** It runs on the threads of the vnodes, so that their responses wake no others. */
+  private ActorRef<Reply> collector(SearchPartitions search) {
+    ThisNode node = dependencies.node();
+    long leftMillis = Math.max(0, search.deadlineMillis() - node.nowMillis());
+    long timeoutMillis = Math.min(leftMillis + node.clockToleranceMillis(), MAX_SEARCH.toMillis());
+    return getContext()
+        .spawnAnonymous(SearchReplies.create(search, Duration.ofMillis(timeoutMillis)), DISPATCHER);
+  }
+
   private ActorRef<Command> open(int partition) {
     return getContext()
         .spawn(
@@ -90,6 +114,6 @@ public final class Vnodes extends AbstractBehavior<Input> {
                         context -> Vnode.create(stores.apply(partition), dependencies)))
                 .onFailure(SupervisorStrategy.restartWithBackoff(MIN_BACKOFF, MAX_BACKOFF, 0.2)),
             "p" + partition,
-            DispatcherSelector.fromConfig("gramme.vnode-dispatcher"));
+            DISPATCHER);
   }
 }

@@ -42,12 +42,15 @@ class PeerTableTest {
   }
 
   @Test
-  void allowsBatchesOnlyForStartThatReportedThem() {
+  void allowsBatchesAndQueriesOnlyForStartThatReportedThem() {
     PeerTable released = TABLE.answered(answer(BOB, 1), 5);
     PeerTable current = TABLE.answered(new ProbeAnswer(BOB, 1, address(BOB), "", 0), 5);
     PeerTable restarted = current.reported(new NodeStart(BOB, 2), "pekko://gramme@bob:2", true);
     assertThat(List.of(released, current, restarted))
         .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().acceptsBatches())
+        .containsExactly(false, true, false);
+    assertThat(List.of(released, current, restarted))
+        .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().acceptsQueries())
         .containsExactly(false, true, false);
   }
 

@@ -24,6 +24,13 @@ import io.gramme.datatypes.Operation;
 import io.gramme.datatypes.OperationFormat;
 import io.gramme.hints.HintProtocol;
 import io.gramme.hints.HintSerializer;
+import io.gramme.index.IndexName;
+import io.gramme.index.IndexPage;
+import io.gramme.index.Query;
+import io.gramme.index.Term;
+import io.gramme.index.TermEntry;
+import io.gramme.index.TermExpression;
+import io.gramme.index.TermRange;
 import io.gramme.merkle.Branch;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.merkle.TreeNode;
@@ -45,11 +52,16 @@ import io.gramme.vnode.BatchProtocol.CommandBatch;
 import io.gramme.vnode.BatchProtocol.ReplyBatch;
 import io.gramme.vnode.MaintenanceProtocol.EntriesScrubbed;
 import io.gramme.vnode.MaintenanceProtocol.Expired;
+import io.gramme.vnode.MaintenanceProtocol.IndexesBuilt;
 import io.gramme.vnode.MaintenanceProtocol.MatchingSynced;
 import io.gramme.vnode.MaintenanceProtocol.ReapTombstones;
 import io.gramme.vnode.MaintenanceProtocol.SyncMatching;
 import io.gramme.vnode.MaintenanceProtocol.TombstonesFound;
 import io.gramme.vnode.MaintenanceProtocol.TombstonesReaped;
+import io.gramme.vnode.QueryProtocol.SearchPartitions;
+import io.gramme.vnode.QueryProtocol.Target;
+import io.gramme.vnode.QueryProtocol.TermSearch;
+import io.gramme.vnode.QueryProtocol.TermsFound;
 import io.gramme.vnode.TransferProtocol.Fence;
 import io.gramme.vnode.TransferProtocol.Fenced;
 import io.gramme.vnode.TransferProtocol.FetchRecords;
@@ -159,6 +171,16 @@ class WireProtocolTest {
       List.of(
           new RecordCopy(CART, TWO, new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS)),
           new RecordCopy(Key.of("b", "k"), Siblings.NONE, ReplicationPolicy.NONE));
+  private static final TermEntry TAGGED = new TermEntry(new Term(Blob.utf8("t")), CART.name());
+  private static final TermSearch SEARCH =
+      new TermSearch(
+          new Query(
+              CART.bucket(),
+              new TermRange(IndexName.of("tag_bin"), Term.EMPTY, new Term(Blob.utf8("z"))),
+              TermExpression.parse(Blob.utf8("^t"))),
+          TAGGED,
+          1_000,
+          1 << 15);
   private static final ActorRef<VnodeProtocol.Reply> REPLIES = refOfPeer("replies#7");
   private static final ActorRef<WriteAnswered> ANSWERS = refOfPeer("answers#-8");
 
@@ -170,6 +192,7 @@ class WireProtocolTest {
           new TombstonesFound(1, ANN, List.of(), Blob.EMPTY, 0, Long.MAX_VALUE),
           new EntriesScrubbed(1, ANN, Blob.EMPTY, 0),
           new Expired(1, ANN, 2, true),
+          new IndexesBuilt(1, ANN, true),
           new RecordsCleanedUp(1, ANN, 1));
 
   static List<WireMessage> messages() {
@@ -186,6 +209,10 @@ class WireProtocolTest {
                 new ListNames(1, 63, "carts", Blob.utf8("b"), Blob.utf8("k"), 1, 2, REPLIES),
                 new NamesListed(1, ANN, List.of(), Blob.EMPTY, true, false),
                 new NamesListed(1, ANN, List.of(Blob.utf8("k")), Blob.utf8("l"), false, true),
+                new SearchPartitions(
+                    SEARCH, List.of(new Target(1, 63, 5), new Target(-2, 300, 6)), 2, REPLIES),
+                new TermsFound(1, ANN, new IndexPage(List.of(TAGGED), TAGGED, false)),
+                new TermsFound(1, ANN, new IndexPage(List.of(), TAGGED, true)),
                 new Fenced(1, ANN),
                 new MatchingFound(1, ANN, ENTRIES),
                 new RecordPage(1, ANN, COPIES, Blob.utf8("last"), false, 1 << 20, 1L << 40),
@@ -293,6 +320,10 @@ class WireProtocolTest {
                     Durability.SYNC,
                     2,
                     ignore))),
+        new ReplyBatch(
+            List.of(
+                new TermsFound(1, ANN, new IndexPage(List.of(TAGGED), TAGGED, true)),
+                new Refused(2, ANN, Reason.UNVERIFIED))),
         new ReplyBatch(List.of(new DigestRead(4, ANN, -2), new Stored(4, ANN))),
         new ReplyBatch(
             List.of(

@@ -1,6 +1,7 @@
 package io.gramme.service.data;
 
 import io.gramme.buckets.BucketProperties;
+import io.gramme.buckets.RaisedReplicas;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
 import io.gramme.coordination.Coordinators;
@@ -53,11 +54,6 @@ public final class CoordinatedKeyValue implements KeyValue {
    * The coordinator responds by the deadline. The request is lost if this time has passed as well.
    */
   private static final Duration GRACE = Duration.ofSeconds(1);
-
-  /**
-   * Within this time, anti-entropy copies all keys to the replicas that a higher n_val has added.
-   */
-  private static final long REPLICAS_FILLED_MILLIS = Duration.ofDays(1).toMillis();
 
   private final NodeView view;
   private final ActorRef<Coordinators.Command> coordinators;
@@ -276,15 +272,12 @@ public final class CoordinatedKeyValue implements KeyValue {
   }
 
   private boolean mayHaveNewReplicas(Key key) {
-    long since = wallMillis.getAsLong() - REPLICAS_FILLED_MILLIS;
+    long since = wallMillis.getAsLong() - RaisedReplicas.FILL_MILLIS;
     return view.catalog().filter(all -> all.mayHaveNewReplicas(key.bucket(), since)).isPresent();
   }
 
   private Refusal notReady() {
-    return new Refusal.NotReady(
-        view.membershipStatus().mayServe()
-            ? "this node is starting: its buckets are not read from disk yet"
-            : view.membershipStatus().message());
+    return new Refusal.NotReady(view.whyNotReady());
   }
 
   /**

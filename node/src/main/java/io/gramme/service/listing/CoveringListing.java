@@ -64,10 +64,8 @@ public final class CoveringListing implements Listing {
       throw new IllegalArgumentException(max + " names; a page has 1 to " + MAX_NAMES);
     Optional<Ring> ring = view.ring().filter(known -> view.membershipStatus().mayServe());
     Optional<BucketCatalog> catalog = view.catalog();
-    if (ring.isEmpty()) return refused(new Refusal.NotReady(view.membershipStatus().message()));
-    if (catalog.isEmpty())
-      return refused(
-          new Refusal.NotReady("this node is starting: its buckets are not read from disk yet"));
+    if (ring.isEmpty() || catalog.isEmpty())
+      return refused(new Refusal.NotReady(view.whyNotReady()));
     Coverage coverage =
         Coverage.of(
                 ring.get(),

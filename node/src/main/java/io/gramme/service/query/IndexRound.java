@@ -1,0 +1,218 @@
+package io.gramme.service.query;
+
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.Refusal;
+import io.gramme.index.IndexScan;
+import io.gramme.index.TermEntry;
+import io.gramme.model.Blob;
+import io.gramme.model.Key;
+import io.gramme.service.query.PartitionMerge.Candidate;
+import io.gramme.service.query.Queries.Insufficient;
+import io.gramme.service.query.Queries.Outcome;
+import io.gramme.service.query.Queries.Page;
+import io.gramme.service.query.Queries.PageRequest;
+import io.gramme.service.query.Queries.Refused;
+import io.gramme.vnode.QueryProtocol.TermSearch;
+import io.gramme.vnode.VnodeProtocol.Reply;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * Creates one page of a query from R primaries of each partition. An entry that all of them have is
+ * a result. If they differ, a read of the key decides, and repairs them.
+ *
+ * <pre>
+ *   merging ── page is full, range has ended, too few replicas, deadline ──► finished
+ *     │  ▲
+ *     ▼  │ tick: a new plan, from the last decided entry
+ *   paused: the ring has changed, or a read has failed ── deadline ──► finished
+ * </pre>
+ *
+ * <p>Unlike other rounds it changes in place, because a page has thousands of inputs and entries.
+ * Each input returns its effects; after the end there are none. Times are milliseconds since 1970.
+ * Not thread-safe.
+ */
+public final class IndexRound {
+
+  /** The size of the responses that a page holds, except for the last entry of each: 4 MiB. */
+  static final long MAX_BUFFERED_BYTES = 4 << 20;
+
+  private static final int MIN_ENTRIES_PER_REPLY = 8;
+
+  /** As for reads, the replica timeout is at most this fraction of the request's timeout. */
+  private static final int TIMEOUT_DIVISOR = 4;
+
+  private static final int TICKS_PER_REPLICA_TIMEOUT = 3;
+
+  /** A read has no other replica to ask. After this many replica timeouts, a new plan finds one. */
+  private static final int REPLICA_TIMEOUTS_PER_READ = 4;
+
+  private final PageRequest request;
+  private final long replicaTimeoutMillis;
+  private final boolean canDetectSilence;
+  private final LongSupplier requestNumbers;
+  private final NodeStandings nodes;
+  private final PageEntries entries;
+  private final Map<Long, Blob> reads = new HashMap<>();
+  private QueryPlan plan;
+  private RingMerge merge;
+  private long deadlineMillis;
+
+  /** The failure because of which the round has paused. */
+  private Optional<Outcome> pausedBy = Optional.empty();
+
+  private boolean isFinished;
+
+  /**
+   * @param replicaTimeout time after which the next primary is asked in place of a silent one
+   * @param requestNumbers returns a new number for each request
+   */
+  public IndexRound(
+      PageRequest request, QueryPlan plan, Duration replicaTimeout, LongSupplier requestNumbers) {
+    this.request = request;
+    this.plan = plan;
+    this.requestNumbers = requestNumbers;
+    long timeoutMillis = request.timeout().toMillis();
+    replicaTimeoutMillis =
+        Math.max(1, Math.min(replicaTimeout.toMillis(), timeoutMillis / TIMEOUT_DIVISOR));
+    canDetectSilence = timeoutMillis >= 2 * replicaTimeout.toMillis();
+    nodes = new NodeStandings(plan);
+    entries = new PageEntries(request.after(), request.max());
+    merge = new RingMerge(request, plan, nodes, request.after());
+  }
+
+  /** The first input. */
+  public List<QueryEffect> begin(long nowMillis) {
+    deadlineMillis = nowMillis + request.timeout().toMillis();
+    int replicas = plan.bucket().replicas();
+    if (plan.required(request.r()) > replicas)
+      return finish(new Refused(new Refusal.QuorumExceedsReplicas(replicas)));
+    return withTick(advance(nowMillis), nowMillis);
+  }
+
+  /** The responses of one frame. The requests that they permit share frames too. */
+  public List<QueryEffect> onReplies(List<Reply> replies, long nowMillis) {
+    if (isFinished) return List.of();
+    for (Reply reply : replies) merge.onReply(reply, nowMillis);
+    return advance(nowMillis);
+  }
+
+  /** The outcome of a {@link QueryEffect.Read}. */
+  public List<QueryEffect> onRead(long number, ReadOutcome outcome, long nowMillis) {
+    Blob key = reads.remove(number);
+    if (isFinished || key == null) return List.of();
+    if (outcome instanceof ReadOutcome.Refused refused)
+      pausedBy = Optional.of(new Refused(refused.why()));
+    else if (outcome instanceof ReadOutcome.Found found)
+      entries.onRead(
+          key, Set.copyOf(request.query().range().entriesOf(key, found.siblings(), nowMillis)));
+    else entries.onRead(key, Set.of());
+    return advance(nowMillis);
+  }
+
+  /**
+   * The delay of a {@link QueryEffect.TickAfter} has passed.
+   *
+   * @param current what the node knows now. Its ring applies only after a pause
+   */
+  public List<QueryEffect> onTick(QueryPlan current, long nowMillis) {
+    if (isFinished) return List.of();
+    nodes.onPlan(current);
+    merge.onTick(nowMillis, replicaTimeoutMillis);
+    boolean isQuiet = reads.isEmpty() && !merge.awaitsResponse();
+    if (pausedBy.isPresent() && isQuiet && nowMillis < deadlineMillis) planAgain(current);
+    return withTick(advance(nowMillis), nowMillis);
+  }
+
+  private void planAgain(QueryPlan current) {
+    plan = current;
+    pausedBy = Optional.empty();
+    entries.removeWaiting();
+    merge = new RingMerge(request, plan, nodes, entries.position());
+  }
+
+  private List<QueryEffect> advance(long nowMillis) {
+    if (nowMillis >= deadlineMillis) return finish(outcomeAtDeadline());
+    if (pausedBy.isPresent()) return List.of();
+    List<QueryEffect> effects = new ArrayList<>();
+    while (entries.acceptsEntry() && merge.hasCandidate())
+      add(merge.takeCandidate(), effects, nowMillis);
+    if (entries.isDecided() && (entries.isFull() || merge.isEnd()))
+      return finish(new Page(entries.results(), merge.isEnd()));
+    if (entries.isFull()) return effects;
+    search(effects, nowMillis);
+    if (merge.shortage().isEmpty() || merge.awaitsResponse()) return effects;
+    Insufficient shortage = insufficient(merge.shortage());
+    if (!shortage.obstacles().containsKey(Obstacle.RING_CHANGED)) return finish(shortage);
+    pausedBy = Optional.of(shortage);
+    return effects;
+  }
+
+  private void add(Candidate candidate, List<QueryEffect> effects, long nowMillis) {
+    TermEntry entry = candidate.entry();
+    if (candidate.toRead().isEmpty()) {
+      entries.add(entry);
+    } else if (entries.addUndecided(entry)) {
+      long number = requestNumbers.getAsLong();
+      reads.put(number, entry.key());
+      Key key = new Key(request.query().bucket(), entry.key());
+      long timeoutMillis =
+          Math.min(REPLICA_TIMEOUTS_PER_READ * replicaTimeoutMillis, deadlineMillis - nowMillis);
+      effects.add(
+          new QueryEffect.Read(
+              number,
+              plan.read(key, candidate.partition(), candidate.toRead()),
+              Duration.ofMillis(timeoutMillis)));
+    }
+  }
+
+  /** With twice its share of the page, a replica is rarely asked again. */
+  private void search(List<QueryEffect> effects, long nowMillis) {
+    int twiceTheShare = 2 * request.max() / plan.ring().partitions();
+    int limit = Math.max(MIN_ENTRIES_PER_REPLY, Math.min(twiceTheShare, IndexScan.MAX_ENTRIES));
+    long maxBytes = Math.max(1, MAX_BUFFERED_BYTES / merge.sources());
+    merge
+        .nextRequests(requestNumbers, nowMillis)
+        .forEach(
+            (frame, targets) ->
+                effects.add(
+                    new QueryEffect.Search(
+                        frame.node(),
+                        new TermSearch(request.query(), frame.after(), limit, maxBytes),
+                        targets,
+                        deadlineMillis)));
+  }
+
+  /** A page that has results ends early, so that a slow stream continues. */
+  private Outcome outcomeAtDeadline() {
+    Shortage shortage = canDetectSilence ? merge.shortageAtDeadline() : merge.shortage();
+    if (!shortage.isEmpty()) return insufficient(shortage);
+    if (!entries.results().isEmpty()) return new Page(entries.results(), false);
+    return pausedBy.orElseGet(() -> new Refused(new Refusal.TimedOut()));
+  }
+
+  private Insufficient insufficient(Shortage shortage) {
+    return shortage.outcome(plan.required(request.r()));
+  }
+
+  private List<QueryEffect> withTick(List<QueryEffect> effects, long nowMillis) {
+    if (isFinished) return effects;
+    long intervalMillis = Math.max(1, replicaTimeoutMillis / TICKS_PER_REPLICA_TIMEOUT);
+    List<QueryEffect> all = new ArrayList<>(effects);
+    all.add(
+        new QueryEffect.TickAfter(
+            Duration.ofMillis(Math.min(intervalMillis, deadlineMillis - nowMillis))));
+    return all;
+  }
+
+  private List<QueryEffect> finish(Outcome outcome) {
+    isFinished = true;
+    return List.of(new QueryEffect.Finish(outcome));
+  }
+}

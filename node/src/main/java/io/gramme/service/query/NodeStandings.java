@@ -1,0 +1,58 @@
+package io.gramme.service.query;
+
+import io.gramme.model.NodeId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a page knows about the nodes: their standing in the latest plan, and their responses. */
+final class NodeStandings {
+
+  private final Map<NodeId, Long> lastResponseMillis = new HashMap<>();
+  private final Set<NodeId> slow = new HashSet<>();
+  private QueryPlan plan;
+
+  NodeStandings(QueryPlan plan) {
+    this.plan = plan;
+  }
+
+  void onPlan(QueryPlan current) {
+    plan = current;
+  }
+
+  void onResponse(NodeId from, long nowMillis) {
+    lastResponseMillis.put(from, nowMillis);
+    slow.remove(from);
+  }
+
+  void onOverdue(NodeId node) {
+    slow.add(node);
+  }
+
+  /** A node that works through many scans is not silent, although the last of them wait long. */
+  long silentSince(NodeId node, long askedMillis) {
+    return Math.max(askedMillis, lastResponseMillis.getOrDefault(node, askedMillis));
+  }
+
+  /** The preference of a replica that has no request and has rejected none. */
+  Preference preference(NodeId node) {
+    return switch (plan.standing().apply(node)) {
+      case REACHABLE -> {
+        if (slow.contains(node)) yield Preference.DOUBTFUL;
+        yield node.equals(plan.self()) ? Preference.THIS_NODE : Preference.REACHABLE;
+      }
+      case SUSPECTED -> Preference.DOUBTFUL;
+      case UNREACHABLE, WITHOUT_INDEXES -> Preference.UNUSABLE;
+    };
+  }
+
+  Optional<Obstacle> obstacle(NodeId node) {
+    return switch (plan.standing().apply(node)) {
+      case REACHABLE, SUSPECTED -> Optional.empty();
+      case UNREACHABLE -> Optional.of(Obstacle.UNREACHABLE);
+      case WITHOUT_INDEXES -> Optional.of(Obstacle.WITHOUT_INDEXES);
+    };
+  }
+}

@@ -1,0 +1,38 @@
+package io.gramme.service.query;
+
+import io.gramme.vnode.VnodeProtocol.Reason;
+
+/** The reason why a replica does not count for a query. */
+public enum Obstacle {
+  UNREACHABLE("unreachable"),
+  SILENT("no response in time"),
+  WITHOUT_INDEXES("an earlier version without indexes, or started a moment ago"),
+  STARTING("still starting"),
+  BUILDING("indexes are still being built"),
+  UNVERIFIED("data may be missing until anti-entropy has compared the replicas"),
+  RING_CHANGED("a later ring than this node knows"),
+  DISK("the store failed or is damaged");
+
+  private final String text;
+
+  Obstacle(String text) {
+    this.text = text;
+  }
+
+  /** The obstacle of a replica that has rejected a search. */
+  static Obstacle of(Reason why) {
+    return switch (why) {
+      case INDEXES_INCOMPLETE -> BUILDING;
+      case UNVERIFIED -> UNVERIFIED;
+      case RING_CHANGED -> RING_CHANGED;
+      case RING_BEHIND -> STARTING;
+      case DEADLINE_PASSED -> SILENT;
+      default -> DISK;
+    };
+  }
+
+  /** The cause, for clients. */
+  String text() {
+    return text;
+  }
+}

@@ -1,0 +1,24 @@
+package io.gramme.service.query;
+
+/** The order in which a partition selects its replicas, the best first. */
+enum Preference {
+  /** Its last response reaches beyond the position of the partition. */
+  AHEAD,
+  AWAITED,
+  THIS_NODE,
+  REACHABLE,
+  /** Its node is suspected, or another request to it is overdue. */
+  DOUBTFUL,
+  OVERDUE,
+  UNUSABLE;
+
+  /** Whether a response is expected soon. */
+  boolean isPrompt() {
+    return compareTo(REACHABLE) <= 0;
+  }
+
+  /** Whether the replica needs a request if it is selected. */
+  boolean needsRequest() {
+    return this == THIS_NODE || this == REACHABLE || this == DOUBTFUL;
+  }
+}

@@ -1,0 +1,206 @@
+package io.gramme.service.query;
+
+import io.gramme.coordination.Coordinators;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.ReadPlan;
+import io.gramme.liveness.NodeRefs;
+import io.gramme.model.NodeId;
+import io.gramme.service.NodeView;
+import io.gramme.service.query.Queries.Outcome;
+import io.gramme.service.query.Queries.PageRequest;
+import io.gramme.vnode.BatchProtocol.ReplyBatch;
+import io.gramme.vnode.QueryProtocol.SearchPartitions;
+import io.gramme.vnode.QueryProtocol.Target;
+import io.gramme.vnode.QueryProtocol.TermSearch;
+import io.gramme.vnode.VnodeProtocol;
+import io.gramme.vnode.VnodeProtocol.Reply;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * The actor that runs the {@link IndexRound} of each page in progress. The upper half of a request
+ * number names the page, so that all responses go to one ref, which peers cache.
+ */
+public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Command> {
+
+  /** The name of the actor. */
+  public static final String PATH = "queries";
+
+  public sealed interface Command {}
+
+  /**
+   * Creates a page.
+   *
+   * @param page a number that no recent page has
+   * @param currentPlan returns the plan at a later time; empty if the node no longer serves
+   */
+  record CreatePage(
+      int page,
+      PageRequest request,
+      QueryPlan plan,
+      Supplier<Optional<QueryPlan>> currentPlan,
+      ActorRef<Outcome> replyTo)
+      implements Command {}
+
+  /** Ends a page without an outcome. */
+  record CancelPage(int page) implements Command {}
+
+  private record ReplicasReplied(List<Reply> replies) implements Command {}
+
+  private record KeyRead(long request, ReadOutcome outcome) implements Command {}
+
+  private record TickDue(int page) implements Command {}
+
+  /**
+   * The parts of the node that pages use.
+   *
+   * @param vnodes the vnodes of all nodes
+   * @param replicaTimeout time after which the next primary is asked
+   */
+  public record Dependencies(
+      NodeView view,
+      NodeRefs<VnodeProtocol.Command> vnodes,
+      ActorRef<Coordinators.Command> coordinators,
+      Duration replicaTimeout) {}
+
+  private final Dependencies node;
+  private final TimerScheduler<Command> timers;
+  private final ActorRef<Reply> replies;
+  private final Map<Integer, RunningPage> pages = new HashMap<>();
+
+  /** After a failure the actor restarts, and the pages in progress reach their timeouts. */
+  public static Behavior<Command> create(Dependencies dependencies) {
+    return Behaviors.supervise(
+            Behaviors.<Command>setup(
+                context ->
+                    Behaviors.withTimers(
+                        timers -> new QueryCoordinator(context, timers, dependencies))))
+        .onFailure(SupervisorStrategy.restart());
+  }
+
+  private QueryCoordinator(
+      ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies node) {
+    super(context);
+    this.timers = timers;
+    this.node = node;
+    replies = context.messageAdapter(Reply.class, reply -> new ReplicasReplied(List.of(reply)));
+    // All adapters of an actor have the same ref, so batches for "replies" arrive here.
+    context.messageAdapter(ReplyBatch.class, batch -> new ReplicasReplied(batch.replies()));
+  }
+
+  @Override
+  public Receive<Command> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(CreatePage.class, this::onCreatePage)
+        .onMessage(CancelPage.class, this::onCancelPage)
+        .onMessage(ReplicasReplied.class, this::onReplicasReplied)
+        .onMessage(KeyRead.class, this::onKeyRead)
+        .onMessage(TickDue.class, this::onTickDue)
+        .build();
+  }
+
+  private Behavior<Command> onCreatePage(CreatePage create) {
+    pages.put(create.page(), new RunningPage(create));
+    return apply(create.page(), (page, now) -> page.round.begin(now));
+  }
+
+  private Behavior<Command> onCancelPage(CancelPage cancel) {
+    remove(cancel.page());
+    return this;
+  }
+
+  /** The responses of a batch belong to one search, and so to one page. */
+  private Behavior<Command> onReplicasReplied(ReplicasReplied replied) {
+    if (replied.replies().isEmpty()) return this;
+    return apply(
+        pageOf(replied.replies().get(0).request()),
+        (page, now) -> page.round.onReplies(replied.replies(), now));
+  }
+
+  private Behavior<Command> onKeyRead(KeyRead read) {
+    return apply(
+        pageOf(read.request()),
+        (page, now) -> page.round.onRead(read.request(), read.outcome(), now));
+  }
+
+  private Behavior<Command> onTickDue(TickDue tick) {
+    return apply(tick.page(), (page, now) -> page.round.onTick(page.currentPlan(), now));
+  }
+
+  private Behavior<Command> apply(
+      int number, BiFunction<RunningPage, Long, List<QueryEffect>> input) {
+    RunningPage page = pages.get(number);
+    if (page != null)
+      for (QueryEffect effect : input.apply(page, node.view().nowMillis())) effect.perform(page);
+    return this;
+  }
+
+  private void remove(int page) {
+    pages.remove(page);
+    timers.cancel(new TickDue(page));
+  }
+
+  private static int pageOf(long request) {
+    return (int) (request >> Integer.SIZE);
+  }
+
+  private final class RunningPage implements QueryEffect.Shell {
+
+    private final CreatePage create;
+    private final IndexRound round;
+    private long nextRequest;
+
+    RunningPage(CreatePage create) {
+      this.create = create;
+      nextRequest = (long) create.page() << Integer.SIZE;
+      round =
+          new IndexRound(
+              create.request(), create.plan(), node.replicaTimeout(), () -> nextRequest++);
+    }
+
+    QueryPlan currentPlan() {
+      return create.currentPlan().get().orElse(create.plan());
+    }
+
+    @Override
+    public void search(NodeId to, TermSearch search, List<Target> targets, long deadlineMillis) {
+      node.vnodes()
+          .on(to, node.view().peers())
+          .<VnodeProtocol.Input>unsafeUpcast()
+          .tell(new SearchPartitions(search, targets, deadlineMillis, replies));
+    }
+
+    @Override
+    public void read(long request, ReadPlan plan, Duration timeout) {
+      ActorRef<Command> self = getContext().getSelf();
+      node.coordinators()
+          .tell(
+              new Coordinators.Read(
+                  plan, timeout, outcome -> self.tell(new KeyRead(request, outcome))));
+    }
+
+    @Override
+    public void tickAfter(Duration delay) {
+      timers.startSingleTimer(new TickDue(create.page()), delay);
+    }
+
+    @Override
+    public void finish(Outcome outcome) {
+      remove(create.page());
+      create.replyTo().tell(outcome);
+    }
+  }
+}

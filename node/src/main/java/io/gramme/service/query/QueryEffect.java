@@ -1,0 +1,60 @@
+package io.gramme.service.query;
+
+import io.gramme.coordination.ReadPlan;
+import io.gramme.model.NodeId;
+import io.gramme.service.query.Queries.Outcome;
+import io.gramme.vnode.QueryProtocol.Target;
+import io.gramme.vnode.QueryProtocol.TermSearch;
+import java.time.Duration;
+import java.util.List;
+
+/** What an {@link IndexRound} asks its shell to do. */
+public sealed interface QueryEffect {
+
+  void perform(Shell shell);
+
+  /** Performs the effects. */
+  interface Shell {
+
+    /** Sends a search for some partitions to a node, in one frame. */
+    void search(NodeId node, TermSearch search, List<Target> targets, long deadlineMillis);
+
+    /** Starts a read, and passes its outcome to {@link IndexRound#onRead}. */
+    void read(long request, ReadPlan plan, Duration timeout);
+
+    /** Calls {@link IndexRound#onTick} once, after a delay. */
+    void tickAfter(Duration delay);
+
+    /** Returns the outcome. No effect follows. */
+    void finish(Outcome outcome);
+  }
+
+  record Search(NodeId node, TermSearch search, List<Target> targets, long deadlineMillis)
+      implements QueryEffect {
+    @Override
+    public void perform(Shell shell) {
+      shell.search(node, search, targets, deadlineMillis);
+    }
+  }
+
+  record Read(long request, ReadPlan plan, Duration timeout) implements QueryEffect {
+    @Override
+    public void perform(Shell shell) {
+      shell.read(request, plan, timeout);
+    }
+  }
+
+  record TickAfter(Duration delay) implements QueryEffect {
+    @Override
+    public void perform(Shell shell) {
+      shell.tickAfter(delay);
+    }
+  }
+
+  record Finish(Outcome outcome) implements QueryEffect {
+    @Override
+    public void perform(Shell shell) {
+      shell.finish(outcome);
+    }
+  }
+}

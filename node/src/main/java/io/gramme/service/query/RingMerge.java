@@ -1,0 +1,195 @@
+package io.gramme.service.query;
+
+import io.gramme.index.TermEntry;
+import io.gramme.model.NodeId;
+import io.gramme.service.query.PartitionMerge.Candidate;
+import io.gramme.service.query.Queries.PageRequest;
+import io.gramme.service.query.Source.Request;
+import io.gramme.vnode.QueryProtocol.Target;
+import io.gramme.vnode.QueryProtocol.TermsFound;
+import io.gramme.vnode.VnodeProtocol.Refused;
+import io.gramme.vnode.VnodeProtocol.Reply;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+
+/**
+ * Merges the candidates of all partitions of one ring in order, and decides which replicas are
+ * asked for more. A partition is <i>ready</i> while it has candidates. Without any it is
+ * <i>empty</i> until its end, and no entry beyond its position can be taken.
+ */
+final class RingMerge {
+
+  /** The maximum number of requests in flight. An overdue request does not count. */
+  static final int MAX_REQUESTS = 128;
+
+  /**
+   * Further entries of a partition are requested only below this number. The scans of an expression
+   * that matches nothing therefore leave threads for other requests.
+   */
+  static final int MAX_FURTHER_REQUESTS = 8;
+
+  private static final Comparator<PartitionMerge> BY_POSITION =
+      Comparator.comparing(PartitionMerge::merged).thenComparingInt(PartitionMerge::partition);
+
+  /** The requests that share a frame have the same node and position. */
+  record Frame(NodeId node, TermEntry after) {}
+
+  private record Asked(PartitionMerge partition, Source source, long atMillis) {}
+
+  private final TermEntry start;
+  private final NodeStandings nodes;
+  private final Queue<PartitionMerge> ready =
+      new PriorityQueue<>(Comparator.comparing(PartitionMerge::firstEntry));
+  private final NavigableSet<PartitionMerge> empty = new TreeSet<>(BY_POSITION);
+
+  /** The empty partitions that may need a request. */
+  private final NavigableSet<PartitionMerge> changed = new TreeSet<>(BY_POSITION);
+
+  private final Map<Long, Asked> asked = new HashMap<>();
+  private final Shortage shortage = new Shortage();
+  private int awaited;
+  private int sources;
+
+  RingMerge(PageRequest request, QueryPlan plan, NodeStandings nodes, TermEntry start) {
+    this.start = start;
+    this.nodes = nodes;
+    for (int partition = 0; partition < plan.ring().partitions(); partition++) {
+      QueryPlan.Replicas replicas = plan.replicas(partition, request.r());
+      sources += replicas.primaries().size();
+      empty.add(new PartitionMerge(partition, replicas, plan.asksAll(), nodes, start));
+    }
+    changed.addAll(empty);
+  }
+
+  /** The number of replicas that may each have a response in memory. */
+  int sources() {
+    return sources;
+  }
+
+  boolean isEnd() {
+    return ready.isEmpty() && empty.isEmpty();
+  }
+
+  boolean awaitsResponse() {
+    return awaited > 0;
+  }
+
+  /** The partitions whose quorum is out of reach. */
+  Shortage shortage() {
+    return shortage;
+  }
+
+  /** The partitions whose quorum is out of reach, or needs an overdue response. */
+  Shortage shortageAtDeadline() {
+    Shortage all = new Shortage();
+    for (PartitionMerge partition : empty)
+      if (partition.waitsForOverdue()) all.add(partition.partition(), partition.obstacles());
+    return all;
+  }
+
+  /** Ignores a repeated response, and one to an earlier merge. */
+  void onReply(Reply reply, long nowMillis) {
+    Asked it = asked.remove(reply.request());
+    if (it == null) return;
+    if (it.source().request() == Request.AWAITED) awaited--;
+    nodes.onResponse(it.source().node(), nowMillis);
+    if (reply instanceof TermsFound found) it.source().onPage(found.page());
+    else it.source().onRefusal(Obstacle.of(((Refused) reply).why()));
+    update(it.partition());
+  }
+
+  /** Marks the requests to silent nodes as overdue, and selects the replicas again. */
+  void onTick(long nowMillis, long replicaTimeoutMillis) {
+    for (Asked it : asked.values()) {
+      NodeId node = it.source().node();
+      boolean isOverdue =
+          nowMillis - nodes.silentSince(node, it.atMillis()) >= replicaTimeoutMillis;
+      if (!isOverdue || it.source().request() != Request.AWAITED) continue;
+      it.source().onOverdue();
+      nodes.onOverdue(node);
+      awaited--;
+    }
+    for (PartitionMerge partition : List.copyOf(empty)) update(partition);
+  }
+
+  /** A ready partition merges later, so that it holds one response of each replica at most. */
+  private void update(PartitionMerge partition) {
+    if (!empty.remove(partition)) return;
+    changed.remove(partition);
+    shortage.remove(partition.partition());
+    place(partition);
+  }
+
+  private void place(PartitionMerge partition) {
+    if (!partition.hasCandidate() && !partition.merged().isEnd()) partition.merge();
+    if (partition.hasCandidate()) {
+      ready.add(partition);
+    } else if (!partition.merged().isEnd()) {
+      empty.add(partition);
+      changed.add(partition);
+    }
+  }
+
+  /** Whether the next candidate of the ring is known. */
+  boolean hasCandidate() {
+    return !ready.isEmpty()
+        && (empty.isEmpty() || empty.first().merged().includes(ready.element().firstEntry()));
+  }
+
+  Candidate takeCandidate() {
+    PartitionMerge partition = ready.remove();
+    Candidate first = partition.takeCandidate();
+    place(partition);
+    return first;
+  }
+
+  /**
+   * The requests to send now, for the lowest positions first. During a shortage there are none, but
+   * all partitions are examined, so that the error names them.
+   */
+  Map<Frame, List<Target>> nextRequests(LongSupplier numbers, long nowMillis) {
+    List<Asked> next = new ArrayList<>();
+    while (!changed.isEmpty()) {
+      PartitionMerge partition = changed.first();
+      boolean isFirst = partition.merged().position().equals(start);
+      int room = (isFirst ? MAX_REQUESTS : MAX_FURTHER_REQUESTS) - awaited - next.size();
+      if (room <= 0 && shortage.isEmpty()) break;
+      Optional<List<Source>> selected = partition.select();
+      if (selected.isEmpty()) shortage.add(partition.partition(), partition.obstacles());
+      else if (shortage.isEmpty()) {
+        for (Source source : selected.get().subList(0, Math.min(room, selected.get().size())))
+          next.add(new Asked(partition, source, nowMillis));
+        if (selected.get().size() > room) break;
+      }
+      changed.pollFirst();
+    }
+    return shortage.isEmpty() ? send(next, numbers) : Map.of();
+  }
+
+  private Map<Frame, List<Target>> send(List<Asked> next, LongSupplier numbers) {
+    Map<Frame, List<Target>> frames = new LinkedHashMap<>();
+    for (Asked it : next) {
+      long request = numbers.getAsLong();
+      PartitionMerge partition = it.partition();
+      asked.put(request, it);
+      it.source().onAsked();
+      awaited++;
+      frames
+          .computeIfAbsent(
+              new Frame(it.source().node(), partition.merged().position()),
+              frame -> new ArrayList<>())
+          .add(new Target(request, partition.partition(), partition.stamp()));
+    }
+    return frames;
+  }
+}

@@ -1,0 +1,102 @@
+package io.gramme.service.query;
+
+import io.gramme.index.IndexPage;
+import io.gramme.index.TermEntry;
+import io.gramme.model.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/** One replica of one partition during a page: its request, and its last response. */
+final class Source {
+
+  /** A position up to which all entries are known. The end of the range follows all others. */
+  record Reach(TermEntry position, boolean isEnd) implements Comparable<Reach> {
+
+    static final Reach END = new Reach(TermEntry.START, true);
+
+    static Reach at(TermEntry position) {
+      return new Reach(position, false);
+    }
+
+    boolean includes(TermEntry entry) {
+      return isEnd || entry.compareTo(position) <= 0;
+    }
+
+    boolean isBeyond(Reach other) {
+      return compareTo(other) > 0;
+    }
+
+    @Override
+    public int compareTo(Reach other) {
+      return isEnd || other.isEnd
+          ? Boolean.compare(isEnd, other.isEnd)
+          : position.compareTo(other.position);
+    }
+  }
+
+  enum Request {
+    NONE,
+    AWAITED,
+    /** Another replica is asked too. A late response still counts. */
+    OVERDUE
+  }
+
+  private final NodeId node;
+  private Request request = Request.NONE;
+  private Optional<Obstacle> refusal = Optional.empty();
+  private Reach reach = Reach.at(TermEntry.START);
+  private List<TermEntry> entries = List.of();
+  private int taken;
+
+  Source(NodeId node) {
+    this.node = node;
+  }
+
+  NodeId node() {
+    return node;
+  }
+
+  Request request() {
+    return request;
+  }
+
+  Optional<Obstacle> refusal() {
+    return refusal;
+  }
+
+  Reach reach() {
+    return reach;
+  }
+
+  void onAsked() {
+    request = Request.AWAITED;
+  }
+
+  void onOverdue() {
+    request = Request.OVERDUE;
+  }
+
+  void onPage(IndexPage page) {
+    request = Request.NONE;
+    reach = page.isEnd() ? Reach.END : Reach.at(page.last());
+    entries = page.entries();
+    taken = 0;
+  }
+
+  void onRefusal(Obstacle why) {
+    request = Request.NONE;
+    refusal = Optional.of(why);
+  }
+
+  /** Removes the entries up to a position, and returns them in order. */
+  List<TermEntry> takeUpTo(Reach end) {
+    int from = taken;
+    while (taken < entries.size() && end.includes(entries.get(taken))) taken++;
+    List<TermEntry> some = entries.subList(from, taken);
+    if (taken == entries.size()) {
+      entries = List.of();
+      taken = 0;
+    }
+    return some;
+  }
+}

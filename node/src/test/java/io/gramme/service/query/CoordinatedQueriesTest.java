@@ -1,0 +1,155 @@
+package io.gramme.service.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.gramme.admission.Admission;
+import io.gramme.admission.WorkKind;
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.coordination.Refusal;
+import io.gramme.index.IndexPage;
+import io.gramme.index.Query;
+import io.gramme.index.TermEntry;
+import io.gramme.index.TermRange;
+import io.gramme.liveness.NodeRefs;
+import io.gramme.liveness.Peers;
+import io.gramme.model.Bucket;
+import io.gramme.model.NodeId;
+import io.gramme.quorum.Quorum;
+import io.gramme.ringstate.MembershipStatus;
+import io.gramme.service.NodeView;
+import io.gramme.service.TestViews;
+import io.gramme.service.query.Queries.Insufficient;
+import io.gramme.service.query.Queries.Outcome;
+import io.gramme.service.query.Queries.Page;
+import io.gramme.service.query.Queries.PageRequest;
+import io.gramme.service.query.Queries.Refused;
+import io.gramme.service.query.Queries.Turn;
+import io.gramme.stats.FailedRequests;
+import io.gramme.vnode.BatchProtocol.ReplyBatch;
+import io.gramme.vnode.QueryProtocol.SearchPartitions;
+import io.gramme.vnode.QueryProtocol.TermsFound;
+import io.gramme.vnode.VnodeProtocol;
+import io.gramme.vnode.VnodeProtocol.Reply;
+import io.gramme.vnode.Vnodes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The service and its actor, with probes for the vnodes and admission control. */
+class CoordinatedQueriesTest {
+
+  private static final NodeId ANN = QueriedRing.NODES.get(0);
+  private static final NodeId BOB = QueriedRing.NODES.get(1);
+  private static final Duration LONG = Duration.ofMinutes(1);
+
+  @AutoClose("shutdownTestKit")
+  private static final ActorTestKit KIT =
+      ActorTestKit.create("queries", ConfigFactory.parseString("pekko.loglevel = OFF"));
+
+  private final NodeView view = TestViews.create();
+  private final TestProbe<VnodeProtocol.Input> vnodes = KIT.createTestProbe();
+  private final TestProbe<Admission.Command> admission = KIT.createTestProbe();
+  private final FailedRequests failed = new FailedRequests();
+  private final Queries queries =
+      new CoordinatedQueries(
+          ANN,
+          view,
+          KIT.spawn(
+              QueryCoordinator.create(
+                  new QueryCoordinator.Dependencies(
+                      view,
+                      NodeRefs.of(Vnodes.PATH, KIT.system(), ANN, vnodes.ref().narrow()),
+                      KIT.system().ignoreRef(),
+                      Duration.ofSeconds(1)))),
+          admission.ref(),
+          KIT.scheduler(),
+          failed);
+
+  @BeforeEach
+  void start() {
+    view.publishRing(QueriedRing.settled(1, 8));
+    view.publishMembershipStatus(new MembershipStatus(MembershipStatus.Kind.MEMBER, ""));
+    view.publishCatalog(BucketCatalog.EMPTY);
+  }
+
+  @Test
+  void startsFirstPageAtOnceAndLaterPageWithSlice() {
+    CompletableFuture<Outcome> later = page(Turn.LATER, LONG);
+    Admission.Ask ask = admission.expectMessageClass(Admission.Ask.class);
+    CompletableFuture<Outcome> first = page(Turn.FIRST, LONG);
+    respond();
+    assertThat(first.join()).isEqualTo(new Page(List.of(), true));
+    assertThat(later).isNotCompleted();
+    ask.replyTo().tell(new Admission.Granted(WorkKind.LISTING));
+    respond();
+    assertThat(later.join()).isEqualTo(new Page(List.of(), true));
+  }
+
+  @Test
+  void rejectsLaterPageWhenQueueOfSlicesIsFull() {
+    CompletableFuture<Outcome> page = page(Turn.LATER, LONG);
+    admission
+        .expectMessageClass(Admission.Ask.class)
+        .replyTo()
+        .tell(new Admission.Refused(WorkKind.LISTING));
+    assertThat(page.join())
+        .isEqualTo(new Refused(new Refusal.Overloaded("queries that wait for their turn")));
+  }
+
+  @Test
+  void rejectsPagesAboveLimitUntilOneIsCancelled() {
+    List<CompletableFuture<Outcome>> running =
+        Stream.generate(() -> page(Turn.FIRST, LONG)).limit(CoordinatedQueries.MAX_PAGES).toList();
+    assertThat(page(Turn.FIRST, LONG).join())
+        .isEqualTo(new Refused(new Refusal.Overloaded("queries in progress")));
+    running.get(0).cancel(false);
+    assertThat(page(Turn.FIRST, LONG)).isNotCompleted();
+    assertThat(failed.total()).isEqualTo(1);
+  }
+
+  @Test
+  void timesOutWithoutResponses() {
+    assertThat(page(Turn.FIRST, Duration.ofMillis(20)).join())
+        .isEqualTo(new Refused(new Refusal.TimedOut()));
+  }
+
+  @Test
+  void namesPeerThatHasNotReportedIndexes() {
+    view.publishRing(QueriedRing.settled(2, 8));
+    view.publishPeers(new Peers(Map.of(BOB, new Peers.Peer(BOB, "", true))));
+    assertThat(((Insufficient) page(Turn.FIRST, LONG).join()).obstacles())
+        .containsOnlyKeys(Obstacle.WITHOUT_INDEXES);
+    assertThat(failed.total()).isEqualTo(1);
+  }
+
+  @Test
+  void rejectsQueryWhileNodeMayNotServe() {
+    view.publishMembershipStatus(new MembershipStatus(MembershipStatus.Kind.REFUSED, "twice"));
+    assertThat(page(Turn.FIRST, LONG).join()).isEqualTo(new Refused(new Refusal.NotReady("twice")));
+  }
+
+  private CompletableFuture<Outcome> page(Turn turn, Duration timeout) {
+    Query query = new Query(Bucket.of("carts"), TermRange.ALL_KEYS);
+    return queries
+        .page(new PageRequest(query, TermEntry.START, 10, Quorum.DEFAULT, timeout, turn))
+        .toCompletableFuture();
+  }
+
+  /** Sends the first response alone, and the others in a batch. */
+  private void respond() {
+    SearchPartitions search = vnodes.expectMessageClass(SearchPartitions.class);
+    IndexPage end = new IndexPage(List.of(), TermEntry.START, true);
+    List<Reply> replies =
+        search.targets().stream().<Reply>map(it -> new TermsFound(it.request(), ANN, end)).toList();
+    search.replyTo().tell(replies.get(0));
+    search.replyTo().unsafeUpcast().tell(new ReplyBatch(replies.subList(1, replies.size())));
+  }
+}

@@ -1,0 +1,278 @@
+package io.gramme.service.query;
+
+import static io.gramme.service.query.QueriedRing.NODES;
+import static io.gramme.service.query.QueriedRing.START_MILLIS;
+import static io.gramme.service.query.QueriedRing.version;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.causality.Siblings;
+import io.gramme.coordination.Refusal;
+import io.gramme.index.IndexName;
+import io.gramme.index.Query;
+import io.gramme.index.Term;
+import io.gramme.index.TermEntry;
+import io.gramme.index.TermExpression;
+import io.gramme.index.TermRange;
+import io.gramme.model.Blob;
+import io.gramme.model.NodeId;
+import io.gramme.quorum.Quorum;
+import io.gramme.ring.Ring;
+import io.gramme.service.query.Queries.Insufficient;
+import io.gramme.service.query.Queries.Outcome;
+import io.gramme.service.query.Queries.Page;
+import io.gramme.service.query.Queries.PageRequest;
+import io.gramme.service.query.Queries.Refused;
+import io.gramme.service.query.Queries.Turn;
+import io.gramme.service.query.QueryEffect.Read;
+import io.gramme.service.query.QueryEffect.Search;
+import io.gramme.service.query.QueryEffect.TickAfter;
+import io.gramme.service.query.QueryPlan.Standing;
+import io.gramme.vnode.VnodeProtocol.Reason;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class IndexRoundTest {
+
+  private static final NodeId ANN = NODES.get(0);
+  private static final NodeId BOB = NODES.get(1);
+  private static final NodeId CAT = NODES.get(2);
+  private static final List<NodeId> THREE = List.of(ANN, BOB, CAT);
+  private static final TermRange ALL_TERMS =
+      new TermRange(IndexName.of("tag_bin"), Term.EMPTY, new Term(Blob.utf8("z")));
+
+  @AutoClose private static QueriedRing.Disks disks;
+
+  private final QueriedRing ring = new QueriedRing(disks, QueriedRing.settled(3, 8), 1);
+  private TermExpression expression = TermExpression.ANY;
+  private Quorum r = Quorum.DEFAULT;
+  private Duration timeout = Duration.ofSeconds(5);
+
+  @BeforeAll
+  static void open(@TempDir Path root) {
+    disks = new QueriedRing.Disks(root);
+  }
+
+  @Test
+  void sendsOneFrameToEachNodeAndAsksThisNodeFirst() {
+    ring.ring = QueriedRing.settled(3, 64);
+    for (int i = 0; i < 10; i++) ring.store("k" + i, tagged(1, "t"), THREE);
+    assertThat(keys(page(1_000))).hasSize(10);
+    List<Search> searches = ring.effects(Search.class);
+    assertThat(searches).map(Search::node).containsExactlyInAnyOrder(ANN, BOB, CAT);
+    assertThat(searches.get(0).node()).isEqualTo(ANN);
+    assertThat(searches.get(0).targets()).hasSize(64);
+    assertThat(searches).flatMap(Search::targets).hasSize(128);
+    assertThat(ring.effects(Read.class)).isEmpty();
+  }
+
+  @Test
+  void limitsRequestsInFlight() {
+    ring.ring = QueriedRing.settled(3, 256);
+    assertThat(page(10)).isEqualTo(new Page(List.of(), true));
+    assertThat(ring.maxScansInFlight).isEqualTo(RingMerge.MAX_REQUESTS);
+  }
+
+  @Test
+  void limitsReadsInFlight() {
+    for (int i = 0; i < 60; i++) ring.store("k" + i, tagged(1, "t"), List.of(BOB, CAT));
+    assertThat(keys(page(1_000))).hasSize(60);
+    assertThat(ring.maxReadsInFlight).isEqualTo(PageEntries.MAX_READS);
+  }
+
+  @Test
+  void readsKeyOnceFromAllComparedReplicas() {
+    ring.store("k", tagged(1, "a", "b", "c"), THREE);
+    ring.store("k", tagged(2, "c", "d"), List.of(BOB, CAT));
+    ring.standings.put(BOB, Standing.UNREACHABLE);
+    assertThat(((Page) page(10)).entries())
+        .map(entry -> entry.term().bytes().text())
+        .containsExactly("c", "d");
+    assertThat(ring.effects(Read.class))
+        .singleElement()
+        .satisfies(
+            read -> {
+              assertThat(read.plan().primaries()).containsExactlyInAnyOrder(ANN, CAT);
+              assertThat(read.plan().needs().get(0).required()).isEqualTo(2);
+            });
+  }
+
+  @Test
+  void asksNextPrimaryAfterOneReplicaTimeoutWhenMemberIsPaused() {
+    ring.ring = QueriedRing.settled(5, 256);
+    ring.store("k", tagged(1, "t"), ring.primaries("k"));
+    ring.paused.add(BOB);
+    assertThat(keys(page(10))).containsExactly("k");
+    assertThat(ring.nowMillis - START_MILLIS).isEqualTo(300);
+  }
+
+  @Test
+  void namesPartitionsAndCausesWhenReplicasAreMissing() {
+    ring.standings.put(BOB, Standing.UNREACHABLE);
+    ring.refusals.put(CAT, Reason.INDEXES_INCOMPLETE);
+    assertThat(((Insufficient) page(10)).text())
+        .isEqualTo(
+            "insufficient_vnodes_available: too few replicas for r=2 in partitions 0, 1, 2, 3, 4,"
+                + " 5, 6, 7 (node bob: unreachable; node cat: indexes are still being built)");
+    r = Quorum.ONE;
+    assertThat(page(10)).isInstanceOf(Page.class);
+  }
+
+  @Test
+  void namesSilentOwnerAtDeadlineWithOneReplica() {
+    ring.properties = ring.properties.with(Map.of("n_val", 1));
+    ring.paused.add(BOB);
+    Insufficient failure = (Insufficient) page(10);
+    assertThat(failure.partitions()).containsExactlyElementsOf(ring.ring.partitionsOf(BOB));
+    assertThat(failure.text()).endsWith("(node bob: no response in time)");
+    assertThat(ring.nowMillis - START_MILLIS).isEqualTo(timeout.toMillis());
+  }
+
+  @Test
+  void timesOutWhenTimeoutIsTooShortToBlameReplicas() {
+    ring.paused.addAll(THREE);
+    timeout = Duration.ofMillis(5);
+    assertThat(page(10)).isEqualTo(new Refused(new Refusal.TimedOut()));
+  }
+
+  @Test
+  void sendsNothingToMemberWithoutIndexes() {
+    ring.standings.put(BOB, Standing.WITHOUT_INDEXES);
+    ring.mayHaveNewReplicas = true;
+    assertThat(page(10)).isInstanceOf(Page.class);
+    ring.unverified.add(CAT);
+    assertThat(((Insufficient) page(10)).obstacles())
+        .containsOnlyKeys(Obstacle.WITHOUT_INDEXES, Obstacle.UNVERIFIED);
+    assertThat(ring.effects(Search.class)).map(Search::node).doesNotContain(BOB);
+  }
+
+  @Test
+  void asksSuspectedMemberOnlyWhenQuorumNeedsIt() {
+    ring.standings.put(BOB, Standing.SUSPECTED);
+    page(10);
+    assertThat(ring.effects(Search.class)).map(Search::node).doesNotContain(BOB);
+    r = Quorum.ALL;
+    assertThat(page(10)).isInstanceOf(Page.class);
+  }
+
+  @Test
+  void rejectsQuorumAboveReplicasOfBucket() {
+    r = Quorum.of(4);
+    assertThat(page(10)).isEqualTo(new Refused(new Refusal.QuorumExceedsReplicas(3)));
+  }
+
+  @Test
+  void failsWhenRingHasFewerMembersThanQuorum() {
+    ring.ring = QueriedRing.settled(1, 8);
+    r = Quorum.of(2);
+    assertThat(((Insufficient) page(10)).text()).contains("the ring has fewer members");
+  }
+
+  @Test
+  void findsKeyOfOneReplicaWhileReplicasMayBeNew() {
+    ring.mayHaveNewReplicas = true;
+    for (NodeId node : THREE) ring.store("of " + node, tagged(1, "t"), List.of(node));
+    r = Quorum.ONE;
+    assertThat(keys(page(10))).hasSize(3);
+  }
+
+  @Test
+  void failsWithoutFormerReplicaUntilNewOnesAreFilled() {
+    ring.filledReplicas = 1;
+    ring.standings.put(BOB, Standing.UNREACHABLE);
+    assertThat(((Insufficient) page(10)).partitions())
+        .containsExactlyElementsOf(ring.ring.partitionsOf(BOB));
+  }
+
+  @Test
+  void plansAgainWithLaterRingAfterFence() {
+    ring.store("k", tagged(1, "t"), NODES);
+    for (NodeId node : THREE) ring.refusals.put(node, Reason.RING_CHANGED);
+    Ring later = QueriedRing.joint(3, 4, 8);
+    ring.beforeEffect =
+        effect -> {
+          if (ring.nowMillis > START_MILLIS + 500) ring.ring = later;
+          if (effect instanceof Search search
+              && search.targets().stream()
+                  .allMatch(it -> it.stamp() == later.stamp(it.partition()))) ring.refusals.clear();
+        };
+    assertThat(keys(page(10))).containsExactly("k");
+    assertThat(ring.nowMillis).isGreaterThan(START_MILLIS + 500);
+  }
+
+  @Test
+  void namesLaterRingWhenThisNodeNeverReceivesIt() {
+    for (NodeId node : THREE) ring.refusals.put(node, Reason.RING_CHANGED);
+    assertThat(((Insufficient) page(10)).obstacles()).containsOnlyKeys(Obstacle.RING_CHANGED);
+  }
+
+  @Test
+  void continuesFromLastDecidedEntryWhenReplicaPausesBeforeRead() {
+    ring.store("a", tagged(1, "t"), THREE);
+    ring.store("b", tagged(1, "t"), List.of(BOB, CAT));
+    ring.store("c", tagged(1, "t"), THREE);
+    ring.beforeEffect =
+        effect -> {
+          if (effect instanceof Read read && ring.paused.isEmpty())
+            read.plan().primaries().stream()
+                .filter(it -> !it.equals(ANN))
+                .forEach(ring.paused::add);
+        };
+    assertThat(keys(page(10))).containsExactly("a", "b", "c");
+    assertThat(ring.effects(Read.class)).hasSize(2);
+  }
+
+  @Test
+  void boundsResponsesAndPageWhenTermsAreLong() {
+    for (int i = 10; i < 50; i++) ring.store("k" + i, tagged(1, "t".repeat(50_000)), THREE);
+    Page page = (Page) page(1_000);
+    assertThat(page.entries()).hasSize(21);
+    assertThat(page.isEnd()).isFalse();
+    assertThat(ring.effects(Search.class))
+        .allMatch(it -> it.search().maxBytes() * 3 * 8 <= IndexRound.MAX_BUFFERED_BYTES);
+  }
+
+  @Test
+  void scansInShortStepsUntilTimeoutWhenExpressionMatchesNothing() {
+    storeTermsForSlowExpression();
+    assertThat(page(10)).isEqualTo(new Refused(new Refusal.TimedOut()));
+    assertThat(ring.effects(TickAfter.class)).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void returnsShortPageWhenTimeoutPassesAfterSomeResults() {
+    storeTermsForSlowExpression();
+    ring.store("first", tagged(1, "a"), THREE);
+    Page page = (Page) page(10);
+    assertThat(keys(page)).containsExactly("first");
+    assertThat(page.isEnd()).isFalse();
+  }
+
+  /** Each response has room for one of these terms, and the time has room for 50 responses. */
+  private void storeTermsForSlowExpression() {
+    expression = TermExpression.parse(Blob.utf8("a|x{1000}"));
+    IntStream.range(0, 80).forEach(i -> ring.store("k" + i, tagged(1, "t".repeat(1_100)), THREE));
+    ring.millisPerResponse = 10;
+    timeout = Duration.ofMillis(500);
+  }
+
+  private static Siblings tagged(int number, String... terms) {
+    return version(number, QueriedRing.value("tag_bin", List.of(terms)));
+  }
+
+  private Outcome page(int max) {
+    Query query = new Query(ring.bucket, ALL_TERMS, expression);
+    return ring.page(new PageRequest(query, TermEntry.START, max, r, timeout, Turn.FIRST));
+  }
+
+  private static List<String> keys(Outcome outcome) {
+    assertThat(outcome).isInstanceOf(Page.class);
+    return ((Page) outcome).entries().stream().map(entry -> entry.key().text()).toList();
+  }
+}
