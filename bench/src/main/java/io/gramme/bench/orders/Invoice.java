@@ -3,6 +3,8 @@ package io.gramme.bench.orders;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
 /**
@@ -19,6 +21,7 @@ public record Invoice(String number, String date, String customer, String countr
   private static final String ANONYMOUS = "(blank)";
 
   private static final int FIELDS = 6;
+  private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("M/d/uuuu H:mm");
 
   public Invoice {
     if (number.isEmpty()) throw new IllegalArgumentException("an invoice needs a number");
@@ -40,6 +43,11 @@ public record Invoice(String number, String date, String customer, String countr
   /** The customer; empty for an anonymous sale. */
   public Optional<String> buyer() {
     return customer.isEmpty() ? Optional.empty() : Optional.of(customer);
+  }
+
+  /** The day of the date. */
+  public LocalDate day() {
+    return LocalDate.parse(date, DATE);
   }
 
   /**

@@ -13,6 +13,13 @@ class InvoicesTest {
       "InvoiceNo,InvoiceDate,CustomerID,Country,Quantity,UnitPrice";
 
   @Test
+  void readsDayOfEveryInvoiceWithMonthFirst() {
+    assertThat(Invoices.bundled().all().stream().map(it -> it.day().toString()).sorted())
+        .startsWith("2010-12-01")
+        .endsWith("2011-12-09");
+  }
+
+  @Test
   void bundledFileHasEachInvoiceOnce() {
     Invoices invoices = Invoices.bundled();
     assertThat(invoices.size()).isEqualTo(25_900);
