@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The load generator, for scripts that measure the development cluster. Source node.sh and cluster.sh first.
 
-# Replaces this shell by a command of the load generator: exec_load bench|beside|client-bench|port-bench OPTION... SCENARIO...
+# Replaces this shell by a command of the load generator: exec_load bench|beside|NAME-bench OPTION... SCENARIO...
 # A background job thus has the pid of the generator, so that a script can stop it.
 exec_load() {
   local command=$1

@@ -5,6 +5,7 @@ import io.gramme.bench.load.Bench;
 import io.gramme.bench.load.Beside;
 import io.gramme.bench.load.ClientBench;
 import io.gramme.bench.load.PortBench;
+import io.gramme.bench.load.VersusBench;
 import io.gramme.bench.options.CannotStartException;
 import io.gramme.bench.ringlab.RingLab;
 import java.util.Arrays;
@@ -20,17 +21,18 @@ import picocli.CommandLine;
 public final class Measure {
 
   private static final Map<String, Supplier<Callable<Integer>>> COMMANDS =
-      Map.of(
-          "bench", Bench::new,
-          "beside", Beside::new,
-          "client-bench", ClientBench::new,
-          "fuzz", Fuzz::new,
-          "load-orders", LoadOrders::new,
-          "measure-coordination", MeasureCoordination::new,
-          "measure-engines", MeasureEngines::new,
-          "measure-healing", MeasureHealing::new,
-          "port-bench", PortBench::new,
-          "ring-lab", RingLab::new);
+      Map.ofEntries(
+          Map.entry("bench", Bench::new),
+          Map.entry("beside", Beside::new),
+          Map.entry("client-bench", ClientBench::new),
+          Map.entry("fuzz", Fuzz::new),
+          Map.entry("load-orders", LoadOrders::new),
+          Map.entry("measure-coordination", MeasureCoordination::new),
+          Map.entry("measure-engines", MeasureEngines::new),
+          Map.entry("measure-healing", MeasureHealing::new),
+          Map.entry("port-bench", PortBench::new),
+          Map.entry("ring-lab", RingLab::new),
+          Map.entry("versus-bench", VersusBench::new));
 
   private Measure() {}
 

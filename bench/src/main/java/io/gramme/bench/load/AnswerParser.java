@@ -25,6 +25,8 @@ final class AnswerParser {
   private long length;
   private long missing;
   private boolean closes;
+  private boolean isCountingTexts;
+  private int quotes;
 
   /** Resets the parser for the next response. */
   void next() {
@@ -34,6 +36,18 @@ final class AnswerParser {
     status = 0;
     length = 0;
     closes = false;
+    isCountingTexts = false;
+    quotes = 0;
+  }
+
+  /** Counts the texts in the body of this response, which is JSON without escaped quotes. */
+  void countTexts() {
+    isCountingTexts = true;
+  }
+
+  /** The number of texts in the body, with the names of fields, after {@link #countTexts}. */
+  int texts() {
+    return quotes / 2;
   }
 
   /** The status of the response; 0 before its first line was parsed. */
@@ -65,6 +79,8 @@ final class AnswerParser {
       }
     }
     int taken = (int) Math.min(missing, piece.remaining());
+    if (isCountingTexts)
+      for (int i = 0; i < taken; i++) if (piece.get(piece.position() + i) == '"') quotes++;
     piece.position(piece.position() + taken);
     missing -= taken;
     return missing == 0 ? Progress.WHOLE : Progress.MORE;

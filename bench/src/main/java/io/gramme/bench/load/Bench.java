@@ -7,6 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,8 +61,11 @@ public final class Bench extends ScenarioCommand {
       description = "ends a scenario early when this file exists")
   private List<Path> until = List.of();
 
-  @Option(names = "--stored", description = "expects the keys to exist, and stores none")
-  private boolean stored;
+  @Option(
+      names = "--background",
+      paramLabel = "SCENARIO",
+      description = "runs at the same time as each measured scenario, and has a row of its own")
+  private List<String> background = List.of();
 
   @Option(names = "--rows-only", description = "prints no table head")
   private boolean rowsOnly;
@@ -66,12 +73,24 @@ public final class Bench extends ScenarioCommand {
   @Option(names = "--list", description = "prints the names in the file and exits")
   private boolean list;
 
+  @Option(
+      names = "--lines",
+      description = "prints the keys of a scenario for gramme import, and exits")
+  private boolean lines;
+
   @Override
   int run(Scenarios scenarios) throws IOException, InterruptedException {
     if (list) {
       scenarios.names().forEach(out()::println);
       return 0;
     }
+    if (lines) {
+      List<Scenario> named = measured(scenarios);
+      if (named.size() != 1) throw new IllegalArgumentException("--lines needs one scenario");
+      new KeyLines(named.get(0)).print(out());
+      return 0;
+    }
+    if (background.size() > 1) throw new IllegalArgumentException("--background is repeated");
     if (timeoutSeconds < 1) throw new IllegalArgumentException("--timeout must be at least 1");
     return new Run(access.grantedTo(nodes())).run(scenarios);
   }
@@ -87,11 +106,12 @@ public final class Bench extends ScenarioCommand {
 
     Run(List<LoadedNode> targets) {
       this.targets = targets;
-      this.preparation = new Preparation(targets, requestTimeout);
+      this.preparation = preparation(targets, requestTimeout);
     }
 
     int run(Scenarios all) throws IOException, InterruptedException {
       List<Scenario> scenarios = measured(all);
+      Optional<Scenario> other = background.stream().findFirst().map(all::one);
       for (LoadedNode target : targets) {
         if (!target.answers())
           throw new IOException(target.node() + " does not answer; is the cluster running?");
@@ -102,8 +122,10 @@ public final class Bench extends ScenarioCommand {
       Table table = new Table(before);
       if (!rowsOnly) out.println(table.heading());
       for (Scenario scenario : scenarios) {
-        measured.add(measure(scenario));
-        out.println(table.row(measured.get(measured.size() - 1)));
+        List<Measurement> rows =
+            other.isEmpty() ? List.of(measure(scenario)) : measureBoth(scenario, other.get());
+        measured.addAll(rows);
+        rows.forEach(row -> out.println(table.row(row)));
         out.flush();
       }
       Results now = Results.here(measured);
@@ -114,13 +136,37 @@ public final class Bench extends ScenarioCommand {
     }
 
     private Measurement measure(Scenario scenario) throws IOException, InterruptedException {
-      int missing = stored ? 0 : preparation.missing(scenario);
+      prepare(scenario);
+      return new LoadRun(targets, scenario, requestTimeout, mustEnd).measure();
+    }
+
+    /** The background ends with the scenario. The CPU time in each result is that of both. */
+    private List<Measurement> measureBoth(Scenario scenario, Scenario other)
+        throws IOException, InterruptedException {
+      prepare(other);
+      prepare(scenario);
+      AtomicBoolean isOver = new AtomicBoolean();
+      FutureTask<Measurement> running =
+          new FutureTask<>(new LoadRun(targets, other, requestTimeout, isOver::get)::measure);
+      new Thread(running, "background").start();
+      try {
+        Measurement own = new LoadRun(targets, scenario, requestTimeout, mustEnd).measure();
+        isOver.set(true);
+        return List.of(own, running.get());
+      } catch (ExecutionException e) {
+        throw new IOException(other.name() + ": " + e.getCause().getMessage(), e);
+      } finally {
+        isOver.set(true);
+      }
+    }
+
+    private void prepare(Scenario scenario) throws IOException {
+      int missing = preparation.missing(scenario);
       if (missing > 0) {
         log("storing " + missing + " keys of " + scenario.valueBytes() + " bytes");
         preparation.prepare(scenario);
       }
       log(scenario.name() + ": " + scenario.title());
-      return new LoadRun(targets, scenario, requestTimeout, mustEnd).measure();
     }
 
     private Path resultsFile() {

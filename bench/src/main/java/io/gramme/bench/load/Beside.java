@@ -43,9 +43,8 @@ public final class Beside extends ScenarioCommand {
         .run(scenarios);
   }
 
-  private static Side side(List<LoadedNode> targets, Scenarios scenarios) {
-    return new Side(
-        new PausedCluster(targets), new Preparation(targets, REQUEST_TIMEOUT), scenarios);
+  private Side side(List<LoadedNode> targets, Scenarios scenarios) {
+    return new Side(new PausedCluster(targets), preparation(targets, REQUEST_TIMEOUT), scenarios);
   }
 
   /**

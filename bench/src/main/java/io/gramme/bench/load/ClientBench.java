@@ -57,7 +57,7 @@ public final class ClientBench extends ScenarioCommand {
 
     Run(List<LoadedNode> targets) {
       this.targets = targets;
-      this.preparation = new Preparation(targets, REQUEST_TIMEOUT);
+      this.preparation = preparation(targets, REQUEST_TIMEOUT);
     }
 
     int run(Scenarios scenarios) throws IOException, InterruptedException {

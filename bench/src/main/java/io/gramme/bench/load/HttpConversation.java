@@ -25,6 +25,7 @@ final class HttpConversation implements Conversation {
   public ByteBuffer[] begin(Request request) {
     kind = request.kind();
     parser.next();
+    if (kind == Request.Kind.QUERY) parser.countTexts();
     writer.write(request, head.clear());
     head.flip();
     parts[1] = kind.reads() ? Bodies.NONE : bodies.next();
@@ -39,6 +40,7 @@ final class HttpConversation implements Conversation {
   @Override
   public Optional<String> error() {
     if (parser.status() != expectedStatus()) return Optional.of(String.valueOf(parser.status()));
+    if (hasWrongResults()) return Optional.of(Failure.WRONG_NUMBER_OF_RESULTS.text());
     return hasWrongLength() ? Optional.of(Failure.WRONG_LENGTH.text()) : Optional.empty();
   }
 
@@ -49,10 +51,15 @@ final class HttpConversation implements Conversation {
 
   private int expectedStatus() {
     return switch (kind) {
-      case READ -> 200;
+      case READ, QUERY -> 200;
       case READ_ABSENT -> 404;
       case WRITE -> 204;
     };
+  }
+
+  /** The first text is the name of the list. */
+  private boolean hasWrongResults() {
+    return kind == Request.Kind.QUERY && parser.texts() - 1 != scenario.indexes().results();
   }
 
   /** The length of a set depends on its context. */

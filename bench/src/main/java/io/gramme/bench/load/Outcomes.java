@@ -33,6 +33,8 @@ final class Outcomes {
     TIMED_OUT,
     /** The value had another length than expected. */
     WRONG_LENGTH,
+    /** A query returned more or fewer keys than have its term. */
+    WRONG_NUMBER_OF_RESULTS,
     /** The response was not valid in its protocol. */
     MALFORMED_ANSWER,
     /** In an open loop, no connection was available for the request before the end. */

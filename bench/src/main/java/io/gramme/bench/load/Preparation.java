@@ -27,15 +27,22 @@ final class Preparation {
   private final ObjectMapper json = new ObjectMapper();
   private final List<LoadedNode> targets;
   private final Duration requestTimeout;
+  private final boolean hasAllKeys;
 
-  /** Prepares the nodes of one cluster. */
-  Preparation(List<LoadedNode> targets, Duration requestTimeout) {
+  /**
+   * Prepares the nodes of one cluster.
+   *
+   * @param hasAllKeys whether an earlier run or an import has stored the keys of all scenarios
+   */
+  Preparation(List<LoadedNode> targets, Duration requestTimeout, boolean hasAllKeys) {
+    this.hasAllKeys = hasAllKeys;
     this.targets = targets;
     this.requestTimeout = requestTimeout;
   }
 
   /** The number of keys that {@link #prepare} has to store. */
   int missing(Scenario scenario) {
+    if (hasAllKeys) return 0;
     return Math.max(0, scenario.keys() - stored.getOrDefault(scenario.bucket(), 0));
   }
 

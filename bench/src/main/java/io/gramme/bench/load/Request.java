@@ -14,6 +14,8 @@ record Request(Kind kind, int key) {
     READ,
     /** Reads a key that does not exist. */
     READ_ABSENT,
+    /** Finds the keys that share the term of a key. */
+    QUERY,
     /** Writes a key. */
     WRITE;
 

@@ -41,6 +41,8 @@ sealed interface RequestSequence {
 
     private Request.Kind kind() {
       if (random.nextDouble() >= scenario.reads()) return Request.Kind.WRITE;
+      double queries = scenario.indexes().queries();
+      if (queries > 0 && random.nextDouble() < queries) return Request.Kind.QUERY;
       return scenario.absent() > 0 && random.nextDouble() < scenario.absent()
           ? Request.Kind.READ_ABSENT
           : Request.Kind.READ;

@@ -3,6 +3,8 @@ package io.gramme.bench.load;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /** Writes the heads of HTTP/1.1 requests from prepared parts. */
 final class RequestWriter {
@@ -15,6 +17,12 @@ final class RequestWriter {
   /** The path of the bucket type whose keys are sets. */
   private static final String SETS = "/types/" + Preparation.SETS;
 
+  private static final byte[] LINE_END = bytes("\r\n");
+
+  private final IndexUse indexes;
+  private final SplittableRandom random = new SplittableRandom();
+  private final byte[][] indexHeaders;
+  private final byte[] find;
   private final byte[] get;
   private final byte[] put;
   private final byte[] afterGet;
@@ -30,13 +38,19 @@ final class RequestWriter {
     String bucket = "/buckets/" + scenario.bucket();
     String path =
         scenario.hasSets() ? " " + SETS + bucket + "/datatypes/" : " " + bucket + "/keys/";
+    indexes = scenario.indexes();
+    indexHeaders =
+        IntStream.range(0, indexes.entries())
+            .mapToObj(index -> bytes("x-riak-index-" + IndexUse.name(index) + ": "))
+            .toArray(byte[][]::new);
+    find = bytes("GET " + bucket + "/index/" + IndexUse.name(0) + "/");
     get = bytes("GET" + path);
     put = bytes((scenario.hasSets() ? "POST" : "PUT") + path);
     String login = access.map(it -> "Authorization: " + it.authorization() + "\r\n").orElse("");
     String host = " HTTP/1.1\r\nHost: localhost\r\n" + login;
-    afterGet = bytes(query(scenario.readQuery()) + host + "\r\n");
+    afterGet = bytes(query(scenario.readQuery()) + host);
     String type = scenario.hasSets() ? "application/json" : "application/octet-stream";
-    String headers = "Content-Type: " + type + "\r\nContent-Length: " + bodyBytes + "\r\n\r\n";
+    String headers = "Content-Type: " + type + "\r\nContent-Length: " + bodyBytes + "\r\n";
     afterPut = bytes(query(scenario.writeQuery()) + host + headers);
     if (get.length > MAX_PART_BYTES || Math.max(afterGet.length, afterPut.length) > MAX_PART_BYTES)
       throw new IllegalArgumentException(
@@ -46,10 +60,22 @@ final class RequestWriter {
   /** Writes the head of a request, with the empty line at its end. */
   void write(Request request, ByteBuffer out) {
     boolean reads = request.kind().reads();
-    out.put(reads ? get : put);
-    out.put((byte) request.kind().keyPrefix());
-    number(request.key(), out);
+    if (request.kind() == Request.Kind.QUERY) {
+      number(indexes.sharedTerm(request.key()), out.put(find));
+    } else {
+      out.put(reads ? get : put).put((byte) request.kind().keyPrefix());
+      number(request.key(), out);
+    }
     out.put(reads ? afterGet : afterPut);
+    if (!reads) writeEntries(request.key(), out);
+    out.put(LINE_END);
+  }
+
+  private void writeEntries(int key, ByteBuffer out) {
+    for (int index = 0; index < indexHeaders.length; index++) {
+      number(indexes.term(index, key, random), out.put(indexHeaders[index]));
+      out.put(LINE_END);
+    }
   }
 
   private static void number(int value, ByteBuffer out) {

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
  * @param added the number of elements that a write adds to a set
  * @param reads the share of reads, 0 to 1
  * @param absent the share of reads whose key does not exist, 0 to 1
+ * @param indexes the entries of writes, and the queries
  * @param readQuery the URL query of reads, for example {@code r=1}
  * @param writeQuery the URL query of writes, for example {@code dw=1}
  * @param properties of the bucket; scenarios with other properties use other buckets
@@ -46,6 +47,7 @@ record Scenario(
     int added,
     double reads,
     double absent,
+    IndexUse indexes,
     String readQuery,
     String writeQuery,
     SortedMap<String, String> properties) {
@@ -68,6 +70,10 @@ record Scenario(
     require(added >= 1, "added", added);
     require(reads >= 0 && reads <= 1, "reads", reads);
     require(absent >= 0 && absent <= 1, "absent", absent);
+    if (indexes.entries() > 0 && (protocol != Protocol.HTTP || elements > 0))
+      throw new IllegalArgumentException("entries needs the protocol http, and no elements");
+    if (indexes.results() > 0 && keys % indexes.results() != 0)
+      throw new IllegalArgumentException("keys must be a multiple of results");
   }
 
   /** Whether the scenario is an open loop. */
@@ -101,6 +107,7 @@ record Scenario(
         Math.max(1, elements),
         0,
         0,
+        indexes,
         "",
         "",
         properties);
@@ -123,6 +130,7 @@ record Scenario(
         added,
         reads,
         absent,
+        indexes,
         readQuery,
         writeQuery,
         properties);
@@ -145,18 +153,22 @@ record Scenario(
 
   /**
    * The bucket of the scenario. Its name contains the length of the values, so that reads can check
-   * it, or the number of elements, and the properties.
+   * it, or the number of elements, and the properties. A bucket for queries has exactly its number
+   * of keys.
    */
   String bucket() {
     StringBuilder bucket =
         new StringBuilder(hasSets() ? "bench-set-" + elements : "bench-" + valueBytes);
+    if (indexes.entries() > 0) bucket.append("-entries-").append(indexes.entries());
+    if (indexes.results() > 0)
+      bucket.append("-results-").append(indexes.results()).append("-of-").append(keys);
     for (Map.Entry<String, String> property : properties.entrySet()) {
       bucket.append('-').append(property.getKey()).append('-').append(property.getValue());
     }
     return bucket.toString().replaceAll("[^A-Za-z0-9_-]", "_");
   }
 
-  private static void require(boolean isValid, String field, Object value) {
+  static void require(boolean isValid, String field, Object value) {
     if (!isValid) throw new IllegalArgumentException("invalid " + field + ": " + value);
   }
 }

@@ -58,6 +58,9 @@ abstract class ScenarioCommand implements Callable<Integer> {
       description = "runs first, without results")
   private List<String> unmeasured = new ArrayList<>();
 
+  @Option(names = "--stored", description = "expects the keys to exist, and stores none")
+  private boolean isStored;
+
   @Override
   public final Integer call() throws InterruptedException {
     try {
@@ -94,6 +97,18 @@ abstract class ScenarioCommand implements Callable<Integer> {
   /** Runs the scenarios that come first, without results. */
   final void warmUp(Scenarios scenarios, Runner runner) throws IOException, InterruptedException {
     for (Scenario scenario : named(scenarios, unmeasured)) runner.run(scenario);
+  }
+
+  /** The preparation of some nodes. With {@code --stored}, it stores nothing. */
+  final Preparation preparation(List<LoadedNode> targets, Duration requestTimeout) {
+    return new Preparation(targets, requestTimeout, isStored);
+  }
+
+  /** Runs a scenario once on the nodes of the arguments, and logs its errors. */
+  final Measurement turn(Scenario scenario) throws IOException, InterruptedException {
+    Measurement turn = new LoadRun(nodes(), scenario, REQUEST_TIMEOUT, () -> false).measure();
+    if (turn.failed() > 0) log(scenario.name() + ", " + scenario.protocol() + ": " + turn.errors());
+    return turn;
   }
 
   final PrintWriter out() {

@@ -69,6 +69,17 @@ final class Scenarios {
     return named(name, new LinkedHashSet<>());
   }
 
+  /**
+   * The scenario with a name.
+   *
+   * @throws IllegalArgumentException if the name is unknown, or that of a set of several
+   */
+  Scenario one(String name) {
+    List<Scenario> named = named(name);
+    if (named.size() != 1) throw new IllegalArgumentException(name + " is not one scenario");
+    return named.get(0);
+  }
+
   private List<Scenario> named(String name, LinkedHashSet<String> within) {
     try {
       if (file.hasPath("sets." + quoted(name))) {
@@ -108,6 +119,7 @@ final class Scenarios {
         all.getInt("added"),
         all.getDouble("reads"),
         all.getDouble("absent"),
+        new IndexUse(all.getInt("entries"), all.getInt("results"), all.getDouble("queries")),
         all.getString("read-query"),
         all.getString("write-query"),
         strings(all.getConfig("properties")));
@@ -140,7 +152,7 @@ final class Scenarios {
 
   private static Scenarios parse(Source source) {
     try {
-      return new Scenarios(source.parsed());
+      return new Scenarios(source.parsed().resolve());
     } catch (ConfigException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

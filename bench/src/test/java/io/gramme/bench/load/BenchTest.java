@@ -32,6 +32,14 @@ class BenchTest {
   }
 
   @Test
+  void printsRowWithErrorsOfBackground() {
+    assertThat(bench("--stored", "--background", "queries-100", "get-8")).as("%s", err).isZero();
+    assertThat(out.toString())
+        .containsPattern("\\| get-8 .*\n\\| queries-100 .*wrong number of results");
+    assertThat(node.lines()).noneMatch(line -> line.startsWith("PUT"));
+  }
+
+  @Test
   void comparesWithStoredResults() {
     String stored = directory.toString();
     assertThat(bench("--against", stored, "--save", "put-8")).as(err.toString()).isZero();

@@ -20,6 +20,7 @@ class LoadRunTest {
       defaults {
         title = "", protocol = http, warmup = 0s, length = 500ms, rate = 0, connections = 4, keys = 100, theta = 0
         value-bytes = 100, elements = 0, added = 1, reads = 0.5
+        entries = 0, results = 0, queries = 0
         absent = 0, read-query = "", write-query = "", properties {}
       }
       scenarios.it {}
@@ -149,7 +150,7 @@ class LoadRunTest {
     FakeNode.Manner busyAtFirst =
         (number, line) -> number <= 20 ? FakeNode.status("503 Busy") : FakeNode.well(line, 100);
     try (FakeNode node = new FakeNode(busyAtFirst)) {
-      Preparation preparation = new Preparation(List.of(node.target()), TIMEOUT);
+      Preparation preparation = new Preparation(List.of(node.target()), TIMEOUT, false);
       preparation.prepare(scenario(Map.of()));
       assertThat(node.lines())
           .hasSize(100)
