@@ -4,7 +4,7 @@
 # Contains the CA and the certificates of all nodes.
 CERTIFICATES=$STATE/certificates
 DEV_USER=dev
-DEV_PERMISSIONS=get,put,delete,list_keys,list_buckets,get_preflist,get_bucket,set_bucket,get_bucket_type,set_bucket_type,observe,operate,secure
+DEV_PERMISSIONS=get,put,delete,list_keys,list_buckets,index,get_preflist,get_bucket,set_bucket,get_bucket_type,set_bucket_type,observe,operate,secure
 
 # Creates the certificate of a node, and the CA before the first one, unless they exist: create_certificate NODE
 create_certificate() {

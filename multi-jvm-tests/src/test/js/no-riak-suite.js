@@ -1,9 +1,9 @@
 // Runs the tests that the package no-riak contains: node no-riak-suite.js HOST:PORT...
-// The other files of that package test search, MapReduce and index queries, or need other hosts or Riak's commands.
+// The other files of that package test search and MapReduce, or need other hosts or Riak's commands.
 const Mocha = require("mocha");
 const Riak = require("no-riak");
 
-const FILES = ["kv", "buckets", "other", "crdt/counter", "crdt/set", "crdt/map"];
+const FILES = ["kv", "buckets", "2i", "other", "crdt/counter", "crdt/set", "crdt/map"];
 const OTHER_HOST = "unreachable host";
 
 // The tests create their clients without an address. Each client uses all given nodes in turn.

@@ -145,9 +145,7 @@ record ResponseWriter(
       DeferredResponse.Chunk chunk,
       ByteBudget.Reservation reservation) {
     DeferredResponse.Chunk sent =
-        reservation.resize(chunk.bytes().size())
-            ? chunk
-            : source.last("overloaded; use ?max=, or try again");
+        reservation.resize(chunk.bytes().size()) ? chunk : source.overloaded();
     return Pair.create(sent.isLast(), ByteString.fromArrayUnsafe(sent.bytes().bytes()));
   }
 }

@@ -155,7 +155,7 @@ final class MemoryStore implements KeyValue {
     return CompletableFuture.completedFuture(outcome);
   }
 
-  private Siblings siblings(Key key) {
+  Siblings siblings(Key key) {
     return records.getOrDefault(key, LocalRecord.NONE).siblings().asOf(wallMillis());
   }
 

@@ -54,6 +54,18 @@ class MetadataTest {
   }
 
   @Test
+  void returnsOneLineForEachIndex() {
+    RawResponse response =
+        storedAndFetched(
+            "lines",
+            "x-riak-index-a_bin: x\nX-Riak-Index-n_int: 5\nX-Riak-Index-A_bin: y, z\n"
+                + "x-riak-index-n_int: -7\nx-riak-index-a_bin:");
+    assertThat(response.headerLines())
+        .filteredOn(line -> line.startsWith("x-riak-index-"))
+        .containsExactly("x-riak-index-a_bin: x, y, z", "x-riak-index-n_int: 5, -7");
+  }
+
+  @Test
   void returnsUtf8AndLatin1Metadata() {
     String utf8 =
         new String("Zénobe ギリシャ 𝄞".getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);

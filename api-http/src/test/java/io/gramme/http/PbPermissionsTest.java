@@ -5,6 +5,7 @@ import static io.gramme.access.Permission.GET;
 import static io.gramme.access.Permission.GET_BUCKET;
 import static io.gramme.access.Permission.GET_BUCKET_TYPE;
 import static io.gramme.access.Permission.GET_PREFLIST;
+import static io.gramme.access.Permission.INDEX;
 import static io.gramme.access.Permission.LIST_BUCKETS;
 import static io.gramme.access.Permission.LIST_KEYS;
 import static io.gramme.access.Permission.PUT;
@@ -34,6 +35,7 @@ import io.gramme.pb.wire.GetCounterRequest;
 import io.gramme.pb.wire.GetDataTypeRequest;
 import io.gramme.pb.wire.GetRequest;
 import io.gramme.pb.wire.GetTypeRequest;
+import io.gramme.pb.wire.IndexRequest;
 import io.gramme.pb.wire.ListBucketsRequest;
 import io.gramme.pb.wire.ListKeysRequest;
 import io.gramme.pb.wire.PreflistRequest;
@@ -88,6 +90,7 @@ class PbPermissionsTest {
           onBucket(17, ListKeysRequest.class, BUCKET, LIST_KEYS),
           onBucket(19, BucketRequest.class, BUCKET, GET_BUCKET),
           onBucket(21, SetBucketRequest.class, BUCKET + "props { r: 1 }", SET_BUCKET),
+          onBucket(25, IndexRequest.class, KEY + "index: 'name_bin'", INDEX),
           onBucket(29, BucketRequest.class, BUCKET, SET_BUCKET),
           on("siblings", 31, GetTypeRequest.class, TYPE, GET_BUCKET_TYPE),
           on("siblings", 32, SetTypeRequest.class, TYPE + "props { r: 1 }", SET_BUCKET_TYPE),

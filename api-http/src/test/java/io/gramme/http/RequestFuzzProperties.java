@@ -149,6 +149,9 @@ class RequestFuzzProperties {
                     "/riak/b/",
                     "/types/x/buckets/b/keys/",
                     "/buckets/b/props",
+                    "/buckets/b/index/a_bin/",
+                    "/buckets/b/index/a_int/-1/",
+                    "/buckets/b/index/$key/a/",
                     "/buckets/b/keys",
                     "/types/siblings/buckets",
                     "/types/",
@@ -189,6 +192,10 @@ class RequestFuzzProperties {
             "max",
             "continuation",
             "encoded",
+            "max_results",
+            "return_terms",
+            "stream",
+            "term_regex",
             "explain",
             "props");
     Arbitrary<String> text =

@@ -20,7 +20,13 @@ final class RunningPbServer implements AutoCloseable {
     var connections = WholeNode.connectionSettings(settings);
     var services =
         new PortServices(
-            http.store, http.listing, http.buckets, http.admin, http.shared, settings::limits);
+            http.store,
+            http.listing,
+            http.queries,
+            http.buckets,
+            http.admin,
+            http.shared,
+            settings::limits);
     new PbServer(http.system, port, connections, services, () -> http.isRestarting)
         .bind()
         .toCompletableFuture()

@@ -47,6 +47,7 @@ final class RunningServer implements AutoCloseable {
   final MemoryBuckets buckets = new MemoryBuckets();
   final MemoryStore store = new MemoryStore(buckets);
   final MemoryListing listing = new MemoryListing(store);
+  final MemoryQueries queries = new MemoryQueries(store);
   final FixedAdmin admin = new FixedAdmin();
   final FixedAccess access = new FixedAccess();
   private final SecurityServices security =
@@ -110,6 +111,7 @@ final class RunningServer implements AutoCloseable {
     return new Services(
         store,
         listing,
+        queries,
         buckets,
         admin,
         new FixedOverview(),

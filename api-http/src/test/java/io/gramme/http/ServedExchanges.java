@@ -40,6 +40,7 @@ final class ServedExchanges {
             "GET / HTTP/1.1\nAccept: application/json",
             200,
             "{\"riak_kv_wm_bucket_type\":\"/types\",\"riak_kv_wm_buckets\":\"/buckets\","
+                + "\"riak_kv_wm_counter\":\"/buckets\",\"riak_kv_wm_index\":\"/buckets\","
                 + "\"riak_kv_wm_keylist\":\"/buckets\",\"riak_kv_wm_object\":\"/buckets\","
                 + "\"riak_kv_wm_ping\":\"/ping\",\"riak_kv_wm_props\":\"/buckets\","
                 + "\"riak_kv_wm_stats\":\"/stats\"}",
@@ -62,7 +63,11 @@ final class ServedExchanges {
         with("PUT /internal/cut?peers=%20 HTTP/1.1", 400, "\" \" is not the name of a node\n"),
         get("/nosuch", 404, "no such resource\n", PLAIN),
         get("/buckets/b/nosuch", 404, "no such resource\n"),
-        get("/buckets/b/index/f_bin/v", 404, ANY),
+        get("/buckets/b/index/f_bin/v", 200, "{\"keys\":[]}", JSON),
+        get("/buckets/b/index", 404, "no such resource\n"),
+        get("/buckets/b/index/f_bin/a/b/c", 404, "no such resource\n"),
+        with("OPTIONS /buckets/b/index/f_bin/v HTTP/1.1", 204, "", "Allow: GET, HEAD"),
+        with("DELETE /buckets/b/index/f_bin/v HTTP/1.1", 405, ANY, "Allow: GET, HEAD"),
         get("/buckets/b/counters/c", 404, ANY),
         with("POST /mapred HTTP/1.1\nContent-Type: application/json\n\n{}", 404, ANY),
         get("/buckets/b/keys/k/_,_,_", 404, ANY),

@@ -19,7 +19,7 @@ class NoRiakSuiteTest {
   private static final int TIMEOUT_MINUTES = 3;
 
   @Test
-  void passesTestsOfKeysBucketsAndDataTypes() throws IOException, InterruptedException {
+  void passesTestsOfKeysBucketsIndexesAndDataTypes() throws IOException, InterruptedException {
     // The bucket types of the package's Makefile.
     createType("no_riak_test_bucket_type", "\"r\":1");
     for (String type : List.of("counter", "set", "map"))
@@ -37,7 +37,7 @@ class NoRiakSuiteTest {
     int exitCode = suite.waitFor();
 
     String report = Files.readString(output);
-    assertThat(report).contains(" 72 passing");
+    assertThat(report).contains(" 76 passing");
     assertThat(exitCode).as(report).isZero();
   }
 

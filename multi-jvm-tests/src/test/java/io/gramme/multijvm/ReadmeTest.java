@@ -120,6 +120,14 @@ class ReadmeTest {
   }
 
   @Test
+  @Order(2)
+  void queriesFindKeysByTermAndRange() {
+    List<Outcome> outcomes = run.typed(Document.read(ROOT, "docs/INDEXES.md").block("curl -X PUT"));
+    assertThat(outcomes.get(2).text()).isEqualTo("{\"keys\":[\"ann\",\"bob\"]}");
+    assertThat(last(outcomes)).isEqualTo("{\"results\":[{\"9\":\"bob\"},{\"34\":\"ann\"}]}");
+  }
+
+  @Test
   @Order(3)
   void keepsBothConcurrentWrites() {
     String shown = last(run.typed(EXAMPLES.block("cart=")));

@@ -3,6 +3,7 @@ package io.gramme.multijvm;
 import com.basho.riak.client.api.RiakClient;
 import com.basho.riak.client.api.RiakCommand;
 import com.basho.riak.client.api.commands.buckets.StoreBucketProperties;
+import com.basho.riak.client.api.commands.indexes.BinIndexQuery;
 import com.basho.riak.client.api.commands.kv.FetchValue;
 import com.basho.riak.client.api.commands.kv.ListKeys;
 import com.basho.riak.client.api.commands.kv.StoreValue;
@@ -11,6 +12,7 @@ import com.basho.riak.client.core.RiakNode;
 import com.basho.riak.client.core.query.Location;
 import com.basho.riak.client.core.query.Namespace;
 import com.basho.riak.client.core.query.RiakObject;
+import com.basho.riak.client.core.query.indexes.StringBinIndex;
 import com.basho.riak.client.core.util.BinaryValue;
 import java.io.UncheckedIOException;
 import java.net.UnknownHostException;
@@ -28,6 +30,8 @@ import java.util.concurrent.TimeoutException;
 final class RiakJavaClient implements AutoCloseable {
 
   private static final int TIMEOUT_SECONDS = 60;
+  private static final String INDEX = "text";
+  private static final int PAGE = 50;
 
   private final RiakNode.Builder login;
   private final RiakClient client;
@@ -61,10 +65,11 @@ final class RiakJavaClient implements AutoCloseable {
     run(new StoreBucketProperties.Builder(new Namespace(bucket)).withNVal(replicas).build());
   }
 
-  /** Stores a text without a context. */
+  /** Stores a text without a context. The text is also its term in an index. */
   void put(String bucket, String key, String text) {
     RiakObject value =
         new RiakObject().setContentType("text/plain").setValue(BinaryValue.createFromUtf8(text));
+    value.getIndexes().getIndex(StringBinIndex.named(INDEX)).add(text);
     run(new StoreValue.Builder(value).withLocation(location(bucket, key)).build());
   }
 
@@ -81,6 +86,21 @@ final class RiakJavaClient implements AutoCloseable {
     run(new ListKeys.Builder(new Namespace(bucket)).build())
         .forEach(location -> keys.add(location.getKeyAsString()));
     return keys;
+  }
+
+  /** The keys whose text is in a range, in the order of the texts. It reads them page by page. */
+  List<String> keysWithText(String bucket, String from, String to) {
+    BinIndexQuery.Builder query =
+        new BinIndexQuery.Builder(new Namespace(bucket), INDEX, from, to)
+            .withKeyAndIndex(true)
+            .withMaxResults(PAGE);
+    List<String> keys = new ArrayList<>();
+    while (true) {
+      BinIndexQuery.Response page = run(query.build());
+      page.getEntries().forEach(entry -> keys.add(entry.getRiakObjectLocation().getKeyAsString()));
+      if (!page.hasContinuation()) return keys;
+      query.withContinuation(page.getContinuation());
+    }
   }
 
   @Override

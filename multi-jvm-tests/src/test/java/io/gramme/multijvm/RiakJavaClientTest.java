@@ -53,7 +53,8 @@ class RiakJavaClientTest {
         RingUser.unknown(CERTIFICATES.trusted()).add(first, "ops", RingUser.OPERATOR);
     for (int number = 1; number <= 5; number++) JVMS.node(number).logIn(operator);
     RingUser guest = operator.add(first, "guest", "\"get\"");
-    RingUser shop = operator.add(first, "shop", "\"get\",\"put\",\"list_keys\",\"set_bucket\"");
+    RingUser shop =
+        operator.add(first, "shop", "\"get\",\"put\",\"list_keys\",\"index\",\"set_bucket\"");
     operator.change(first, "{\"clients\":\"require\"}");
     operator.change(first, "{\"access\":\"watch\"}");
     operator.change(first, "{\"access\":\"enforce\",\"force\":true}");
@@ -61,6 +62,8 @@ class RiakJavaClientTest {
       assertThat(reader.get("pages", "absent")).isEmpty();
       assertThatThrownBy(() -> reader.put("pages", "absent", "text"))
           .hasMessageContaining("riak_kv.put");
+      assertThatThrownBy(() -> reader.keysWithText("pages", "a", "z"))
+          .hasMessageContaining("riak_kv.index");
     }
     return shop;
   }

@@ -54,9 +54,13 @@ final class RiakWriter implements AutoCloseable {
     return List.copyOf(failures);
   }
 
-  /** Asserts that the client lists and reads each acknowledged write. */
+  /** Asserts that the client lists, finds and reads each acknowledged write. */
   void assertNoWriteIsLost() {
     assertThat(client.keys(bucket)).doesNotHaveDuplicates().containsAll(acknowledged);
+    assertThat(client.keysWithText(bucket, "key-", "key-:"))
+        .isSorted()
+        .doesNotHaveDuplicates()
+        .containsAll(acknowledged);
     for (String key : acknowledged) assertThat(client.get(bucket, key)).containsExactly(key);
   }
 

@@ -14,8 +14,8 @@ public enum Permission {
   SET_BUCKET("riak_core.set_bucket"),
   GET_BUCKET_TYPE("riak_core.get_bucket_type"),
   SET_BUCKET_TYPE("riak_core.set_bucket_type"),
-  /** Stored for tools that grant it, as those for MapReduce and search. No request needs them. */
   INDEX("riak_kv.index"),
+  /** Stored for tools that grant it, as those for search. No request needs them. */
   MAPREDUCE("riak_kv.mapreduce"),
   GET_PREFLIST("riak_kv.get_preflist"),
   SEARCH_ADMIN("search.admin"),

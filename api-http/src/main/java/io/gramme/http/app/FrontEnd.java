@@ -113,7 +113,13 @@ record FrontEnd(
     NodeServices of = node.services();
     var services =
         new PortServices(
-            of.keyValue(), of.listing(), of.buckets(), of.admin(), shared, reload::limits);
+            of.keyValue(),
+            of.listing(),
+            of.queries(),
+            of.buckets(),
+            of.admin(),
+            shared,
+            reload::limits);
     new PbServer(node.system(), pb, connectionSettings(http), services, node::isRestarting)
         .bind()
         .toCompletableFuture()
@@ -142,6 +148,7 @@ record FrontEnd(
             new Services(
                 nodeServices.keyValue(),
                 nodeServices.listing(),
+                nodeServices.queries(),
                 nodeServices.buckets(),
                 nodeServices.admin(),
                 nodeServices.overview(),

@@ -1,10 +1,9 @@
 package io.gramme.http.bucket;
 
 import io.gramme.api.buckets.NamePages;
-import io.gramme.coordination.Refusal;
+import io.gramme.api.keys.RefusalText;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Json;
-import io.gramme.http.object.RefusalResponse;
 import io.gramme.model.Blob;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.listing.Listing.Outcome;
@@ -51,8 +50,8 @@ final class NamePageStream implements DeferredResponse.ChunkSource {
   }
 
   @Override
-  public DeferredResponse.Chunk last(String reason) {
-    return new DeferredResponse.Chunk(error(reason), true);
+  public DeferredResponse.Chunk overloaded() {
+    return new DeferredResponse.Chunk(error("overloaded; use ?max=, or try again"), true);
   }
 
   @Override
@@ -62,7 +61,7 @@ final class NamePageStream implements DeferredResponse.ChunkSource {
 
   private void add(Outcome outcome) {
     if (outcome instanceof Listing.Refused refused) {
-      ready.add(new DeferredResponse.Chunk(error(message(refused.why())), true));
+      ready.add(new DeferredResponse.Chunk(error(new RefusalText(refused.why()).inStream()), true));
       return;
     }
     Page page = (Page) outcome;
@@ -74,13 +73,6 @@ final class NamePageStream implements DeferredResponse.ChunkSource {
           new DeferredResponse.Chunk(
               error("incomplete: some partitions could not be read"), false));
     ready.add(new DeferredResponse.Chunk(form.document(List.of()), true));
-  }
-
-  /** The error text. Riak's clients expect {@code timeout}. */
-  private static String message(Refusal reason) {
-    return reason instanceof Refusal.TimedOut
-        ? "timeout"
-        : new RefusalResponse(reason).response().body().text().strip();
   }
 
   private static Blob error(String message) {

@@ -34,7 +34,7 @@ final class WholeListResponse {
     this.form = form;
     this.budget = budget;
     this.document = new ListDocument(fields, form.name());
-    this.list = new WholeList(pages, this::add, maxNameBytes, budget);
+    this.list = new WholeList(pages.into(this::add), maxNameBytes, budget);
   }
 
   /**
@@ -56,7 +56,7 @@ final class WholeListResponse {
     // The server makes its own reservation for the response.
     list.close();
     if (outcome instanceof WholeList.Complete)
-      return new Response(200, Response.JSON, List.of(), document.end());
+      return new Response(200, Response.JSON, List.of(), document.end(Map.of()));
     if (outcome instanceof WholeList.Refused refused)
       return new RefusalResponse(refused.why()).response();
     if (outcome instanceof WholeList.Incomplete incomplete)
@@ -69,6 +69,6 @@ final class WholeListResponse {
           tooLong.sentence() + "; use ?" + form.name() + "=stream, or ?max= and ?continuation=\n");
     return outcome instanceof WholeList.Overloaded
         ? Response.overloaded(budget.refusal())
-        : Response.text(503, "the client has closed its side of the connection\n");
+        : Response.clientClosed();
   }
 }

@@ -42,12 +42,8 @@ public sealed interface DeferredResponse {
      */
     CompletionStage<Chunk> next();
 
-    /**
-     * The last chunk, which replaces one that exceeds the memory budget.
-     *
-     * @param reason the reason, as the client receives it
-     */
-    Chunk last(String reason);
+    /** The last chunk, which replaces one that exceeds the memory budget. */
+    Chunk overloaded();
 
     /**
      * Stops the work of the source, because the response has ended or the client has disconnected.

@@ -6,8 +6,8 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 
 /**
- * A JSON object that ends with a long list of texts. It is written while the list is read, so that
- * memory holds the texts once. Not thread-safe.
+ * A JSON object that has a long list. It is written while the list is read, so that memory holds
+ * the elements once. Not thread-safe.
  */
 public final class ListDocument {
 
@@ -31,14 +31,27 @@ public final class ListDocument {
     }
   }
 
-  /** Adds texts to the list. */
-  public void add(Iterable<String> texts) {
+  /** Adds texts, or maps of texts, to the list. */
+  public void add(Iterable<?> elements) {
     try {
-      for (String text : texts) json.writeString(text);
+      for (Object element : elements) write(element);
       json.flush();
     } catch (IOException e) {
       throw notWritten(e);
     }
+  }
+
+  private void write(Object element) throws IOException {
+    if (element instanceof Map<?, ?> fields) {
+      json.writeStartObject();
+      writeFields(fields);
+      json.writeEndObject();
+    } else json.writeString((String) element);
+  }
+
+  private void writeFields(Map<?, ?> texts) throws IOException {
+    for (Map.Entry<?, ?> field : texts.entrySet())
+      json.writeStringField((String) field.getKey(), (String) field.getValue());
   }
 
   /** The number of bytes so far. */
@@ -46,10 +59,15 @@ public final class ListDocument {
     return bytes.size();
   }
 
-  /** Ends the list and the document. */
-  public Body end() {
+  /**
+   * Ends the list and the document.
+   *
+   * @param fields the fields after the list
+   */
+  public Body end(Map<String, String> fields) {
     try {
       json.writeEndArray();
+      writeFields(fields);
       json.writeEndObject();
       json.close();
     } catch (IOException e) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 public record Query(List<Parameter> parameters) {
 
   /** A decoded parameter. */
-  public record Parameter(String name, String text) {}
+  public record Parameter(String name, Blob bytes) {}
 
   public static final Query NONE = new Query(List.of());
 
@@ -29,15 +29,20 @@ public record Query(List<Parameter> parameters) {
       int equals = part.indexOf('=');
       String name = equals < 0 ? part : part.substring(0, equals);
       String text = equals < 0 ? "" : part.substring(equals + 1);
-      parameters.add(new Parameter(Segment.decode(name).text(), Segment.decode(text).text()));
+      parameters.add(new Parameter(Segment.decode(name).text(), Segment.decode(text).bytes()));
     }
     return new Query(parameters);
   }
 
   /** The text of the first parameter with this name. */
   public Optional<String> first(String name) {
+    return bytes(name).map(Blob::text);
+  }
+
+  /** The bytes of the first parameter with this name. */
+  public Optional<Blob> bytes(String name) {
     for (Parameter parameter : parameters) {
-      if (parameter.name().equals(name)) return Optional.of(parameter.text());
+      if (parameter.name().equals(name)) return Optional.of(parameter.bytes());
     }
     return Optional.empty();
   }

@@ -57,6 +57,11 @@ public record Response(int status, String contentType, List<Header> headers, Bod
     return text(503, sentence + "\n").with("Retry-After", "1");
   }
 
+  /** 503 for a request whose work has ended because its client has disconnected. */
+  public static Response clientClosed() {
+    return text(503, "the client has closed its side of the connection\n");
+  }
+
   /** 404 for an unknown path. */
   public static Response noSuchResource() {
     return text(404, "no such resource\n");

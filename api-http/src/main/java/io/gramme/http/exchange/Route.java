@@ -59,7 +59,9 @@ public sealed interface Route {
       /** {@code .../keys}. */
       KEYS,
       /** {@code .../datatypes}. */
-      DATATYPES
+      DATATYPES,
+      /** {@code .../records}. */
+      RECORDS
     }
   }
 
@@ -74,6 +76,18 @@ public sealed interface Route {
       DATA_TYPE,
       /** {@code /buckets/B/counters/K}. */
       OLD_COUNTER
+    }
+  }
+
+  /**
+   * An index of a bucket: {@code .../index/NAME/TERM} and {@code .../index/NAME/FROM/TO}.
+   *
+   * @param terms the segments after the name, at most two
+   */
+  record OfIndex(BucketPath bucket, Segment index, List<Segment> terms) implements Route {
+
+    public OfIndex {
+      terms = List.copyOf(terms);
     }
   }
 
@@ -109,10 +123,13 @@ public sealed interface Route {
 
   private static Route belowBuckets(Form form, String type, List<Segment> rest) {
     if (rest.isEmpty()) return new OfType(type, OfType.Part.BUCKETS);
-    if (rest.size() == 1 || rest.size() > 3) return new Nothing(true);
+    if (rest.size() == 1) return new Nothing(true);
     BucketPath bucket = new BucketPath(form, type, rest.get(0));
+    String part = rest.get(1).text();
+    if (part.equals("index")) return belowIndex(bucket, rest.subList(2, rest.size()));
+    if (rest.size() > 3) return new Nothing(true);
     boolean hasKey = rest.size() == 3;
-    return switch (rest.get(1).text()) {
+    return switch (part) {
       case "keys" ->
           hasKey
               ? new OfKey(bucket, rest.get(2), OfKey.Content.VALUE)
@@ -126,8 +143,15 @@ public sealed interface Route {
               ? new OfKey(bucket, rest.get(2), OfKey.Content.OLD_COUNTER)
               : new Nothing(true);
       case "props" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.PROPERTIES);
+      case "records" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.RECORDS);
       default -> new Nothing(true);
     };
+  }
+
+  private static Route belowIndex(BucketPath bucket, List<Segment> rest) {
+    return rest.isEmpty() || rest.size() > 3
+        ? new Nothing(true)
+        : new OfIndex(bucket, rest.get(0), rest.subList(1, rest.size()));
   }
 
   private static Route belowRiak(List<Segment> rest) {

@@ -1,10 +1,10 @@
 package io.gramme.http.object;
 
+import io.gramme.api.keys.KeyRules;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;
 import io.gramme.model.Attributes;
-import io.gramme.model.Excerpt;
 import io.gramme.model.Value.Attribute;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,17 +77,11 @@ public record ObjectMetadata(List<Attribute> list, Optional<String> problem) {
   }
 
   private static Optional<String> indexProblem(String field, String text) {
-    if (!Attributes.isIndexName(field))
-      return Optional.of("Unknown field type for field: '" + new Excerpt(field) + "'.\n");
+    if (!Attributes.isIndexName(field)) return Optional.of(KeyRules.unknownIndexType(field) + "\n");
     if (!Attributes.hasIntegers(field)) return Optional.empty();
     for (String entry : Attributes.terms(field, text)) {
       if (!Attributes.isTerm(field, entry.strip()))
-        return Optional.of(
-            "Could not parse field '"
-                + new Excerpt(field)
-                + "', value '"
-                + new Excerpt(entry)
-                + "'.\n");
+        return Optional.of(KeyRules.invalidTerm(field, entry) + "\n");
     }
     return Optional.empty();
   }

@@ -161,7 +161,7 @@ public final class ObjectResource {
       UnaryOperator<Response> toResponse) {
     WriteOptions options = parameters.writing();
     if (parameters.problem().isPresent()) return DeferredResponse.now(parameters.problem().get());
-    ParsedWrite parsed = ParsedWrite.of(request, path, limits);
+    ParsedWrite parsed = ParsedWrite.of(request, path, key, limits);
     if (parsed instanceof ParsedWrite.Invalid invalid)
       return DeferredResponse.now(invalid.response());
     ParsedWrite.Valid valid = (ParsedWrite.Valid) parsed;

@@ -67,13 +67,18 @@ public final class Parameters {
   /** The options of a read. */
   public ReadOptions reading() {
     return new ReadOptions(
-        positive("r"),
+        readQuorum(),
         quorum("pr"),
         quorum("node_confirms"),
         flag("basic_quorum"),
         flag("notfound_ok"),
         timeout(),
         trace);
+  }
+
+  /** The parameter {@code r}. */
+  public Quorum readQuorum() {
+    return positive("r");
   }
 
   /** The options of a write. */

@@ -8,6 +8,7 @@ import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.model.Excerpt;
+import io.gramme.model.Key;
 import io.gramme.model.Lifetime;
 import io.gramme.model.Value;
 import java.util.List;
@@ -42,7 +43,7 @@ sealed interface ParsedWrite {
   record Invalid(Response response) implements ParsedWrite {}
 
   /** Parses the headers and the body of a request that stores a value. */
-  static ParsedWrite of(Request request, BucketPath path, Limits limits) {
+  static ParsedWrite of(Request request, BucketPath path, Key key, Limits limits) {
     Optional<Response> typeProblem = typeProblem(request);
     if (typeProblem.isPresent()) return new Invalid(typeProblem.get());
     CausalContext context = context(request);
@@ -56,6 +57,9 @@ sealed interface ParsedWrite {
     Value value = new Value(contentType, metadata.list(), request.body());
     if (!KeyRules.metadataFits(value, limits))
       return new Invalid(Response.text(431, KeyRules.metadataTooLarge(limits) + "\n"));
+    Optional<String> entriesProblem = KeyRules.entriesProblem(key, value);
+    if (entriesProblem.isPresent())
+      return new Invalid(Response.text(413, entriesProblem.get() + "\n"));
     return new Valid(value, ((Known) context).context(), lifetime.get());
   }
 

@@ -1,6 +1,6 @@
 package io.gramme.http.object;
 
-import io.gramme.api.metadata.EscapedEntry;
+import io.gramme.api.metadata.Metadata;
 import io.gramme.api.text.Tag;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
@@ -174,8 +174,7 @@ record Representation(
   /** The metadata headers. Links are not included, because they share one header. */
   private static List<Header> metadata(Version version) {
     List<Header> headers = new ArrayList<>();
-    for (Attribute stored : attributes(version)) {
-      Attribute attribute = EscapedEntry.shown(stored);
+    for (Attribute attribute : Metadata.shown(attributes(version))) {
       Header header = new Header(attribute.name(), attribute.text());
       if (header.isNamed(Attributes.ENCODING)
           || header.startsWith(Attributes.META)

@@ -23,6 +23,8 @@ final class DataPermissions {
     Route route = head.route();
     if (route instanceof Route.OfKey key) return Optional.of(ofKey(head, scope(key.bucket())));
     if (route instanceof Route.OfBucket bucket) return Optional.of(ofBucket(head, bucket));
+    if (route instanceof Route.OfIndex index)
+      return Optional.of(Requirement.of(scope(index.bucket()), Permission.INDEX));
     if (route instanceof Route.OfType type) return Optional.of(ofType(head, type));
     if (route instanceof Route.Types) return Optional.of(typeProperties(head, GrantScope.ANY));
     return Optional.empty();
@@ -38,6 +40,7 @@ final class DataPermissions {
     return switch (route.part()) {
       case ITSELF -> oldBucket(head, on);
       case PROPERTIES -> properties(head, on);
+      case RECORDS -> Requirement.of(on, Permission.GET);
       case KEYS, DATATYPES ->
           head.isChange() ? put(head, on) : Requirement.of(on, Permission.LIST_KEYS);
     };

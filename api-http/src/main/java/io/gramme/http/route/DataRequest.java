@@ -31,6 +31,8 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
     if (route instanceof Route.OfKey key) return in(key.bucket(), props -> ofKey(key, props));
     if (route instanceof Route.OfBucket part)
       return in(part.bucket(), props -> ofBucket(part, props));
+    if (route instanceof Route.OfIndex index)
+      return in(index.bucket(), props -> query(index, props));
     if (route instanceof Route.OfType type) return ofType(type);
     return route instanceof Route.Types ? to.types().names(request) : notFound();
   }
@@ -77,6 +79,7 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
       case ITSELF -> oldBucket(path, props);
       case PROPERTIES -> properties(path, () -> to.properties().deferred(request, path, props));
       case KEYS -> request.method().equals("POST") ? create(path, props) : keys(path, Map.of());
+      case RECORDS -> to.records().deferred(request, path);
       case DATATYPES -> measuredByMethod(path, () -> to.dataTypes().create(request, path, props));
     };
   }
@@ -104,6 +107,11 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
         Operation.LIST,
         path.type(),
         () -> to.listing().deferred(request, new Listing.Keys(path.toBucket()), fields));
+  }
+
+  private DeferredResponse query(Route.OfIndex route, BucketProperties props) {
+    return measured(
+        Operation.INDEX, route.bucket().type(), () -> to.queries().deferred(request, route, props));
   }
 
   private DeferredResponse properties(BucketPath path, Supplier<DeferredResponse> response) {

@@ -11,6 +11,7 @@ import io.gramme.http.admin.SecurityResource;
 import io.gramme.http.admin.UserResource;
 import io.gramme.http.bucket.ListingResource;
 import io.gramme.http.bucket.PropertiesResource;
+import io.gramme.http.bucket.RecordsResource;
 import io.gramme.http.bucket.RestoreResource;
 import io.gramme.http.bucket.TypesResource;
 import io.gramme.http.datatype.CounterResource;
@@ -19,6 +20,7 @@ import io.gramme.http.exchange.Response;
 import io.gramme.http.metrics.MetricsResource;
 import io.gramme.http.object.ObjectResource;
 import io.gramme.http.page.OperatorsPage;
+import io.gramme.http.query.QueryResource;
 import io.gramme.http.system.OverviewResource;
 import io.gramme.http.system.SystemResource;
 import java.util.Optional;
@@ -34,6 +36,8 @@ public record Resources(
     DataTypeResource dataTypes,
     CounterResource counters,
     ListingResource listing,
+    QueryResource queries,
+    RecordsResource records,
     PropertiesResource properties,
     TypesResource types,
     SystemResource system,
@@ -68,6 +72,8 @@ public record Resources(
         new DataTypeResource(services.store(), services.buckets(), limits),
         new CounterResource(services.store(), services.buckets(), limits),
         new ListingResource(services.listing(), limits, memory.responses()),
+        new QueryResource(services.queries(), limits, memory.responses()),
+        new RecordsResource(services.store(), services.admin(), limits),
         properties,
         types,
         new SystemResource(services.admin(), operatorPort, memory, counts),

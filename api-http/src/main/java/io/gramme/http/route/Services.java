@@ -8,6 +8,7 @@ import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.overview.Overview;
+import io.gramme.service.query.Queries;
 import io.gramme.service.ring.RingAdmin;
 import io.gramme.service.status.Admin;
 
@@ -16,6 +17,7 @@ import io.gramme.service.status.Admin;
  *
  * @param store single keys
  * @param listing lists of keys and buckets
+ * @param queries index queries
  * @param buckets bucket properties
  * @param admin the description of the node
  * @param overview the description of all members
@@ -27,6 +29,7 @@ import io.gramme.service.status.Admin;
 public record Services(
     KeyValue store,
     Listing listing,
+    Queries queries,
     Buckets buckets,
     Admin admin,
     Overview overview,

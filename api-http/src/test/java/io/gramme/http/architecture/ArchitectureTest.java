@@ -86,6 +86,7 @@ class ArchitectureTest {
               "io.gramme.http.exchange..",
               "io.gramme.http.object..",
               "io.gramme.http.bucket..",
+              "io.gramme.http.query..",
               "io.gramme.http.system..",
               "io.gramme.http.metrics..",
               "io.gramme.http.route..")

@@ -38,7 +38,7 @@ class BodyTest {
     for (int i = 0; i < names.size(); i += 99) list.add(names.subList(i, i + 99));
     Map<String, Object> document = new LinkedHashMap<>(fields);
     document.put("keys", names);
-    assertThat(list.end().text()).isEqualTo(new Json(document).bytes().text());
+    assertThat(list.end(Map.of()).text()).isEqualTo(new Json(document).bytes().text());
   }
 
   @Test

@@ -37,7 +37,7 @@ record NameStream(NamePages pages, Function<List<ByteString>, MessageLite> part,
     if (outcome instanceof Listing.Refused refused)
       return new ErrorText(refused.why()).reply().now();
     Page page = (Page) outcome;
-    if (!page.next().isWhole()) return error(new WholeList.Incomplete(page.uncovered())).now();
+    if (!page.next().isWhole()) return error(WholeList.Incomplete.of(page.uncovered())).now();
     if (page.names().isEmpty()) return after(page);
     List<ByteString> names = page.names().stream().map(Bytes::of).toList();
     return Reply.part(part.apply(names), () -> after(page)).now();

@@ -26,7 +26,7 @@ final class WholeBucketList {
    * @param budget the memory budget for responses
    */
   WholeBucketList(NamePages pages, long maxNameBytes, ByteBudget budget) {
-    this.list = new WholeList(pages, this::add, maxNameBytes, budget);
+    this.list = new WholeList(pages.into(this::add), maxNameBytes, budget);
   }
 
   /** Reads the whole list. */

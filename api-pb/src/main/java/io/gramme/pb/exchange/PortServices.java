@@ -7,6 +7,7 @@ import io.gramme.api.metrics.Metrics;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.listing.Listing;
+import io.gramme.service.query.Queries;
 import io.gramme.service.status.Admin;
 import java.util.function.Supplier;
 
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
  *
  * @param store single keys
  * @param listing lists of keys and buckets
+ * @param queries index queries
  * @param buckets bucket properties
  * @param admin the description of the node
  * @param shared the budget, the access check and the counts of all ports
@@ -23,6 +25,7 @@ import java.util.function.Supplier;
 public record PortServices(
     KeyValue store,
     Listing listing,
+    Queries queries,
     Buckets buckets,
     Admin admin,
     SharedByPorts shared,

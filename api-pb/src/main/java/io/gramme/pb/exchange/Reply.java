@@ -21,6 +21,18 @@ public sealed interface Reply {
   /** The last frame of a response. */
   record Last(MessageLite message, RequestOutcome outcome) implements Reply {}
 
+  /**
+   * The only frame of a long response. Most of its elements are encoded already, because their
+   * objects would occupy many times their size.
+   */
+  record Gathered(ByteString earlier, MessageLite message) implements Reply {
+
+    @Override
+    public RequestOutcome outcome() {
+      return RequestOutcome.DONE;
+    }
+  }
+
   /** An error in place of a response, or at the end of a stream. */
   record Failure(String text, RequestOutcome outcome) implements Reply {
 
@@ -97,6 +109,11 @@ public sealed interface Reply {
 
   /** The content of the frame. */
   MessageLite message();
+
+  /** Encoded fields that precede the {@link #message} in the frame. */
+  default ByteString earlier() {
+    return ByteString.EMPTY;
+  }
 
   /** How the metrics count the request. */
   RequestOutcome outcome();

@@ -54,7 +54,8 @@ public final class KeyWrites {
     Optional<DataType> dataType = bucket.properties().dataType();
     if (dataType.isPresent())
       throw new RejectedException(DataTypeRules.valuesRefused(dataType.get()));
-    return write.store(new SentContent(request.getContent(), call.limits()).toValue());
+    return write.store(
+        new SentContent(request.getContent(), call.limits()).valueOf(write.change.key()));
   }
 
   private static KeyChange change(PutRequest request, NamedBucket bucket, Call call)

@@ -8,6 +8,7 @@ import io.gramme.api.metadata.ContentType;
 import io.gramme.api.metadata.IndexEntry;
 import io.gramme.api.metadata.Metadata;
 import io.gramme.model.Excerpt;
+import io.gramme.model.Key;
 import io.gramme.model.Value;
 import io.gramme.pb.field.RejectedException;
 import io.gramme.pb.wire.Content;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The content of a put. Its {@code vtag} and {@code last_mod} have no effect. */
-record SentContent(Content content, Limits limits) {
+public record SentContent(Content content, Limits limits) {
 
   /** The number of headers that a request may have. Clients of HTTP limit those of a response. */
   private static final int MAX_HEADERS = 1024;
@@ -26,8 +27,8 @@ record SentContent(Content content, Limits limits) {
   /** The stored size of the smallest entry: a term of one byte, and its separator. */
   private static final int MIN_ENTRY_BYTES = 3;
 
-  /** The value to store. */
-  Value toValue() throws RejectedException {
+  /** The value to store under a key. */
+  Value valueOf(Key key) throws RejectedException {
     if (!content.hasValue())
       throw new RejectedException("Message decoding error: the put has no content with a value");
     if (content.getValue().size() > limits.maxValueBytes())
@@ -35,16 +36,19 @@ record SentContent(Content content, Limits limits) {
     int entries = content.getLinksCount() + content.getUsermetaCount() + content.getIndexesCount();
     if (entries > limits.maxMetadataBytes() / MIN_ENTRY_BYTES)
       throw new RejectedException(KeyRules.metadataTooLarge(limits));
-    Value value = metadata().toValue(blob(content.getValue()));
+    Value value = metadataOf(content).toValue(blob(content.getValue()));
     if (!KeyRules.metadataFits(value, limits))
       throw new RejectedException(KeyRules.metadataTooLarge(limits));
     if (entries > MAX_HEADERS && Metadata.headerCount(value) > MAX_HEADERS)
       throw new RejectedException(
           "a value has at most " + MAX_HEADERS + " entries of user metadata and names of indexes");
+    Optional<String> entriesProblem = KeyRules.entriesProblem(key, value);
+    if (entriesProblem.isPresent()) throw new RejectedException(entriesProblem.get());
     return value;
   }
 
-  private Metadata metadata() throws RejectedException {
+  /** The metadata of a content, without limits. */
+  public static Metadata metadataOf(Content content) throws RejectedException {
     List<Metadata.Link> links = new ArrayList<>();
     for (Link link : content.getLinksList())
       links.add(

@@ -21,6 +21,7 @@ import io.gramme.pb.exchange.Needs;
 import io.gramme.pb.key.KeyDeletes;
 import io.gramme.pb.key.KeyReads;
 import io.gramme.pb.key.KeyWrites;
+import io.gramme.pb.query.QueryRequests;
 import io.gramme.pb.wire.BucketRequest;
 import io.gramme.pb.wire.ClientId;
 import io.gramme.pb.wire.DeleteRequest;
@@ -28,6 +29,7 @@ import io.gramme.pb.wire.GetCounterRequest;
 import io.gramme.pb.wire.GetDataTypeRequest;
 import io.gramme.pb.wire.GetRequest;
 import io.gramme.pb.wire.GetTypeRequest;
+import io.gramme.pb.wire.IndexRequest;
 import io.gramme.pb.wire.ListBucketsRequest;
 import io.gramme.pb.wire.ListKeysRequest;
 import io.gramme.pb.wire.LoginRequest;
@@ -93,6 +95,13 @@ final class CodeTable {
                   (it, call) -> new PropertyRequests(call).setBucket(it))
               .measuredAs(Operation.PROPERTIES)
               .logged(),
+          Row.of(
+                  25,
+                  "index query",
+                  IndexRequest.parser(),
+                  QueryRequests::needs,
+                  QueryRequests::query)
+              .measuredAs(Operation.INDEX),
           Row.of(
                   29,
                   "reset bucket",

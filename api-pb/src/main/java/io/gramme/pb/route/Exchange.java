@@ -209,7 +209,7 @@ public final class Exchange {
   /** The frame of a reply, with memory reserved until the next one; empty above the budget. */
   public Optional<Frame> frame(Reply reply) {
     int code = reply.isError() ? Frame.ERROR : row.orElseThrow().responseCode();
-    Frame frame = new Frame(code, reply.message());
+    Frame frame = new Frame(code, reply.earlier(), reply.message());
     return responseBytes.resize(frame.size()) ? Optional.of(frame) : Optional.empty();
   }
 

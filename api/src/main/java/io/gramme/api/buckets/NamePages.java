@@ -1,14 +1,13 @@
 package io.gramme.api.buckets;
 
 import io.gramme.coordination.Refusal;
+import io.gramme.model.Blob;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.listing.Listing.Outcome;
 import io.gramme.service.listing.Listing.Page;
 import io.gramme.service.listing.Listing.Position;
 import io.gramme.service.listing.Listing.Subject;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -27,9 +26,9 @@ public final class NamePages {
   private final Duration timeout;
   private final boolean hasDeadline;
   private final long startNanos = System.nanoTime();
+  private final PageInProgress<Outcome> page =
+      new PageInProgress<>(new Listing.Refused(new Refusal.TimedOut()));
   private volatile Position from = Position.START;
-  private volatile CompletableFuture<Outcome> page = new CompletableFuture<>();
-  private volatile boolean isEnded;
 
   private NamePages(Listing listing, Subject subject, Duration timeout, boolean hasDeadline) {
     this.listing = listing;
@@ -54,25 +53,29 @@ public final class NamePages {
    * @param max the maximum number of names, 1 to {@link Listing#MAX_NAMES}
    */
   public CompletionStage<Outcome> next(int max) {
-    CompletableFuture<Outcome> next =
-        listing.page(subject, from, max, pageTimeout()).toCompletableFuture();
-    page = next;
-    if (isEnded) next.cancel(false);
-    return next.handle(this::onPage);
+    return page.track(listing.page(subject, from, max, pageTimeout())).thenApply(this::onPage);
   }
 
   /** Stops the read in progress, and all later ones. */
   public void end() {
-    isEnded = true;
-    page.cancel(false);
+    page.end();
   }
 
-  private Outcome onPage(Outcome outcome, Throwable failure) {
-    if (failure != null && isEnded) return new Listing.Refused(new Refusal.TimedOut());
-    if (failure != null)
-      throw failure instanceof CompletionException wrapped
-          ? wrapped
-          : new CompletionException(failure);
+  /** All pages as the source of a response in one piece. */
+  public WholeList.Source into(WholeList.Document<Blob> document) {
+    return new WholeList.Source(
+        () -> next(Listing.MAX_NAMES).thenApply(outcome -> add(outcome, document)), this::end);
+  }
+
+  private static WholeList.Step add(Outcome outcome, WholeList.Document<Blob> document) {
+    if (outcome instanceof Listing.Refused refused) return new WholeList.Refused(refused.why());
+    Page read = (Page) outcome;
+    return read.next().isWhole()
+        ? WholeList.Added.to(document, read.names(), Blob::size, read.isEnd())
+        : WholeList.Incomplete.of(read.uncovered());
+  }
+
+  private Outcome onPage(Outcome outcome) {
     if (outcome instanceof Page read) from = read.next();
     return outcome;
   }

@@ -2,31 +2,62 @@ package io.gramme.api.buckets;
 
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.coordination.Refusal;
-import io.gramme.model.Blob;
-import io.gramme.service.listing.Listing;
-import io.gramme.service.listing.Listing.Page;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 
 /**
- * A list that is sent in one piece. It reads the list page by page, and reserves the memory of the
- * response until {@link #close}. It serves one request.
+ * A list or the results of a query, sent in one piece. It reads the list page by page, and reserves
+ * the memory of the response until {@link #close}. It serves one request.
  */
 public final class WholeList {
 
   /** The separators of a name in a response. */
   private static final int BYTES_PER_NAME = 3;
 
-  /** The response that receives the names. It is called for one page at a time. */
-  public interface Document {
+  /**
+   * The response that receives the names. It is called for one page at a time.
+   *
+   * @param <T> a name, or a result of a query
+   */
+  public interface Document<T> {
 
     /** Adds names, and returns the memory that all names so far occupy, in bytes. */
-    long add(List<Blob> names);
+    long add(List<T> names);
+  }
+
+  /**
+   * The pages of a list.
+   *
+   * @param next reads the next page into a document
+   * @param end stops the read in progress, and all later ones
+   */
+  public record Source(Supplier<CompletionStage<Step>> next, Runnable end) {}
+
+  /** The result of the read of one page. */
+  public sealed interface Step {}
+
+  /**
+   * A page is in the document.
+   *
+   * @param nameBytes the size of its names, with their separators
+   * @param memoryBytes the memory that the whole document occupies
+   */
+  public record Added(long nameBytes, long memoryBytes, boolean isEnd) implements Step {
+
+    /** Adds the names of a page to a document. */
+    public static <T> Added to(
+        Document<T> document, List<T> names, ToIntFunction<T> size, boolean isEnd) {
+      long nameBytes = 0;
+      for (T name : names) nameBytes += size.applyAsInt(name) + BYTES_PER_NAME;
+      return new Added(nameBytes, document.add(names), isEnd);
+    }
   }
 
   /** The end of a list. */
-  public sealed interface Outcome {}
+  public sealed interface Outcome extends Step {}
 
   /** The document has all names. */
   public record Complete() implements Outcome {}
@@ -35,11 +66,11 @@ public final class WholeList {
   public record Refused(Refusal why) implements Outcome {}
 
   /** Some partitions cannot be read. The client requests the whole list, so a part is wrong. */
-  public record Incomplete(List<Integer> uncovered) implements Outcome {
+  public record Incomplete(String sentence) implements Outcome {
 
-    /** The cause, for the client. */
-    public String sentence() {
-      return "no verified replica responded for the partitions " + uncovered;
+    /** The outcome for partitions without a verified replica. */
+    public static Incomplete of(List<Integer> uncovered) {
+      return new Incomplete("no verified replica responded for the partitions " + uncovered);
     }
   }
 
@@ -58,8 +89,7 @@ public final class WholeList {
   /** The list was closed before its end, because its client has disconnected. */
   public record Closed() implements Outcome {}
 
-  private final NamePages pages;
-  private final Document document;
+  private final Source pages;
   private final long maxNameBytes;
   private final ByteBudget.Reservation reservation;
   private final CompletableFuture<Outcome> end = new CompletableFuture<>();
@@ -69,9 +99,8 @@ public final class WholeList {
    * @param maxNameBytes the maximum size of all names; a longer list is rejected
    * @param budget the memory budget for responses
    */
-  public WholeList(NamePages pages, Document document, long maxNameBytes, ByteBudget budget) {
+  public WholeList(Source pages, long maxNameBytes, ByteBudget budget) {
     this.pages = pages;
-    this.document = document;
     this.maxNameBytes = maxNameBytes;
     this.reservation = budget.take(0).orElseThrow();
   }
@@ -85,12 +114,13 @@ public final class WholeList {
   /** Stops reading and releases the memory. Any thread can call it, also several times. */
   public void close() {
     endWith(new Closed());
-    pages.end();
+    pages.end().run();
   }
 
   private void next() {
     pages
-        .next(Listing.MAX_NAMES)
+        .next()
+        .get()
         .thenAccept(this::onPage)
         .whenComplete(
             (added, failure) -> {
@@ -98,17 +128,16 @@ public final class WholeList {
             });
   }
 
-  private void onPage(Listing.Outcome outcome) {
+  private void onPage(Step step) {
     if (end.isDone()) return;
-    if (outcome instanceof Listing.Refused refused) {
-      endWith(new Refused(refused.why()));
+    if (step instanceof Outcome failure) {
+      endWith(failure);
       return;
     }
-    Page page = (Page) outcome;
-    for (Blob name : page.names()) nameBytes += name.size() + BYTES_PER_NAME;
-    if (!page.next().isWhole()) endWith(new Incomplete(page.uncovered()));
-    else if (nameBytes > maxNameBytes) endWith(new TooLong(maxNameBytes));
-    else if (!reservation.resize(document.add(page.names()))) endWith(new Overloaded());
+    Added page = (Added) step;
+    nameBytes += page.nameBytes();
+    if (nameBytes > maxNameBytes) endWith(new TooLong(maxNameBytes));
+    else if (!reservation.resize(page.memoryBytes())) endWith(new Overloaded());
     else if (page.isEnd()) end.complete(new Complete());
     else next();
   }

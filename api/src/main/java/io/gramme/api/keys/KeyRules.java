@@ -2,8 +2,10 @@ package io.gramme.api.keys;
 
 import io.gramme.api.limits.Limits;
 import io.gramme.api.text.Tag;
+import io.gramme.index.RecordTerms;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
+import io.gramme.model.Excerpt;
 import io.gramme.model.Key;
 import io.gramme.model.Value;
 import io.gramme.model.Value.Attribute;
@@ -34,6 +36,28 @@ public final class KeyRules {
         : Optional.of("a bucket's name has at most " + Bucket.MAX_NAME_BYTES + " bytes");
   }
 
+  /** Riak's sentence for an index name without {@code _bin} or {@code _int}. */
+  public static String unknownIndexType(String index) {
+    return "Unknown field type for field: '" + new Excerpt(index) + "'.";
+  }
+
+  /** Riak's sentence for a term of an {@code _int} index that is no integer. */
+  public static String invalidTerm(String index, String term) {
+    return "Could not parse field '" + new Excerpt(index) + "', value '" + new Excerpt(term) + "'.";
+  }
+
+  /** The sentence for a value whose index entries are too large. */
+  public static Optional<String> entriesProblem(Key key, Value value) {
+    long bytes = RecordTerms.storedBytes(key, value);
+    if (bytes <= RecordTerms.MAX_BYTES) return Optional.empty();
+    return Optional.of(
+        "the index entries of a value have at most "
+            + RecordTerms.MAX_BYTES
+            + " bytes, and these have "
+            + bytes
+            + "; each repeats the names of its bucket, index and key");
+  }
+
   /** The sentence for a value above {@link Limits#maxValueBytes}. */
   public static String valueTooLarge(Limits limits) {
     return "a value has at most " + limits.maxValueBytes() + " bytes";
@@ -41,12 +65,17 @@ public final class KeyRules {
 
   /** Whether the content type and the attributes of a value are within their limit. */
   public static boolean metadataFits(Value value, Limits limits) {
+    return metadataBytes(value) <= limits.maxMetadataBytes();
+  }
+
+  /** The size of the content type and the attributes of a value. */
+  public static int metadataBytes(Value value) {
     int bytes = value.contentType().length();
     for (Attribute attribute : value.attributes()) {
       bytes += attribute.name().length();
       bytes += attribute.text().getBytes(StandardCharsets.UTF_8).length;
     }
-    return bytes <= limits.maxMetadataBytes();
+    return bytes;
   }
 
   /** The sentence for metadata above {@link Limits#maxMetadataBytes}. */

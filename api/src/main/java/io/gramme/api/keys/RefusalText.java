@@ -40,6 +40,11 @@ public record RefusalText(Refusal refusal) {
     return refusal.mayBeApplied() ? mayBeApplied("increment") : sentence();
   }
 
+  /** The error that ends a stream of JSON documents. Riak's clients expect {@code timeout}. */
+  public String inStream() {
+    return refusal instanceof Refusal.TimedOut ? "timeout" : sentence();
+  }
+
   /** The sentence for any other request. */
   public String sentence() {
     if (refusal instanceof Refusal.Unsatisfied unsatisfied) return unsatisfied(unsatisfied);

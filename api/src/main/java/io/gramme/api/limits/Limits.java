@@ -37,4 +37,9 @@ public record Limits(
     Duration requested = Duration.ofMillis(millis);
     return requested.compareTo(maxTimeout) < 0 ? requested : maxTimeout;
   }
+
+  /** The timeout of a query that asks for {@code millis}. Riak's clients send 0 for no limit. */
+  public Duration queryTimeout(long millis) {
+    return millis == 0 ? maxTimeout : timeout(millis);
+  }
 }

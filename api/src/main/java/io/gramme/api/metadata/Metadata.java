@@ -3,7 +3,12 @@ package io.gramme.api.metadata;
 import io.gramme.model.Attributes;
 import io.gramme.model.Blob;
 import io.gramme.model.Value;
+import io.gramme.model.Value.Attribute;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
 
 /**
  * All that a client stores beside the bytes of a value. Each part can contain any bytes.
@@ -39,10 +44,31 @@ public record Metadata(
     return new AttributeReader(value).metadata();
   }
 
+  /**
+   * Attributes as HTTP shows them. All terms of an index share one, because some clients read only
+   * one header of each name.
+   */
+  public static List<Attribute> shown(List<Attribute> stored) {
+    if (stored.isEmpty()) return stored;
+    List<Attribute> shown = new ArrayList<>(stored.size());
+    Map<String, StringJoiner> indexes = new LinkedHashMap<>();
+    for (Attribute each : stored) {
+      Attribute attribute = EscapedEntry.shown(each);
+      if (attribute.name().startsWith(Attributes.INDEX)) {
+        StringJoiner terms =
+            indexes.computeIfAbsent(attribute.name(), none -> new StringJoiner(", "));
+        // A separator at the end of a header would become a part of the term before it.
+        if (!attribute.text().isEmpty()) terms.add(attribute.text());
+      } else shown.add(attribute);
+    }
+    indexes.forEach((name, terms) -> shown.add(new Attribute(name, terms.toString())));
+    return shown;
+  }
+
   /** The number of headers in which HTTP shows the user metadata and index entries of a value. */
   public static long headerCount(Value value) {
-    return value.attributes().stream()
-        .map(attribute -> EscapedEntry.shown(attribute).name())
+    return shown(value.attributes()).stream()
+        .map(Attribute::name)
         .filter(name -> Attributes.isMeta(name) || name.startsWith(Attributes.INDEX))
         .count();
   }

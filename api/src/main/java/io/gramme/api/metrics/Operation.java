@@ -12,6 +12,8 @@ public enum Operation {
   DELETE,
   /** Lists keys or buckets. */
   LIST,
+  /** Queries an index. */
+  INDEX,
   /** Reads or changes the properties of a bucket. */
   PROPERTIES;
 

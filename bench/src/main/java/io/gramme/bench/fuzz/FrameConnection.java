@@ -4,6 +4,8 @@ import io.gramme.bench.http.Node;
 import io.gramme.bench.pb.Code;
 import io.gramme.bench.pb.Frame;
 import io.gramme.bench.pb.FrameParser;
+import io.gramme.pb.wire.IndexRequest;
+import io.gramme.pb.wire.IndexResponse;
 import io.gramme.pb.wire.ListBucketsRequest;
 import io.gramme.pb.wire.ListBucketsResponse;
 import io.gramme.pb.wire.ListKeysResponse;
@@ -67,6 +69,9 @@ final class FrameConnection implements AutoCloseable {
 
   private static boolean isLast(Code code, Frame request, Frame response) throws IOException {
     if (code == Code.LIST_KEYS) return ListKeysResponse.parseFrom(response.message()).getDone();
+    if (code == Code.INDEX)
+      return !IndexRequest.parseFrom(request.message()).getStream()
+          || IndexResponse.parseFrom(response.message()).getDone();
     return code != Code.LIST_BUCKETS
         || !ListBucketsRequest.parseFrom(request.message()).getStream()
         || ListBucketsResponse.parseFrom(response.message()).getDone();

@@ -11,6 +11,7 @@ import io.gramme.pb.wire.GetCounterRequest;
 import io.gramme.pb.wire.GetDataTypeRequest;
 import io.gramme.pb.wire.GetRequest;
 import io.gramme.pb.wire.GetTypeRequest;
+import io.gramme.pb.wire.IndexRequest;
 import io.gramme.pb.wire.ListBucketsRequest;
 import io.gramme.pb.wire.ListKeysRequest;
 import io.gramme.pb.wire.LoginRequest;
@@ -67,6 +68,7 @@ final class FrameCorpus {
     List<Request> all = new ArrayList<>();
     Collections.nCopies(OFTEN, cheap).forEach(all::addAll);
     listsAndProperties(all);
+    queries(all);
     return List.copyOf(all);
   }
 
@@ -155,6 +157,17 @@ final class FrameCorpus {
     all.add(
         request(
             Code.SET_TYPE, SetTypeRequest.newBuilder(), "type:'fuzz-hll' props{hll_precision:14}"));
+  }
+
+  private static void queries(List<Request> all) {
+    for (String query :
+        List.of(
+            "index:'age_int' qtype:EXACT key:'42' timeout:5000",
+            "index:'age_int' qtype:RANGE range_min:'-7' range_max:'99' return_terms:true",
+            "index:'city_bin' qtype:RANGE range_min:'' range_max:'z' term_regex:'^(B|P)[a-z]{1,9}'",
+            "index:'$key' qtype:RANGE range_min:'a' range_max:'z' stream:true max_results:1",
+            "index:'$bucket' key:'fuzz' type:'siblings' continuation:'' pagination_sort:true"))
+      all.add(request(Code.INDEX, IndexRequest.newBuilder(), "bucket:'fuzz' " + query));
   }
 
   private static Request update(String type, String fields) {

@@ -42,6 +42,7 @@ final class RequestCorpus {
     keys(all);
     headers(all);
     buckets(all);
+    queries(all);
     dataTypes(all);
     administration(all);
     return List.copyOf(all);
@@ -93,6 +94,17 @@ final class RequestCorpus {
     all.add(request("GET /buckets?buckets=stream"));
     all.add(request("GET /types/siblings/props"));
     all.add(request("GET /types"));
+  }
+
+  private static void queries(List<byte[]> all) {
+    for (String query :
+        List.of(
+            "age_int/42?r=2&timeout=5000",
+            "age_int/-7/99?return_terms=true&max_results=2&pagination_sort=true",
+            "city_bin/A/Z?term_regex=%5E(B%7CP)%5Ba-z%5D%7B1,9%7D&stream=true",
+            "$key/a/z?encoded=true&continuation=",
+            "$bucket/_?max_results=1&stream=true"))
+      all.add(request("GET /buckets/fuzz/index/" + query));
   }
 
   private static void dataTypes(List<byte[]> all) {

@@ -18,6 +18,7 @@ public enum Code {
   LIST_KEYS(17, 18),
   GET_BUCKET(19, 20),
   SET_BUCKET(21, 22),
+  INDEX(25, 26),
   RESET_BUCKET(29, 30),
   GET_TYPE(31, 20),
   SET_TYPE(32, 22),

@@ -1,0 +1,25 @@
+package io.gramme.api.query;
+
+import io.gramme.index.Query;
+import io.gramme.index.TermEntry;
+import io.gramme.model.Blob;
+
+/**
+ * A valid query, with the part and the form of the results that its client requests.
+ *
+ * @param after the results begin after this entry
+ * @param maxResults the size of a full page, at least 1
+ * @param hasTerms whether a result is a term and a key; otherwise it is only a key
+ */
+public record ClientQuery(Query query, TermEntry after, long maxResults, boolean hasTerms) {
+
+  /** The term of a result as the client receives it: its bytes, or decimal digits. */
+  public Blob termOf(TermEntry result) {
+    return query.range().index().text(result.term());
+  }
+
+  /** The size of a result without its separators. */
+  int sizeOf(TermEntry result) {
+    return result.key().size() + (hasTerms ? termOf(result).size() : 0);
+  }
+}
