@@ -113,6 +113,32 @@ class IndexRoundTest {
   }
 
   @Test
+  void ignoresMergedEntriesWhenOverdueResponseArrivesAfterOthers() {
+    // All keys are in one partition, whose replicas therefore need several responses.
+    int partition = ring.ring.partitionsOf(BOB).get(0);
+    List<String> all =
+        IntStream.range(1_000, 9_000)
+            .mapToObj(i -> "k" + i)
+            .filter(key -> ring.ring.partitionOf(ring.key(key)) == partition)
+            .limit(30)
+            .toList();
+    // Without the first key, the response of bob reaches one entry beyond those of the others.
+    ring.store(all.get(0), tagged(1, "t"), List.of(ANN, CAT));
+    for (String key : all.subList(1, all.size())) ring.store(key, tagged(1, "t"), THREE);
+    ring.slow.add(BOB);
+    ring.beforeEffect =
+        effect -> {
+          if (effect instanceof Search it && !it.search().after().equals(TermEntry.START)) {
+            ring.releaseHeld();
+            ring.slow.clear();
+            ring.paused.add(CAT);
+          }
+        };
+    assertThat(keys(page(32))).isEqualTo(all);
+    assertThat(ring.effects(Read.class)).isEmpty();
+  }
+
+  @Test
   void namesPartitionsAndCausesWhenReplicasAreMissing() {
     ring.standings.put(BOB, Standing.UNREACHABLE);
     ring.refusals.put(CAT, Reason.INDEXES_INCOMPLETE);

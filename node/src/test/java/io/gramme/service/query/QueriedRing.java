@@ -89,6 +89,7 @@ final class QueriedRing implements QueryEffect.Shell {
   final Map<NodeId, Standing> standings = new HashMap<>();
   final Map<NodeId, Reason> refusals = new HashMap<>();
   final Set<NodeId> paused = new HashSet<>();
+  final Set<NodeId> slow = new HashSet<>();
   final Set<NodeId> unverified = new HashSet<>();
   final List<QueryEffect> effects = new ArrayList<>();
   Ring ring;
@@ -109,6 +110,7 @@ final class QueriedRing implements QueryEffect.Shell {
   private final Disks disks;
   private final Random random;
   private final List<Runnable> inFlight = new ArrayList<>();
+  private final List<Runnable> held = new ArrayList<>();
   private final Set<Long> scans = new HashSet<>();
   private int reads;
   private long requests;
@@ -207,6 +209,7 @@ final class QueriedRing implements QueryEffect.Shell {
   Outcome page(PageRequest request) {
     outcome = Optional.empty();
     inFlight.clear();
+    held.clear();
     scans.clear();
     reads = 0;
     round = new IndexRound(request, plan(), REPLICA_TIMEOUT, () -> requests++);
@@ -248,6 +251,12 @@ final class QueriedRing implements QueryEffect.Shell {
     }
   }
 
+  /** The responses of slow nodes are held until something else is asked in their place. */
+  void releaseHeld() {
+    held.forEach(this::send);
+    held.clear();
+  }
+
   private void send(Runnable response) {
     inFlight.add(response);
     if (random.nextInt(8) == 0) inFlight.add(response);
@@ -265,11 +274,13 @@ final class QueriedRing implements QueryEffect.Shell {
               : find.answer(
                   store(node, it.partition()), node, !unverified.contains(node), nowMillis);
       scans.add(it.request());
-      send(
+      Runnable response =
           () -> {
             scans.remove(it.request());
             perform(round.onReplies(List.of(reply), nowMillis));
-          });
+          };
+      if (slow.contains(node)) held.add(response);
+      else send(response);
     }
     maxScansInFlight = Math.max(maxScansInFlight, scans.size());
   }
