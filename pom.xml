@@ -20,9 +20,9 @@
   <modules>
     <module>client</module>
     <module>node</module>
-    <module>cli</module>
     <module>api</module>
     <module>api-pb</module>
+    <module>cli</module>
     <module>api-http</module>
     <module>bench</module>
     <module>ycsb</module>

@@ -19,8 +19,18 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <!-- Reads a running Riak through its port for Protocol Buffers. -->
+      <groupId>io.gramme</groupId>
+      <artifactId>gramme-api-pb</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-csv</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.httpcomponents.core5</groupId>

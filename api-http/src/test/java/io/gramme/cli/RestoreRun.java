@@ -59,7 +59,7 @@ record RestoreRun(int exit, String out, String err) {
     return run(new Gramme(client, address), words);
   }
 
-  private static RestoreRun run(Gramme program, List<String> words) {
+  static RestoreRun run(Gramme program, List<String> words) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     CommandLine line = program.commandLine();

@@ -13,7 +13,7 @@ import java.util.Optional;
  * The properties of a bucket or type as the message {@link Props}. Its fields have the names of the
  * properties, apart from the two flags that mark an empty list of hooks as present.
  */
-record PropsView(BucketProperties properties) {
+public record PropsView(BucketProperties properties) {
 
   private static final List<PropsField> FIELDS =
       Props.getDescriptor().getFields().stream()
@@ -61,6 +61,21 @@ record PropsView(BucketProperties properties) {
       if (!isAsRead || decoded.equals(stored.get(field.name()))) change.put(field.name(), decoded);
     }
     return change;
+  }
+
+  /**
+   * The JSON values of all fields that a message has.
+   *
+   * @throws RejectedException if a field has no JSON form
+   */
+  public static Map<String, Object> valuesOf(Props props) throws RejectedException {
+    Map<String, Object> values = new HashMap<>();
+    for (PropsField field : FIELDS) {
+      Optional<Object> value = valueOf(props, field.descriptor());
+      if (value.isPresent())
+        values.put(field.name(), field.decode(value.get(), BucketProperties.DEFAULT_TYPE));
+    }
+    return values;
   }
 
   private static Optional<Object> encoded(PropsField field, Map<String, Object> values) {

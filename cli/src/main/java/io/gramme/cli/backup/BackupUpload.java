@@ -1,5 +1,7 @@
 package io.gramme.cli.backup;
 
+import io.gramme.cli.records.RecordSender;
+import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.model.Bucket;
 import io.gramme.service.backup.RecordBatch;
@@ -52,11 +54,11 @@ final class BackupUpload {
   /**
    * Runs the restore. The report names a failure that follows the properties.
    *
-   * @throws RestoreStoppedException if the properties cannot be restored; no key was sent then
+   * @throws StoppedException if the properties cannot be restored; no key was sent then
    */
   UploadReport run() {
     PropertyRestore.Result changes = properties.run(this::scan);
-    Optional<RestoreStoppedException> stop = sendAll();
+    Optional<StoppedException> stop = sendAll();
     meter.end();
     return new UploadReport(
         backups.coverage(),
@@ -83,11 +85,11 @@ final class BackupUpload {
     }
   }
 
-  private Optional<RestoreStoppedException> sendAll() {
+  private Optional<StoppedException> sendAll() {
     for (int partition = 0; partition < backups.partitions(); partition++) {
       try {
         send(partition);
-      } catch (RestoreStoppedException stop) {
+      } catch (StoppedException stop) {
         for (int rest = partition; rest < backups.partitions(); rest++) unsent.add(rest);
         return Optional.of(stop);
       }

@@ -6,6 +6,8 @@ import io.gramme.buckets.BucketProperties;
 import io.gramme.buckets.PropertyComparison;
 import io.gramme.buckets.PropertyComparison.Conflict;
 import io.gramme.buckets.PropertyComparison.Side;
+import io.gramme.cli.records.RingProperties;
+import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.model.Bucket;
 import java.util.ArrayList;
@@ -72,7 +74,7 @@ final class PropertyRestore {
   /**
    * Compares, then changes the ring.
    *
-   * @throws RestoreStoppedException for a conflict, before any change; or if a request fails
+   * @throws StoppedException for a conflict, before any change; or if a request fails
    */
   Result run(BucketsWithKeys buckets) {
     backup.types().forEach(this::compareType);
@@ -123,7 +125,7 @@ final class PropertyRestore {
   private void requireType(Bucket bucket) {
     Scope type = Scope.ofType(bucket.type());
     if (ring.read(type).isEmpty())
-      throw new RestoreStoppedException(
+      throw new StoppedException(
           NodeResponse.Exit.REFUSED,
           "Nothing was restored: the backups have keys of the "
               + RingProperties.nameOf(type)
@@ -155,7 +157,7 @@ final class PropertyRestore {
             ? "Set the values of the backups in the ring, or keep its own with " + KEEP_OPTION + "."
             : "The ring would lose siblings or reject keys. Set the values of the backups in it, or"
                 + " restore into a new ring.");
-    throw new RestoreStoppedException(
+    throw new StoppedException(
         NodeResponse.Exit.REFUSED, String.join(System.lineSeparator(), lines));
   }
 
@@ -190,8 +192,8 @@ final class PropertyRestore {
     change(scope, new PropertyComparison(inBackup(bucket), inRing).change(kept), changed);
   }
 
-  private static RestoreStoppedException lostType(Bucket bucket) {
-    return new RestoreStoppedException(
+  private static StoppedException lostType(Bucket bucket) {
+    return new StoppedException(
         NodeResponse.Exit.REFUSED,
         "The ring no longer has the bucket type " + bucket.type() + ". Repeat the command.");
   }

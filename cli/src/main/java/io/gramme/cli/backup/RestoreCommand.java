@@ -2,6 +2,10 @@ package io.gramme.cli.backup;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.records.InterruptNotice;
+import io.gramme.cli.records.RecordSender;
+import io.gramme.cli.records.RingProperties;
+import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.session.NodeResponse;
@@ -114,7 +118,7 @@ public final class RestoreCommand {
       return restore(selection.manifests(), parsed.path(DATA).orElseThrow());
     } catch (DirectoryRefusedException | StorageFailedException | StoreDamagedException e) {
       return failed(Exit.REFUSED, e.getMessage());
-    } catch (RestoreStoppedException e) {
+    } catch (StoppedException e) {
       return failed(e.exit(), e.getMessage());
     }
   }

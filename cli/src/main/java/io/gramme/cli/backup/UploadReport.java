@@ -1,6 +1,7 @@
 package io.gramme.cli.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.model.NodeId;
@@ -47,11 +48,11 @@ record UploadReport(
       SortedSet<Integer> incomplete,
       List<String> tooLarge,
       List<String> pendingRepair,
-      Optional<RestoreStoppedException> stop) {}
+      Optional<StoppedException> stop) {}
 
   NodeResponse.Exit exit() {
     return sent.stop()
-        .map(RestoreStoppedException::exit)
+        .map(StoppedException::exit)
         .orElse(problems().isEmpty() ? NodeResponse.Exit.DONE : NodeResponse.Exit.REFUSED);
   }
 

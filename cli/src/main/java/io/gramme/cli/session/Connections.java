@@ -9,7 +9,7 @@ import javax.net.ssl.SSLContext;
 
 /**
  * Selects for each node the scheme, the trusted certificates and the credentials. It reads
- * certificates only for nodes that a command uses, because they delay the start. Not thread-safe.
+ * certificates only for nodes that a command uses, because they delay the start. Thread-safe.
  */
 final class Connections {
 
@@ -51,7 +51,7 @@ final class Connections {
    *
    * @param node its client address
    */
-  Security to(String node) {
+  synchronized Security to(String node) {
     boolean isLocal = local.isPresent() && local.get().isAt(node);
     return byLocality.computeIfAbsent(isLocal, key -> isLocal ? toLocal(local.get()) : toOthers());
   }

@@ -6,14 +6,14 @@ import io.gramme.documents.NodeSelf;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
- * Sends each request over a connection of its own.
+ * Sends each request over a connection of its own. Thread-safe.
  *
  * @param connections the connection for each node
  * @param timeout the timeout of one request
@@ -38,12 +38,12 @@ public record HttpNodeClient(
    */
   public static HttpNodeClient withTimeout(Duration timeout, Optional<LocalNode> local) {
     Connections connections = new Connections(local, ConnectionOptions.NONE);
-    return new HttpNodeClient(connections, timeout, new HashMap<>());
+    return new HttpNodeClient(connections, timeout, new ConcurrentHashMap<>());
   }
 
   @Override
   public NodeClient with(ConnectionOptions options) {
-    return new HttpNodeClient(connections.with(options), timeout, new HashMap<>());
+    return new HttpNodeClient(connections.with(options), timeout, new ConcurrentHashMap<>());
   }
 
   @Override

@@ -10,7 +10,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /** Creates TLS contexts, which differ in the servers that they accept. */
-final class ServerTrust {
+public final class ServerTrust {
 
   private ServerTrust() {}
 
@@ -24,7 +24,7 @@ final class ServerTrust {
   }
 
   /** Returns a context that accepts certificates of some CAs for the host name of the server. */
-  static SSLContext ofAuthorities(Path file) {
+  public static SSLContext ofAuthorities(Path file) {
     return context(managerFor(file));
   }
 

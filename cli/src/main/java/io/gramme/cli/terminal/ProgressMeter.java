@@ -42,16 +42,13 @@ public final class ProgressMeter {
    */
   public void show(String operation, ProgressBar bar) {
     long now = nanos.getAsLong();
-    if (!isShowing || !operation.equals(name)) begin(operation, bar, now);
-    else if (now - lastNanos < (isTerminal ? TERMINAL_NANOS : FILE_NANOS)) return;
-    else lastNanos = now;
-    String line = PrintableText.of(operation) + (operation.isEmpty() ? "" : "  ") + bar.line();
-    if (isTerminal) {
-      err.print(CLEAR_LINE + line + remaining(bar, now));
-      err.flush();
-    } else if (now > startNanos) {
-      err.println(line + remaining(bar, now));
-    }
+    if (advance(operation, bar.done(), now)) print(bar.line() + remaining(bar, now), now);
+  }
+
+  /** The same for work without a known end. */
+  public void count(String operation, long done, String unit) {
+    long now = nanos.getAsLong();
+    if (advance(operation, done, now)) print(done + " " + unit, now);
   }
 
   /** The same for work whose total is an estimate, or 0 while it is unknown. */
@@ -59,11 +56,29 @@ public final class ProgressMeter {
     if (total > 0) show(operation, new ProgressBar(Math.min(done, total), total, unit));
   }
 
-  private void begin(String operation, ProgressBar bar, long now) {
+  /** Returns whether a line is due. */
+  private boolean advance(String operation, long done, long now) {
+    if (!isShowing || !operation.equals(name)) begin(operation, done, now);
+    else if (now - lastNanos < (isTerminal ? TERMINAL_NANOS : FILE_NANOS)) return false;
+    else lastNanos = now;
+    return true;
+  }
+
+  private void print(String progress, long now) {
+    String line = PrintableText.of(name) + (name.isEmpty() ? "" : "  ") + progress;
+    if (isTerminal) {
+      err.print(CLEAR_LINE + line);
+      err.flush();
+    } else if (now > startNanos) {
+      err.println(line);
+    }
+  }
+
+  private void begin(String operation, long done, long now) {
     name = operation;
     isShowing = true;
     startNanos = now;
-    startDone = bar.done();
+    startDone = done;
     lastNanos = now;
   }
 

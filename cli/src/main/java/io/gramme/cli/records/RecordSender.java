@@ -1,4 +1,4 @@
-package io.gramme.cli.backup;
+package io.gramme.cli.records;
 
 import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeResponse;
@@ -9,32 +9,27 @@ import io.gramme.documents.ImportedRecords;
 import io.gramme.service.backup.RecordBatch;
 import java.util.List;
 import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
- * Sends records of backups to one start of one node. After another start, the address can belong to
- * a ring that lacks the earlier records. Not thread-safe.
+ * Sends records to one start of one node. After another start, the address can belong to a ring
+ * that lacks the earlier records. Thread-safe after {@link #begin}.
  */
-final class RecordSender {
-
-  private static final int ATTEMPTS = 20;
-  private static final long PAUSE_MILLIS = 100;
+public final class RecordSender {
 
   private final String node;
   private final NodeClient client;
-  private final SortedSet<String> pendingRepair = new TreeSet<>();
+  private final SortedSet<String> pendingRepair = new ConcurrentSkipListSet<>();
 
   /** Empty until the first response, and for nodes of earlier versions. */
-  private String start = "";
+  private volatile String start = "";
 
   /**
    * @param node the address of the node, {@code host:port}
    * @param client the client for all nodes
    */
-  RecordSender(String node, NodeClient client) {
+  public RecordSender(String node, NodeClient client) {
     this.node = node;
     this.client = client;
   }
@@ -42,9 +37,9 @@ final class RecordSender {
   /**
    * Sends an empty batch. It shows that the node accepts records of this user, and names its start.
    *
-   * @throws RestoreStoppedException like {@link #send}
+   * @throws StoppedException like {@link #send}
    */
-  void begin() {
+  public void begin() {
     post(new RecordBatch(List.of()), "");
   }
 
@@ -54,15 +49,20 @@ final class RecordSender {
    * @param done the number of complete partitions, for the overview of the ring
    * @param total the number of partitions of the backups
    * @return true if a quorum has stored each record; false if the batch is too large for the node
-   * @throws RestoreStoppedException if the node rejects the batch, has no quorum or does not answer
-   *     in all attempts, or has started again
+   * @throws StoppedException if the node rejects the batch, has no quorum or does not answer in all
+   *     attempts, or has started again
    */
-  boolean send(RecordBatch batch, int done, int total) {
+  public boolean send(RecordBatch batch, int done, int total) {
     return post(batch, progress(done, total));
   }
 
+  /** The same for records that are no part of a backup. */
+  public boolean send(RecordBatch batch) {
+    return post(batch, "");
+  }
+
   /** Tells the node that the import has ended. Without this, it notices after some seconds. */
-  void end(int total) {
+  public void end(int total) {
     try {
       client.exchange(node, request(new RecordBatch(List.of()), progress(total, total)));
     } catch (NodeUnreachableException e) {
@@ -82,26 +82,26 @@ final class RecordSender {
 
   private boolean post(RecordBatch batch, String query) {
     ObjectRequest request = request(batch, query);
-    NodeResponse response = exchange(request);
-    for (int attempt = 1; attempt < ATTEMPTS && isTemporary(response); attempt++) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS * attempt));
-      response = exchange(request);
-    }
+    NodeResponse response = Retries.PATIENT.of(() -> exchange(request), RecordSender::isTemporary);
     if (response.status() == HttpStatus.SC_REQUEST_TOO_LONG) return false;
     if (!response.isDone())
-      throw RestoreStoppedException.of(
-          "The node at " + node + " does not store the records", response);
+      throw StoppedException.of("The node at " + node + " does not store the records", response);
     onStored(Documents.read(response.tree(), ImportedRecords.class));
     return true;
   }
 
   /** Returns whether the node has an earlier version. Call {@link #begin} first. */
-  boolean isEarlierVersion() {
+  public boolean isEarlierVersion() {
     return start.isEmpty();
   }
 
+  /** Returns the id of the node's data directory. Call {@link #begin} first. */
+  public String directory() {
+    return start.substring(0, Math.max(0, start.lastIndexOf('.')));
+  }
+
   /** Returns the members that lack replicas until a range repair. */
-  List<String> pendingRepair() {
+  public List<String> pendingRepair() {
     return List.copyOf(pendingRepair);
   }
 
@@ -115,7 +115,7 @@ final class RecordSender {
       return NodeResponse.of(client.exchange(node, request));
     } catch (NodeUnreachableException e) {
       if (start.isEmpty())
-        throw new RestoreStoppedException(NodeResponse.Exit.UNREACHABLE, e.getMessage());
+        throw new StoppedException(NodeResponse.Exit.UNREACHABLE, e.getMessage());
       return NodeResponse.failed(e);
     }
   }
@@ -123,7 +123,7 @@ final class RecordSender {
   private void onStored(ImportedRecords response) {
     String current = response.start().orElse("");
     if (!start.isEmpty() && !start.equals(current))
-      throw new RestoreStoppedException(
+      throw new StoppedException(
           NodeResponse.Exit.REFUSED,
           "The node at " + node + " has started again, so its ring may lack what it received");
     start = current;

@@ -1,4 +1,4 @@
-package io.gramme.cli.backup;
+package io.gramme.cli.records;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -21,15 +21,16 @@ import java.util.Optional;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
- * The types and buckets of the ring that receives a restore. Each method throws {@link
- * RestoreStoppedException} if its request fails.
+ * The types and buckets of the ring that receives a restore or an import. Each method throws {@link
+ * StoppedException} if its request fails.
  *
  * <p>The routes below {@code /admin/restore} need only the permission {@code operate}, like the
  * records. A node of an earlier version has only the routes of clients.
  *
  * @param session the node of the ring
+ * @param usesClientRoutes whether the requests are those of clients, with their permissions
  */
-record RingProperties(NodeSession session, boolean isEarlierVersion) {
+public record RingProperties(NodeSession session, boolean usesClientRoutes) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -41,14 +42,14 @@ record RingProperties(NodeSession session, boolean isEarlierVersion) {
       List<String> buckets, List<String> keys, boolean isComplete, Optional<String> continuation) {}
 
   /** Returns the name of a type or bucket for messages. */
-  static String nameOf(Scope scope) {
+  public static String nameOf(Scope scope) {
     return scope.isType()
         ? "bucket type " + scope.type()
         : "bucket " + scope.type() + "/" + new Excerpt(scope.bucket().text());
   }
 
   /** Returns the effective properties; empty if the type does not exist. */
-  Optional<BucketProperties> read(Scope scope) {
+  public Optional<BucketProperties> read(Scope scope) {
     NodeResponse response = get(propertiesPath(scope));
     if (response.status() == HttpStatus.SC_NOT_FOUND) return Optional.empty();
     JsonNode tree = done("read the " + nameOf(scope), response);
@@ -57,9 +58,9 @@ record RingProperties(NodeSession session, boolean isEarlierVersion) {
   }
 
   /** Returns whether the ring stores a key in a type that exists, or in one of its buckets. */
-  boolean hasKeys(Scope scope) {
-    String what = "list the " + nameOf(scope) + " before it changes its properties";
-    if (isEarlierVersion) return listsKeys(scope, what);
+  public boolean hasKeys(Scope scope) {
+    String what = "list the " + nameOf(scope) + " before it writes there";
+    if (usesClientRoutes) return listsKeys(scope, what);
     JsonNode tree = done(what, get("/admin/restore/keys" + query(scope)));
     return Documents.read(tree, KeyPresence.class).hasKeys();
   }
@@ -69,7 +70,7 @@ record RingProperties(NodeSession session, boolean isEarlierVersion) {
     Page page = Documents.read(done(what, get(path)), Page.class);
     while (page.buckets().isEmpty() && page.keys().isEmpty()) {
       if (!page.isComplete())
-        throw new RestoreStoppedException(
+        throw new StoppedException(
             NodeResponse.Exit.UNREACHABLE,
             cannot(what) + ": some partitions have no verified replica that responds");
       if (page.continuation().isEmpty()) return false;
@@ -79,12 +80,12 @@ record RingProperties(NodeSession session, boolean isEarlierVersion) {
     return true;
   }
 
-  void create(Scope type, Map<String, Object> values) {
-    String path = isEarlierVersion ? "/types/" + path(type).type() : propertiesPath(type);
+  public void create(Scope type, Map<String, Object> values) {
+    String path = usesClientRoutes ? "/types/" + path(type).type() : propertiesPath(type);
     done("create the " + nameOf(type), send("POST", path, body(values)));
   }
 
-  void change(Scope scope, Map<String, Object> values) {
+  public void change(Scope scope, Map<String, Object> values) {
     done("change the " + nameOf(scope), send("PUT", propertiesPath(scope), body(values)));
   }
 
@@ -93,7 +94,7 @@ record RingProperties(NodeSession session, boolean isEarlierVersion) {
   }
 
   private String propertiesPath(Scope scope) {
-    return isEarlierVersion
+    return usesClientRoutes
         ? path(scope).propertiesPath()
         : "/admin/restore/properties" + query(scope);
   }
@@ -103,7 +104,8 @@ record RingProperties(NodeSession session, boolean isEarlierVersion) {
     return "?type=" + path(scope).type() + (scope.isType() ? "" : "&bucket=" + bucket);
   }
 
-  private static ObjectPath path(Scope scope) {
+  /** Returns the names of a type or bucket as parts of a path. */
+  public static ObjectPath path(Scope scope) {
     return new ObjectPath(segment(Blob.utf8(scope.type())), segment(scope.bucket()), "");
   }
 
@@ -120,12 +122,12 @@ record RingProperties(NodeSession session, boolean isEarlierVersion) {
     try {
       return session.client().send(session.node(), method, path, body);
     } catch (NodeUnreachableException e) {
-      throw new RestoreStoppedException(NodeResponse.Exit.UNREACHABLE, e.getMessage());
+      throw new StoppedException(NodeResponse.Exit.UNREACHABLE, e.getMessage());
     }
   }
 
   private JsonNode done(String what, NodeResponse response) {
-    if (!response.isDone()) throw RestoreStoppedException.of(cannot(what), response);
+    if (!response.isDone()) throw StoppedException.of(cannot(what), response);
     return response.tree();
   }
 

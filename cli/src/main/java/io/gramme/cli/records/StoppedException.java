@@ -1,18 +1,18 @@
-package io.gramme.cli.backup;
+package io.gramme.cli.records;
 
 import io.gramme.cli.session.NodeResponse;
 
 /**
- * A restore into a ring cannot continue. The message is for the operator. The exception is
- * unchecked, because it ends the scan of the backups.
+ * A restore, an import or an export cannot continue. The message is for the operator. The exception
+ * is unchecked, because it ends the scan of backups, files or keys.
  */
-final class RestoreStoppedException extends RuntimeException {
+public final class StoppedException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   private final NodeResponse.Exit exit;
 
-  RestoreStoppedException(NodeResponse.Exit exit, String message) {
+  public StoppedException(NodeResponse.Exit exit, String message) {
     super(message);
     this.exit = exit;
   }
@@ -22,14 +22,14 @@ final class RestoreStoppedException extends RuntimeException {
    *
    * @param what the subject of the sentence, before the reasons of the response
    */
-  static RestoreStoppedException of(String what, NodeResponse response) {
+  public static StoppedException of(String what, NodeResponse response) {
     boolean isUnreachable = response.exit() == NodeResponse.Exit.UNREACHABLE;
-    return new RestoreStoppedException(
+    return new StoppedException(
         isUnreachable ? NodeResponse.Exit.UNREACHABLE : NodeResponse.Exit.REFUSED,
         what + ": " + String.join("; ", response.reasons()));
   }
 
-  NodeResponse.Exit exit() {
+  public NodeResponse.Exit exit() {
     return exit;
   }
 }

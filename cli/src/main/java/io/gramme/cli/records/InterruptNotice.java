@@ -1,4 +1,4 @@
-package io.gramme.cli.backup;
+package io.gramme.cli.records;
 
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.terminal.Console;
@@ -6,10 +6,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Tells the operator that a signal has ended work on backups. The signal also deletes the work
- * folder, and the failures that follow look like a damaged backup.
+ * Tells the operator that a signal has ended long work. The signal also deletes the work folder of
+ * backups, and the failures that follow look like a damaged backup.
  */
-final class InterruptNotice {
+public final class InterruptNotice {
 
   private InterruptNotice() {}
 
@@ -18,7 +18,7 @@ final class InterruptNotice {
    *
    * @param isJson whether to print the sentence also as a document
    */
-  static <T> T during(Supplier<T> work, String sentence, Console console, boolean isJson) {
+  public static <T> T during(Supplier<T> work, String sentence, Console console, boolean isJson) {
     Thread notice = new Thread(() -> print(sentence, console, isJson), "interrupt-notice");
     Runtime.getRuntime().addShutdownHook(notice);
     try {

@@ -1,0 +1,73 @@
+package io.gramme.cli.importing;
+
+import io.gramme.causality.ImportWriter;
+import io.gramme.causality.Siblings;
+import io.gramme.cli.importing.Mode.Loaded;
+import io.gramme.cli.importing.Outcome.Kind;
+import io.gramme.cli.records.RecordSender;
+import io.gramme.cli.records.RingRecords;
+import io.gramme.model.Key;
+import io.gramme.service.backup.RecordBatch;
+import io.gramme.service.backup.RecordPage;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads some keys of a bucket in the ring, and sends those that differ from the source. */
+record BucketCopy(
+    Target target,
+    KeyChange.Situation situation,
+    ImportWriter writer,
+    RingRecords records,
+    RecordSender sender)
+    implements Mode.BucketWork {
+
+  /** A key that changes. */
+  private record Write(Item.Entry entry, KeyChange change) {
+
+    RecordBatch.Item item() {
+      return new RecordBatch.Item(entry.key(), change.versions());
+    }
+  }
+
+  @Override
+  public List<Outcome> onKeys(List<Loaded> keys) {
+    RecordPage page =
+        records.read(target.bucket(), keys.stream().map(it -> it.entry().key()).toList());
+    KeyVersions run = new KeyVersions(writer, page.nowMillis());
+    List<Outcome> outcomes = new ArrayList<>();
+    List<Write> writes = new ArrayList<>();
+    for (int i = 0; i < page.records().size(); i++) {
+      Item.Entry entry = keys.get(i).entry();
+      try {
+        KeyChange change = change(keys.get(i), page.records().get(i), run);
+        if (change.versions().isEmpty()) outcomes.add(Outcome.of(entry, change.kind(), ""));
+        else writes.add(new Write(entry, change));
+      } catch (RejectedKeyException e) {
+        outcomes.add(Outcome.of(entry, Kind.REJECTED, e.getMessage()));
+      }
+    }
+    if (!writes.isEmpty()) send(writes, outcomes);
+    return outcomes;
+  }
+
+  private KeyChange change(Loaded loaded, Siblings here, KeyVersions run) {
+    Key key = loaded.entry().key();
+    target.check(key, loaded.content());
+    KeyChange change = KeyChange.of(loaded.content(), here, situation, run);
+    if (!change.versions().isEmpty()) target.checkSize(key, here.merge(change.versions()));
+    return change;
+  }
+
+  /** A key that is too large for the node does not stop the others. */
+  private void send(List<Write> writes, List<Outcome> outcomes) {
+    if (sender.send(new RecordBatch(writes.stream().map(Write::item).toList())))
+      writes.forEach(it -> outcomes.add(Outcome.of(it.entry(), it.change().kind(), "")));
+    else if (writes.size() > 1) writes.forEach(it -> send(List.of(it), outcomes));
+    else
+      outcomes.add(
+          Outcome.of(
+              writes.get(0).entry(),
+              Kind.REJECTED,
+              "its siblings are too large for the node (gramme.http.max-value-bytes)"));
+  }
+}

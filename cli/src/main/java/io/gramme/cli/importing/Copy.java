@@ -1,0 +1,165 @@
+package io.gramme.cli.importing;
+
+import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.buckets.BucketProperties;
+import io.gramme.cli.records.RecordSender;
+import io.gramme.cli.records.RingProperties;
+import io.gramme.cli.records.RingRecords;
+import io.gramme.cli.records.StoppedException;
+import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.model.Bucket;
+import io.gramme.model.Lifetime;
+import io.gramme.service.backup.RecordPage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Copies the items of a source into the ring. */
+final class Copy implements Mode {
+
+  /** Files can fill a bucket together, because none deletes keys. */
+  private static final String FILES = "files";
+
+  /** Work on the state directory. */
+  private interface FileWork {
+    void run() throws IOException;
+  }
+
+  private final Source source;
+  private final String claimant;
+  private final RecordSender sender;
+  private final RingRecords records;
+  private final RingProperties properties;
+  private final StateDirectory state;
+  private final BucketClaims claims;
+  private final Checkpoints checkpoints;
+  private final Report report;
+  private final long finished;
+
+  /**
+   * @param sender a sender that has begun
+   */
+  Copy(
+      Source source,
+      NodeSession session,
+      RecordSender sender,
+      StateDirectory state,
+      Checkpoints checkpoints,
+      Report report)
+      throws IOException {
+    this.source = source;
+    this.claimant = source instanceof LiveSource ? source.name() : FILES;
+    this.sender = sender;
+    this.records = new RingRecords(session);
+    this.properties = new RingProperties(session, false);
+    this.state = state;
+    this.claims = state.claims();
+    this.checkpoints = checkpoints;
+    this.report = report;
+    StateDirectory.Position position = checkpoints.begin(source, sender.directory());
+    this.finished = position.items();
+    report.resume(Counts.of(position.counts()));
+  }
+
+  @Override
+  public String name() {
+    return "importing";
+  }
+
+  @Override
+  public long begin() {
+    if (finished == 0) return 0;
+    report.note("Continuing an interrupted import after " + finished + " keys.");
+    if (source instanceof LiveSource)
+      report.note("It has the keys of that time. Import once more to copy later changes.");
+    return finished;
+  }
+
+  @Override
+  public void onProperties(Item.Properties item) {
+    new SourceProperties(properties, item).copy(report::note);
+  }
+
+  @Override
+  public BucketWork open(Bucket bucket) {
+    Scope scope = Scope.of(bucket);
+    BucketProperties effective =
+        properties
+            .read(scope)
+            .orElseThrow(
+                () ->
+                    refused(
+                        "This ring has no bucket type " + bucket.type() + ". Create it first."));
+    RecordPage ring = records.read(bucket, List.of());
+    claim(ring.ring(), bucket);
+    if (!effective.lifetime().equals(Lifetime.ENDLESS))
+      report.note(
+          RingProperties.nameOf(scope)
+              + ": gramme_expires_in does not apply to imported values. They keep the expiry of the source, or have none.");
+    Target target = new Target(bucket, effective, ring.maxValueBytes(), ring.maxMetadataBytes());
+    var situation =
+        new KeyChange.Situation(effective.keepsSiblings(), !(source instanceof LiveSource));
+    return new BucketCopy(target, situation, state.writer(), records, sender);
+  }
+
+  /** In a bucket that others have filled, each key would get a sibling, or count twice. */
+  private void claim(String ring, Bucket bucket) {
+    Optional<String> earlier = claims.sourceOf(ring, bucket);
+    if (earlier.equals(Optional.of(claimant))) return;
+    Scope scope = Scope.of(bucket);
+    if (properties.hasKeys(scope))
+      throw refused(
+          "The %s is not empty, and %s. Name the state directory of its import with --state, or use an empty bucket."
+              .formatted(
+                  RingProperties.nameOf(scope),
+                  earlier
+                      .map(other -> state.path() + " has filled it from " + other)
+                      .orElse("no import with " + state.path() + " has filled it")));
+    onFiles(() -> claims.add(ring, bucket, claimant));
+  }
+
+  @Override
+  public void onOutcomes(List<Outcome> outcomes) {
+    for (Outcome outcome : outcomes) {
+      report.add(outcome);
+      if (outcome.kind().isProblem()) onFiles(() -> checkpoints.reject(outcome));
+    }
+  }
+
+  @Override
+  public void onPosition(long position) {
+    onFiles(() -> checkpoints.reach(position, report.counts()));
+  }
+
+  @Override
+  public void forEachSweptBucket(Set<Bucket> named, Consumer<Bucket> action) {
+    if (source instanceof LiveSource live)
+      claims.bucketsOf(claimant).stream()
+          .filter(live::includes)
+          .filter(this::isClaimedHere)
+          .forEach(action);
+  }
+
+  private boolean isClaimedHere(Bucket bucket) {
+    return properties.read(Scope.of(bucket)).isPresent()
+        && claims
+            .sourceOf(records.read(bucket, List.of()).ring(), bucket)
+            .equals(Optional.of(claimant));
+  }
+
+  private static void onFiles(FileWork work) {
+    try {
+      work.run();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static StoppedException refused(String sentence) {
+    return new StoppedException(Exit.REFUSED, sentence);
+  }
+}

@@ -1,0 +1,38 @@
+package io.gramme.cli.importing;
+
+import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.cli.records.Content;
+import io.gramme.model.Key;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** One part of a {@link Source}. */
+public sealed interface Item {
+
+  /** The place in the source for messages, such as {@code line 7}; empty if the key names it. */
+  String origin();
+
+  /**
+   * Properties of a type or bucket. They precede its keys.
+   *
+   * @param values all or some properties, as JSON values
+   */
+  record Properties(String origin, Scope scope, Map<String, Object> values) implements Item {}
+
+  /**
+   * A key.
+   *
+   * @param content runs on any thread, and can throw {@link RejectedKeyException}
+   * @param bytes the memory that the entry takes before its content is requested, about
+   */
+  record Entry(String origin, Key key, Supplier<Content> content, long bytes) implements Item {
+
+    /** An entry whose content is in memory. */
+    public static Entry of(String origin, Key key, Content content) {
+      return new Entry(origin, key, () -> content, ContentSize.of(content));
+    }
+  }
+
+  /** A part that cannot be imported. The import continues after it. */
+  record Rejected(String origin, String reason) implements Item {}
+}

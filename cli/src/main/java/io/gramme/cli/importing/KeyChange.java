@@ -1,0 +1,83 @@
+package io.gramme.cli.importing;
+
+import io.gramme.causality.ImportWriter;
+import io.gramme.causality.Siblings;
+import io.gramme.causality.VersionVector;
+import io.gramme.cli.importing.Outcome.Kind;
+import io.gramme.cli.records.Content;
+import io.gramme.cli.records.StoppedException;
+import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.model.DataType;
+import java.util.Set;
+
+/**
+ * What a run does with one key.
+ *
+ * @param versions the versions to send; none if the key stays
+ */
+record KeyChange(Kind kind, Siblings versions) {
+
+  /**
+   * What a decision needs to know of its bucket.
+   *
+   * @param keepsSiblings whether the bucket keeps concurrent versions
+   * @param canBeOwnExport whether the source can contain the writes of this ring's clients
+   */
+  record Situation(boolean keepsSiblings, boolean canBeOwnExport) {}
+
+  /**
+   * Decides. The result supersedes no version of a client, except the tombstones of a key that the
+   * import has never written, as a write without a context does.
+   *
+   * @param source the content in the source
+   * @param here the versions in the ring
+   * @throws RejectedKeyException if a copy can undo a client's write, or count a counter twice
+   * @throws StoppedException if a later run has written the key
+   */
+  static KeyChange of(Content source, Siblings here, Situation situation, KeyVersions run) {
+    ImportWriter writer = run.writer();
+    VersionVector seen = here.seen();
+    if (writer.isOvertakenIn(seen))
+      throw new StoppedException(
+          Exit.REFUSED,
+          "A later run has written keys with a copy of the state directory. Use only one of them.");
+    Siblings own = new Siblings(here.versions().stream().filter(writer::hasCreated).toList());
+    boolean isAlone = own.size() == here.size() || here.isDeleted() && !writer.isIn(seen);
+    Siblings versions = run.of(source, isAlone ? here : own, situation.keepsSiblings());
+    Content wanted = run.asRead(versions);
+    Content stored = Content.of(here);
+    if (wanted.equals(Content.ABSENT)) {
+      if (stored.equals(Content.ABSENT)) return unchanged(Kind.ABSENT);
+      return isAlone ? new KeyChange(Kind.DELETED, run.tombstone(here)) : unchanged(Kind.KEPT);
+    }
+    if (ContentDifference.isEqual(wanted, stored)) return unchanged(Kind.EQUAL);
+    if (isAlone) return new KeyChange(Kind.COPIED, versions);
+    if (ContentDifference.isEqual(wanted, Content.of(own))) return unchanged(Kind.EQUAL);
+    if (!situation.keepsSiblings())
+      throw new RejectedKeyException(
+          "a client has changed the key in this ring, and the bucket keeps only one version");
+    if (situation.canBeOwnExport() && canCount(wanted))
+      throw new RejectedKeyException(
+          "a client has changed the key in this ring. If the file has its increments, a copy counts them twice");
+    if (wanted.dataType().isPresent()) checkState(wanted, stored, seen, writer);
+    return new KeyChange(Kind.CONCURRENT, versions);
+  }
+
+  private static boolean canCount(Content content) {
+    return content.dataType().filter(Set.of(DataType.COUNTER, DataType.MAP)::contains).isPresent();
+  }
+
+  private static void checkState(
+      Content wanted, Content stored, VersionVector seen, ImportWriter writer) {
+    if (!writer.isIn(seen) && writer.hasOtherImportIn(seen))
+      throw new RejectedKeyException(
+          "an import with another state directory has written the key, so a copy can count twice");
+    if (writer.isIn(seen) && ContentDifference.hasMore(wanted, stored))
+      throw new RejectedKeyException(
+          "a client has changed the key in this ring, and a copy can restore what it has removed");
+  }
+
+  private static KeyChange unchanged(Kind kind) {
+    return new KeyChange(kind, Siblings.NONE);
+  }
+}

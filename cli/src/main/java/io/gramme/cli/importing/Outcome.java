@@ -1,0 +1,92 @@
+package io.gramme.cli.importing;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.codec.PercentCode;
+import io.gramme.model.Blob;
+import io.gramme.model.Key;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What has happened to one item of a source.
+ *
+ * @param origin its place in the source, or empty
+ * @param key empty if the item has no valid key
+ * @param reason the cause of a {@linkplain Kind#isProblem problem}, else empty
+ */
+record Outcome(String origin, Optional<Key> key, Kind kind, String reason) {
+
+  /** The kinds, in the order of the report. */
+  enum Kind {
+    COPIED("copied"),
+    CONCURRENT("copied beside writes of clients"),
+    DELETED("deleted, because the source no longer has them"),
+    EQUAL("equal"),
+    ABSENT("deleted or expired in the source"),
+    KEPT("kept, which only clients of this ring have"),
+    MISSING("only in the source"),
+    EXTRA("only in this ring"),
+    DIFFERENT("different"),
+    REJECTED("rejected");
+
+    private final String words;
+
+    Kind(String words) {
+      this.words = words;
+    }
+
+    /** The words after the number of keys. */
+    String words() {
+      return words;
+    }
+
+    /** The name in JSON. */
+    String field() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether the command names the key, and returns 1. */
+    boolean isProblem() {
+      return compareTo(MISSING) >= 0;
+    }
+  }
+
+  static Outcome of(Item.Entry entry, Kind kind, String reason) {
+    return new Outcome(entry.origin(), Optional.of(entry.key()), kind, reason);
+  }
+
+  static Outcome of(Item.Rejected item) {
+    return new Outcome(item.origin(), Optional.empty(), Kind.REJECTED, item.reason());
+  }
+
+  /** The problem as one line. */
+  String line() {
+    return Stream.of(origin, key.map(Outcome::path).orElse(""), reason)
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining(": "));
+  }
+
+  /** The problem as JSON. Names are percent-encoded, which keeps every byte. */
+  ObjectNode document() {
+    ObjectNode tree = NodeSession.document();
+    if (!origin.isEmpty()) tree.put("origin", origin);
+    key.ifPresent(
+        it ->
+            tree.put("type", it.bucket().type())
+                .put("bucket", PercentCode.encode(it.bucket().name()))
+                .put("key", PercentCode.encode(it.name())));
+    return tree.put("reason", reason);
+  }
+
+  private static String path(Key key) {
+    return key.bucket().type() + "/" + shown(key.bucket().name()) + "/" + shown(key.name());
+  }
+
+  /** A name that is no UTF-8 would look like others. */
+  private static String shown(Blob name) {
+    return Blob.utf8(name.text()).equals(name) ? name.text() : PercentCode.encode(name);
+  }
+}

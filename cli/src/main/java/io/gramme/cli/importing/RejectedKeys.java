@@ -1,0 +1,46 @@
+package io.gramme.cli.importing;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** The file with one line of JSON for each item that the last import has not copied. */
+final class RejectedKeys implements AutoCloseable {
+
+  private final FileChannel file;
+
+  RejectedKeys(Path state) throws IOException {
+    file = FileChannel.open(fileIn(state), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+  }
+
+  static Path fileIn(Path state) {
+    return state.resolve("rejected.jsonl");
+  }
+
+  /** Keeps the lines of the items that a run does not repeat. */
+  void keep(long bytes) throws IOException {
+    file.truncate(bytes).position(file.size());
+  }
+
+  void add(Outcome outcome) throws IOException {
+    ByteBuffer line = StandardCharsets.UTF_8.encode(outcome.document() + "\n");
+    while (line.hasRemaining()) file.write(line);
+  }
+
+  long size() throws IOException {
+    return file.size();
+  }
+
+  /** Makes the lines durable. A position must not outlive them. */
+  void sync() throws IOException {
+    file.force(true);
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

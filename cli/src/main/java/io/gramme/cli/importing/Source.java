@@ -1,0 +1,40 @@
+package io.gramme.cli.importing;
+
+import io.gramme.cli.terminal.ProgressBar;
+import java.util.Optional;
+
+/**
+ * The items of an import, in a fixed order. A source never seeks: after an interruption, the import
+ * reads it from the start and drops what the ring has acknowledged. Not thread-safe.
+ */
+public interface Source extends AutoCloseable {
+
+  /** The name for messages. */
+  String name();
+
+  /** A text that is equal only for sources with the same items; empty if there is none. */
+  Optional<String> fingerprint();
+
+  /**
+   * Prepares to return the items of an interrupted run with the same fingerprint. It precedes the
+   * first {@link #next}.
+   *
+   * @return false if the source no longer has them
+   */
+  default boolean resume() {
+    return true;
+  }
+
+  /**
+   * Returns the next item; empty at the end.
+   *
+   * @throws io.gramme.cli.records.StoppedException if the rest cannot be read
+   */
+  Optional<Item> next();
+
+  /** The share of the source that {@link #next} has returned; empty if its size is unknown. */
+  Optional<ProgressBar> progress();
+
+  @Override
+  void close();
+}

@@ -1,0 +1,203 @@
+package io.gramme.cli.records;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.causality.Siblings;
+import io.gramme.cli.keys.ObjectPath;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.ObjectResponse;
+import io.gramme.codec.MalformedBytesException;
+import io.gramme.codec.PercentCode;
+import io.gramme.index.Continuation;
+import io.gramme.index.TermEntry;
+import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
+import io.gramme.model.Key;
+import io.gramme.service.backup.RecordBatch;
+import io.gramme.service.backup.RecordPage;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.hc.core5.http.HttpStatus;
+
+/**
+ * Reads the buckets, keys and records of a ring, with bounded memory. Each method retries while the
+ * ring is unavailable, and then throws {@link StoppedException}. Thread-safe.
+ */
+public final class RingRecords {
+
+  private static final int NAMES_PER_PAGE = 10_000;
+
+  /** The names of a request and its bucket are encoded in its target, which has at most 32 KiB. */
+  private static final int MAX_NAME_BYTES = 12 << 10;
+
+  /** Some keys, and the first page of their records. */
+  private record Begun(List<Key> keys, RecordPage page) {}
+
+  private final NodeSession session;
+
+  public RingRecords(NodeSession session) {
+    this.session = session;
+  }
+
+  /** Passes on each bucket of a type that has keys. */
+  public void forEachBucket(String type, Consumer<Bucket> action) {
+    Scope scope = Scope.ofType(type);
+    String path = RingProperties.path(scope).bucketsPath() + "?buckets=true&max=";
+    forEachPage(
+        scope,
+        path,
+        "",
+        page -> {
+          if (!page.path("complete").asBoolean())
+            throw new StoppedException(
+                Exit.UNREACHABLE,
+                cannot("list", scope) + ": some partitions have no verified replica that responds");
+          names(page.path("buckets")).forEach(name -> action.accept(new Bucket(type, name)));
+        });
+  }
+
+  /** Passes on the keys of a bucket in their order, page by page. */
+  public void forEachKey(Bucket bucket, Consumer<List<Key>> action) {
+    forEachKey(bucket, Optional.empty(), action);
+  }
+
+  private void forEachKey(Bucket bucket, Optional<Blob> after, Consumer<List<Key>> action) {
+    forEachPage(
+        Scope.of(bucket),
+        path(bucket) + "/index/$bucket/_?max_results=",
+        after.map(name -> new Continuation(TermEntry.ofKey(name)).text()).orElse(""),
+        page ->
+            action.accept(names(page.path("keys")).map(name -> new Key(bucket, name)).toList()));
+  }
+
+  /**
+   * Passes on the keys of a bucket with their content, in their order and on this thread.
+   *
+   * @param after the name of the last key to leave out; empty for all keys
+   */
+  public void forEach(Bucket bucket, Optional<Blob> after, BiConsumer<Key, Content> action) {
+    try (OrderedWork<Begun> work = new OrderedWork<>(begun -> passOn(begun, action))) {
+      forEachKey(
+          bucket,
+          after,
+          page -> {
+            for (int from = 0; from < page.size(); from += RecordBatch.MAX_ITEMS) {
+              List<Key> keys =
+                  page.subList(from, Math.min(page.size(), from + RecordBatch.MAX_ITEMS));
+              work.submit(() -> new Begun(keys, read(bucket, keys)));
+            }
+          });
+      work.finish();
+    }
+  }
+
+  private void passOn(Begun begun, BiConsumer<Key, Content> action) {
+    List<Key> keys = begun.keys();
+    RecordPage page = begun.page();
+    for (int done = 0; ; ) {
+      for (Siblings siblings : page.records()) {
+        Key key = keys.get(done++);
+        Content content = Content.of(siblings);
+        if (!content.equals(Content.ABSENT)) action.accept(key, content);
+      }
+      if (done == keys.size()) return;
+      // The node reads more records than it returns, so large ones are requested a few at a time.
+      int end = Math.min(keys.size(), done + 2 * page.records().size());
+      page = read(keys.get(0).bucket(), keys.subList(done, end));
+    }
+  }
+
+  /**
+   * Reads the first of some keys: at least one, if there is any.
+   *
+   * @param keys at most {@link RecordBatch#MAX_ITEMS}
+   */
+  public RecordPage read(Bucket bucket, List<Key> keys) {
+    List<Key> first = fitting(keys);
+    String names =
+        Base64.getUrlEncoder().withoutPadding().encodeToString(RecordPage.request(first));
+    Scope scope = Scope.of(bucket);
+    byte[] body = get("read", scope, path(bucket) + "/records?names=" + names).body();
+    try {
+      RecordPage page = RecordPage.fromBytes(body);
+      if (page.records().size() > first.size() || page.records().isEmpty() && !first.isEmpty())
+        throw new MalformedBytesException("it has returned " + page.records().size() + " records");
+      return page;
+    } catch (MalformedBytesException e) {
+      throw new StoppedException(Exit.REFUSED, cannot("read", scope) + ": " + e.getMessage());
+    }
+  }
+
+  private static List<Key> fitting(List<Key> keys) {
+    int count = 0;
+    for (int bytes = 0; count < keys.size(); count++) {
+      bytes += keys.get(count).name().size();
+      if (bytes > MAX_NAME_BYTES) break;
+    }
+    return keys.subList(0, count);
+  }
+
+  private void forEachPage(Scope scope, String path, String first, Consumer<JsonNode> action) {
+    String continuation = first;
+    do {
+      String from =
+          continuation.isEmpty()
+              ? ""
+              : "&continuation=" + PercentCode.encode(Blob.utf8(continuation));
+      ObjectResponse response = get("list", scope, path + NAMES_PER_PAGE + "&encoded=true" + from);
+      JsonNode page = NodeResponse.of(response).tree();
+      if (!page.isObject())
+        throw new StoppedException(Exit.REFUSED, cannot("list", scope) + ": it returns no JSON");
+      action.accept(page);
+      continuation = page.path("continuation").asText("");
+    } while (!continuation.isEmpty());
+  }
+
+  private static Stream<Blob> names(JsonNode list) {
+    return IntStream.range(0, list.size()).mapToObj(i -> PercentCode.decode(list.get(i).asText()));
+  }
+
+  private static String path(Bucket bucket) {
+    ObjectPath path = RingProperties.path(Scope.of(bucket));
+    return path.bucketsPath() + "/" + path.bucket();
+  }
+
+  private ObjectResponse get(String verb, Scope scope, String path) {
+    ObjectResponse response =
+        Retries.PATIENT.of(
+            () -> exchange(ObjectRequest.of("GET", path)),
+            each -> each.status() == HttpStatus.SC_SERVICE_UNAVAILABLE);
+    if (!response.isDone())
+      throw StoppedException.of(cannot(verb, scope), NodeResponse.of(response));
+    return response;
+  }
+
+  private ObjectResponse exchange(ObjectRequest request) {
+    try {
+      return session.exchange(request);
+    } catch (NodeUnreachableException e) {
+      byte[] reason = e.getMessage().getBytes(StandardCharsets.UTF_8);
+      return new ObjectResponse(HttpStatus.SC_SERVICE_UNAVAILABLE, Map.of(), reason);
+    }
+  }
+
+  private String cannot(String verb, Scope scope) {
+    return "The node at "
+        + session.node()
+        + " cannot "
+        + verb
+        + " the "
+        + RingProperties.nameOf(scope);
+  }
+}
