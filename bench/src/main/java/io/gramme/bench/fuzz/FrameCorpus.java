@@ -162,7 +162,7 @@ final class FrameCorpus {
   private static void queries(List<Request> all) {
     for (String query :
         List.of(
-            "index:'age_int' qtype:EXACT key:'42' timeout:5000",
+            "index:'city_bin' qtype:EXACT key:'Paris' timeout:5000",
             "index:'age_int' qtype:RANGE range_min:'-7' range_max:'99' return_terms:true",
             "index:'city_bin' qtype:RANGE range_min:'' range_max:'z' term_regex:'^(B|P)[a-z]{1,9}'",
             "index:'$key' qtype:RANGE range_min:'a' range_max:'z' stream:true max_results:1",

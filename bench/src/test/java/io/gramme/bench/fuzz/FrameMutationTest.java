@@ -30,7 +30,9 @@ class FrameMutationTest {
   void returnsFramesFromEmptyToOversized() {
     IntSummaryStatistics sizes = frames(1, 40_000).mapToInt(Frame::size).summaryStatistics();
     assertThat(sizes.getMin()).isEqualTo(Frame.HEAD_BYTES);
-    assertThat(sizes.getMax()).isBetween(1_200_000, 1_300_000);
+    assertThat(sizes.getMax()).isLessThanOrEqualTo(1_300_000);
+    // One of 12,000 frames is oversized.
+    assertThat(frames(1, 400_000).anyMatch(frame -> frame.size() >= 1_200_000)).isTrue();
   }
 
   private static Stream<Frame> frames(long seed, int count) {
