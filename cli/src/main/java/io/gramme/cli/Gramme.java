@@ -5,6 +5,7 @@ import io.gramme.cli.backup.BackupCommand;
 import io.gramme.cli.backup.ConvertCommand;
 import io.gramme.cli.backup.RestoreCommand;
 import io.gramme.cli.doctor.DoctorCommand;
+import io.gramme.cli.files.FileCommands;
 import io.gramme.cli.keys.DataTypeCommands;
 import io.gramme.cli.keys.KeyCommands;
 import io.gramme.cli.keys.ListCommand;
@@ -196,6 +197,7 @@ public record Gramme(
             DataTypeCommands::all,
             () -> List.of(ListCommand.list(), QueryCommand.action()),
             TypeCommands::all,
+            FileCommands::all,
             RingCommands::all,
             StatusCommands::all,
             OverviewCommands::all,

@@ -146,6 +146,19 @@ class ReadmeTest {
   }
 
   @Test
+  @Order(4)
+  void importsTableAndExportsItAgain() {
+    Document page = Document.read(ROOT, "docs/IMPORT.md");
+    run.typed("rm -rf target/import");
+    List<Outcome> imported = run.typed(page.block("printf"));
+    assertThat(imported.get(2).text())
+        .isEqualTo("{\"id\":\"2\",\"name\":\"Bob\",\"city\":\"Rome\",\"born\":\"1979\"}");
+    assertThat(last(imported).lines()).containsExactly("1", "3");
+    assertThat(run.typed(page.block("scripts/gramme export")).get(1).text())
+        .contains("\"born_int\":[\"1979\"]", "{\"end\":true,\"keys\":3}");
+  }
+
+  @Test
   @Order(5)
   void javaClientMergesWithCustomResolver() throws IOException {
     Block program = EXAMPLES.block("import io.gramme.client");

@@ -1,5 +1,6 @@
 package io.gramme.http.object;
 
+import io.gramme.api.metadata.LinkText;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.model.Bucket;
 import java.util.ArrayList;
@@ -15,11 +16,6 @@ import java.util.regex.Pattern;
  */
 public record Links(List<String> entries) {
 
-  private static final String SEGMENT = "[^/>]+";
-  private static final Pattern KEY_LINK =
-      Pattern.compile(
-          String.join(SEGMENT, "</(?:riak/", "/", "|(?:types/", "/)?buckets/", "/keys/", ")>")
-              + "\\s*;\\s*riaktag=(?:\"[^\"]*\"|[^\";]*+)\\s*");
   private static final Pattern UP_LINK = Pattern.compile("<([^>]+)>\\s*;\\s*rel=\"?up\"?\\s*");
 
   public Links {
@@ -36,7 +32,7 @@ public record Links(List<String> entries) {
     List<String> entries = new ArrayList<>();
     for (String entry : split(header)) {
       Matcher up = UP_LINK.matcher(entry);
-      if (KEY_LINK.matcher(entry).matches()) entries.add(entry);
+      if (LinkText.isValid(entry)) entries.add(entry);
       else if (!up.matches() || !isOwnBucket(up.group(1), path)) return Optional.empty();
     }
     return Optional.of(new Links(entries));

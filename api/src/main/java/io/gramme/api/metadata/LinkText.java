@@ -3,6 +3,7 @@ package io.gramme.api.metadata;
 import io.gramme.codec.PercentCode;
 import io.gramme.model.Blob;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /**
  * The text of a stored link, such as {@code </buckets/B/keys/K>; riaktag="TAG"}.
@@ -12,6 +13,16 @@ import java.util.HexFormat;
 public record LinkText(String text) {
 
   private static final String TAG = "riaktag=";
+  private static final String SEGMENT = "[^/>]+";
+  private static final Pattern KEY_LINK =
+      Pattern.compile(
+          String.join(SEGMENT, "</(?:riak/", "/", "|(?:types/", "/)?buckets/", "/keys/", ")>")
+              + "\\s*;\\s*riaktag=(?:\"[^\"]*\"|[^\";]*+)\\s*");
+
+  /** Whether a text is a tagged link to a key. */
+  public static boolean isValid(String text) {
+    return KEY_LINK.matcher(text).matches();
+  }
 
   /** The text of a link with a bucket and a key. Riak percent-encodes the tag too. */
   static LinkText of(Metadata.Link link) {

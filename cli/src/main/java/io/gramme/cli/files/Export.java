@@ -1,0 +1,104 @@
+package io.gramme.cli.files;
+
+import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.cli.files.ExportTarget.Position;
+import io.gramme.cli.lines.ExportLines;
+import io.gramme.cli.records.Content;
+import io.gramme.cli.terminal.Console;
+import io.gramme.cli.terminal.ProgressMeter;
+import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
+import io.gramme.model.Excerpt;
+import io.gramme.model.Key;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One run of an export. It writes types, buckets and keys in their order, so the last key of a part
+ * is the position behind which another run continues.
+ */
+final class Export {
+
+  private static final int PART_BYTES = 1 << 20;
+  private static final int KEYS_PER_REPORT = 100;
+
+  private final ExportedRing ring;
+  private final ExportTarget target;
+  private final Console console;
+  private final ProgressMeter meter;
+  private final Optional<Key> start;
+  private final ByteArrayOutputStream part = new ByteArrayOutputStream();
+  private long keys;
+
+  Export(ExportedRing ring, ExportTarget target, Console console) {
+    this.ring = ring;
+    this.target = target;
+    this.console = console;
+    this.meter = console.meter();
+    this.start = target.start().map(Position::lastKey);
+    this.keys = target.start().map(Position::keys).orElse(0L);
+  }
+
+  /** Writes all lines, and returns the number of keys. */
+  long run() {
+    try (KeyCount total = KeyCount.begin(ring)) {
+      if (start.isEmpty()) add(ExportLines.first());
+      ring.types().forEach((type, properties) -> addType(type, properties, total));
+      add(ExportLines.last(keys));
+      target.finish(part.toByteArray());
+      return keys;
+    } finally {
+      meter.end();
+      console.endProgress();
+    }
+  }
+
+  private void addType(String type, Map<String, Object> properties, KeyCount total) {
+    if (start.isEmpty() || type.compareTo(start.get().bucket().type()) > 0)
+      add(ExportLines.of(Scope.ofType(type), properties));
+    for (Bucket bucket : ring.buckets()) {
+      if (!bucket.type().equals(type)) continue;
+      int order = start.map(key -> ExportedRing.ORDER.compare(bucket, key.bucket())).orElse(1);
+      if (order == 0) addKeys(bucket, start.map(Key::name), total);
+      if (order > 0) addBucket(bucket, total);
+    }
+  }
+
+  private void addBucket(Bucket bucket, KeyCount total) {
+    Map<String, Object> properties = ring.ownProperties(bucket);
+    if (!properties.isEmpty()) add(ExportLines.of(Scope.of(bucket), properties));
+    long before = keys;
+    addKeys(bucket, Optional.empty(), total);
+    if (keys > before || !ring.hasNamedBuckets()) return;
+    console.endProgress();
+    console.errorLine(
+        "Warning: the bucket %s of the type %s has no keys."
+            .formatted(new Excerpt(bucket.name().text()), bucket.type()));
+  }
+
+  private void addKeys(Bucket bucket, Optional<Blob> after, KeyCount total) {
+    ring.records().forEach(bucket, after, (key, content) -> addKey(key, content, total));
+  }
+
+  private void addKey(Key key, Content content, KeyCount total) {
+    add(ExportLines.of(key, content));
+    keys++;
+    if (part.size() >= PART_BYTES) {
+      target.write(part.toByteArray(), new Position(key, keys));
+      part.reset();
+    }
+    if (keys % KEYS_PER_REPORT != 0) return;
+    total
+        .result()
+        .ifPresentOrElse(
+            all -> meter.show("", keys, Math.max(keys, all), "keys"),
+            () -> console.progress(keys + " keys"));
+  }
+
+  private void add(String line) {
+    part.writeBytes(line.getBytes(StandardCharsets.UTF_8));
+    part.write('\n');
+  }
+}

@@ -1,0 +1,128 @@
+package io.gramme.cli.files;
+
+import static io.gramme.cli.files.FileCommands.OUTPUT;
+import static io.gramme.cli.files.FileCommands.TYPE;
+import static io.gramme.cli.files.FileCommands.VERIFY;
+
+import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.cli.importing.Import;
+import io.gramme.cli.importing.ImportOptions;
+import io.gramme.cli.importing.Item;
+import io.gramme.cli.input.InputFile;
+import io.gramme.cli.records.InterruptNotice;
+import io.gramme.cli.records.StoppedException;
+import io.gramme.cli.session.Action.ParsedArguments;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.terminal.Console;
+import io.gramme.cli.terminal.Program;
+import io.gramme.model.Bucket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Runs an export or its comparison, and reports the result. */
+final class ExportCommand {
+
+  private final NodeSession session;
+  private final Console console;
+  private final boolean isVerifying;
+  private final boolean isJson;
+  private final Optional<Path> path;
+  private final Selection selection;
+
+  ExportCommand(NodeSession session, ParsedArguments parsed) {
+    this.session = session;
+    this.console = session.console();
+    this.isVerifying = parsed.has(VERIFY.name());
+    this.isJson = parsed.has(Program.JSON);
+    this.path = parsed.path(OUTPUT).filter(it -> !it.toString().equals(InputFile.STANDARD_INPUT));
+    List<String> buckets = parsed.arguments().stream().distinct().sorted().toList();
+    boolean isDefaultType = !buckets.isEmpty() && !parsed.has(TYPE.name());
+    this.selection =
+        new Selection(isDefaultType ? List.of(Bucket.DEFAULT_TYPE) : parsed.values(TYPE), buckets);
+  }
+
+  NodeResponse run() {
+    try {
+      ExportedRing ring = new ExportedRing(session, selection);
+      return isVerifying ? verify(ring) : export(ring);
+    } catch (StoppedException e) {
+      console.errorLine(e.getMessage());
+      if (isJson && path.isPresent())
+        console.document(NodeSession.document("error", e.getMessage()));
+      return NodeResponse.printed(e.exit());
+    }
+  }
+
+  private NodeResponse export(ExportedRing ring) {
+    try (ExportTarget target = target(ring)) {
+      long keys;
+      try {
+        keys =
+            InterruptNotice.during(
+                new Export(ring, target, console)::run,
+                target.advice(),
+                console,
+                isJson && path.isPresent());
+      } catch (StoppedException e) {
+        throw new StoppedException(
+            e.exit(), e.getMessage() + System.lineSeparator() + target.advice());
+      }
+      report(keys);
+      return NodeResponse.printed();
+    }
+  }
+
+  private ExportTarget target(ExportedRing ring) {
+    if (path.isEmpty()) return new ExportStream(console);
+    if (Files.exists(path.get()) && !Files.isRegularFile(path.get()))
+      throw new IllegalArgumentException(
+          path.get()
+              + " is no ordinary file. Name one, or omit -o to write to the standard output.");
+    return ExportFile.open(
+        path.get(), new ExportFile.Subject(ring.versions(), selection.toString()), console);
+  }
+
+  /** Without a file, the standard output has only the lines. */
+  private void report(long keys) {
+    String sentence = "Exported %d %s".formatted(keys, keys == 1 ? "key" : "keys");
+    if (path.isEmpty()) console.errorLine(sentence + ".");
+    else if (isJson)
+      console.document(NodeSession.document("file", path.get().toString()).put("keys", keys));
+    else console.line(sentence + " to " + path.get() + ".");
+  }
+
+  /** The buckets of the ring follow the items of the file, so that a missing bucket shows too. */
+  private NodeResponse verify(ExportedRing ring) {
+    if (path.isEmpty() || !Files.exists(path.get()))
+      throw new IllegalArgumentException(
+          "--verify writes nothing: it compares the ring with an existing export, which -o"
+              + " FILE names");
+    Iterator<Item> buckets =
+        ring.buckets().stream()
+            .<Item>map(bucket -> new Item.Properties("the ring", Scope.of(bucket), Map.of()))
+            .iterator();
+    InputFile file = InputFile.open(path.get().toString(), console.in(), Optional.empty());
+    try (FileSource source =
+        FileSource.open(
+            file,
+            selection.toString(),
+            console,
+            () -> {
+              FileSource.Items lines = selection.itemsOf(file);
+              return () ->
+                  lines
+                      .next()
+                      .or(() -> buckets.hasNext() ? Optional.of(buckets.next()) : Optional.empty());
+            })) {
+      ImportOptions options =
+          new ImportOptions(ImportOptions.DEFAULT_STATE, OptionalInt.empty(), true, isJson);
+      return Import.run(session, options, folder -> source);
+    }
+  }
+}

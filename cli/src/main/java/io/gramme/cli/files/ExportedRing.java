@@ -1,0 +1,116 @@
+package io.gramme.cli.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.buckets.BucketProperties;
+import io.gramme.cli.input.JsonObjects;
+import io.gramme.cli.records.RingProperties;
+import io.gramme.cli.records.RingRecords;
+import io.gramme.cli.records.StoppedException;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.documents.Documents;
+import io.gramme.documents.RingStatus;
+import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The selected types and buckets of a ring, in the order of an export. It uses only the routes of
+ * clients. Each method throws {@link StoppedException} if a request fails.
+ */
+final class ExportedRing {
+
+  static final Comparator<Bucket> ORDER =
+      Comparator.comparing(Bucket::type).thenComparing(Bucket::name);
+
+  private record Types(List<String> types) {}
+
+  private record Properties(SortedMap<String, Object> props) {}
+
+  private final NodeSession session;
+  private final RingRecords records;
+  private final boolean hasNamedBuckets;
+  private final SortedMap<String, Map<String, Object>> types = new TreeMap<>();
+  private final List<Bucket> buckets = new ArrayList<>();
+
+  /** Reads the types, and lists their buckets. */
+  ExportedRing(NodeSession session, Selection selection) {
+    this.session = session;
+    this.records = new RingRecords(session);
+    this.hasNamedBuckets = !selection.buckets().isEmpty();
+    for (String type : selection.types().isEmpty() ? allTypes() : selection.types()) {
+      types.put(type, read(Scope.ofType(type)));
+      if (!hasNamedBuckets) records.forEachBucket(type, buckets::add);
+      for (String name : selection.buckets()) buckets.add(new Bucket(type, Blob.utf8(name)));
+    }
+    buckets.sort(ORDER);
+  }
+
+  private List<String> allTypes() {
+    return Documents.read(get("/types", "list the bucket types"), Types.class).types();
+  }
+
+  RingRecords records() {
+    return records;
+  }
+
+  /** All properties of each type. */
+  SortedMap<String, Map<String, Object>> types() {
+    return types;
+  }
+
+  List<Bucket> buckets() {
+    return buckets;
+  }
+
+  /** Whether the operator has named the buckets, so that one can be a typo. */
+  boolean hasNamedBuckets() {
+    return hasNamedBuckets;
+  }
+
+  /** The properties in which a bucket differs from its type. */
+  Map<String, Object> ownProperties(Bucket bucket) {
+    Map<String, Object> properties = read(Scope.of(bucket));
+    properties.entrySet().removeAll(types.get(bucket.type()).entrySet());
+    return properties;
+  }
+
+  /** The ids of the ring's versions, the current one first. They identify the ring. */
+  List<String> versions() {
+    RingStatus ring = Documents.read(get("/admin/ring", "read its ring"), RingStatus.class);
+    return Stream.concat(Stream.of(ring.id()), ring.history().stream().map(RingStatus.Version::id))
+        .toList();
+  }
+
+  /** Earlier versions store a {@code datatype} without effect, and an import would give it one. */
+  private Map<String, Object> read(Scope scope) {
+    JsonNode tree =
+        get(
+            RingProperties.path(scope).propertiesPath(),
+            "read the " + RingProperties.nameOf(scope));
+    Map<String, Object> properties =
+        JsonObjects.MAPPER.convertValue(tree, Properties.class).props();
+    properties.remove("name");
+    if (!properties.containsKey(BucketProperties.EFFECTIVE_DATA_TYPE))
+      properties.remove(BucketProperties.DATA_TYPE);
+    return properties;
+  }
+
+  private JsonNode get(String path, String what) {
+    try {
+      NodeResponse response = session.get(path);
+      if (response.isDone()) return response.tree();
+      throw StoppedException.of("The node at " + session.node() + " cannot " + what, response);
+    } catch (NodeUnreachableException e) {
+      throw new StoppedException(NodeResponse.Exit.UNREACHABLE, e.getMessage());
+    }
+  }
+}

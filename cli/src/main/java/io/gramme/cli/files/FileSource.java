@@ -1,0 +1,85 @@
+package io.gramme.cli.files;
+
+import io.gramme.cli.importing.Item;
+import io.gramme.cli.importing.Source;
+import io.gramme.cli.input.InputFile;
+import io.gramme.cli.input.InvalidFileException;
+import io.gramme.cli.records.StoppedException;
+import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.terminal.Console;
+import io.gramme.cli.terminal.ProgressBar;
+import io.gramme.cli.terminal.ProgressMeter;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The items of a file in any format. */
+final class FileSource implements Source {
+
+  /** One pass over the items of a file. */
+  interface Items {
+    Optional<Item> next();
+  }
+
+  private final InputFile file;
+  private final long size;
+  private final String fingerprint;
+  private final Items items;
+
+  private FileSource(InputFile file, String fingerprint, Items items) {
+    this.file = file;
+    this.size = file.size();
+    this.fingerprint = fingerprint;
+    this.items = items;
+  }
+
+  /**
+   * Checks the encoding of the whole file, so that a wrong one stores nothing. The source closes
+   * the file.
+   *
+   * @param options all options that affect the items
+   */
+  static FileSource open(InputFile file, String options, Console console, Supplier<Items> items) {
+    ProgressMeter meter = console.meter();
+    try {
+      long size = file.size();
+      String fingerprint =
+          file.check(() -> meter.show("checking", file.position(), size, ProgressBar.BYTES))
+              + options;
+      meter.end();
+      return new FileSource(file, fingerprint, items.get());
+    } catch (RuntimeException e) {
+      meter.end();
+      file.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public String name() {
+    return file.name();
+  }
+
+  @Override
+  public Optional<String> fingerprint() {
+    return Optional.of(fingerprint);
+  }
+
+  @Override
+  public Optional<Item> next() {
+    try {
+      return items.next();
+    } catch (InvalidFileException e) {
+      throw new StoppedException(Exit.REFUSED, e.getMessage());
+    }
+  }
+
+  @Override
+  public Optional<ProgressBar> progress() {
+    return Optional.of(new ProgressBar(Math.min(file.position(), size), size, ProgressBar.BYTES));
+  }
+
+  @Override
+  public void close() {
+    file.close();
+  }
+}

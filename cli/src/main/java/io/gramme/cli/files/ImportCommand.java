@@ -1,0 +1,65 @@
+package io.gramme.cli.files;
+
+import static io.gramme.cli.files.FileCommands.BUCKETS;
+import static io.gramme.cli.files.FileCommands.COLUMNS;
+import static io.gramme.cli.files.FileCommands.ENCODING;
+import static io.gramme.cli.files.FileCommands.FORMAT;
+import static io.gramme.cli.files.FileCommands.FROM_RIAK;
+import static io.gramme.cli.files.FileCommands.HEADER_LINE;
+import static io.gramme.cli.files.FileCommands.INDEX;
+import static io.gramme.cli.files.FileCommands.KEY;
+import static io.gramme.cli.files.FileCommands.RAGGED;
+import static io.gramme.cli.files.FileCommands.RATE;
+import static io.gramme.cli.files.FileCommands.RIAK_CA;
+import static io.gramme.cli.files.FileCommands.RIAK_PASSWORD;
+import static io.gramme.cli.files.FileCommands.RIAK_USER;
+import static io.gramme.cli.files.FileCommands.SEPARATOR;
+import static io.gramme.cli.files.FileCommands.STATE;
+import static io.gramme.cli.files.FileCommands.TYPES;
+import static io.gramme.cli.files.FileCommands.VERIFY;
+
+import io.gramme.cli.importing.Import;
+import io.gramme.cli.importing.ImportOptions;
+import io.gramme.cli.riak.RiakOptions;
+import io.gramme.cli.riak.RiakSource;
+import io.gramme.cli.session.Action.ParsedArguments;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.terminal.Program;
+import java.util.OptionalInt;
+
+/** Selects the source of an import, and passes it to the engine. */
+record ImportCommand(NodeSession session, ParsedArguments parsed) {
+
+  NodeResponse run() {
+    GivenOptions given = new GivenOptions(parsed);
+    if (given.has(FROM_RIAK) != parsed.arguments().isEmpty())
+      throw new IllegalArgumentException("import needs either FILE or --from-riak HOST:PORT");
+    ImportOptions options =
+        new ImportOptions(
+            parsed.path(STATE).orElse(ImportOptions.DEFAULT_STATE),
+            given.number(RATE, 1).map(OptionalInt::of).orElse(OptionalInt.empty()),
+            given.has(VERIFY),
+            parsed.has(Program.JSON));
+    if (given.has(FROM_RIAK)) {
+      given.reject("Riak", KEY, INDEX, FORMAT, ENCODING, SEPARATOR, HEADER_LINE, COLUMNS, RAGGED);
+      RiakOptions riak = riakOptions(given);
+      return Import.run(
+          session, options, folder -> RiakSource.open(riak, folder, session.console()));
+    }
+    given.reject("a file", RIAK_CA, RIAK_USER, RIAK_PASSWORD);
+    try (FileSource source = new FileFormats(given, session.console()).open(parsed.first())) {
+      return Import.run(session, options, folder -> source);
+    }
+  }
+
+  private RiakOptions riakOptions(GivenOptions given) {
+    return new RiakOptions(
+        given.text(FROM_RIAK).orElseThrow(),
+        parsed.values(TYPES),
+        parsed.values(BUCKETS),
+        parsed.path(RIAK_CA),
+        given.text(RIAK_USER),
+        parsed.path(RIAK_PASSWORD));
+  }
+}

@@ -1,0 +1,44 @@
+package io.gramme.cli.files;
+
+import com.google.common.base.Ascii;
+import io.gramme.model.Attributes;
+import io.gramme.model.Excerpt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A column whose cells are the terms of an index.
+ *
+ * @param name the name of the index, which a header of HTTP can contain
+ */
+record IndexColumn(String column, String name) {
+
+  /** pandas writes 7.0 in a column with empty cells. Three zeros can be a group of thousands. */
+  private static final Pattern WHOLE_NUMBER = Pattern.compile("(-?[0-9]+)\\.00?");
+
+  /** Parses {@code COLUMN}, {@code COLUMN:bin}, {@code COLUMN:int} or {@code COLUMN:NAME_int}. */
+  static IndexColumn parse(String text) {
+    int colon = text.lastIndexOf(':');
+    String column = colon < 0 ? text : text.substring(0, colon);
+    String kind = colon < 0 ? "bin" : Ascii.toLowerCase(text.substring(colon + 1));
+    boolean isNamed = !kind.equals("bin") && !kind.equals("int");
+    String name = isNamed ? kind : Ascii.toLowerCase(column.strip()).replace(' ', '_') + "_" + kind;
+    if (column.isBlank() || !Attributes.isIndexName(name))
+      throw new IllegalArgumentException(
+          ("--index needs COLUMN, COLUMN:bin, COLUMN:int, COLUMN:NAME_bin or"
+                  + " COLUMN:NAME_int, not '%s'")
+              .formatted(new Excerpt(text)));
+    if (!name.matches("[a-z0-9_.-]+"))
+      throw new IllegalArgumentException(
+          "the name of an index has only a-z, 0-9, _, - and dots. Choose one: --index '%s:NAME%s'"
+              .formatted(new Excerpt(column), name.substring(name.lastIndexOf('_'))));
+    return new IndexColumn(column, name);
+  }
+
+  /** The term for the text of a cell. */
+  String termOf(String text) {
+    if (!Attributes.hasIntegers(name)) return text;
+    Matcher number = WHOLE_NUMBER.matcher(text);
+    return number.matches() ? number.group(1) : text;
+  }
+}

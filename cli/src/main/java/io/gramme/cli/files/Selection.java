@@ -1,0 +1,40 @@
+package io.gramme.cli.files;
+
+import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.cli.importing.Item;
+import io.gramme.cli.input.InputFile;
+import io.gramme.cli.lines.ExportReader;
+import io.gramme.model.Blob;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The types and buckets to which a command applies.
+ *
+ * @param types empty for all
+ * @param buckets names that apply in each type; empty for all
+ */
+record Selection(List<String> types, List<String> buckets) {
+
+  boolean contains(Scope scope) {
+    return (types.isEmpty() || types.contains(scope.type()))
+        && (buckets.isEmpty()
+            || scope.isType()
+            || buckets.stream().map(Blob::utf8).anyMatch(scope.bucket()::equals));
+  }
+
+  /** The selected items of an export. A line that cannot be read is among them. */
+  FileSource.Items itemsOf(InputFile file) {
+    ExportReader reader = new ExportReader(file);
+    return () -> {
+      Optional<Item> item = reader.next();
+      while (item.isPresent() && !contains(item.get())) item = reader.next();
+      return item;
+    };
+  }
+
+  private boolean contains(Item item) {
+    if (item instanceof Item.Entry entry) return contains(Scope.of(entry.key().bucket()));
+    return !(item instanceof Item.Properties properties) || contains(properties.scope());
+  }
+}

@@ -1,0 +1,40 @@
+package io.gramme.cli.input;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The table in a CSV file, whose header and separator are known. */
+public final class CsvTable {
+
+  private final InputFile file;
+  private final boolean isRagged;
+  private final List<String> wanted;
+  private final CsvLayout layout;
+
+  /**
+   * Finds the header.
+   *
+   * @param wanted the columns whose texts the rows provide
+   * @throws InvalidFileException if the file lacks one of them, or is ambiguous
+   */
+  public CsvTable(InputFile file, CsvOptions options, List<String> wanted) {
+    this.file = file;
+    this.isRagged = options.isRagged();
+    this.wanted = wanted;
+    this.layout = new HeaderSearch(file, options, wanted).layout();
+  }
+
+  /** The sentence about text above the header; empty if there is none. */
+  public Optional<String> skippedTitle() {
+    int count = layout.title().size();
+    if (count == 0) return Optional.empty();
+    return Optional.of(
+        "Line %d is the header. The text above it, %s, is not imported."
+            .formatted(layout.line(), count == 1 ? "1 line" : count + " lines"));
+  }
+
+  /** Begins a pass. */
+  public Row.Reader rows() {
+    return new CsvRows(file, layout, wanted, isRagged);
+  }
+}

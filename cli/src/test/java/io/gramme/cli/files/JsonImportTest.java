@@ -1,0 +1,123 @@
+package io.gramme.cli.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JsonImportTest {
+
+  private static final String FIRST = "{'gramme_export':1}\n";
+  private static final String KEY =
+      "{'bucket':'b','key':'k','siblings':[{'value':{ 'a': 1.10 }}]}\n";
+
+  private static List<String> read(String text, String... options) {
+    return ReadFile.of(text.replace('\'', '"'), options).shown();
+  }
+
+  private static List<String> objects(String text) {
+    return read(text, "--bucket b", "--key id", "--index tag");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"A\nB\n", "\uFEFFA\r\n\r\nB", "A\rB\r", "[A,B]", "[\n  A,\n  B\n]\n"})
+  void keepsTheTextOfEachObject(String form) {
+    String first = "{'id':12345678901234567890, 'tag':['x','y'],'n':1.10}";
+    String second = "{'in':{'id':1},\n'tag':null,'id':'\\u00e4'}";
+    assertThat(objects(form.replace("A", first).replace("B", second)))
+        .containsExactly("12345678901234567890 " + first + " tag_bin=x tag_bin=y", "ä " + second);
+  }
+
+  @Test
+  void keepsObjectsThatCrossBuffers() {
+    List<String> objects =
+        IntStream.range(0, 600)
+            .mapToObj(i -> "{'id':%d,'tag':null,'a':'%s'}".formatted(i, "ü😀".repeat(i)))
+            .toList();
+    assertThat(objects(objects.stream().collect(Collectors.joining(",", "[", "]"))))
+        .map(row -> row.substring(row.indexOf('{')))
+        .isEqualTo(objects);
+  }
+
+  @Test
+  void rejectsObjectsWithoutUsableKeyAndContinues() {
+    assertThat(objects("{'tag':1}\n{'id':{}}\n{'id':[1,2]}\n{'id':'\\ud800'}\n{'id':5}"))
+        .satisfiesExactly(
+            row -> assertThat(row).isEqualTo("line 1: the key 'id' is empty"),
+            row -> assertThat(row).startsWith("line 2: the field 'id' contains an object"),
+            row -> assertThat(row).isEqualTo("line 3: the key 'id' is an array"),
+            row -> assertThat(row).startsWith("line 4: ").endsWith("is not valid Unicode"),
+            row -> assertThat(row).isEqualTo("5 {'id':5}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "{'id':1,'tag':1}~{'id':2~{'id':3} | line 3: invalid JSON, in the object that begins in line 2",
+        "{'id':1,'tag':1}~{'id':2,'a':'x | line 2: the file ends inside",
+        "[{'id':1,'tag':1}~ | the file ends inside",
+        "{'id':1,'tag':1}~7~ | line 2: a record must be a JSON object",
+        "{'id':1,'id':2} | line 1: invalid JSON: Duplicate field",
+        "{'ID':1} | has no field 'id' in its object. The first one has 'ID'",
+        "{'id':1}~{'id':2} | has no field 'tag' in 2 objects"
+      })
+  void stopsWithLineAndCause(String file, String error) {
+    assertThatThrownBy(() -> objects(file.replace('~', '\n'))).hasMessageContaining(error);
+  }
+
+  @Test
+  void readsExportsThatFollowEachOtherAndLinesWithoutFrame() {
+    String export = FIRST + KEY + "{'end':true,'keys':1}\n";
+    assertThat(read(export + export)).containsExactly("k { 'a': 1.10 }", "k { 'a': 1.10 }");
+    assertThat(read(KEY)).containsExactly("k { 'a': 1.10 }");
+  }
+
+  @Test
+  void stopsAtExportThatLacksLines() {
+    assertThatThrownBy(() -> read(FIRST + KEY)).hasMessageContaining("is cut");
+    assertThatThrownBy(() -> read(FIRST + KEY + FIRST)).hasMessageContainingAll("line 3", "is cut");
+    assertThatThrownBy(() -> read(FIRST + KEY + "{'end':true,'keys':2}"))
+        .hasMessageContaining("line 3: the last line counts 2 keys, and the export has 1");
+    assertThatThrownBy(() -> read("{'gramme_export':2}")).hasMessageContaining("later version");
+  }
+
+  @Test
+  void selectsBucketsOfExport() {
+    assertThat(read(KEY + KEY.replace("'b'", "'c'").replace("'k'", "'l'"), "--bucket c"))
+        .containsExactly("l { 'a': 1.10 }");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "'siblings':[{'value':1,'index':{}}] | cannot have the field 'index'",
+        "'siblings':[{'value':1,'indexes':{'a':['x']}}] | must end in _bin or _int",
+        "'siblings':[{'value':1,'indexes':{'a_int':['x']}}] | must be an integer",
+        "'siblings':[{'value':1,'links':[{'url':'x','tag':'t'}]}] | must be a link",
+        "'siblings':[{'value':1,'expires_at':'2030-01-01'}] | expires_at must be a time",
+        "'siblings':[{'value':'*','value_encoding':'base64'}] | value must be Base64",
+        "'siblings':[{}] | value is missing",
+        "'siblings':[{'deleted':true}] | at least one value",
+        "'datatype':'counter','value':1.5 | value must be an integer",
+        "'datatype':'map','value':{'a':1} | a must be a name that ends in",
+        "'datatype':'list','value':[] | datatype must be counter"
+      })
+  void rejectsOneInvalidLineOfExport(String fields, String reason) {
+    assertThat(read(KEY + "{'bucket':'b','key':'x'," + fields + "}\n" + KEY))
+        .hasSize(3)
+        .element(1)
+        .asString()
+        .startsWith("line 2: ")
+        .contains(reason);
+  }
+}
