@@ -60,6 +60,13 @@ interface Member {
   disk_free_bytes?: number;
   read_p99_micros?: number;
   write_p99_micros?: number;
+  index_build?: IndexBuild;
+}
+
+/** The build of the entries of existing values. */
+interface IndexBuild {
+  partitions: number;
+  partitions_left: number;
 }
 
 interface TransferOverview {
@@ -111,34 +118,4 @@ interface History {
   errors_per_second: number[];
   read_p99_micros: number[];
   write_p99_micros: number[];
-}
-
-/** An event of X-Gramme-Explain. */
-interface TraceEvent {
-  ms: number;
-  type: string;
-  node: string;
-  detail?: string;
-}
-
-/** One version of a key. */
-interface Version {
-  address: string;
-  type: string;
-  written: string;
-  size: number;
-  text: string;
-  isDeleted: boolean;
-}
-
-/** What the key browser shows. */
-interface KeysView {
-  path?: string;
-  error?: string;
-  /** Encoded names of buckets or keys. */
-  names?: string[];
-  isComplete?: boolean;
-  continuation?: string;
-  versions?: Version[];
-  events?: TraceEvent[];
 }

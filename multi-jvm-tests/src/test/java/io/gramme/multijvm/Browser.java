@@ -1,5 +1,7 @@
 package io.gramme.multijvm;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -90,6 +92,24 @@ final class Browser implements AutoCloseable {
     driver.get(address);
   }
 
+  /** Returns to the previous address, as the button of the browser does. */
+  void back() {
+    driver.navigate().back();
+  }
+
+  /** The address that a user would share. */
+  String address() {
+    return driver.getCurrentUrl();
+  }
+
+  /** Leaves the page and drops its logs, so that another test can use this browser. */
+  void reset() {
+    driver.get("about:blank");
+    resize(WIDE, HEIGHT);
+    console();
+    servers();
+  }
+
   /** Sets the size of the page. A window cannot be as narrow as a phone. */
   void resize(int width, int height) {
     driver.executeCdpCommand(
@@ -119,6 +139,37 @@ final class Browser implements AutoCloseable {
   /** The number of elements that a CSS selector matches. */
   int count(String selector) {
     return driver.findElements(By.cssSelector(selector)).size();
+  }
+
+  /** The texts of all elements that a CSS selector matches. */
+  List<String> texts(String selector) {
+    List<?> found =
+        (List<?>)
+            driver.executeScript(
+                "return [...document.querySelectorAll(arguments[0])].map(it => it.textContent)",
+                selector);
+    return found.stream().map(String::valueOf).toList();
+  }
+
+  /** Clicks the link with a text, as soon as the page has it. */
+  void follow(String text) {
+    By link = By.linkText(text);
+    Waiting.that("the page links to " + text)
+        .until(() -> count("[aria-busy=true]") == 0 && !driver.findElements(link).isEmpty());
+    driver.findElement(link).click();
+  }
+
+  /** Replaces the text of the field with a name. */
+  void type(String field, CharSequence... keys) {
+    WebElement input = driver.findElement(By.name(field));
+    input.clear();
+    input.sendKeys(keys);
+  }
+
+  /** Waits until the page shows all texts. */
+  void awaitText(String... texts) {
+    Waiting.that("the page shows " + String.join(", ", texts))
+        .untilAsserted(() -> assertThat(text()).contains(texts));
   }
 
   /** Presses a key in the element that has the focus. */

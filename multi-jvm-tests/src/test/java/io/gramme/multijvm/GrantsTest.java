@@ -14,6 +14,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.Keys;
 
 /** Users and their grants are enforced under load, and apply at all nodes at once. */
 class GrantsTest {
@@ -45,17 +46,37 @@ class GrantsTest {
         .with(Credentials.of(user.name(), user.secret()));
   }
 
-  /** The browser asks for the name and the secret of a user, and sends them from then on. */
-  private static void assertShowsPageTo(RingUser user) {
-    String page = JVMS.node(1).client().address() + "/ui";
+  /**
+   * The browser asks for the name and the secret of a user, and sends them from then on. A test
+   * cannot answer its question in another way.
+   */
+  private static void signIn(Browser browser, RingUser user, String page) {
+    browser.open("http://" + user.name() + ":" + user.secret() + "@" + page);
+    browser.open("http://" + page);
+  }
+
+  /** Each user opens another node, because the browser keeps one user for each. */
+  private static void assertPageFollowsGrants(RingUser operator, RingUser lister) {
+    String first = JVMS.node(1).client().address() + "/ui";
     try (Browser browser = Browser.start()) {
-      browser.open("http://" + page);
+      browser.open("http://" + first);
       assertThat(browser.text()).doesNotContain("members");
-      // A test cannot answer the question of the browser in another way.
-      browser.open("http://" + user.name() + ":" + user.secret() + "@" + page);
-      browser.open("http://" + page);
-      Waiting.that("the page shows the ring")
-          .until(() -> browser.text().contains("All 3 members are up."));
+      signIn(browser, operator, first);
+      browser.awaitText("All 3 members are up.");
+      browser.open("http://" + first + "#/types/default/buckets/menus/keys/lunch");
+      browser.awaitText("You need the permission “get” to read this key.");
+
+      signIn(browser, lister, JVMS.node(2).client().address() + "/ui");
+      browser.awaitText("You need the permission “observe” to see the cluster.");
+      browser.follow("Browse the data");
+      browser.awaitText("You need the permission “get_bucket_type”");
+      browser.type("Bucket", "menus", Keys.ENTER);
+      browser.awaitText("“index” to see the keys in order", "“get_bucket” to see the properties");
+      browser.follow("lunch");
+      browser.awaitText("lentil soup");
+      browser.back();
+      browser.follow("Index query");
+      browser.awaitText("You need the permission “index” to query this bucket.");
     }
   }
 
@@ -65,6 +86,9 @@ class GrantsTest {
     RingUser operator = RingUser.unknown(TRUSTED).add(JVMS.node(1), "ops", RingUser.OPERATOR);
     RingUser shop = operator.add(JVMS.node(1), "shop", "\"get\",\"put\",\"delete\"");
     RingUser guest = operator.add(JVMS.node(1), "guest", "\"get\"");
+    RingUser lister = operator.add(JVMS.node(1), "lister", "\"get\",\"list_keys\"");
+    ObjectPath lunch = ObjectPath.plain("menus", "lunch").with("w", "all");
+    assertThat(shop.at(JVMS.node(1)).put(lunch, "lentil soup").isAcknowledged()).isTrue();
     try (ClientProgram program = ClientProgram.begin("granted", settings(shop))) {
       program.awaitMore(SOME);
       operator.change(JVMS.node(2), "{\"clients\":\"require\"}");
@@ -80,7 +104,7 @@ class GrantsTest {
         assertThat(guest.get(node, "/admin/members").status()).as("%s", node).isEqualTo(403);
         InvalidRequest.all().forEach(each -> each.check(shop.at(node)));
       }
-      assertShowsPageTo(operator);
+      assertPageFollowsGrants(operator, lister);
       operator.remove(JVMS.node(3), "guest");
       for (NodeProcess node : JVMS.all())
         assertThat(guest.get(node, PAGE).status()).as("%s", node).isEqualTo(401);

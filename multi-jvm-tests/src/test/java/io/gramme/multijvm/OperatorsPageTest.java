@@ -4,45 +4,62 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.model.BuildVersion;
 import java.io.IOException;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
 
-/** The page for operators in a real browser. It needs Chromium and chromedriver. */
+/** The page in a real browser. It needs Chromium and chromedriver. */
 class OperatorsPageTest {
 
   @RegisterExtension static final Jvms JVMS = Jvms.three();
 
   private static final String MARKUP = "<img src=x onerror=alert(1)>";
+  private static final String JSON = "application/json";
   private static final Duration NOTICED = Duration.ofSeconds(10);
 
-  private Browser browser;
+  @AutoClose private static Browser browser;
 
-  @BeforeEach
-  void startBrowser() {
+  @BeforeAll
+  static void startBrowser() {
     browser = Browser.start();
-    browser.resize(1280, 900);
   }
 
-  @AfterEach
-  void closeBrowser() {
-    if (browser != null) browser.close();
+  @BeforeEach
+  void resetBrowser() {
+    browser.reset();
   }
 
   private static String page(NodeProcess node) {
     return "http://" + node.client().address() + "/ui";
   }
 
-  private void awaitText(String... texts) {
-    Waiting.that("the page shows " + String.join(", ", texts))
-        .untilAsserted(() -> assertThat(browser.text()).contains(texts));
+  /** Stores a value below {@code /types}. The headers are names and texts in turn. */
+  private static void store(String path, String type, String value, String... headers) {
+    StoreClient client = JVMS.node(1).client();
+    HttpRequest.Builder request = client.request("/types/" + path).header("Content-Type", type);
+    if (headers.length > 0) request.headers(headers);
+    NodeResponse stored = client.send(request.PUT(BodyPublishers.ofString(value)));
+    assertThat(stored.isAcknowledged()).as("%s", stored).isTrue();
+  }
+
+  private static void openData(String path) {
+    browser.open(page(JVMS.node(1)) + "#/types/" + path);
+  }
+
+  private static void awaitNames(String... names) {
+    Waiting.that("the page lists the names")
+        .untilAsserted(() -> assertThat(browser.texts(".names a")).containsExactly(names));
   }
 
   private static void awaitSoon(Runnable assertions) {
@@ -73,7 +90,7 @@ class OperatorsPageTest {
   void showsProblemOfKilledNodeUntilItReturns() {
     NodeProcess killed = JVMS.node(3);
     browser.open(page(JVMS.node(1)));
-    awaitText("All 3 members are up.", "n1", "n2", "n3", "3 of 3");
+    browser.awaitText("All 3 members are up.", "n1", "n2", "n3", "3 of 3");
     assertThat(browser.element("h1").getText()).isEqualTo(headline(JVMS.node(1)));
     String problem = killed.id() + " is unreachable.";
     assertThat(browser.text()).doesNotContain(problem);
@@ -107,9 +124,18 @@ class OperatorsPageTest {
             });
     assertFitsOnPhone();
     browser.savePictures("errors");
+    assertIsSelfContained(JVMS.node(1));
+
+    openData("default/buckets/lost/index?name=age_int&term=7");
+    browser.awaitText("Too few replicas can respond", "unreachable");
+    assertFitsOnPhone();
+    browser.follow("Ask only one replica of each key");
+    browser.awaitText("No results. This query has r = 1");
+    assertThat(browser.console()).singleElement().asString().contains("503");
+    browser.follow("Cluster");
 
     JVMS.startAll();
-    awaitText("All 3 members are up.");
+    browser.awaitText("All 3 members are up.");
     assertThat(browser.text()).doesNotContain(problem);
     assertIsSelfContained(JVMS.node(1));
   }
@@ -144,7 +170,8 @@ class OperatorsPageTest {
         client.send(
             client
                 .request(path.path())
-                .header("Content-Type", "text/plain; title=\"" + MARKUP + "\"")
+                .header("Content-Type", "text/html; title=\"" + MARKUP + "\"")
+                .headers("X-Riak-Meta-Note", MARKUP, "X-Riak-Index-Note_bin", MARKUP)
                 .PUT(BodyPublishers.ofString(MARKUP)));
     assertThat(stored.isAcknowledged()).as("%s", stored).isTrue();
 
@@ -153,11 +180,15 @@ class OperatorsPageTest {
     browser.element(".names a[href*=onerror]").click();
     Waiting.that("the key is listed").until(() -> browser.count(".names a[href*='/keys/']") > 0);
     browser.element(".names a[href*=onerror]").click();
-    awaitText("title=\"" + MARKUP);
+    browser.awaitText("title=\"" + MARKUP);
     assertThat(browser.element("pre").getText()).isEqualTo(MARKUP);
     assertThat(browser.element("input[name=Key]").getDomProperty("value")).isEqualTo(MARKUP);
+    assertThat(browser.texts("h1, figure dd")).containsExactly(MARKUP, MARKUP, MARKUP);
     assertThat(browser.count("img[src=x]")).isZero();
     assertFitsOnPhone();
+    browser.element(".terms a").click();
+    awaitNames(MARKUP);
+    assertThat(browser.count("img[src=x]")).isZero();
     assertIsSelfContained(JVMS.node(2));
   }
 
@@ -168,33 +199,186 @@ class OperatorsPageTest {
     assertThat(client.put(path, "milk").isAcknowledged()).isTrue();
     assertThat(client.put(path, "\0\1\2").isAcknowledged()).isTrue();
     browser.open(page(JVMS.node(1)) + "#" + path.path());
-    awaitText("This key has 2 siblings", "milk", "00 01 02", "Responses of the replicas");
+    browser.awaitText("This key has 2 siblings", "milk", "00 01 02", "Responses of the replicas");
     assertFitsOnPhone();
     browser.savePictures("siblings");
+  }
+
+  @Test
+  void marksLinesInWhichSiblingsDiffer() {
+    String key = "siblings/buckets/carts/keys/marked";
+    store(key, JSON, "{\"owner\":\"ann\",\"milk\":1}");
+    store(key, JSON, "{\"owner\":\"ann\",\"milk\":1,\"tea\":2}");
+    openData(key);
+    browser.awaitText("This key has 2 siblings");
+    assertThat(browser.texts("pre mark")).containsExactly("  \"tea\": 2\n");
+    assertThat(browser.element("figure").getLocation().y)
+        .isEqualTo(browser.element("figure + figure").getLocation().y);
+  }
+
+  @Test
+  void formatsJsonWithoutChangingItAndCutsLargeValues() {
+    String keys = "default/buckets/page-values/keys/";
+    store(keys + "json", JSON, "{\"9\":12345678901234567890,\"1\":[1.10,{}],\"1\":\"\\\",{\"}");
+    openData(keys + "json");
+    browser.awaitText("Download");
+    assertThat(browser.texts("pre"))
+        .containsExactly(
+            """
+            {
+              "9": 12345678901234567890,
+              "1": [
+                1.10,
+                {}
+              ],
+              "1": "\\",{"
+            }\
+            """);
+
+    store(keys + "deep", JSON, "[".repeat(100_000) + "]".repeat(100_000));
+    browser.type("Key", "deep", Keys.ENTER);
+    browser.awaitText("200 kB", "This is only the beginning.");
+    assertThat(browser.texts("pre").get(0)).hasSize(64_000);
+    assertFitsOnPhone();
+  }
+
+  @Test
+  void showsTypesAndTheValuesOfDataTypes() {
+    update("counter", "9007199254740993");
+    update("hll", "{\"add_all\":[\"a\",\"b\"]}");
+    update("gset", "{\"add\":\"%s\"}".formatted(MARKUP));
+    update(
+        "map",
+        """
+        {"update":{"paid_flag":"enable","tags_set":{"add_all":["new","gift"]},
+          "owner_map":{"update":{"name_register":"Ann","visits_counter":9007199254740993}}}}\
+        """);
+    browser.open(page(JVMS.node(1)));
+    browser.follow("Data");
+    browser.awaitText("page-map\tmap\tmerged\t3\tnever", "siblings\tvalues\tkept as siblings");
+    assertFitsOnPhone();
+    for (String link : List.of("page-map", "shop", "ann")) browser.follow(link);
+    browser.awaitText("Download");
+    assertThat(browser.element(".datatype").getText().replaceAll("\\s+", " "))
+        .isEqualTo(
+            "owner map name register Ann visits counter 9007199254740993"
+                + " paid flag enabled tags set gift new 2 elements");
+    assertFitsOnPhone();
+    browser.element(".properties summary").click();
+    browser.awaitText("datatype\nmap");
+
+    browser.type("Type", "page-counter", Keys.ENTER);
+    browser.awaitText("data type counter", "9007199254740993");
+    browser.type("Type", "page-hll", Keys.ENTER);
+    browser.awaitText("about 2 distinct elements");
+    browser.type("Type", "page-gset", Keys.ENTER);
+    browser.awaitText(MARKUP, "1 element");
+    assertIsSelfContained(JVMS.node(1));
+  }
+
+  /** Creates a bucket type with a data type, and updates one key in it. */
+  private static void update(String dataType, String operation) {
+    StoreClient client = JVMS.node(1).client();
+    String type = "/types/page-" + dataType;
+    String properties = "{\"props\":{\"datatype\":\"" + dataType + "\"}}";
+    assertThat(client.post(type, properties).status()).isEqualTo(204);
+    assertThat(client.post(type + "/buckets/shop/datatypes/ann", operation).status())
+        .isEqualTo(204);
+  }
+
+  @Test
+  void filtersKeysOfAnyBytesByPrefix() {
+    String keys = "default/buckets/page-bytes/keys";
+    String longKey = "x".repeat(4096);
+    for (String key : List.of("b", "a%FF%FF", "a%0A", "a", "%C3%A4+%2B", ".a", "-%FF%FF", longKey))
+      store(keys + "/" + key, "text/plain", "value of " + key);
+    openData(keys);
+    String cut = "x".repeat(60) + "…" + "x".repeat(60);
+    awaitNames("-\\xFF\\xFF", ".a", "a", "a\\x0A", "a\\xFF\\xFF", "b", cut, "ä +");
+    assertFitsOnPhone();
+    browser.type("Prefix", "a", Keys.ENTER);
+    awaitNames("a", "a\\x0A", "a\\xFF\\xFF");
+    assertThat(browser.focused()).contains("Prefix");
+    browser.type("Prefix", ".", Keys.ENTER);
+    awaitNames(".a");
+    browser.type("Prefix", "a\\xff", Keys.ENTER);
+    awaitNames("a\\xFF\\xFF");
+    browser.follow("a\\xFF\\xFF");
+    browser.awaitText("value of a%FF%FF");
+    assertIsSelfContained(JVMS.node(1));
+  }
+
+  @Test
+  void showsKeysAndResultsInPagesWithAddresses() {
+    String bucket = "default/buckets/page-orders/";
+    String[] keys =
+        IntStream.rangeClosed(100, 201).mapToObj(i -> "order-" + i).toArray(String[]::new);
+    for (int i = 0; i < keys.length; i++) {
+      String[] entries = {
+        "X-Riak-Index-sum_int", "" + i, "X-Riak-Index-town_bin", "town " + i % 50
+      };
+      store(bucket + "keys/" + keys[i], JSON, "{}", entries);
+    }
+    openData(bucket + "keys");
+    awaitNames(List.of(keys).subList(0, 100).toArray(String[]::new));
+    browser.follow("Next page");
+    awaitNames("order-200", "order-201");
+
+    browser.follow("Index query");
+    browser.follow("town 0");
+    awaitNames("order-100", "order-150", "order-200");
+    browser.type("Up to", "town 9");
+    browser.type("Expression", "n 4+$", Keys.ENTER);
+    awaitNames("order-104", "order-154", "order-144", "order-194");
+    assertThat(browser.texts(".results tbody th")).containsExactly("town 4", "town 44");
+    assertFitsOnPhone();
+    String shared = browser.address();
+    assertIsSelfContained(JVMS.node(1));
+
+    browser.type("Index", "sum_int");
+    browser.type("Term", "1");
+    browser.type("Up to", "1000", Keys.ENTER);
+    browser.awaitText("The node rejected the request as invalid.", "expression");
+    browser.type("Expression", Keys.ENTER);
+    browser.awaitText("100 results on this page.");
+    browser.follow("Next page");
+    awaitNames("order-201");
+    browser.back();
+    browser.awaitText("100 results on this page.");
+    assertThat(browser.texts(".results tbody th")).containsSequence("9", "10");
+
+    browser.open(shared);
+    awaitNames("order-104", "order-154", "order-144", "order-194");
+    assertThat(browser.element("[name=Expression]").getDomProperty("value")).isEqualTo("n 4+$");
+    assertKeyboardReachesEveryControl();
   }
 
   @Test
   void linksToOtherMembersWhenItsNodeStops() {
     NodeProcess stopped = JVMS.node(2);
     browser.open(page(stopped));
-    awaitText("All 3 members are up.");
+    browser.awaitText("All 3 members are up.");
     stopped.kill();
-    awaitText("n2 has not responded for");
+    browser.awaitText("n2 has not responded for");
     browser.savePictures("stopped");
     browser.element("a[href='" + page(JVMS.node(1)) + "']").click();
-    awaitText("reported by n1");
+    browser.awaitText("reported by n1");
   }
 
   @Test
   void refreshKeepsWhatTheOperatorTypes() {
     browser.open(page(JVMS.node(1)));
-    awaitText("All 3 members are up.");
-    browser.element("input[name=Bucket]").sendKeys("carts");
+    browser.awaitText("All 3 members are up.");
     browser.element("input[type=search]").sendKeys("n2");
-    long before = browser.refreshes();
     assertThat(browser.count(".members tbody tr")).isEqualTo(1);
+    browser.follow("Data");
+    browser.awaitText("Go to");
+    browser.type("Bucket", "carts");
+    long before = browser.refreshes();
     Waiting.that("the page has new data").until(() -> browser.refreshes() > before + 1);
     assertThat(browser.element("input[name=Bucket]").getDomProperty("value")).isEqualTo("carts");
+    browser.back();
+    browser.awaitText("reported by n1");
     assertThat(browser.count(".members tbody tr")).isEqualTo(1);
   }
 
@@ -205,11 +389,11 @@ class OperatorsPageTest {
     try (PrefixProxy proxy = PrefixProxy.start(JVMS.node(1).client())) {
       // The node redirects the path with a slash at its end.
       browser.open(proxy.address() + "/ui/#" + path.path());
-      awaitText("All 3 members are up.", "milk and bread", "Responses of the replicas");
+      browser.awaitText("All 3 members are up.", "milk and bread", "Responses of the replicas");
       browser.open(proxy.address() + "/ui#/types/default/buckets/carts/keys");
-      awaitText("proxied");
+      browser.awaitText("proxied");
       browser.element(".names a[href$=proxied]").click();
-      awaitText("milk and bread");
+      browser.awaitText("milk and bread");
       assertIsSelfContained(proxy.origin());
     }
   }
@@ -219,9 +403,23 @@ class OperatorsPageTest {
     assertThat(JVMS.node(1).client().put(ObjectPath.plain("carts", "tab"), "milk").isAcknowledged())
         .isTrue();
     browser.open(page(JVMS.node(1)) + "#" + ObjectPath.plain("carts", "tab").path());
-    awaitText("All 3 members are up.", "Responses of the replicas");
+    browser.awaitText("All 3 members are up.", "Responses of the replicas");
+    assertKeyboardReachesEveryControl();
+    browser.element(".timeline summary").sendKeys(Keys.ENTER);
+    Waiting.that("the events are open").until(() -> browser.count(".timeline details[open]") == 1);
+    browser.element(".trail a:last-child").sendKeys(Keys.ENTER);
+    Waiting.that("the title has the focus").until(() -> browser.focused().startsWith("H1 carts"));
+
+    browser.follow("Cluster");
+    browser.awaitText("reported by n1");
+    assertKeyboardReachesEveryControl();
+    browser.element(".members tbody button").sendKeys(Keys.ENTER);
+    Waiting.that("only one member has colors").until(() -> browser.count(".ring .dim") > 0);
+  }
+
+  private static void assertKeyboardReachesEveryControl() {
     Set<String> controls = browser.controls();
-    assertThat(controls).hasSizeGreaterThan(10);
+    assertThat(controls).hasSizeGreaterThan(8);
     Set<String> reached = new HashSet<>();
     for (int i = 0; i < 2 * controls.size() && !reached.containsAll(controls); i++) {
       browser.press(Keys.TAB);
@@ -229,10 +427,5 @@ class OperatorsPageTest {
       reached.add(browser.focused());
     }
     assertThat(reached).containsAll(controls);
-
-    browser.element(".members tbody button").sendKeys(Keys.ENTER);
-    Waiting.that("only one member has colors").until(() -> browser.count(".ring .dim") > 0);
-    browser.element(".timeline summary").sendKeys(Keys.ENTER);
-    Waiting.that("the events are open").until(() -> browser.count(".timeline details[open]") == 1);
   }
 }

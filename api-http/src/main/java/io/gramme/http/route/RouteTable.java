@@ -64,8 +64,9 @@ public final class RouteTable {
         // Without the permission observe, the response has only the versions.
         forOperators("/stats").get(ANY_USER, to -> to.system()::stats),
         forOperators("/metrics").get(OBSERVE, to -> to.metrics()::show),
+        // The files contain no data. The page reads all that it shows with the grants of its user.
         forOperators(OperatorsPage.PATH)
-            .get(OBSERVE, to -> to.page().orElseThrow()::deferred)
+            .get(ANY_USER, to -> to.page().orElseThrow()::deferred)
             .as(Trait.FOLDER)
             .unless(Resources::withoutPage),
         forOperators("/admin/hints").get(OBSERVE, to -> to.system()::hints),

@@ -1,10 +1,10 @@
-/** The operators' page: requests the overview every few seconds and shows it, problems first. */
+/** The page: requests the overview every few seconds and shows it, problems first, or a view of the data. */
 import { Charts } from './charts.js';
+import { followAddress } from './data.js';
 import { html, render } from './html.js';
-import { followAddress, Keys } from './keys.js';
 import { Members, pageOf } from './members.js';
 import { Ring } from './ring.js';
-import { Backups, Imports, Transfers } from './transfers.js';
+import { Backups, Imports, IndexBuilds, Transfers } from './transfers.js';
 import { duration } from './words.js';
 
 const REFRESH = 2000; // milliseconds
@@ -19,7 +19,8 @@ const TIMEOUT = 5000;
  * @property {string | null} failure - what went wrong since then; empty if the node did not respond
  * @property {string} chosen - the member whose partitions are shown; empty for all
  * @property {string} search - the text that members must contain
- * @property {KeysView} keys
+ * @property {import('./data.js').DataView | null} data - the view that the address selects
+ * @property {boolean} isLoading - whether another view of the data follows
  */
 
 /** @type {State} */
@@ -29,7 +30,8 @@ const state = {
   failure: null,
   chosen: '',
   search: '',
-  keys: {},
+  data: null,
+  isLoading: false,
 };
 
 /** @param {Partial<State>} change */
@@ -40,12 +42,18 @@ function update(change) {
 
 /**
  * A hidden page sends no requests. All pages refresh at the same moments, because a node needs only one round for the
- * requests that it receives together.
+ * requests that it receives together. A user without the permission asks once, because the node logs each refusal.
  */
 async function refresh() {
-  if (!document.hidden) update(await load());
+  if (!document.hidden || (!state.overview && state.failure === null)) update(await load());
+  if (isDenied(state.failure)) return;
   const period = isQuiet() ? HEALTHY_REFRESH : REFRESH;
   setTimeout(refresh, period - (Date.now() % period));
+}
+
+/** @param {string | null} failure */
+function isDenied(failure) {
+  return Boolean(failure?.startsWith('403: Permission denied'));
 }
 
 /** Whether there is neither a problem nor progress to follow. */
@@ -76,34 +84,53 @@ async function load() {
 }
 
 /** @param {State} state */
-function Page({ overview, loadedAt, failure, chosen, search, keys }) {
-  if (!overview)
-    return html`<main>${failure === null ? html`<h1>Loading…</h1>` : html`<${NoData} failure=${failure} />`}</main>`;
+function Page(state) {
+  const { loadedAt, failure, data, isLoading } = state;
+  const overview = isDenied(failure) ? null : state.overview;
   const age = (Date.now() - loadedAt) / 1000;
   const isOld = failure !== null && age > TIMEOUT / 1000;
-  const worst = overview.problems.find((problem) => problem.severity !== 'info');
-  document.title = `${isOld ? 'No response' : (worst?.text ?? 'Healthy')} – Gramme`;
+  const isData = data !== null || isLoading;
+  const worst = overview?.problems.find((problem) => problem.severity !== 'info');
+  const health = overview && (isOld ? 'No response' : (worst?.text ?? 'Healthy'));
+  document.title = [data?.title ?? health, 'Gramme'].filter(Boolean).join(' – ');
+  const content = () => {
+    if (isData) return data?.content ?? html`<h1>Loading…</h1>`;
+    if (overview) return html`<${Cluster} ...${state} />`;
+    return failure === null ? html`<h1>Loading…</h1>` : html`<${NoData} failure=${failure} />`;
+  };
   return html`
     <header>
       <b><img src="ui/icon.svg" alt="" /> Gramme</b>
-      <span>reported by ${overview.asked}${overview.ring && `, ring epoch ${overview.ring.epoch}`}</span>
+      <nav class="tabs" aria-label="Parts of the page">
+        <a href="#" aria-current=${isData ? undefined : 'page'}>Cluster</a>
+        <a href="#/types" aria-current=${isData ? 'page' : undefined}>Data</a>
+      </nav>
+      ${overview && !isData && html`<span>reported by ${overview.asked}${overview.ring && `, ring epoch ${overview.ring.epoch}`}</span>`}
+      ${overview && isData && !isOld && html`<span class=${worst?.severity}>${overview.headline}</span>`}
     </header>
-    <main class=${isOld ? 'old' : ''}>
-      ${isOld && html`<${OldData} overview=${overview} seconds=${age} failure=${failure} />`}
-      <h1 role="status">${overview.headline}</h1>
-      <${Problems} problems=${overview.problems} now=${overview.time_millis} />
-      <section class="cluster" aria-label="Cluster">
-        ${overview.ring && html`<${Ring} ring=${overview.ring} overview=${overview} chosen=${chosen} />`}
-        <div>
-          <${Members} members=${overview.members} now=${overview.time_millis} chosen=${chosen} search=${search} update=${update} />
-          <${Transfers} ...${overview.transfers} />
-          <${Backups} backups=${overview.backups} />
-          <${Imports} imports=${overview.imports} />
-        </div>
-      </section>
-      ${overview.history.reads_per_second.length > 1 && html`<${Charts} history=${overview.history} />`}
-      <${Keys} ...${keys} commandLine=${overview.command_line} />
+    <main class=${overview && isOld ? 'old' : ''} aria-busy=${isLoading}>
+      ${overview && isOld && html`<${OldData} overview=${overview} seconds=${age} failure=${failure} />`}
+      ${overview && isData && html`<div class="builds"><${IndexBuilds} members=${overview.members} /></div>`}
+      ${content()}
     </main>`;
+}
+
+/** @param {State & { overview: Overview }} state */
+function Cluster({ overview, chosen, search }) {
+  return html`
+    <h1 role="status">${overview.headline}</h1>
+    <${Problems} problems=${overview.problems} now=${overview.time_millis} />
+    <section class="cluster" aria-label="Cluster">
+      ${overview.ring && html`<${Ring} ring=${overview.ring} overview=${overview} chosen=${chosen} />`}
+      <div>
+        <${Members} members=${overview.members} now=${overview.time_millis} chosen=${chosen} search=${search} update=${update} />
+        <${Transfers} ...${overview.transfers} />
+        <${Backups} backups=${overview.backups} />
+        <${Imports} imports=${overview.imports} />
+        <${IndexBuilds} members=${overview.members} />
+      </div>
+    </section>
+    ${overview.history.reads_per_second.length > 1 && html`<${Charts} history=${overview.history} />`}`;
 }
 
 /** @param {{ problems: Problem[], now: number }} props */
@@ -126,6 +153,10 @@ function Problems({ problems, now }) {
 
 /** @param {{ failure: string }} props */
 function NoData({ failure }) {
+  if (isDenied(failure))
+    return html`
+      <h1>You need the permission “observe” to see the cluster.</h1>
+      <p><a href="#/types">Browse the data</a> that your grants allow.</p>`;
   return html`
     <h1>${failure ? 'The node rejected the request of this page.' : 'This node does not respond.'}</h1>
     ${
@@ -164,5 +195,7 @@ function OldData({ overview, seconds, failure }) {
     </div>`;
 }
 
-followAddress((keys) => update({ keys }));
-refresh();
+followAddress(
+  update,
+  refresh().then(() => state.overview?.command_line ?? 'gramme'),
+);

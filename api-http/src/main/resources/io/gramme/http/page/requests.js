@@ -1,112 +1,113 @@
-/** Reads buckets, keys and values through the HTTP API. An address is the path of the API, and stands after `#` in links. */
-
-/** @typedef {{ type: string, bucket?: string, key?: string, continuation?: string }} Address - encoded names */
+/** Reads through the HTTP API, with the grants of the user, and explains failures. */
+import { isDots } from './names.js';
 
 export const PAGE = 100; // names in a list
-const MAX_SIBLINGS = 20;
-const MAX_TEXT = 64 * 1024; // characters of a value
-const MAX_HEX = 512; // bytes of a binary value
-const NAME = '([^/?#]+)';
-const ADDRESS = new RegExp(
-  `^/types/${NAME}/buckets(?:/${NAME}/keys(?:/${NAME})?)?(?:[?]continuation=([^&#]+))?$`,
-);
-// biome-ignore lint/suspicious/noControlCharactersInRegex: a value with such characters is not text.
-const CONTROLS = /[\0-\x08\x0e-\x1f]/;
+const TIMEOUT = 65000; // milliseconds; a node gives up before
+const MAX_DETAIL = 1000; // characters
 
-/**
- * Splits an address. No other address results in a request, because anyone can send a link.
- *
- * @param {string} path
- * @returns {Address | null}
- */
-export function parse(path) {
-  const parts = ADDRESS.exec(path);
-  return parts && { type: parts[1], bucket: parts[2], key: parts[3], continuation: parts[4] };
-}
-
-/** @param {Address} address */
-export function pathOf({ type, bucket, key }) {
-  return `/types/${type}/buckets${bucket ? `/${bucket}/keys${key ? `/${key}` : ''}` : ''}`;
-}
-
-/**
- * What the key browser shows for an address.
- *
- * @param {string} path
- * @returns {Promise<KeysView>}
- */
-export async function read(path) {
-  const address = parse(path);
-  if (!address) return { path, error: 'This is not the address of a key.' };
-  try {
-    return { path, ...(await (address.key ? readKey(pathOf(address)) : readNames(address))) };
-  } catch {
-    return { path, error: 'The node did not respond.' };
+/** A request without a result. Its message is a sentence for the user. */
+export class Failure extends Error {
+  /**
+   * @param {string} sentence
+   * @param {number} [status] - 0 without a response
+   * @param {string} [detail] - the words of the node
+   */
+  constructor(sentence, status = 0, detail = '') {
+    super(sentence);
+    this.status = status;
+    this.detail = detail;
   }
 }
 
-/** @param {Address} address @returns {Promise<KeysView>} */
-async function readNames(address) {
-  const next = address.continuation ? `&continuation=${address.continuation}` : '';
-  const response = await get(`${pathOf(address)}?max=${PAGE}&encoded=true${next}`);
-  if (!response.ok) return { error: await reason(response) };
-  const page = await response.json();
-  return {
-    names: page[address.bucket ? 'keys' : 'buckets'],
-    isComplete: page.complete,
-    continuation: page.continuation,
-  };
-}
+/** What each permission allows. */
+const ACTIONS = {
+  get: 'read this key',
+  index: 'query this bucket',
+  list_keys: 'list the keys of this bucket',
+  list_buckets: 'list the buckets of this type',
+  get_bucket: 'see the properties of this bucket',
+  get_bucket_type: 'see bucket types',
+};
 
-/** @param {string} path @returns {Promise<KeysView>} */
-async function readKey(path) {
-  const response = await get(path, { 'X-Gramme-Explain': 'true' });
-  const { events } = JSON.parse(response.headers.get('X-Gramme-Explain') ?? '{"events":[]}');
-  if (response.ok) return { versions: [await version(path, response)], events };
-  if (response.status !== 300) return { error: await reason(response), events };
-  const [, ...tags] = (await response.text()).trim().split('\n');
-  const siblings = tags.slice(0, MAX_SIBLINGS).map((tag) => `${path}?vtag=${tag}`);
-  return {
-    versions: await Promise.all(siblings.map(async (each) => version(each, await get(each)))),
-    events,
-  };
-}
+/** @typedef {keyof typeof ACTIONS} Permission */
 
-/** @param {string} path @param {Record<string, string>} [headers] */
-function get(path, headers) {
-  return fetch(path.slice(1), { cache: 'no-store', headers });
-}
+/** The first pattern that the status and the text of a response match. @type {[RegExp, string][]} */
+const SENTENCES = [
+  [/^400/, 'The node rejected the request as invalid.'],
+  [/^401/, 'The node does not accept your user and secret. Load the page again.'],
+  [/^404 Unknown bucket type/, 'This bucket type does not exist.'],
+  [/^503.*timed out/, 'The replicas did not respond in time. Try again.'],
+  [/^503 overload/, 'The node is overloaded. Try again.'],
+  [/^503 not ready/, 'The node is not ready. Try again, or use another member.'],
+  [/^503.*building/, 'Members are still building their indexes. Try again when they are done.'],
+  [/^503/, 'Too few replicas can respond, so the result could be incomplete.'],
+];
 
-/** @param {Response} response */
-async function reason(response) {
-  return `${response.status}: ${(await response.text()).trim() || response.statusText}`;
-}
+let requests = new AbortController();
 
-/** @param {string} path @param {Response} response @returns {Promise<Version>} */
-async function version(path, response) {
-  const body = await response.arrayBuffer();
-  return {
-    address: path.slice(1),
-    type: response.headers.get('Content-Type') ?? '',
-    written: response.headers.get('Last-Modified') ?? '',
-    size: body.byteLength,
-    text: text(body),
-    isDeleted: response.headers.has('X-Riak-Deleted'),
-  };
+/** Ends all requests in progress, so that they do not occupy the connections of the browser. */
+export function cancelRequests() {
+  requests.abort();
+  requests = new AbortController();
 }
 
 /**
- * The beginning of a value as text, or as hexadecimal digits if it is not text.
+ * The response with any status. Throws a `Failure` if there is none.
  *
- * @param {ArrayBuffer} body
+ * @param {string} path - without a slash at its beginning, so that it stays below the prefix of a proxy
+ * @param {RequestInit} [options]
  */
-function text(body) {
-  try {
-    const decoded = new TextDecoder('utf-8', { fatal: true }).decode(body);
-    if (!CONTROLS.test(decoded)) return decoded.slice(0, MAX_TEXT);
-  } catch {
-    // The bytes are not UTF-8.
+export async function send(path, options) {
+  if (path.split('?')[0].split('/').some(isDots))
+    throw new Failure('Browsers cannot request the names “.” and “..”. Use the command line.');
+  const signal = AbortSignal.any([requests.signal, AbortSignal.timeout(TIMEOUT)]);
+  return fetch(path, { cache: 'no-store', signal, ...options }).catch(noResponse);
+}
+
+/** @returns {never} */
+function noResponse() {
+  throw new Failure('The node did not respond.');
+}
+
+/** The body of a successful response. Throws a `Failure`. @param {string} path @param {Permission} permission */
+export async function read(path, permission) {
+  const response = await send(path);
+  if (!response.ok) throw await failureOf(response, permission);
+  return response.text().catch(noResponse);
+}
+
+/** @param {Response} response @param {Permission} permission */
+export async function failureOf(response, permission) {
+  const { status } = response;
+  const detail = (await response.text().catch(noResponse)).trim().slice(0, MAX_DETAIL);
+  if (status === 403 && detail.startsWith('Permission denied')) {
+    const sentence = `You need the permission “${permission}” to ${ACTIONS[permission]}.`;
+    return new Failure(sentence, status, detail);
   }
-  const start = new Uint8Array(body, 0, Math.min(MAX_HEX, body.byteLength));
-  return Array.from(start, (byte) => byte.toString(16).padStart(2, '0')).join(' ');
+  const known = SENTENCES.find(([pattern]) => pattern.test(`${status} ${detail}`));
+  return new Failure(known?.[1] ?? `The request failed with status ${status}.`, status, detail);
+}
+
+/**
+ * The result or the failure of a read, so that a view can show its other parts.
+ *
+ * @template T
+ * @param {Promise<T>} reading
+ * @returns {Promise<T | Failure>}
+ */
+export function attempt(reading) {
+  return reading.catch((error) => {
+    if (error instanceof Failure) return error;
+    throw error;
+  });
+}
+
+/** @param {import('./address.js').Address} address */
+export function bucketPath({ type, bucket }) {
+  return `types/${type}/buckets/${bucket}`;
+}
+
+/** The parameter for the position of a page. @param {import('./address.js').Address} address */
+export function position({ options }) {
+  return options?.continuation ? `&continuation=${options.continuation}` : '';
 }

@@ -1,4 +1,4 @@
-/** Work in progress: one line for each receiving member, with its partitions, and for each backup. */
+/** Work in progress: one line for each receiving member, with its partitions, for each backup and for each build of indexes. */
 import { html } from './html.js';
 import { bytes, duration } from './words.js';
 
@@ -56,6 +56,20 @@ export function Imports({ imports }) {
       <span>${partitions} of ${total} partitions${timeLeft(seconds)}</span>
     </p>`,
   );
+}
+
+/** @param {{ members: Member[] }} props */
+export function IndexBuilds({ members }) {
+  return members.map(({ id, index_build: build }) => {
+    if (!build) return null;
+    const done = build.partitions - build.partitions_left;
+    return html`
+      <p class="transfer build" key=${id}>
+        <span>${id} builds its indexes</span>
+        <progress max=${build.partitions} value=${done} aria-label=${`Indexes of ${id}`}></progress>
+        <span>${done} of ${build.partitions} partitions</span>
+      </p>`;
+  });
 }
 
 /** @param {Receiver | Backup} work */

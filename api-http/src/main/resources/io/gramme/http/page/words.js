@@ -1,4 +1,4 @@
-/** Numbers and names as text. */
+/** Numbers as text. */
 
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
 
@@ -36,32 +36,4 @@ export function short(number) {
   return number < 9.95
     ? String(Math.round(number * 10) / 10)
     : Math.round(number).toLocaleString('en');
-}
-
-/**
- * A name from a path as text. A name that is not UTF-8 stays encoded.
- *
- * @param {string} name
- */
-export function decoded(name) {
-  try {
-    return decodeURIComponent(name.replaceAll('+', ' '));
-  } catch {
-    return name;
-  }
-}
-
-/**
- * A name from a path as an argument in a shell command. Other characters become escapes, so that no name can add a command.
- *
- * @param {string} name
- */
-export function argument(name) {
-  return name
-    .replaceAll('+', '%20')
-    .replace(/^-|[^\w.%-]/gu, (character) =>
-      [...new TextEncoder().encode(character)]
-        .map((byte) => `%${byte.toString(16).padStart(2, '0')}`)
-        .join(''),
-    );
 }

@@ -1,0 +1,127 @@
+/** The part of the page for developers: loads the view that the address after `#` selects. */
+import { link, open, parse } from './address.js';
+import { html } from './html.js';
+import { keysView } from './keys.js';
+import { label } from './names.js';
+import { Failed, Field, listed, submitted } from './parts.js';
+import { PropertyList, readProperties } from './properties.js';
+import { queryView } from './query.js';
+import { cancelRequests, Failure } from './requests.js';
+import { typesView } from './types.js';
+import { valueView } from './value.js';
+
+/** @typedef {import('./address.js').Address} Address */
+/** @typedef {{ title: string, content: object }} DataView */
+
+/**
+ * Passes the view of the address to `show`, now and after each change. It is null without an address.
+ *
+ * @param {(change: { data?: DataView | null, isLoading: boolean }) => void} show
+ * @param {Promise<string>} commandLine - the name of the command on this node
+ */
+export function followAddress(show, commandLine) {
+  let latest = 0;
+  const load = async () => {
+    const number = ++latest;
+    cancelRequests();
+    if (!location.hash) return show({ data: null, isLoading: false });
+    show({ isLoading: true });
+    const data = await viewOf(location.hash, commandLine, number);
+    // The responses of two addresses can arrive in another order.
+    if (number !== latest) return;
+    const focused = document.activeElement;
+    show({ data, isLoading: false });
+    if (number > 1) restoreFocus(focused?.getAttribute('name'));
+  };
+  addEventListener('hashchange', load);
+  load();
+}
+
+/** A new view has new elements. The focus stays in its field, or else moves to the title. @param {string | null} [field] */
+function restoreFocus(field) {
+  const target = (field && document.getElementsByName(field)[0]) || document.querySelector('h1');
+  if (target) target.focus();
+}
+
+/**
+ * @param {string} hash @param {Promise<string>} commandLine
+ * @param {number} number - differs for each view, so that no field keeps the text of an earlier one
+ * @returns {Promise<DataView>}
+ */
+async function viewOf(hash, commandLine, number) {
+  const parsed = parse(hash);
+  const address = parsed ?? {};
+  const { type, bucket, key } = address;
+  const { main, properties } = parsed
+    ? await partsOf(parsed, commandLine).catch((error) =>
+        failed(new Failure('The page cannot read the response of the node.', 0, String(error))),
+      )
+    : failed(new Failure('This is not the address of a type, a bucket or a key.', 404));
+  const name = key ?? bucket ?? type;
+  const title = name ? label(name) : 'Bucket types';
+  const content = html`
+    <div class="data" key=${number}>
+      <div class="title">
+        <${Trail} address=${address} />
+        <h1 tabindex="-1">${title}</h1>
+      </div>
+      <div class="view">${bucket && !key && html`<${Tabs} address=${address} />`}${main}</div>
+      <aside>
+        ${properties && html`<${PropertyList} title=${bucket ? 'Bucket properties' : 'Type properties'} properties=${properties} />`}
+        <${GoTo} address=${address} />
+      </aside>
+    </div>`;
+  return { title, content };
+}
+
+/** @param {Failure} failure */
+function failed(failure) {
+  return { main: html`<${Failed} failure=${failure} />`, properties: undefined };
+}
+
+/** @param {Address} address @param {Promise<string>} commandLine */
+async function partsOf(address, commandLine) {
+  if (!address.type) return { main: await typesView(address), properties: undefined };
+  const view = () => {
+    if (address.key) return valueView(address, commandLine);
+    if (address.bucket) return address.isQuery ? queryView(address) : keysView(address);
+    return listed(address, 'buckets').then((list) => html`<h2>Buckets</h2>${list}`);
+  };
+  const [main, properties] = await Promise.all([view(), readProperties(address)]);
+  return { main, properties };
+}
+
+/** The links to the levels above an address. @param {{ address: Address }} props */
+function Trail({ address: { type, bucket, key } }) {
+  if (!type) return null;
+  return html`
+    <nav class="trail" aria-label="Levels above">
+      <a href=${link({})}>Bucket types</a>
+      ${bucket && html`<a href=${link({ type })}>${label(type)}</a>`}
+      ${bucket && key && html`<a href=${link({ type, bucket })}>${label(bucket)}</a>`}
+    </nav>`;
+}
+
+/** @param {{ address: Address }} props */
+function Tabs({ address: { type, bucket, isQuery } }) {
+  return html`
+    <nav class="tabs" aria-label="Views of the bucket">
+      <a href=${link({ type, bucket })} aria-current=${isQuery ? undefined : 'page'}>Keys</a>
+      <a href=${link({ type, bucket, isQuery: true })} aria-current=${isQuery ? 'page' : undefined}>Index query</a>
+    </nav>`;
+}
+
+/** Opens a name without a list, for which a user can lack the permission. @param {{ address: Address }} props */
+function GoTo({ address: { type = 'default', bucket, key } }) {
+  const show = submitted((nameIn) =>
+    open({ type: nameIn('Type') || 'default', bucket: nameIn('Bucket'), key: nameIn('Key') }),
+  );
+  return html`
+    <form aria-labelledby="go" onSubmit=${show}>
+      <h2 id="go">Go to</h2>
+      <${Field} title="Type" name=${type} hint="default" />
+      <${Field} title="Bucket" name=${bucket} hint="all" />
+      <${Field} title="Key" name=${key} hint="all" />
+      <button>Show</button>
+    </form>`;
+}

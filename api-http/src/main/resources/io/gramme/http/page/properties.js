@@ -1,0 +1,60 @@
+/** The properties of a type or a bucket. */
+import { html } from './html.js';
+import { fields } from './json.js';
+import { Failed } from './parts.js';
+import { attempt, bucketPath, Failure, read } from './requests.js';
+import { duration } from './words.js';
+
+/** @typedef {Map<string, string>} Properties - the JSON of each value */
+
+/** The properties of the bucket of an address, or else of its type. @param {import('./address.js').Address} address */
+export async function readProperties(address) {
+  const body = await attempt(
+    address.bucket
+      ? read(`${bucketPath(address)}/props`, 'get_bucket')
+      : read(`types/${address.type}/props`, 'get_bucket_type'),
+  );
+  return body instanceof Failure ? body : fields(fields(body).get('props') ?? '{}');
+}
+
+/** A string without its quotation marks, and other JSON as it is. @param {string} json */
+export function plain(json = '') {
+  return /^"./.test(json) && json !== '""' ? String(JSON.parse(json)) : json;
+}
+
+/** The meaning of the main properties, by their titles. @param {Properties} properties */
+export function summary(properties) {
+  const dataType = plain(properties.get('datatype'));
+  const hasSiblings =
+    properties.get('allow_mult') === 'true' && properties.get('last_write_wins') !== 'true';
+  const lifetime = dataType ? 0 : Number(properties.get('gramme_expires_in') ?? 0);
+  const ofValues = hasSiblings ? 'kept as siblings' : 'last one wins';
+  return {
+    Content: dataType || 'values',
+    'Concurrent writes': dataType ? 'merged' : ofValues,
+    Replicas: plain(properties.get('n_val')),
+    Expiry: lifetime ? `after ${duration(lifetime)}` : 'never',
+  };
+}
+
+/** @param {{ title: string, properties: Properties | Failure }} props */
+export function PropertyList({ title, properties }) {
+  /** @param {[string, string][]} rows */
+  const list = (rows) =>
+    html`<dl class="facts">${rows.map(([name, text]) => html`<dt>${name}</dt><dd>${text}</dd>`)}</dl>`;
+  if (properties instanceof Failure && properties.status === 404) return null;
+  return html`
+    <section class="properties" aria-label=${title}>
+      <h2>${title}</h2>
+      ${
+        properties instanceof Failure
+          ? html`<${Failed} failure=${properties} />`
+          : html`
+          ${list(Object.entries(summary(properties)))}
+          <details>
+            <summary>All ${properties.size} properties</summary>
+            ${list([...properties.keys()].sort().map((name) => [name, plain(properties.get(name))]))}
+          </details>`
+      }
+    </section>`;
+}

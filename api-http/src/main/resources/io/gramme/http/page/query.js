@@ -1,0 +1,126 @@
+/** Index queries: the form, and one page of results. */
+import { link, linkWith, open } from './address.js';
+import { html } from './html.js';
+import { readKeys } from './keys.js';
+import { Entries, entriesOf } from './metadata.js';
+import { label } from './names.js';
+import { Failed, Field, Names, Pages, received, submitted } from './parts.js';
+import { attempt, bucketPath, Failure, PAGE, position, read, send } from './requests.js';
+import { count } from './words.js';
+
+/** @typedef {import('./address.js').Address} Address */
+
+/** @param {Address} address */
+export async function queryView(address) {
+  const { name, term } = address.options ?? {};
+  return html`<${Form} address=${address} />${await (name && term ? results(address) : examples(address))}`;
+}
+
+/** @param {{ address: Address }} props */
+function Form({ address }) {
+  const { name, term, to, expression } = address.options ?? {};
+  const run = submitted((nameIn, form) => {
+    const options = {
+      name: nameIn('Index'),
+      term: nameIn('Term'),
+      to: nameIn('Up to'),
+      // An expression has escapes of its own.
+      expression: encodeURIComponent(String(form.get('Expression'))),
+    };
+    open({ ...address, options });
+  });
+  return html`
+    <form class="query" role="search" aria-label="Index query" onSubmit=${run}>
+      <${Field} title="Index" name=${name} hint="…_bin or …_int" isRequired />
+      <${Field} title="Term" name=${term} isRequired />
+      <${Field} title="Up to" name=${to} hint="only this term" />
+      <label>
+        Expression
+        <input name="Expression" defaultValue=${new URLSearchParams(`e=${expression ?? ''}`).get('e')} placeholder="any term"
+               spellcheck=${false} autocapitalize="off" autocomplete="off" />
+      </label>
+      <button>Find</button>
+    </form>`;
+}
+
+/** No request lists the indexes of a bucket, so the entries of its first key serve as examples. @param {Address} address */
+async function examples({ type, bucket }) {
+  const help = html`
+    <p class="note">
+      A query finds the keys with one term, or with a term in a range that includes both ends. A regular expression keeps only the terms that contain a match.
+    </p>`;
+  const page = await attempt(readKeys({ type, bucket }, 1));
+  if (page instanceof Failure)
+    return page.status === 403 ? html`<${Failed} failure=${page} />` : help;
+  const [key] = page.keys;
+  if (!key) return help;
+  const head = await attempt(
+    send(`${bucketPath({ type, bucket })}/keys/${key}`, { method: 'HEAD' }),
+  );
+  const entries = head instanceof Failure ? [] : entriesOf(head.headers);
+  if (!entries.length) return help;
+  return html`
+    ${help}
+    <p>Try an entry of the first key, <a href=${link({ type, bucket, key })}>${label(key)}</a>:</p>
+    <dl class="facts"><${Entries} address=${{ type, bucket }} entries=${entries} /></dl>`;
+}
+
+/** @param {Address} address */
+async function results(address) {
+  const { type, bucket, options: { r, continuation } = {} } = address;
+  const body = await attempt(read(pathOf(address), 'index'));
+  if (body instanceof Failure) {
+    const weaker = linkWith(address, { r: '1' });
+    return html`
+      <${Failed} failure=${body}>
+        ${body.status === 503 && !r && html`<p><a href=${weaker}>Ask only one replica of each key</a>, which can miss results.</p>`}
+      </${Failed}>`;
+  }
+  /** @type {ResultPage} */
+  const page = JSON.parse(body);
+  const size = (page.results ?? page.keys ?? []).length;
+  /** @param {string} key */
+  const addressOf = (key) => ({ type, bucket, key });
+  return html`
+    <p class="note" role="status">
+      ${size ? count(size, 'result') : 'No results'}${(continuation || page.continuation) && ' on this page'}.
+      ${r && ` This query has r = ${label(r)}, and can miss results.`}
+    </p>
+    ${page.keys && html`<${Names} names=${page.keys.map(received)} addressOf=${addressOf} />`}
+    ${page.results && size > 0 && html`<${Terms} results=${page.results} addressOf=${addressOf} />`}
+    <${Pages} address=${address} continuation=${page.continuation} />`;
+}
+
+/** @param {Address} address */
+function pathOf(address) {
+  const { name, term, to, expression, r } = address.options ?? {};
+  return [
+    `${bucketPath(address)}/index/${name}/${term}${to ? `/${to}` : ''}`,
+    `?max_results=${PAGE}&encoded=true&return_terms=true`,
+    expression ? `&term_regex=${expression}` : '',
+    r ? `&r=${r}` : '',
+    position(address),
+  ].join('');
+}
+
+/**
+ * One row for each term, with its keys.
+ *
+ * @param {{ results: Record<string, string>[], addressOf: (key: string) => Address }} props
+ */
+function Terms({ results, addressOf }) {
+  /** @type {Map<string, string[]>} */
+  const keys = new Map();
+  for (const [term, key] of results.flatMap((result) => Object.entries(result)))
+    keys.set(term, [...(keys.get(term) ?? []), received(key)]);
+  return html`
+    <table class="results">
+      <thead><tr><th scope="col">Term</th><th scope="col">Keys</th></tr></thead>
+      <tbody>
+        ${[...keys].map(
+          ([term, names]) => html`
+          <tr><th scope="row">${label(term)}</th><td><${Names} names=${names} addressOf=${addressOf} /></td></tr>`,
+        )}
+      </tbody>
+    </table>`;
+}

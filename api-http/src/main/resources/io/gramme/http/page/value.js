@@ -1,0 +1,143 @@
+/** One key: its value or its siblings side by side, and the responses of its replicas. */
+import { contentOf } from './content.js';
+import { DataType } from './datatypes.js';
+import { html } from './html.js';
+import { Metadata } from './metadata.js';
+import { argument, nameOf, textOf } from './names.js';
+import { Failed } from './parts.js';
+import { attempt, bucketPath, Failure, failureOf, send } from './requests.js';
+import { Timeline } from './timeline.js';
+import { bytes } from './words.js';
+
+const MAX_SIBLINGS = 20;
+const DATA_TYPE = /^\{"type":"(\w+)","value":/;
+const EXPLAIN = 'X-Gramme-Explain';
+const DELETED = 'X-Riak-Deleted';
+
+/** @typedef {import('./address.js').Address} Address */
+/** @typedef {import('./content.js').Content & { path: string, headers: Headers }} Version */
+
+/**
+ * @param {Address} address
+ * @param {Promise<string>} commandLine - the name of the command on this node
+ */
+export async function valueView(address, commandLine) {
+  const path = `${bucketPath(address)}/keys/${address.key}`;
+  const response = await attempt(send(path, { headers: { [EXPLAIN]: 'true' } }));
+  if (response instanceof Failure) return html`<${Failed} failure=${response} />`;
+  /** @type {{ events: TraceEvent[] }} */
+  const { events } = JSON.parse(response.headers.get(EXPLAIN) ?? '{"events":[]}');
+  const shown = await attempt(
+    response.status === 300
+      ? siblings(address, path, response, commandLine)
+      : single(address, path, response),
+  );
+  return html`
+    ${shown instanceof Failure ? html`<${Failed} failure=${shown} />` : shown}
+    ${events.length > 0 && html`<${Timeline} events=${events} />`}`;
+}
+
+/** Throws a `Failure`. @param {string} path @param {Response} response @returns {Promise<Version>} */
+async function versionOf(path, response) {
+  if (response.ok) return { path, headers: response.headers, ...(await contentOf(response)) };
+  const failure = await failureOf(response, 'get');
+  if (failure.status !== 404 || failure.detail !== 'not found') throw failure;
+  if (path.includes('?')) throw new Failure('A client has just changed this key. Read it again.');
+  const isDeleted = response.headers.has(DELETED);
+  throw new Failure(`This key ${isDeleted ? 'is deleted or has expired' : 'does not exist'}.`, 404);
+}
+
+/** @param {Address} address @param {string} path @param {Response} response */
+async function single(address, path, response) {
+  const version = await versionOf(path, response);
+  return html`<div class="versions"><${Figure} address=${address} version=${version} /></div>`;
+}
+
+/** @param {Address} address @param {string} path @param {Response} list @param {Promise<string>} commandLine */
+async function siblings(address, path, list, commandLine) {
+  const [, ...tags] = (await list.text()).trim().split('\n');
+  const paths = tags.slice(0, MAX_SIBLINGS).map((tag) => `${path}?vtag=${tag}`);
+  const versions = await Promise.all(paths.map(async (each) => versionOf(each, await send(each))));
+  const common = commonLines(versions);
+  return html`
+    <p>
+      This key has ${tags.length} siblings, because clients wrote it concurrently. Reads return all of them.
+      ${tags.length > MAX_SIBLINGS && ` The page shows the first ${MAX_SIBLINGS}.`}
+      ${common && html` Lines that not all of them have are <mark>marked</mark>.`}
+    </p>
+    <div class="versions">
+      ${versions.map((version) => html`<${Figure} address=${address} version=${version} common=${common} />`)}
+    </div>
+    <${MergeAdvice} address=${address} commandLine=${await commandLine} />`;
+}
+
+/** The comma of a line of JSON depends on the next line. @param {string} line */
+function withoutComma(line) {
+  return line.replace(/,$/, '');
+}
+
+/** The lines that all values have; undefined if there are none, or no two values. @param {Version[]} versions */
+function commonLines(versions) {
+  const [first, ...others] = versions
+    .filter((version) => !version.headers.has(DELETED))
+    .map((version) => new Set(version.text.split('\n').map(withoutComma)));
+  if (!others.length) return undefined;
+  const common = [...first].filter((line) => line && others.every((lines) => lines.has(line)));
+  return common.length ? new Set(common) : undefined;
+}
+
+/** @param {string} text @param {Set<string>} common */
+function marked(text, common) {
+  /** @type {{ isCommon: boolean, text: string }[]} */
+  const runs = [];
+  for (const line of text.split(/(?<=\n)/)) {
+    const isCommon = line === '\n' || common.has(withoutComma(line.replace(/\n$/, '')));
+    const last = runs.at(-1);
+    if (last?.isCommon === isCommon) last.text += line;
+    else runs.push({ isCommon, text: line });
+  }
+  return runs.map((run) => (run.isCommon ? run.text : html`<mark>${run.text}</mark>`));
+}
+
+/** @param {{ address: Address, version: Version, common?: Set<string> }} props */
+function Figure({ address, version, common }) {
+  const { path, headers, size, isWhole, text, json = '' } = version;
+  const time = headers.get('Last-Modified');
+  const written = time && `, written ${time}`;
+  const download = html`<a href=${path} download="">Download</a>`;
+  // Only a data type has no time, so a value cannot pass for one.
+  const dataType = !time && DATA_TYPE.exec(json)?.[1];
+  if (dataType)
+    return html`<figure><figcaption>data type ${dataType} ${download}</figcaption><${DataType} json=${json} /></figure>`;
+  if (headers.has(DELETED))
+    return html`<figure><figcaption>deleted${written}</figcaption><p class="deleted">A client deleted the key.</p></figure>`;
+  const type = textOf(nameOf(headers.get('Content-Type') ?? ''));
+  return html`
+    <figure>
+      <figcaption>${type}, ${!isWhole && 'at least '}${bytes(size)}${written} ${download}</figcaption>
+      <pre tabindex="0" role="group" aria-label="Value">${common ? marked(text, common) : text}</pre>
+      <div><small>${remark(version)}</small><${Metadata} address=${address} headers=${headers} /></div>
+    </figure>`;
+}
+
+/** @param {Version} version */
+function remark({ size, isWhole, isCut, isBinary }) {
+  if (!size)
+    return isWhole ? 'The value is empty.' : 'The browser cannot decode or receive the value.';
+  return [
+    isBinary ? 'The value is not text, so these are its bytes. ' : '',
+    isCut ? 'This is only the beginning. Download the value to see all of it.' : '',
+  ].join('');
+}
+
+/** @param {{ address: Address, commandLine: string }} props */
+function MergeAdvice({ address: { type = '', bucket = '', key = '' }, commandLine }) {
+  const name = `${argument(bucket)}/${argument(key)}`;
+  const options = `--type ${argument(type)} --context context.txt${name.includes('%') ? ' --encoded' : ''}`;
+  return html`
+    <div class="advice">
+      <h3>To merge them</h3>
+      <p>Read them and save their context: <code>${commandLine} get ${options} --siblings ${name}</code></p>
+      <p>Replace them with the merged value in FILE: <code>${commandLine} put ${options} ${name} @FILE</code></p>
+    </div>`;
+}
