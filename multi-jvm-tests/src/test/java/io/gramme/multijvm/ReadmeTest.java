@@ -59,6 +59,8 @@ class ReadmeTest {
     assertThat(outcomes.get(0).text())
         .contains("200 invoices", "mismatches   0", address(0) + "/ui", address(1), address(2));
     assertThat(last(outcomes)).contains("200 OK", "X-Riak-Vclock: ", "X-Gramme-Ring: 1", "hello");
+    assertThat(last(run.typed(README.block("scripts/gramme query"))).lines())
+        .containsExactly("536367", "536368", "536369");
     assertThat(run.typed(README.block("scripts/load-orders")).get(0).text())
         .contains("100 invoices", "mismatches   0")
         .doesNotContain(address(1));
@@ -181,6 +183,8 @@ class ReadmeTest {
     run.markAsTyped(secured);
     Block dataType = CLIENT.block("RemoteSet cart");
     run.markAsTyped(dataType);
+    Block indexed = CLIENT.block("Bucket<String> recipes");
+    run.markAsTyped(indexed);
     String set = last(run.typed(Document.read(ROOT, "docs/DATA-TYPES.md").block("curl -X POST")));
     assertThat(set).contains("{\"type\":\"set\",\"value\":[\"bread\"],\"context\":");
     String cart =
@@ -189,7 +193,8 @@ class ReadmeTest {
             .replaceFirst("package [^;]+;", "")
             .replace("public record", "record");
     String program =
-        "import io.gramme.client.*;\nimport java.nio.file.Path;\nclass Examples {\n"
+        "import io.gramme.client.*;\nimport java.nio.file.Path;\n"
+            + "import java.util.List;\nimport java.util.stream.Stream;\nclass Examples {\n"
             + "  static ClientSettings secured(String secret) {\n"
             + secured.text()
             + "    return settings;\n  }\n"
@@ -199,6 +204,8 @@ class ReadmeTest {
             + update.text().replace("\"ann\"", "\"dora\"")
             + conditional.text()
             + dataType.text()
+            + indexed.text()
+            + "      System.out.println(withMilk);\n"
             + "      System.out.println(cart.read().values());\n"
             + "      System.out.println(isSaved + \" \" + pages.get(\"start\").value());\n"
             + "      var notes = client.bucket(\"notes\", Codec.text());\n"
@@ -217,6 +224,7 @@ class ReadmeTest {
     assertThat(outcomes.text())
         .contains(
             "[bread]",
+            "[pancakes]",
             "true Optional[Welcome back]",
             "Optional[bread, milk]",
             "Optional[ShoppingCart[pieces={bread=1}]]");
