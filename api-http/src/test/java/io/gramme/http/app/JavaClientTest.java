@@ -10,13 +10,20 @@ import io.gramme.client.ClientSettings;
 import io.gramme.client.Codec;
 import io.gramme.client.Found;
 import io.gramme.client.GrammeClient;
+import io.gramme.client.IndexEntry;
+import io.gramme.client.Match;
+import io.gramme.client.MatchPage;
 import io.gramme.client.Name;
 import io.gramme.client.Options;
+import io.gramme.client.Query;
 import io.gramme.client.RefusedRequestException;
 import io.gramme.client.Resolver;
+import io.gramme.client.Term;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -121,10 +128,54 @@ class JavaClientTest {
   }
 
   @Test
+  void queryReturnsAllBytesOfTermsAndKeysInPages() {
+    Bucket<byte[]> blobs = client.bucket("indexed blobs", Codec.bytes()).with(one());
+    Bucket<byte[]> indexed = blobs.indexing("a_bin", bytes -> List.of(Term.ofBytes(bytes)));
+    List<Match> all = new ArrayList<>();
+    for (Term term :
+        List.of(Term.of(".."), Term.of("5 €/a+b,%"), Term.ofBytes(new byte[] {-123, -1}))) {
+      all.add(new Match(term, Name.ofBytes(term.bytes())));
+      indexed.put(Name.ofBytes(term.bytes()), term.bytes());
+    }
+    Query range = Query.range("a_bin", all.get(0).term(), all.get(2).term());
+    MatchPage first = blobs.query(range, 2, "");
+    assertThat(first.matches()).isEqualTo(all.subList(0, 2));
+    assertThat(blobs.query(range, 2, first.continuation()))
+        .isEqualTo(new MatchPage(all.subList(2, 3), ""));
+    assertThat(blobs.query(range.matching("€/a\\+")).toList()).containsExactly(all.get(1));
+    assertThat(blobs.query(Query.allKeys()).toList()).isEqualTo(all);
+    for (Match each : all) {
+      assertThat(blobs.query(Query.exact("a_bin", each.term())).toList()).containsExactly(each);
+      assertThat(blobs.query(Query.keys(each.key(), each.key())).toList()).containsExactly(each);
+      assertThat(blobs.get(each.key()).entries())
+          .containsExactly(new IndexEntry("a_bin", each.term()));
+    }
+  }
+
+  @Test
+  void updateKeepsEntriesOfAllSiblings() {
+    Bucket<String> words =
+        client
+            .bucket(BucketName.of("words").inType("siblings"), Codec.text())
+            .with(one())
+            .resolving(Resolver.merging(String::concat));
+    Bucket<String> indexed = words.indexing("size_int", text -> List.of(Term.of(text.length())));
+    indexed.put("k", "a");
+    indexed.put("k", "bc");
+    Query sizes = Query.range("size_int", -1, 10);
+    words.update("k", "", text -> text + "d");
+    assertThat(words.query(sizes).map(match -> match.term().text())).containsExactly("1", "2");
+    indexed.update("k", "", text -> text + "e");
+    assertThat(words.query(sizes).map(match -> match.term().text())).containsExactly("5");
+  }
+
+  @Test
   void rejectsUnknownBucketType() {
     Bucket<String> ghosts = client.bucket(BucketName.of("b").inType("ghosts"), Codec.text());
     assertThatExceptionOfType(RefusedRequestException.class).isThrownBy(() -> ghosts.get("k"));
     assertThatExceptionOfType(RefusedRequestException.class).isThrownBy(() -> ghosts.put("k", "v"));
+    assertThatExceptionOfType(RefusedRequestException.class)
+        .isThrownBy(() -> ghosts.query(Query.allKeys(), 1, ""));
   }
 
   private static Options one() {
