@@ -5,6 +5,7 @@ import io.gramme.bench.soak.history.Content;
 import io.gramme.bench.soak.history.Entry.Audit;
 import io.gramme.bench.soak.history.HistoryFile;
 import io.gramme.bench.soak.history.Key;
+import io.gramme.bench.soak.history.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,19 @@ record Auditor(Nodes nodes, List<Integer> members, HistoryFile history, boolean 
     while (!open.isEmpty()) {
       Thread.sleep(Deadline.POLL_MILLIS);
       open = attempt(open, readers, deadline.hasPassed());
+    }
+  }
+
+  /** Appends a successful query of each bucket with entries, for the keys with a prefix. */
+  void query(String prefix) throws InterruptedException {
+    int turn = 0;
+    for (Key.Kind kind : Key.Kind.values()) {
+      if (Buckets.isDataType(kind)) continue;
+      for (int replicas : List.of(1, Buckets.REPLICAS)) {
+        var client = new RecordingClient(nodes, members.get(turn++ % members.size()), history);
+        KeyRange range = new KeyRange(kind, replicas, prefix);
+        Deadline.await("a query did not succeed", () -> client.query(range).obstacle());
+      }
     }
   }
 

@@ -3,6 +3,7 @@ package io.gramme.bench.soak;
 import io.gramme.bench.soak.history.Change;
 import io.gramme.bench.soak.history.Change.Action;
 import io.gramme.bench.soak.history.Key;
+import io.gramme.bench.soak.history.Match;
 import java.net.http.HttpRequest;
 
 /** The HTTP requests for one key at one node. */
@@ -34,13 +35,18 @@ record KeyRequests(Nodes nodes, int node, Key key) {
         nodes.request(node, path(isUpdate) + "?pw=" + primaries() + "&timeout=" + timeoutMillis);
     if (!isUpdate && !context.isEmpty()) request.header(Reading.CONTEXT_HEADER, context);
     return switch (change.action()) {
-      case PUT -> Nodes.withJson(request, "PUT", quoted(change.value()));
+      case PUT -> put(request, change.value());
       case DELETE -> request.DELETE();
       case ADD -> update(request, add(change.value()));
       case REMOVE ->
           update(request, remove(change.replaced().get(0)) + ",\"context\":" + quoted(context));
       case INCREMENT -> update(request, inMap(Reading.MAP_COUNTER, increment(change.amount())));
     };
+  }
+
+  private HttpRequest.Builder put(HttpRequest.Builder request, String value) {
+    request.header("X-Riak-Index-" + IndexPages.INDEX, Match.of(key, value).term());
+    return Nodes.withJson(request, "PUT", quoted(value));
   }
 
   private String add(String value) {

@@ -5,6 +5,7 @@ import io.gramme.bench.soak.history.Entry;
 import io.gramme.bench.soak.history.Exchange;
 import io.gramme.bench.soak.history.HistoryFile;
 import io.gramme.bench.soak.history.Key;
+import io.gramme.bench.soak.history.KeyRange;
 import io.gramme.bench.soak.history.Outcome;
 import io.gramme.bench.soak.history.Span;
 import java.util.Optional;
@@ -34,6 +35,17 @@ record RecordingClient(Nodes nodes, int node, HistoryFile history) {
     Outcome outcome = outcome(change, response);
     history.append(new Entry.Write(key, exchange(span, outcome, response), change));
     return outcome;
+  }
+
+  /** Queries the entries of some keys, and returns the response for the last page. */
+  Response query(KeyRange range) throws InterruptedException {
+    long beginMicros = history.nowMicros();
+    IndexPages.Result result = new IndexPages(nodes, node, range).fetch();
+    Span span = history.since(beginMicros);
+    Outcome outcome = result.last().isSuccess() ? Outcome.SUCCEEDED : failure(result.last());
+    history.append(
+        new Entry.Query(range, exchange(span, outcome, result.last()), result.matches()));
+    return result.last();
   }
 
   private static Outcome outcome(Change change, Response response) {

@@ -27,6 +27,8 @@ record SoakRun(
     HistoryFile history,
     Consumer<String> progress) {
 
+  private static final String KEY_PREFIX = "k";
+
   /** No round begins if less time is left. */
   private static final Duration HALF_A_ROUND = Duration.ofSeconds(30);
 
@@ -60,9 +62,12 @@ record SoakRun(
     List<Key> earlier = new ArrayList<>();
     for (int number = 1; ; number++) {
       Round round = plan.nextRound();
-      List<Key> keys = runRound(number, round, new Workload("k" + number + "-", random.split()));
+      Workload workload = new Workload(KEY_PREFIX + number + "-", earlier, random.split());
+      List<Key> keys = runRound(number, round, workload);
       if (number >= minRounds && lastBegin.hasPassed()) {
-        new Auditor(nodes, round.members(), history, true).audit(earlier, 1);
+        Auditor auditor = new Auditor(nodes, round.members(), history, true);
+        auditor.audit(earlier, 1);
+        auditor.query(KEY_PREFIX);
         return;
       }
       earlier.addAll(keys);
@@ -84,7 +89,9 @@ record SoakRun(
     new Healing(nodes, round.members()).await();
     for (int node : round.running()) if (!round.members().contains(node)) faults.retire(node);
     long healedSeconds = seconds();
-    new Auditor(nodes, round.members(), history, false).audit(keys, round.members().size());
+    Auditor auditor = new Auditor(nodes, round.members(), history, false);
+    auditor.audit(keys, round.members().size());
+    auditor.query(workload.keyPrefix());
     progress.accept(
         "round %d: faults from %d s, healing from %d s, audit of %d keys from %d to %d s"
             .formatted(number, beginSeconds, stopSeconds, keys.size(), healedSeconds, seconds()));

@@ -2,6 +2,7 @@ package io.gramme.bench.soak;
 
 import io.gramme.bench.soak.history.HistoryFile;
 import io.gramme.bench.soak.history.Key;
+import io.gramme.bench.soak.history.KeyRange;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * The sessions of one round, which begin at a fixed rate. Most have a key of their own, so that no
- * later write covers a loss. The others contend for one key of each kind.
+ * later write covers a loss. The others contend for one key of each kind. Queries ask for the
+ * entries of recent keys, and for those of earlier rounds, which no fault may hide.
  */
 final class Workload {
 
@@ -27,6 +29,12 @@ final class Workload {
   private static final int MAX_WRITES = 4;
   private static final int REQUESTS_PER_WRITE = 2;
 
+  /** A query costs as much as several sessions. */
+  private static final int SESSIONS_PER_QUERY = 16;
+
+  /** A query covers the keys whose numbers differ only in so many final digits. */
+  private static final int OPEN_DIGITS = 2;
+
   /** Values are more frequent than data types, because their keys have more kinds of results. */
   private static final List<Key.Kind> KINDS =
       Stream.concat(
@@ -36,6 +44,7 @@ final class Workload {
   private record Target(RecordingClient client, Semaphore sessions) {}
 
   private final String keyPrefix;
+  private final List<Key> earlier;
   private final SplittableRandom random;
   private final List<Target> targets = new ArrayList<>();
   private final List<Key> keys = new ArrayList<>();
@@ -50,9 +59,19 @@ final class Workload {
     void run() throws InterruptedException;
   }
 
-  Workload(String keyPrefix, SplittableRandom random) {
+  /**
+   * Creates the workload of a round.
+   *
+   * @param earlier the keys of earlier rounds
+   */
+  Workload(String keyPrefix, List<Key> earlier, SplittableRandom random) {
     this.keyPrefix = keyPrefix;
+    this.earlier = List.copyOf(earlier);
     this.random = random;
+  }
+
+  String keyPrefix() {
+    return keyPrefix;
   }
 
   /** Starts to send about {@code rate} requests per second to some nodes. */
@@ -85,9 +104,26 @@ final class Workload {
   }
 
   private void begin(Target target, int writes) {
-    Session session = new Session(target.client(), nextKey(), random.split());
-    sessions.add(
-        inThread(() -> session.run(writes)).whenComplete((done, e) -> target.sessions().release()));
+    boolean isQuery = !keys.isEmpty() && random.nextInt(SESSIONS_PER_QUERY) == 0;
+    Task task = isQuery ? query(target.client()) : session(target.client(), writes);
+    sessions.add(inThread(task).whenComplete((done, e) -> target.sessions().release()));
+  }
+
+  private Task session(RecordingClient client, int writes) {
+    Session session = new Session(client, nextKey(), random.split());
+    return () -> session.run(writes);
+  }
+
+  private Task query(RecordingClient client) {
+    Key near =
+        earlier.isEmpty() || random.nextBoolean()
+            ? keys.get(keys.size() - 1)
+            : earlier.get(random.nextInt(earlier.size()));
+    String name = near.name();
+    int length = Math.max(name.indexOf('-') + 1, name.length() - OPEN_DIGITS);
+    Key.Kind kind = random.nextBoolean() ? Key.Kind.LAST_WRITE_WINS : Key.Kind.SIBLINGS;
+    KeyRange range = new KeyRange(kind, near.replicas(), name.substring(0, length));
+    return () -> client.query(range);
   }
 
   private ActiveKey nextKey() {

@@ -7,6 +7,7 @@ import io.gramme.bench.soak.history.Entry.Audit;
 import io.gramme.bench.soak.history.Entry.Read;
 import io.gramme.bench.soak.history.Entry.Request;
 import io.gramme.bench.soak.history.Entry.Write;
+import io.gramme.bench.soak.history.Exchange;
 import io.gramme.bench.soak.history.Key;
 import io.gramme.bench.soak.history.Outcome;
 import io.gramme.bench.soak.history.Span;
@@ -39,6 +40,30 @@ record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
 
   boolean isAudited() {
     return all(Audit.class).findAny().isPresent();
+  }
+
+  /**
+   * The violations in the values that a query shows for this key. They must be current if a read
+   * with {@code pr} must be, or if the query follows an audit. A query is no snapshot, so it judges
+   * each value by itself while a write can still take effect.
+   */
+  Stream<Violation> ofQuery(Exchange query, Content content) {
+    Observation seen = observation(query.node(), query.span(), content);
+    boolean isAudited = all(Audit.class).anyMatch(audit -> audit.span().precedes(query.span()));
+    boolean isIntact = !followsLostDisk(query.span());
+    if (isAudited && (key.replicas() > 1 || isIntact)) return ofObservation(seen.current());
+    if (key.quorum() != Key.Quorum.STRICT || !isIntact) return new ValueRules(seen).invented();
+    Observation current = seen.current();
+    return current.isAtRest() ? ofObservation(current) : ofEachValue(current);
+  }
+
+  private Stream<Violation> ofEachValue(Observation query) {
+    boolean hasSiblings = key.kind() == Key.Kind.SIBLINGS;
+    Stream<Violation> shown =
+        query.content().values().stream()
+            .flatMap(value -> ofObservation(query.showingOnly(value)))
+            .filter(violation -> violation.type() != Type.LOST);
+    return hasSiblings ? Stream.concat(shown, new ValueRules(query).neverReplaced()) : shown;
   }
 
   private Stream<Violation> ofResponse(Request request) {

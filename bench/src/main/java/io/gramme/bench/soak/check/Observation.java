@@ -35,6 +35,16 @@ record Observation(
     return new Observation(key, node, span, content, possible, acknowledged);
   }
 
+  /** Whether no write can take effect during the read. */
+  boolean isAtRest() {
+    return required.size() == possible.size();
+  }
+
+  /** The same read with one of its values. */
+  Observation showingOnly(String value) {
+    return new Observation(key, node, span, new Content(List.of(value), 0), possible, required);
+  }
+
   boolean shows(String value) {
     return content.values().contains(value);
   }

@@ -52,7 +52,17 @@ record ValueRules(Observation read) {
 
   /** Acknowledged values that are missing. It does not apply to last-write-wins. */
   Stream<Violation> lost() {
-    Set<String> explained = explained();
+    return lostExcept(explained());
+  }
+
+  /** Acknowledged values that are missing although no write at all has read them. */
+  Stream<Violation> neverReplaced() {
+    Set<String> explained = new HashSet<>(read.content().values());
+    for (Write write : read.possible()) explained.addAll(write.change().replaced());
+    return lostExcept(explained);
+  }
+
+  private Stream<Violation> lostExcept(Set<String> explained) {
     return read.required().stream()
         .filter(write -> write.change().hasValue() && !explained.contains(write.change().value()))
         .map(write -> read.violation(Type.LOST, "nothing replaces " + described(write)));

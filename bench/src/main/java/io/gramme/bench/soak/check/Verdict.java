@@ -8,6 +8,7 @@ import static java.util.stream.Collectors.toList;
 import io.gramme.bench.soak.history.Entry;
 import io.gramme.bench.soak.history.Entry.End;
 import io.gramme.bench.soak.history.Entry.Fault;
+import io.gramme.bench.soak.history.Entry.Query;
 import io.gramme.bench.soak.history.Entry.Request;
 import io.gramme.bench.soak.history.Entry.Write;
 import io.gramme.bench.soak.history.FaultKind;
@@ -45,7 +46,11 @@ public final class Verdict {
             .stream()
             .map(key -> new KeyHistory(key.getKey(), key.getValue(), lostDisks))
             .toList();
-    violations = keys.stream().flatMap(key -> key.violations().stream()).toList();
+    violations =
+        Stream.concat(
+                keys.stream().flatMap(key -> key.violations().stream()),
+                all(Query.class).flatMap(query -> QueryRules.of(query, keys).violations()))
+            .toList();
   }
 
   public boolean hasPassed() {
@@ -69,6 +74,8 @@ public final class Verdict {
       if (acknowledged().filter(write -> write.key().kind() == kind).count() < MIN_WRITES)
         gaps.add("fewer than " + MIN_WRITES + " writes were acknowledged for: " + words(kind));
     }
+    if (all(Query.class).allMatch(query -> query.matches().isEmpty()))
+      gaps.add("no query returned a result");
     return gaps;
   }
 
@@ -79,6 +86,7 @@ public final class Verdict {
     all(End.class).forEach(end -> lines.add("duration      " + end.micros() / 1_000_000 + " s"));
     lines.add("requests      " + counts(all(Request.class), it -> it.exchange().outcome()));
     lines.add("acknowledged  " + counts(acknowledged(), write -> write.key().kind()));
+    lines.add("queries       " + counts(all(Query.class), it -> it.exchange().outcome()));
     lines.add("keys          " + keys.size());
     lines.add("faults        " + counts(all(Fault.class), Fault::kind));
     lines.add("violations    " + counts(violations.stream(), Violation::type));

@@ -19,6 +19,8 @@ public record Violation(Type type, Key key, String evidence) {
     SEVERAL_WINNERS,
     /** A value or count is not that of any write. */
     NEVER_WRITTEN,
+    /** The results of a query are out of order, or one occurs twice. */
+    UNORDERED,
     /** Replicas or nodes differ on a healed ring. */
     DIVERGED,
     /** A healed ring does not return a key. */

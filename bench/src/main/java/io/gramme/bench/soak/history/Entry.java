@@ -12,6 +12,7 @@ import java.util.Map;
   @Type(value = Entry.Start.class, name = "start"),
   @Type(value = Entry.Read.class, name = "read"),
   @Type(value = Entry.Write.class, name = "write"),
+  @Type(value = Entry.Query.class, name = "query"),
   @Type(value = Entry.Fault.class, name = "fault"),
   @Type(value = Entry.Audit.class, name = "audit"),
   @Type(value = Entry.End.class, name = "end")
@@ -48,6 +49,18 @@ public sealed interface Entry {
 
   /** A write, which the client sends once. */
   record Write(Key key, Exchange exchange, Change change) implements Request {}
+
+  /**
+   * A query for the entries of some keys, with all its pages.
+   *
+   * @param matches the results in the order of their arrival; none unless it succeeded
+   */
+  record Query(KeyRange range, Exchange exchange, List<Match> matches) implements Entry {
+
+    public boolean hasSucceeded() {
+      return exchange.outcome() == Outcome.SUCCEEDED;
+    }
+  }
 
   /**
    * A fault.

@@ -6,11 +6,14 @@ import io.gramme.bench.soak.history.Entry;
 import io.gramme.bench.soak.history.Exchange;
 import io.gramme.bench.soak.history.FaultKind;
 import io.gramme.bench.soak.history.Key;
+import io.gramme.bench.soak.history.KeyRange;
+import io.gramme.bench.soak.history.Match;
 import io.gramme.bench.soak.history.Outcome;
 import io.gramme.bench.soak.history.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A history of one key, in which each entry takes a millisecond and follows the one before. */
 final class SmallHistory {
@@ -69,6 +72,16 @@ final class SmallHistory {
 
   SmallHistory read(Content content) {
     return with(new Entry.Read(key, new Exchange(node, next(), Outcome.SUCCEEDED, ""), content));
+  }
+
+  /** A successful query that returns the entries of these values, in this order. */
+  SmallHistory query(String... values) {
+    return query(Outcome.SUCCEEDED, Stream.of(values).map(it -> Match.of(key, it)).toList());
+  }
+
+  SmallHistory query(Outcome outcome, List<Match> matches) {
+    KeyRange range = new KeyRange(key.kind(), key.replicas(), "ca");
+    return with(new Entry.Query(range, new Exchange(node, next(), outcome, ""), matches));
   }
 
   SmallHistory lostDisk() {

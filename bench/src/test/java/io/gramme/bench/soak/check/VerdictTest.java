@@ -26,7 +26,7 @@ class VerdictTest {
   void passesCompleteHistoryWithoutViolation() {
     assertThat(new Verdict(history).hasPassed()).isTrue();
     assertThat(new Verdict(history).summary())
-        .contains("requests      100 succeeded", "violations    none")
+        .contains("requests      101 succeeded", "queries       1 succeeded", "violations    none")
         .endsWith("verdict       passed");
   }
 
@@ -55,13 +55,13 @@ class VerdictTest {
   @Test
   void failsWhenKeysHaveNoAudit() {
     history.removeIf(Entry.Audit.class::isInstance);
-    assertFailsOnlyFor("5 keys have no audit");
+    assertFailsOnlyFor("6 keys have no audit");
   }
 
   @Test
   void failsWhenMostRequestsFailed() {
     SmallHistory failures = other();
-    for (int i = 0; i < 101; i++) failures.write(Outcome.FAILED, put("v" + i));
+    for (int i = 0; i < 102; i++) failures.write(Outcome.FAILED, put("v" + i));
     history.addAll(failures.audit(values()).entries());
     assertFailsOnlyFor("fewer than half of the requests succeeded");
   }
@@ -70,6 +70,12 @@ class VerdictTest {
   void failsWhenAKindOfKeyHasNoWrites() {
     history.removeIf(it -> it instanceof Entry.Write write && write.key().kind() == Key.Kind.MAP);
     assertFailsOnlyFor("fewer than 20 writes were acknowledged for: map");
+  }
+
+  @Test
+  void failsWhenNoQueryHasResults() {
+    history.removeIf(Entry.Query.class::isInstance);
+    assertFailsOnlyFor("no query returned a result");
   }
 
   @Test
@@ -107,6 +113,8 @@ class VerdictTest {
       for (int i = 0; i < Verdict.MIN_WRITES; i++) key.acknowledged(delete());
       entries.addAll(key.audit(values()).entries());
     }
+    SmallHistory queried = new SmallHistory(Key.Kind.LAST_WRITE_WINS, 1, Key.Quorum.STRICT);
+    entries.addAll(queried.acknowledged(put("a")).query("a").audit(values("a")).entries());
     entries.add(new Entry.End(0, ""));
     return entries;
   }
