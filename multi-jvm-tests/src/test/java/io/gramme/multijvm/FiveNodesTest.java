@@ -6,8 +6,6 @@ import io.gramme.multijvm.ClientGroup.RequestOptions;
 import io.gramme.multijvm.Listing.Paged;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,6 +28,7 @@ class FiveNodesTest {
     NodeProcess awayToo = inOrder.get(1);
     NodeProcess remaining = inOrder.get(2);
     NodeProcess last = inOrder.get(4);
+    IndexedKeys indexed = IndexedKeys.write("indexed-two-down", last.client());
     try (Workload workload = new Workload("two-primaries-down", JVMS)) {
       ClientGroup all =
           workload.addClients(
@@ -52,6 +51,8 @@ class FiveNodesTest {
       assertThat(last.client().get(former.with("r", 2)).status())
           .as("fallbacks have no earlier value")
           .isEqualTo(503);
+      indexed.assertRefusedBy(last.client(), "quorum", away, awayToo);
+      indexed.assertFoundBy(last.client(), "1");
 
       workload.begin("they are running again");
       JVMS.startAll();
@@ -61,6 +62,7 @@ class FiveNodesTest {
     replicas.awaitEqual(Set.of(known, former));
     assertThat(away.client().get(known.with("pr", 3)).lines()).contains("milk");
     JVMS.all().forEach(NodeProcess::awaitNoHints);
+    indexed.assertFoundBy(away.client(), "all");
   }
 
   /** The paused node runs the requests in its sockets after others have replaced their values. */
@@ -70,11 +72,14 @@ class FiveNodesTest {
     String sets = "{\"props\":{\"datatype\":\"set\"}}";
     NodeResponse created = StoreClient.retrying(() -> paused.client().post("/types/sets", sets));
     assertThat(created.status()).as("%s", created).isEqualTo(204);
+    IndexedKeys indexed = IndexedKeys.write("indexed-paused", paused.client());
+    indexed.change(paused.client());
     try (Overwrites overwrites = new Overwrites("late", JVMS.all())) {
       overwrites.run("warm-");
       long retries = overwrites.retries();
       paused.pause();
       overwrites.run("paused-");
+      indexed.assertFoundBy(JVMS.node(1).client(), "quorum");
       paused.resume();
       assertThat(overwrites.retries()).as("the client repeats requests").isGreaterThan(retries);
       JVMS.awaitSettled();
@@ -83,22 +88,17 @@ class FiveNodesTest {
     }
   }
 
-  /** Nodes also list partitions that they do not replicate. */
+  /** Nodes also list and query partitions that they do not replicate. */
   @Test
-  void listsAllKeysAtEveryNodeForEachNumberOfReplicas() {
-    Set<String> keys =
-        IntStream.range(0, 20).mapToObj(number -> "key-" + number).collect(Collectors.toSet());
+  void findsAllKeysAtEveryNodeForEachNumberOfReplicas() {
     for (int replicas : List.of(1, 2, 3, 5)) {
       String bucket = "listed-" + replicas;
       NodeResponse set =
           JVMS.node(1).client().putProperties(bucket, "{\"n_val\":" + replicas + "}");
       assertThat(set.status()).isEqualTo(204);
-      for (String key : keys) {
-        ObjectPath path = ObjectPath.plain(bucket, key).with("w", "all");
-        NodeResponse put = StoreClient.retrying(() -> JVMS.node(2).client().put(path, "listed"));
-        assertThat(put.isAcknowledged()).as("%s", put).isTrue();
-      }
-      assertListed(bucket, keys);
+      IndexedKeys indexed = IndexedKeys.write(bucket, JVMS.node(2).client());
+      assertListed(bucket, indexed.keys());
+      for (StoreClient client : JVMS.clients()) indexed.assertFoundBy(client, "quorum");
     }
   }
 

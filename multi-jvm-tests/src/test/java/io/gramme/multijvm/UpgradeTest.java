@@ -15,7 +15,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * Upgrades a ring of the latest release node by node under load. Then each node goes back: one
  * under load, one with hints on its disk, and one while the ring enforces grants. Each version
- * reads the data, journals, messages and HTTP responses of the other.
+ * reads the data, journals, messages and HTTP responses of the other. A query in the mixed ring is
+ * complete or names the nodes without indexes, and it finds what the release has written.
  */
 class UpgradeTest {
 
@@ -44,6 +45,7 @@ class UpgradeTest {
   private final List<RingUser> readers = new ArrayList<>();
   private final List<RingUser> removedUsers = new ArrayList<>();
   private RingUser operator;
+  private IndexedKeys indexed;
 
   private static IssuedCertificates certificates() {
     IssuedCertificates issued =
@@ -60,6 +62,7 @@ class UpgradeTest {
     operator.change(first, "{\"nodes\":\"speak\"}");
     upgrade.fillJournals();
     write("released", third);
+    indexed = IndexedKeys.write("indexed", third.client());
     updates.add(SampleUpdates.create("forwarded", 1, JVMS.all()));
     try (Registers registers = Registers.begin("upgrade", JVMS.all());
         ClientProgram program = ClientProgram.begin("upgraded-program", JVMS.all())) {
@@ -68,6 +71,8 @@ class UpgradeTest {
       write("today", first);
       updateEverywhere();
       upgrade.assertReadEverywhere();
+      indexed.assertFoundBy(first.client(), "1");
+      indexed.assertRefusedBy(first.client(), "quorum", second, third);
 
       program.acceptResetsBy(second);
       upgrade.replace(second, thisVersion, registers, program);
@@ -76,10 +81,15 @@ class UpgradeTest {
       upgrade.fillJournals();
       write("only-today", second);
       updateEverywhere();
+      indexed.change(second.client());
+      indexed.assertFoundBy(third.client(), "all");
 
       upgrade.replace(second, released, registers, program);
       write("released-again", second);
       updateEverywhere();
+      indexed.change(second.client());
+      indexed.assertFoundBy(first.client(), "quorum");
+      indexed.assertRefusedBy(first.client(), "all", second);
 
       program.closeAndCheck(JVMS.all());
       registers.closeAndCheck(JVMS);
@@ -130,8 +140,12 @@ class UpgradeTest {
     upgrade.assertReadEverywhere();
   }
 
-  /** The last node goes back, misses nothing of the levels and users, and is upgraded again. */
+  /**
+   * The last node goes back, misses nothing of the levels and users, and is upgraded again. Its
+   * entries are stale then, and no other node has indexes.
+   */
   private void goBackWhileGrantsAreEnforced() {
+    RingUser developer = operator.add(third, "developer", "\"get\",\"put\",\"delete\",\"index\"");
     operator.change(third, "{\"nodes\":\"require\"}");
     operator.change(third, "{\"clients\":\"require\"}");
     operator.change(third, "{\"access\":\"watch\"}");
@@ -142,7 +156,9 @@ class UpgradeTest {
     RingUser leaving = readers.remove(0);
     operator.remove(third, leaving.name());
     removedUsers.add(leaving);
+    indexed.change(developer.at(third));
     restart(third, thisVersion);
+    indexed.assertFoundBy(developer.at(third), "1");
   }
 
   private void restart(NodeProcess node, NodeClasses version) {
