@@ -10,6 +10,7 @@ import io.gramme.model.NodeId;
 import io.gramme.vnode.VnodeProtocol;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A real {@link ReadRound} on a node of a {@link RoundSimulation}. */
@@ -20,6 +21,7 @@ final class SimulatedRead implements ReadEffect.Shell {
 
   private final RoundSimulation simulation;
   private final ReadPlan plan;
+  private final Consumer<ReadOutcome> callback;
   private final List<Version> expectedVersions;
 
   /** The replicas that were unverified when they responded. */
@@ -29,7 +31,16 @@ final class SimulatedRead implements ReadEffect.Shell {
   private boolean isStopped;
 
   SimulatedRead(RoundSimulation simulation, NodeId coordinator, ReadPlan plan) {
+    this(simulation, coordinator, plan, outcome -> {});
+  }
+
+  SimulatedRead(
+      RoundSimulation simulation,
+      NodeId coordinator,
+      ReadPlan plan,
+      Consumer<ReadOutcome> callback) {
     this.simulation = simulation;
+    this.callback = callback;
     this.coordinator = coordinator;
     this.plan = plan;
     this.expectedVersions = List.copyOf(simulation.acknowledged);
@@ -139,6 +150,7 @@ final class SimulatedRead implements ReadEffect.Shell {
   public void reply(ReadOutcome outcome) {
     outcomes.add(outcome);
     assertThat(outcomes).as("answers to one client").hasSize(1);
+    callback.accept(outcome);
     if (outcome instanceof ReadOutcome.Refused) return;
     Siblings read = outcome instanceof ReadOutcome.Found found ? found.siblings() : Siblings.NONE;
     if (outcome instanceof ReadOutcome.Found found) simulation.contexts.add(found.context().seen());

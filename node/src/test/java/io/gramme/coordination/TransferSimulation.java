@@ -22,12 +22,17 @@ import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import io.gramme.ring.Stage;
 import io.gramme.ring.TransferMarks;
+import io.gramme.simulation.IndexedStores;
+import io.gramme.simulation.IndexedStores.IndexedStore;
+import io.gramme.simulation.Tags;
+import io.gramme.storage.records.Store;
 import io.gramme.vnode.Fences;
 import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.VnodeProtocol.MergeCause;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,10 +41,10 @@ import java.util.Random;
 import java.util.stream.LongStream;
 
 /**
- * Reads and writes of one key while its partition moves, with the real rounds, rings, fences and
- * record rules. It runs on one thread and from one seed. Nodes receive ring changes late, so
- * coordinators of all stages work at the same time. Messages arrive out of order and long after
- * their stage. Nodes restart with their disks, and former replicas delete their records.
+ * Reads, queries and writes of one key while its partition moves, with the real rounds, rings,
+ * fences and record rules. It runs on one thread and from one seed. Nodes receive ring changes
+ * late, so coordinators of all stages work at the same time. Messages arrive out of order and long
+ * after their stage. Nodes restart with their disks, and former replicas delete their records.
  *
  * <p>With strict quorums, messages are also lost and repeated, and timeouts pass. With fallbacks,
  * no message is lost and every node responds. A fallback then counts as in a ring that does not
@@ -54,7 +59,9 @@ final class TransferSimulation extends RoundSimulation {
     /** The new replicas do not fence the old ones. */
     NO_FENCE,
     /** The new replicas do not compare their data after they have fenced the old ones. */
-    NO_COMPARISON
+    NO_COMPARISON,
+    /** Queries use the ring from before the change, and the fence does not reject them. */
+    QUERY_PASSES_FENCE
   }
 
   static final Key CART = Key.of("carts", "ann");
@@ -64,6 +71,9 @@ final class TransferSimulation extends RoundSimulation {
   private static final List<String> NAMES = List.of("ann", "bob", "cat", "dan", "eve", "fay");
   private static final int STEPS = 150;
   private static final int MAX_ROUNDS = 50;
+
+  /** Only some histories have queries, because each costs as much as many reads. */
+  private static final int HISTORIES_PER_QUERIED = 8;
 
   /**
    * A membership change. All simulations share some of them, because the assignment of partitions
@@ -119,10 +129,16 @@ final class TransferSimulation extends RoundSimulation {
   }
 
   final Fault fault;
+  final boolean hasQueries;
   final int partition;
   final Map<NodeId, Node> nodes = new LinkedHashMap<>();
   final List<String> stale = new ArrayList<>();
 
+  final List<Version> created = new ArrayList<>();
+  final List<SimulatedQuery> queries = new ArrayList<>();
+  private final IndexedStores stores = new IndexedStores();
+  private final IndexedStore emptyStore = stores.create();
+  private final Map<NodeId, IndexedStore> storesByNode = new HashMap<>();
   private final boolean isStrict;
   private final int writeQuorum;
   private final Ring before;
@@ -132,6 +148,8 @@ final class TransferSimulation extends RoundSimulation {
   TransferSimulation(long seed, Fault fault) {
     super(seed);
     this.fault = fault;
+    hasQueries =
+        fault == Fault.NONE ? seed % HISTORIES_PER_QUERIED == 0 : fault == Fault.QUERY_PASSES_FENCE;
     isStrict = random.nextBoolean();
     network.setLossy(isStrict);
     network.setMaxDelaySteps(STEPS / 2);
@@ -157,8 +175,17 @@ final class TransferSimulation extends RoundSimulation {
     return any;
   }
 
-  /** Runs random steps, ends the transfer, delivers all messages and reads once more. */
+  /**
+   * Runs random steps, ends the transfer, delivers all messages and queries and reads once more.
+   */
   TransferSimulation execute() {
+    try (stores) {
+      run();
+      return this;
+    }
+  }
+
+  private void run() {
     for (; now < STEPS; now++) {
       if (now == STEPS / 10) merge(any(), after);
       step();
@@ -174,15 +201,19 @@ final class TransferSimulation extends RoundSimulation {
     List.copyOf(writes).forEach(SimulatedWrite::onDeadline);
     reads.forEach(SimulatedRead::onDeadline);
     network.deliverAll();
+    if (hasQueries) {
+      nodes.values().forEach(this::drop);
+      query();
+      network.deliverAll();
+    }
     read();
     network.deliverAll();
-    return this;
   }
 
   private void step() {
     int chance = random.nextInt(20);
     if (chance < 4) write();
-    else if (chance < 9) read();
+    else if (chance < 9) request();
     else if (chance < 12) gossip();
     else if (chance < 17) advanceAny();
     else if (chance == 17) restart(any());
@@ -208,7 +239,7 @@ final class TransferSimulation extends RoundSimulation {
             replicas(primary),
             fallbacks(primary),
             anyContext(),
-            Value.text("write " + writes.size()),
+            Tags.tagged(Value.text("write " + writes.size()), List.of(writes.size())),
             WriteIdentity.NONE,
             List.of(new Need(Requirement.W, writeQuorum)),
             POLICY,
@@ -237,6 +268,34 @@ final class TransferSimulation extends RoundSimulation {
             random.nextBoolean(),
             false);
     new SimulatedRead(this, primary.id, plan).begin();
+  }
+
+  private void request() {
+    if (hasQueries && random.nextBoolean()) query();
+    else read();
+  }
+
+  private void query() {
+    SimulatedQuery query = new SimulatedQuery(this, any());
+    queries.add(query);
+    query.begin(4 - writeQuorum);
+  }
+
+  /** The ring with which a node plans a query. */
+  Ring ringForQueries(Node node) {
+    return fault == Fault.QUERY_PASSES_FENCE ? before : node.ring;
+  }
+
+  /** The store of a partition without keys. */
+  Store emptyStore() {
+    return emptyStore.store();
+  }
+
+  /** A real store with the current record of a node. */
+  Store storeOf(Node node) {
+    IndexedStore store = storesByNode.computeIfAbsent(node.id, id -> stores.create());
+    store.update(CART, node.record);
+    return store.store();
   }
 
   private ReplicaSet replicas(Node primary) {
@@ -342,6 +401,8 @@ final class TransferSimulation extends RoundSimulation {
   void createVersion(NodeId id, WritePlan plan, Durability durability, Response response) {
     Node node = node(id);
     node.record = ((RecordRules.Change.Store) createVersion(node, plan)).record();
+    for (Version version : node.record.siblings().versions())
+      if (version.payload() == plan.payload()) created.add(version);
     response.stored().accept(node.record);
   }
 

@@ -2,6 +2,7 @@ package io.gramme.simulation;
 
 import io.gramme.coordination.Refusal;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Determines which writes must succeed (I3): those with a sloppy quorum while any W nodes are
@@ -65,6 +66,26 @@ final class Availability {
     if (wasRequired && isShort && nemesis.lastHarmMillis() <= sinceMillis)
       throw new InvariantBrokenException(
           item.number(), "a read fails although all nodes respond: " + why);
+  }
+
+  /** Whether a query that arrives now must succeed if no fault follows: every replica counts. */
+  boolean mustQuery() {
+    return mustRead()
+        && cluster.network().conditions().equals(Network.Conditions.GOOD)
+        && cluster.machines().stream().allMatch(this::answersQueries);
+  }
+
+  private boolean answersQueries(Machine machine) {
+    return machine.indexes().areComplete()
+        && IntStream.range(0, cluster.scenario().ring().partitions())
+            .allMatch(machine.verified()::isVerified);
+  }
+
+  /** A query has failed. The parameters are those of {@link #onRefused}. */
+  void onQueryRefused(Item item, boolean wasRequired, long sinceMillis, String why) {
+    if (wasRequired && nemesis.lastHarmMillis() <= sinceMillis)
+      throw new InvariantBrokenException(
+          item.number(), "I9: a query fails although all replicas respond: " + why);
   }
 
   private boolean canReach(Item item, Machine asked) {

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Reads and writes, with contexts, and retries on other nodes. It often stays with a key and a
- * node, so that it writes what it has just read, and writes again after a failure.
+ * Reads, queries and writes, with contexts, and retries on other nodes. It often stays with a key
+ * and a node, so that it writes what it has just read, and writes again after a failure.
  */
 final class Client {
 
@@ -80,7 +80,8 @@ final class Client {
     if (random.chance(400)) lastItem = random.any(cluster.scenario().items());
     Item item = lastItem;
     int chance = random.below(100);
-    if (chance < 40) read(item, MAX_TRIES);
+    if (chance < cluster.scenario().queryPercent() && item.type().isEmpty()) query(item);
+    else if (chance < 40) read(item, MAX_TRIES);
     else if (chance < 75) write(item, () -> value(item), knownOf(item));
     else if (chance < 85) write(item, () -> value(item), Known.NOTHING);
     else write(item, () -> deletion(item), chance < 98 ? knownOf(item) : Known.NOTHING);
@@ -93,12 +94,16 @@ final class Client {
   /** A value, or a text of a register, that no other request has. */
   private Content value(Item item) {
     String text = "client " + number + ", write " + workload.nextTag();
-    if (item.type().isEmpty()) return Content.of(Value.text(text).expiring(item.expiry()));
+    if (item.type().isEmpty()) return Content.of(tagged(Value.text(text).expiring(item.expiry())));
     return update(
         item.type().get(),
         item.type().get() == DataType.SET
             ? RandomUpdate.ofSet(random.random())
             : new RandomUpdate(random.random(), () -> text));
+  }
+
+  private Value tagged(Value value) {
+    return cluster.scenario().hasQueries() ? Tags.tagged(value, Question.anyTerms(random)) : value;
   }
 
   private Content deletion(Item item) {
@@ -137,6 +142,21 @@ final class Client {
                     next();
                   }
                 }));
+  }
+
+  /** The results are checked also if they arrive after the client has stopped waiting. */
+  private void query(Item item) {
+    Machine machine = anyMachine();
+    if (!machine.isUp()) {
+      next();
+      return;
+    }
+    long current = startTimeout(this::next);
+    Runnable onEnd =
+        () -> {
+          if (current == attempt) next();
+        };
+    machine.deliver(process -> new ClientQuery(this, process, item, onEnd).begin());
   }
 
   private void check(Item item, ReadOutcome outcome, Events earlier, ReplicaHealth health) {

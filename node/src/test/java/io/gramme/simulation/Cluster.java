@@ -40,6 +40,7 @@ final class Cluster {
   private final Network network;
   private final Oracle oracle;
   private final Stalls stalls;
+  private final IndexedStores stores = new IndexedStores();
   private final TreeMap<NodeId, Machine> machines = new TreeMap<>();
   private final Map<ActorRef<?>, NodeProcess> processes = new IdentityHashMap<>();
   private long latestClockMillis;
@@ -77,6 +78,10 @@ final class Cluster {
 
   Stalls stalls() {
     return stalls;
+  }
+
+  IndexedStores stores() {
+    return stores;
   }
 
   /** The true time, which no node knows. */

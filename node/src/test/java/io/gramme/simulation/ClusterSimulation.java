@@ -23,6 +23,8 @@ final class ClusterSimulation {
    * @param required writes that had to succeed, by I3
    * @param reaped tombstones that were reaped
    * @param repeats versions that are not the first of their request
+   * @param promisedResults results that queries had to return, by I9
+   * @param disputedEntries reads of queries whose replicas differed
    */
   record Totals(
       int writes,
@@ -30,6 +32,8 @@ final class ClusterSimulation {
       int required,
       int reaped,
       int repeats,
+      int promisedResults,
+      int disputedEntries,
       long events,
       long virtualMillis) {}
 
@@ -85,6 +89,8 @@ final class ClusterSimulation {
     } catch (RuntimeException | AssertionError e) {
       StackTraceElement[] where = e.getStackTrace();
       return verdict(e + " at " + (where.length == 0 ? "?" : where[0]), trace.message());
+    } finally {
+      cluster.stores().close();
     }
   }
 
@@ -139,6 +145,8 @@ final class ClusterSimulation {
             availability.required(),
             cluster.oracle().reaped(),
             cluster.oracle().repeats(),
+            cluster.oracle().promisedResults(),
+            cluster.oracle().disputedEntries(),
             timeline.events(),
             timeline.nowMillis()));
   }

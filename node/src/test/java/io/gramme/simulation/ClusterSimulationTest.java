@@ -28,6 +28,8 @@ class ClusterSimulationTest {
     int required = 0;
     int reaped = 0;
     int repeats = 0;
+    int promisedResults = 0;
+    int disputedEntries = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
       Verdict verdict = ClusterSimulation.run(Scenario.of(Options.of(seed, OPERATIONS)));
       if (!verdict.isGood()) {
@@ -40,12 +42,16 @@ class ClusterSimulationTest {
       required += verdict.figures().required();
       repeats += verdict.figures().repeats();
       reaped += verdict.figures().reaped();
+      promisedResults += verdict.figures().promisedResults();
+      disputedEntries += verdict.figures().disputedEntries();
     }
     assertThat(writes).isGreaterThan(40 * SEEDS);
     assertThat(acknowledged).isGreaterThan(30 * SEEDS);
     assertThat(required).isGreaterThan(SEEDS);
     assertThat(repeats).isGreaterThan(SEEDS);
     assertThat(reaped).isGreaterThan(SEEDS / 2);
+    assertThat(promisedResults).isGreaterThan(20 * SEEDS);
+    assertThat(disputedEntries).isGreaterThan(SEEDS / 5);
   }
 
   @Test

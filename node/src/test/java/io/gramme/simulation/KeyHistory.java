@@ -54,6 +54,16 @@ final class KeyHistory {
     return acknowledged;
   }
 
+  /** All writes, by their numbers. */
+  List<Version> versions() {
+    return history.versions();
+  }
+
+  /** The writes that a reaped tombstone had superseded, and those tombstones. */
+  Events reaped() {
+    return reaped;
+  }
+
   /** The numbers of these versions, for the trace. */
   Events numbersOf(Siblings siblings) {
     return history.numbersOf(siblings);

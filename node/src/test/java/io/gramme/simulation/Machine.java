@@ -40,6 +40,7 @@ final class Machine implements OwnDisk {
   private final Disk<Integer, LocalRecord> records;
   private final Disk<HintKey, Hint> hints;
   private final Disk<Range, Boolean> rangeRepairs;
+  private final Indexes indexes;
   private final Deque<Runnable> delayed = new ArrayDeque<>();
 
   /** The running process, or none. */
@@ -88,6 +89,7 @@ final class Machine implements OwnDisk {
     this.records = new Disk<>(new RecordEnvironment(), random.split());
     this.hints = new Disk<>(new HintEnvironment(), random.split());
     this.rangeRepairs = new Disk<>(new RepairEnvironment(), random.split());
+    this.indexes = new Indexes(this, cluster);
     this.clock = newClock();
     this.descriptor = descriptor(id, firstAddress(id), 0);
     List<NodeDescriptor> founders =
@@ -151,6 +153,10 @@ final class Machine implements OwnDisk {
 
   Disk<Integer, LocalRecord> records() {
     return records;
+  }
+
+  Indexes indexes() {
+    return indexes;
   }
 
   /** The time that the process uses. */
@@ -379,6 +385,7 @@ final class Machine implements OwnDisk {
     int lost = records.unsynced() + hints.unsynced() - left - leftOfHints;
     cluster.trace().note(Trace.EVERYTHING, "loses its power and changes", id, lost);
     end();
+    cluster.oracle().onLoss(id);
     records.losePower(left);
     hints.losePower(leftOfHints);
     rangeRepairs.losePower(random.between(0, rangeRepairs.unsynced()));
@@ -408,6 +415,7 @@ final class Machine implements OwnDisk {
 
   private void loseEverything() {
     end();
+    cluster.oracle().beforeWipe(id);
     records.wipe();
     hints.wipe();
     rangeRepairs.wipe();
@@ -443,6 +451,7 @@ final class Machine implements OwnDisk {
     if (!isOld || !areOthersVerified || !isSafe) return;
     cluster.trace().note(Trace.EVERYTHING, "has its old disk again", id);
     end();
+    cluster.oracle().onLoss(id);
     records.replace(old.records());
     hints.replace(old.hints());
     rangeRepairs.replace(old.rangeRepairs());

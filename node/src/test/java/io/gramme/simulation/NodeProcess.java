@@ -66,6 +66,7 @@ final class NodeProcess {
     reaper.begin();
     peerView.begin();
     if (cluster.scenario().changesReplicas()) properties.begin();
+    if (cluster.scenario().hasQueries()) machine.indexes().begin(this);
   }
 
   private void checkClock() {

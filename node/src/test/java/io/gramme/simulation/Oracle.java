@@ -10,27 +10,63 @@ import java.util.List;
  * Records the exact history of all keys and checks the invariants. No acknowledged write is lost
  * (I1). Siblings are exactly the concurrent versions, and no dot is used twice (I2). Replicas
  * converge, and hints and range repairs drain (I4). Deleted keys stay deleted, and tombstones are
- * reaped only after all replicas have confirmed them (I7). {@link Availability} checks I3, and
- * {@link RequestHistory} I8.
+ * reaped only after all replicas have confirmed them (I7). {@link Availability} checks I3, {@link
+ * RequestHistory} I8, and {@link QueryPromise} I9.
  */
 final class Oracle {
 
   /** More than the difference between two correct clocks. */
-  private static final long MAX_WRONG_MILLIS = 5_000;
+  static final long MAX_WRONG_MILLIS = 5_000;
 
   private final Cluster cluster;
   private final List<KeyHistory> histories = new ArrayList<>();
+  private final List<QueryPromise> promises = new ArrayList<>();
   private int reaped;
+  private int promisedResults;
+  private int disputedEntries;
 
   Oracle(Cluster cluster) {
     this.cluster = cluster;
     for (Item item : cluster.scenario().items()) {
       histories.add(new KeyHistory(item, cluster.scenario().vectorsNameEverything()));
+      promises.add(new QueryPromise(cluster, of(item)));
     }
   }
 
   KeyHistory of(Item item) {
     return histories.get(item.number());
+  }
+
+  QueryPromise promise(Item item) {
+    return promises.get(item.number());
+  }
+
+  /** Checks the terms that a complete query has returned for a key. */
+  void checkQuery(Item item, QueryPromise.Before before, Question question, List<Integer> terms) {
+    promisedResults += promise(item).check(before, question, terms);
+  }
+
+  /** Records that the replicas of a query differ in the entries of a key. */
+  void onDisputedEntry() {
+    disputedEntries++;
+  }
+
+  /** Records that a machine is about to get a new disk. */
+  void beforeWipe(NodeId machine) {
+    promises.forEach(promise -> promise.beforeWipe(machine));
+  }
+
+  /** Records that a machine may have lost writes without notice. */
+  void onLoss(NodeId machine) {
+    promises.forEach(promise -> promise.onLoss(machine));
+  }
+
+  int promisedResults() {
+    return promisedResults;
+  }
+
+  int disputedEntries() {
+    return disputedEntries;
   }
 
   int writes() {

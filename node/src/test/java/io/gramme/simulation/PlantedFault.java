@@ -62,7 +62,17 @@ enum PlantedFault {
   EACH_COPY_HAS_ITS_OWN_IDENTITY("I8: .*", 1),
 
   /** A key counts as deleted only if each of its siblings is. */
-  CHECK_DELETED_SIBLINGS_SEPARATELY("I7: a tombstone is never reaped", 64);
+  CHECK_DELETED_SIBLINGS_SEPARATELY("I7: a tombstone is never reaped", 64),
+  /** A query reads one replica of each partition, as in Riak. */
+  QUERY_ASKS_ONE_REPLICA("I9: a query misses .*", 2, Kind.ALONE, Kind.STOP),
+  /** A query omits an entry that only some replicas have, and does not read its key. */
+  QUERY_DROPS_DISPUTED_ENTRIES("I9: a query misses .*", 4, Kind.ALONE, Kind.KILL),
+  /** The entries of a node with a new disk count before it is repaired. */
+  UNVERIFIED_REPLICA_ANSWERS_QUERIES("I9: a query misses .*", 3, Kind.WIPE, Kind.SKEW, Kind.BLINK),
+  /** A node builds no indexes after a version without them has written. */
+  TRUST_ENTRIES_AFTER_EARLIER_VERSION("I9: a query misses .*", 1, Kind.STOP, Kind.KILL),
+  /** A write adds its entries, and deletes none. */
+  WRITE_KEEPS_FORMER_ENTRIES("I9: a query returns .* has removed", 1);
 
   private static final int MAX_SEEDS = 1_000;
 
@@ -106,6 +116,11 @@ enum PlantedFault {
   /** Whether tombstones must be reaped to reveal it. */
   boolean needsReaping() {
     return pattern.startsWith("I7");
+  }
+
+  /** Whether clients must query to reveal it. */
+  boolean needsQueries() {
+    return pattern.startsWith("I9");
   }
 
   /** Whether an operator must change {@code n_val} to reveal it. */

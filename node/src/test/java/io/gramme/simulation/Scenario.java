@@ -29,6 +29,8 @@ import java.util.Optional;
  * @param pause pauses of the clients
  * @param isBusy whether hint delivery rarely gets a slice
  * @param changesReplicas whether an operator changes the buckets' {@code n_val}
+ * @param hasQueries whether values have entries, and clients query them; not if {@code n_val}
+ *     changes
  * @param fault planted fault
  */
 record Scenario(
@@ -44,6 +46,7 @@ record Scenario(
     Pause pause,
     boolean isBusy,
     boolean changesReplicas,
+    boolean hasQueries,
     PlantedFault fault) {
 
   /** The parameters that the caller selects. The seed determines the others. */
@@ -80,6 +83,10 @@ record Scenario(
   private static final List<String> NAMES =
       List.of("ann", "bob", "cat", "dan", "eve", "fay", "gus", "hal", "ida");
 
+  Scenario {
+    hasQueries &= !changesReplicas;
+  }
+
   static Scenario of(Options options) {
     RandomSource random = new RandomSource(options.seed());
     int chosen = random.between(MIN_NODES, random.chance(600) ? 5 : MAX_NODES);
@@ -101,6 +108,7 @@ record Scenario(
         options.fault() == PlantedFault.NONE
             ? random.chance(300)
             : options.fault().needsChangedReplicas(),
+        options.fault() == PlantedFault.NONE ? random.chance(600) : options.fault().needsQueries(),
         options.fault());
   }
 
@@ -133,6 +141,12 @@ record Scenario(
   /** The interval of comparisons that no repair requests. Frequent ones would hide some faults. */
   Duration antiEntropyEvery() {
     return Duration.ofSeconds(fault.needsChangedReplicas() ? 120 : 15);
+  }
+
+  /** The share of queries among the operations. A new disk lacks only keys that stay unchanged. */
+  int queryPercent() {
+    if (!hasQueries) return 0;
+    return fault == PlantedFault.UNVERIFIED_REPLICA_ANSWERS_QUERIES ? 70 : 12;
   }
 
   /** Whether no hint is rejected for lack of space. */
@@ -238,6 +252,7 @@ record Scenario(
         + kinds
         + ", storm "
         + badConditions
-        + (changesReplicas ? ", n_val changes" : "");
+        + (changesReplicas ? ", n_val changes" : "")
+        + (hasQueries ? ", queries" : "");
   }
 }

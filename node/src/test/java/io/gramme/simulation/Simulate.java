@@ -19,7 +19,7 @@ final class Simulate {
              scripts/simulate scale [--nodes n] [--seed S]
 
         --seed S       the history, or the first of several; default 1
-        --ops K        how many reads and writes the clients make; default 200
+        --ops K        how many requests the clients make; default 200
         --nodes n      3 to 9 nodes; by default the seed selects them
         --seeds count  how many histories, one seed after another; default 1
         --fault NAME   plants a fault, which must be detected
@@ -110,7 +110,7 @@ final class Simulate {
     return String.format(
         Locale.ROOT,
         "seed %d: %s; trace %016x, %d writes, %d acknowledged, %d required, %d tombstones reaped,"
-            + " %d events in %d s",
+            + " %d results of queries, %d events in %d s",
         seed,
         verdict.isGood() ? "good" : verdict.broken(),
         verdict.traceHash(),
@@ -118,6 +118,7 @@ final class Simulate {
         verdict.figures().acknowledged(),
         verdict.figures().required(),
         verdict.figures().reaped(),
+        verdict.figures().promisedResults(),
         verdict.figures().events(),
         verdict.figures().virtualMillis() / 1000);
   }
