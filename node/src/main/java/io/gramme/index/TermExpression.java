@@ -19,7 +19,7 @@ public final class TermExpression {
   /** The empty expression, which every term matches. */
   public static final TermExpression ANY = new TermExpression(Blob.EMPTY, Pattern.compile(""));
 
-  /** A step is one instruction for one byte. These take about 10 ms. */
+  /** A step is one instruction for one byte. */
   private static final long MAX_STEPS_PER_SCAN = 1 << 20;
 
   private final Blob text;
