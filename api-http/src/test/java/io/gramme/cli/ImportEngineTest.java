@@ -126,6 +126,15 @@ class ImportEngineTest {
   }
 
   @Test
+  void countsItsReadsAsNoRequestsOfClients() throws Exception {
+    long before = ring.read("/stats").required("node_gets_total").asLong();
+
+    assertThat(copy("a", lines("unmeasured", 5)).exit()).isZero();
+
+    assertThat(ring.read("/stats").required("node_gets_total").asLong()).isEqualTo(before);
+  }
+
+  @Test
   void beginsAgainWhenTheSourceHasChanged() {
     run(new Refusing("key-70."), options(false, false), "a", lines("before", 100));
 

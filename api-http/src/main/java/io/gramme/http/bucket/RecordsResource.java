@@ -82,7 +82,7 @@ public final class RecordsResource {
       List<CompletableFuture<ReadOutcome>> reads =
           keys.subList(records.size(), keys.size()).stream()
               .limit(READS_IN_FLIGHT)
-              .map(key -> store.getState(key, options).toCompletableFuture())
+              .map(key -> store.getInBulk(key, options).toCompletableFuture())
               .toList();
       return CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new))
           .thenCompose(done -> onRead(reads.stream().map(CompletableFuture::join).toList()));

@@ -105,13 +105,22 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public CompletionStage<ReadOutcome> getState(Key key, ReadOptions options) {
+    return read(key, options, true);
+  }
+
+  @Override
+  public CompletionStage<ReadOutcome> getInBulk(Key key, ReadOptions options) {
+    return read(key, options, false);
+  }
+
+  private CompletionStage<ReadOutcome> read(Key key, ReadOptions options, boolean isMeasured) {
     long startNanos = System.nanoTime();
     Optional<RequestPlanner> planner = planner(key);
     if (planner.isEmpty()) return readRefused(failed(key, notReady()));
     RequestPlanner.Planned<ReadPlan> planned = planner.get().read(key, options);
     if (planned instanceof Impossible<ReadPlan> impossible) return readRefused(impossible.why());
     ReadPlan plan = ((Plan<ReadPlan>) planned).plan().waitingForAll(mayHaveNewReplicas(key));
-    stats.reads().begin();
+    if (isMeasured) stats.reads().begin();
     return this.<ReadOutcome>ask(
             replyTo ->
                 new Coordinators.Read(
@@ -122,6 +131,7 @@ public final class CoordinatedKeyValue implements KeyValue {
             outcome -> {
               long tookNanos = System.nanoTime() - startNanos;
               ReadOutcome current = outcome.asOf(wallMillis.getAsLong());
+              if (!isMeasured) return current;
               if (current instanceof ReadOutcome.Refused refused) {
                 stats.count(Metric.READS_REFUSED);
                 recordRefused(

@@ -30,6 +30,14 @@ public interface KeyValue {
   /** Reads a key as the replicas store it: an old counter is a state, as other data types are. */
   CompletionStage<ReadOutcome> getState(Key key, ReadOptions options);
 
+  /**
+   * The same for bulk work. Its latency is not that of a client's request: admission would slow an
+   * import down because of the import's own reads.
+   */
+  default CompletionStage<ReadOutcome> getInBulk(Key key, ReadOptions options) {
+    return getState(key, options);
+  }
+
   /** The nodes that a read of a key would ask now; empty if this node does not serve yet. */
   Optional<ReadTargets> targets(Key key);
 
