@@ -11,6 +11,7 @@ import io.gramme.index.IndexTerm;
 import io.gramme.index.Term;
 import io.gramme.model.Blob;
 import io.gramme.model.Durability;
+import io.gramme.model.Expiry;
 import io.gramme.model.Key;
 import io.gramme.storage.Answer;
 import io.gramme.storage.BootId;
@@ -65,6 +66,14 @@ class PartitionIndexesTest {
     crash();
     assertThat(store().hasCompleteIndexes()).isTrue();
     Audit.check(directory, PARTITION);
+  }
+
+  @Test
+  void changesExpiryOfTermThatStays() {
+    for (Expiry expiry : List.of(new Expiry.At(7), Expiry.NEVER, new Expiry.At(5))) {
+      put(key(1), Cart.holding(1, tagged("t_bin", "a").expiring(expiry)), Durability.OS).await();
+      Audit.check(directory, PARTITION);
+    }
   }
 
   @Test
