@@ -47,7 +47,8 @@ class OperatorsPageTest {
   /** Stores a value below {@code /types}. The headers are names and texts in turn. */
   private static void store(String path, String type, String value, String... headers) {
     StoreClient client = JVMS.node(1).client();
-    HttpRequest.Builder request = client.request("/types/" + path).header("Content-Type", type);
+    HttpRequest.Builder request =
+        client.request("/types/" + path + "?w=all").header("Content-Type", type);
     if (headers.length > 0) request.headers(headers);
     NodeResponse stored = client.send(request.PUT(BodyPublishers.ofString(value)));
     assertThat(stored.isAcknowledged()).as("%s", stored).isTrue();
@@ -165,7 +166,7 @@ class OperatorsPageTest {
   @Test
   void showsStoredNamesAndValuesAsText() {
     StoreClient client = JVMS.node(1).client();
-    ObjectPath path = ObjectPath.plain(MARKUP, MARKUP);
+    ObjectPath path = ObjectPath.plain(MARKUP, MARKUP).with("w", "all");
     NodeResponse stored =
         client.send(
             client
@@ -282,7 +283,7 @@ class OperatorsPageTest {
     String type = "/types/page-" + dataType;
     String properties = "{\"props\":{\"datatype\":\"" + dataType + "\"}}";
     assertThat(client.post(type, properties).status()).isEqualTo(204);
-    assertThat(client.post(type + "/buckets/shop/datatypes/ann", operation).status())
+    assertThat(client.post(type + "/buckets/shop/datatypes/ann?w=all", operation).status())
         .isEqualTo(204);
   }
 
