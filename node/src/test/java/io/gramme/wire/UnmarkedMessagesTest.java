@@ -38,6 +38,8 @@ class UnmarkedMessagesTest {
       HintBuffers: DamageFound PeersChanged PendingRepairFound RingChanged TargetChanged TargetCounted
       HintProtocol: CreateHintedVersion RequireRepair
       MaintenanceProtocol: BuildIndexes Expire FindTombstones ScrubEntries
+      QueryCoordinator: CancelPage CreatePage
+      QueryProtocol: FindTerms
       RingGossip: Broadcast PeersAnswered PeersChanged RingHostsFound RingStateChanged
       RingGossip: SeedStatusChanged
       RingKeeper: MergeDelta PeersChanged
