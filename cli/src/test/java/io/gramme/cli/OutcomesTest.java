@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,6 +25,8 @@ class OutcomesTest {
       Set.of("cert", "completion", "convert", "doctor", "restore");
 
   private final CommandRunner runner = new CommandRunner();
+
+  @TempDir private Path folder;
 
   /** Returns the first example of each command that sends requests. */
   static Stream<String> commands() {
@@ -98,9 +103,17 @@ class OutcomesTest {
     assertOutcome("restore --from /no/such.backup --data x", 2, "there is no /no/such.backup");
   }
 
+  /** Moves the files of an example into the folder of the test. */
+  private String withFiles(String command) throws IOException {
+    Path rows = Files.writeString(folder.resolve("orders.csv"), "id,customer\n1,7\n");
+    return command
+        .replace("orders.csv", rows + " --state " + folder.resolve("state"))
+        .replace("all.jsonl.gz", folder.resolve("all.jsonl.gz").toString());
+  }
+
   private void assertOutcome(String command, int exit, String reason) throws IOException {
     String[] arguments =
-        Stream.concat(Arrays.stream(command.split(" ")), Stream.of("--json"))
+        Stream.concat(Arrays.stream(withFiles(command).split(" ")), Stream.of("--json"))
             .toArray(String[]::new);
     assertThat(runner.run(arguments)).as("%s: %s", command, runner.err()).isEqualTo(exit);
     JsonNode document = new ObjectMapper().readTree(runner.out());

@@ -23,9 +23,8 @@ public final class StoppedException extends RuntimeException {
    * @param what the subject of the sentence, before the reasons of the response
    */
   public static StoppedException of(String what, NodeResponse response) {
-    boolean isUnreachable = response.exit() == NodeResponse.Exit.UNREACHABLE;
     return new StoppedException(
-        isUnreachable ? NodeResponse.Exit.UNREACHABLE : NodeResponse.Exit.REFUSED,
+        response.isDone() ? NodeResponse.Exit.REFUSED : response.exit(),
         what + ": " + String.join("; ", response.reasons()));
   }
 
