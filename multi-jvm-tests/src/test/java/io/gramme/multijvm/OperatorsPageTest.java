@@ -339,7 +339,7 @@ class OperatorsPageTest {
     browser.type("Index", "sum_int");
     browser.type("Term", "1");
     browser.type("Up to", "1000", Keys.ENTER);
-    browser.awaitText("The node rejected the request as invalid.", "expression");
+    browser.awaitText("The node rejected the request as invalid.", "an index of integers");
     browser.type("Expression", Keys.ENTER);
     browser.awaitText("100 results on this page.");
     browser.follow("Next page");
