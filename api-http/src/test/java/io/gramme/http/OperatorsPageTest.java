@@ -20,7 +20,7 @@ class OperatorsPageTest {
 
   private static final Path FILES = Path.of("src/main/resources/io/gramme/http/page");
   private static final Pattern LINK =
-      Pattern.compile("(?:from|src=|href=) ?['\"](?:./|ui/)([^'\"]+)");
+      Pattern.compile("(?:from|src=|href=) ?['\"](?:\\./|ui/)([^'\"]+)");
 
   @AutoClose private static RunningServer server;
 
