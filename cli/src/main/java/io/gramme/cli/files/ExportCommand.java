@@ -48,6 +48,7 @@ final class ExportCommand {
   }
 
   NodeResponse run() {
+    if (!isVerifying) path.map(ExportPath::new).ifPresent(ExportPath::check);
     try {
       ExportedRing ring = new ExportedRing(session, selection);
       return isVerifying ? verify(ring) : export(ring);
@@ -80,10 +81,6 @@ final class ExportCommand {
 
   private ExportTarget target(ExportedRing ring) {
     if (path.isEmpty()) return new ExportStream(console);
-    if (Files.exists(path.get()) && !Files.isRegularFile(path.get()))
-      throw new IllegalArgumentException(
-          path.get()
-              + " is no ordinary file. Name one, or omit -o to write to the standard output.");
     return ExportFile.open(
         path.get(), new ExportFile.Subject(ring.versions(), selection.toString()), console);
   }

@@ -64,7 +64,7 @@ record FileFormats(GivenOptions given, Console console) {
       RowMapping mapping = mapping(file);
       CsvTable table = new CsvTable(file, csvOptions(), mapping.columns());
       table.skippedTitle().ifPresent(console::errorLine);
-      return items(table.rows(), mapping);
+      return items(table.rows(mapping.keyColumns()), mapping);
     }
     given.reject("JSON", SEPARATOR, HEADER_LINE, COLUMNS, RAGGED);
     if (!given.has(KEY) && ExportReader.isExport(file)) {
@@ -79,7 +79,7 @@ record FileFormats(GivenOptions given, Console console) {
   private FileSource.Items items(Row.Reader rows, RowMapping mapping) {
     for (IndexColumn index : mapping.indexes())
       console.errorLine("The index %s has the column %s.".formatted(index.name(), index.column()));
-    return () -> rows.next().map(mapping::item);
+    return new RowItems(rows, mapping);
   }
 
   private boolean isJson(InputFile file) {

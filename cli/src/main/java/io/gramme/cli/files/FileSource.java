@@ -9,6 +9,7 @@ import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.ProgressBar;
 import io.gramme.cli.terminal.ProgressMeter;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -18,6 +19,11 @@ final class FileSource implements Source {
   /** One pass over the items of a file. */
   interface Items {
     Optional<Item> next();
+
+    /** See {@link Source#notes}. */
+    default List<String> notes() {
+      return List.of();
+    }
   }
 
   private final InputFile file;
@@ -71,6 +77,11 @@ final class FileSource implements Source {
     } catch (InvalidFileException e) {
       throw new StoppedException(Exit.REFUSED, e.getMessage());
     }
+  }
+
+  @Override
+  public List<String> notes() {
+    return items.notes();
   }
 
   @Override

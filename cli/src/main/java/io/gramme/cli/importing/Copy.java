@@ -46,6 +46,7 @@ final class Copy implements Mode {
   Copy(
       Source source,
       NodeSession session,
+      RingRecords records,
       RecordSender sender,
       StateDirectory state,
       Checkpoints checkpoints,
@@ -54,7 +55,7 @@ final class Copy implements Mode {
     this.source = source;
     this.claimant = source instanceof LiveSource ? source.name() : FILES;
     this.sender = sender;
-    this.records = new RingRecords(session);
+    this.records = records;
     this.properties = new RingProperties(session, false);
     this.state = state;
     this.claims = state.claims();

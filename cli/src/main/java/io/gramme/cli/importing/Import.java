@@ -1,6 +1,7 @@
 package io.gramme.cli.importing;
 
 import io.gramme.cli.records.InterruptNotice;
+import io.gramme.cli.records.Patience;
 import io.gramme.cli.records.RecordSender;
 import io.gramme.cli.records.RingRecords;
 import io.gramme.cli.records.StoppedException;
@@ -24,6 +25,8 @@ public final class Import {
   private final Function<Path, Source> sources;
   private final ProgressMeter meter;
   private final Report report;
+  private final Patience patience;
+  private final RingRecords records;
 
   private Import(NodeSession session, ImportOptions options, Function<Path, Source> sources) {
     this.session = session;
@@ -31,6 +34,8 @@ public final class Import {
     this.sources = sources;
     this.meter = session.console().meter();
     this.report = new Report(session.console(), meter, options);
+    this.patience = new Patience(session.console());
+    this.records = new RingRecords(session, patience);
   }
 
   /**
@@ -70,7 +75,7 @@ public final class Import {
   }
 
   private void copy() throws IOException {
-    RecordSender sender = new RecordSender(session.node(), session.client());
+    RecordSender sender = new RecordSender(session.node(), session.client(), patience);
     sender.begin();
     if (sender.isEarlierVersion())
       throw new StoppedException(
@@ -79,7 +84,10 @@ public final class Import {
     try (StateDirectory state = StateDirectory.open(options.state());
         Source source = sources.apply(state.path());
         Checkpoints checkpoints = new Checkpoints(state)) {
-      pass(source, new Copy(source, session, sender, state, checkpoints, report), state.path());
+      pass(
+          source,
+          new Copy(source, session, records, sender, state, checkpoints, report),
+          state.path());
       checkpoints.complete();
     }
     if (!sender.pendingRepair().isEmpty())
@@ -92,7 +100,7 @@ public final class Import {
   private void verify() throws IOException {
     Path folder = Files.createTempDirectory("gramme-verify");
     try (Source source = sources.apply(folder)) {
-      pass(source, new Verification(source, session, report), folder);
+      pass(source, new Verification(source, session, records, report), folder);
     } finally {
       try (Stream<Path> files = Files.list(folder)) {
         for (Path file : files.toList()) Files.delete(file);
@@ -103,9 +111,9 @@ public final class Import {
 
   private void pass(Source source, Mode mode, Path folder) {
     Pace pace = new Pace(options.rate());
-    try (Pass pass =
-        new Pass(source, mode, new RingRecords(session), meter, pace, new KeySet(folder))) {
+    try (Pass pass = new Pass(source, mode, records, meter, pace, new KeySet(folder))) {
       pass.run();
     }
+    source.notes().forEach(report::note);
   }
 }

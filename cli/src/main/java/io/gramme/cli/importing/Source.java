@@ -1,6 +1,7 @@
 package io.gramme.cli.importing;
 
 import io.gramme.cli.terminal.ProgressBar;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,6 +32,11 @@ public interface Source extends AutoCloseable {
    * @throws io.gramme.cli.records.StoppedException if the rest cannot be read
    */
   Optional<Item> next();
+
+  /** Sentences about the whole source that are no failures. Call it after the last item. */
+  default List<String> notes() {
+    return List.of();
+  }
 
   /** The share of the source that {@link #next} has returned; empty if its size is unknown. */
   Optional<ProgressBar> progress();

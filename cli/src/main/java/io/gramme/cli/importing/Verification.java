@@ -28,9 +28,9 @@ final class Verification implements Mode {
   private final RingProperties properties;
   private final Report report;
 
-  Verification(Source source, NodeSession session, Report report) {
+  Verification(Source source, NodeSession session, RingRecords records, Report report) {
     this.source = source;
-    this.records = new RingRecords(session);
+    this.records = records;
     this.properties = new RingProperties(session, true);
     this.report = report;
   }

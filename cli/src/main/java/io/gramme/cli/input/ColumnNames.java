@@ -23,7 +23,13 @@ record ColumnNames(List<String> names) {
 
   /** The names in the cells of a header. */
   static ColumnNames of(List<String> cells) {
-    return new ColumnNames(cells.stream().map(SPACES::trimFrom).toList());
+    return new ColumnNames(cells.stream().map(ColumnNames::nameIn).toList());
+  }
+
+  /** The byte order mark of a joined file hides the quotes of its first cell from the parser. */
+  static String nameIn(String cell) {
+    String name = SPACES.trimFrom(cell);
+    return cell.startsWith(DecodedText.BYTE_ORDER_MARK) ? CharMatcher.is('"').trimFrom(name) : name;
   }
 
   /** The name under which the cells of a column are stored. */

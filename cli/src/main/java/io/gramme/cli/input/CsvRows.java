@@ -20,20 +20,30 @@ final class CsvRows implements Row.Reader {
 
   private static final JsonStringEncoder ENCODER = JsonStringEncoder.getInstance();
 
+  /**
+   * A row that is not empty.
+   *
+   * @param isBelowGap whether an empty row precedes it, or a title below one
+   */
+  private record Cells(long line, List<String> texts, boolean isBelowGap) {}
+
   private final InputFile file;
-  private final CsvLayout layout;
   private final ColumnNames columns;
   private final boolean isRagged;
   private final Map<String, Integer> wanted = new HashMap<>();
   private final RetainedText text;
   private final JsonParser parser;
+  private final Optional<LaterHeaders> headers;
+  private Optional<Cells> ahead = Optional.empty();
+  private long repeatedHeaders;
+  private long firstRepeatedHeader;
   private long line;
   private long nextLine;
   private int width;
 
-  CsvRows(InputFile file, CsvLayout layout, List<String> names, boolean isRagged) {
+  CsvRows(
+      InputFile file, CsvLayout layout, List<String> keys, List<String> names, boolean isRagged) {
     this.file = file;
-    this.layout = layout;
     this.columns = layout.columns();
     this.isRagged = isRagged;
     this.text = new RetainedText(file);
@@ -45,13 +55,73 @@ final class CsvRows implements Row.Reader {
     } catch (IOException e) {
       throw file.unreadable(e);
     }
-    if (layout.hasHeader()) nextCells();
+    List<Integer> keyColumns = keys.stream().map(wanted::get).toList();
+    this.headers =
+        layout.hasHeader()
+            ? Optional.of(new LaterHeaders(nextCells(), columns, keyColumns))
+            : Optional.empty();
   }
 
   @Override
   public Optional<Row> next() {
-    for (List<String> cells = nextCells(); !cells.isEmpty(); cells = nextCells())
-      if (usedWidth(cells) > 0) return Optional.of(row(cells));
+    for (Optional<Cells> next = nextUsed(false); next.isPresent(); next = nextUsed(false)) {
+      Cells cells = next.get();
+      if (isRepeatedHeader(cells)) {
+        if (repeatedHeaders++ == 0) firstRepeatedHeader = cells.line();
+      } else if (namesKey(cells)) {
+        throw new InvalidFileException(
+            file,
+            cells.line(),
+            "another table begins: the row has the name of the key column, and differs from the"
+                + " header. Save each table in its own file. If it is a row of this table, give"
+                + " the key column another name with --columns.");
+      } else {
+        return Optional.of(
+            isTitle(cells)
+                ? new Row.Invalid(cells.line(), "the row is a title above another header")
+                : row(cells.line(), cells.texts()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public List<String> notes() {
+    if (repeatedHeaders == 0) return List.of();
+    return List.of(
+        repeatedHeaders == 1
+            ? "Line %d repeats the header, and is not imported.".formatted(firstRepeatedHeader)
+            : "%d lines repeat the header, and are not imported. The first one is line %d."
+                .formatted(repeatedHeaders, firstRepeatedHeader));
+  }
+
+  private boolean isRepeatedHeader(Cells cells) {
+    return headers.isPresent() && headers.get().isRepeated(cells.texts());
+  }
+
+  private boolean namesKey(Cells cells) {
+    return headers.isPresent() && headers.get().namesKey(cells.texts(), cells.isBelowGap());
+  }
+
+  /** A title is a single cell between an empty row and a header, as Numbers writes it. */
+  private boolean isTitle(Cells cells) {
+    if (!cells.isBelowGap() || usedWidth(cells.texts()) > 1 || columns.namedWidth() == 1)
+      return false;
+    ahead = nextUsed(true);
+    return ahead.filter(next -> isRepeatedHeader(next) || namesKey(next)).isPresent();
+  }
+
+  private Optional<Cells> nextUsed(boolean isBelowTitle) {
+    if (ahead.isPresent()) {
+      Optional<Cells> next = ahead;
+      ahead = Optional.empty();
+      return next;
+    }
+    boolean isBelowGap = isBelowTitle;
+    for (List<String> cells = nextCells(); !cells.isEmpty(); cells = nextCells()) {
+      if (usedWidth(cells) > 0) return Optional.of(new Cells(line, cells, isBelowGap));
+      isBelowGap = true;
+    }
     return Optional.empty();
   }
 
@@ -73,12 +143,12 @@ final class CsvRows implements Row.Reader {
     }
   }
 
-  private Row row(List<String> cells) {
+  private Row row(long firstLine, List<String> cells) {
     Optional<String> problem = problem(cells);
-    if (problem.isPresent()) return new Row.Invalid(line, problem.get());
+    if (problem.isPresent()) return new Row.Invalid(firstLine, problem.get());
     Map<String, List<String>> texts = new HashMap<>();
     wanted.forEach((name, column) -> texts.put(name, Row.trimmed(cell(cells, column))));
-    return new Row.Valid(line, texts, json(cells));
+    return new Row.Valid(firstLine, texts, json(cells));
   }
 
   private Optional<String> problem(List<String> cells) {
@@ -88,20 +158,12 @@ final class CsvRows implements Row.Reader {
           ("the row has %d cells, and the table has %d columns. Put a cell that contains"
                   + " the separator in quotes")
               .formatted(size, columns.names().size()));
-    if (isHeader(cells)) return Optional.of("the row repeats the header");
     if (width == 0 && size >= columns.namedWidth()) width = size;
     if (size == width || isRagged) return Optional.empty();
     return Optional.of(
         "the row has %d %s, and not %d. If only empty cells at its end differ, add --ragged"
             .formatted(
                 size, size == 1 ? "cell" : "cells", width == 0 ? columns.namedWidth() : width));
-  }
-
-  /** Files that were joined have their header several times. */
-  private boolean isHeader(List<String> cells) {
-    return layout.hasHeader()
-        && cells.get(0).contains(columns.names().get(0))
-        && ColumnNames.of(cells).equals(columns);
   }
 
   /** The number of cells up to the last one that is not blank. */

@@ -33,8 +33,12 @@ public final class CsvTable {
             .formatted(layout.line(), count == 1 ? "1 line" : count + " lines"));
   }
 
-  /** Begins a pass. */
-  public Row.Reader rows() {
-    return new CsvRows(file, layout, wanted, isRagged);
+  /**
+   * Begins a pass.
+   *
+   * @param keys the wanted columns that form the key. A row with such a name is a header
+   */
+  public Row.Reader rows(List<String> keys) {
+    return new CsvRows(file, layout, keys, wanted, isRagged);
   }
 }

@@ -39,14 +39,14 @@ public final class JsonObjects {
 
   private final InputFile file;
   private final RetainedText text;
-  private final JsonParser parser;
+  private final NameCheckingParser parser;
   private long line;
 
   public JsonObjects(InputFile file) {
     this.file = file;
     this.text = new RetainedText(file);
     try {
-      this.parser = MAPPER.createParser(text);
+      this.parser = new NameCheckingParser(MAPPER.createParser(text));
     } catch (IOException e) {
       throw file.unreadable(e);
     }
@@ -82,6 +82,13 @@ public final class JsonObjects {
           "a record must be a JSON object, such as {\"id\":1}. For CSV, add --format csv.");
     text.begin(offset(), line);
     return true;
+  }
+
+  /** The reason to reject the object that was read last, although it is valid JSON. */
+  public Optional<String> ambiguity() {
+    return parser
+        .repeatedName()
+        .map(name -> "an object has the field '%s' more than once".formatted(new Excerpt(name)));
   }
 
   /** The line in which the current object begins. */

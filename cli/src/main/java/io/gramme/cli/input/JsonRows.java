@@ -77,6 +77,8 @@ public final class JsonRows implements Row.Reader {
       if (!addTexts(parser, texts.computeIfAbsent(name, none -> new ArrayList<>())))
         problem = Optional.of(name);
     }
+    Optional<String> ambiguity = objects.ambiguity();
+    if (ambiguity.isPresent()) return new Row.Invalid(objects.line(), ambiguity.get());
     if (problem.isEmpty())
       return new Row.Valid(objects.line(), texts, Blob.utf8(objects.textFrom(start)));
     return new Row.Invalid(

@@ -44,5 +44,10 @@ public sealed interface Row {
      * @throws InvalidFileException if the reader cannot continue
      */
     Optional<Row> next();
+
+    /** Sentences about the lines that the reader has left out so far. */
+    default List<String> notes() {
+      return List.of();
+    }
   }
 }

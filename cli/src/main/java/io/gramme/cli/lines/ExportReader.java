@@ -81,9 +81,10 @@ public final class ExportReader {
     for (var line = objects.next(this::readLine);
         line.isPresent();
         line = objects.next(this::readLine)) {
+      if (!line.get().has(FORMAT) && !line.get().has(END)) return Optional.of(item(line.get()));
+      if (objects.ambiguity().isPresent()) throw invalid(objects.ambiguity().get() + ".");
       if (line.get().has(FORMAT)) begin(line.get());
-      else if (line.get().has(END)) end(line.get());
-      else return Optional.of(item(line.get()));
+      else end(line.get());
     }
     if (needsLastLine)
       throw new InvalidFileException(
@@ -118,8 +119,10 @@ public final class ExportReader {
     try {
       boolean isEncoded = new Part(ENCODED, tree.path(ENCODED), new TextCode(false)).isTrue();
       Part line = new Part("the line", tree, new TextCode(isEncoded));
+      if (!line.has(PROPS)) keys++;
+      Optional<String> ambiguity = objects.ambiguity();
+      if (ambiguity.isPresent()) return new Item.Rejected(origin, ambiguity.get());
       if (line.has(PROPS)) return properties(origin, line.withOnly(OF_PROPERTIES));
-      keys++;
       return Item.Entry.of(origin, new Key(bucket(line), line.get(KEY).bytes()), content(line));
     } catch (IllegalArgumentException invalid) {
       return new Item.Rejected(origin, invalid.getMessage());

@@ -20,6 +20,7 @@ public final class RecordSender {
 
   private final String node;
   private final NodeClient client;
+  private final Patience patience;
   private final SortedSet<String> pendingRepair = new ConcurrentSkipListSet<>();
 
   /** Empty until the first response, and for nodes of earlier versions. */
@@ -29,9 +30,10 @@ public final class RecordSender {
    * @param node the address of the node, {@code host:port}
    * @param client the client for all nodes
    */
-  public RecordSender(String node, NodeClient client) {
+  public RecordSender(String node, NodeClient client, Patience patience) {
     this.node = node;
     this.client = client;
+    this.patience = patience;
   }
 
   /**
@@ -82,7 +84,8 @@ public final class RecordSender {
 
   private boolean post(RecordBatch batch, String query) {
     ObjectRequest request = request(batch, query);
-    NodeResponse response = Retries.PATIENT.of(() -> exchange(request), RecordSender::isTemporary);
+    NodeResponse response =
+        patience.of(() -> exchange(request), RecordSender::isTemporary, each -> each);
     if (response.status() == HttpStatus.SC_REQUEST_TOO_LONG) return false;
     if (!response.isDone())
       throw StoppedException.of("The node at " + node + " does not store the records", response);

@@ -45,9 +45,16 @@ public final class RingRecords {
   private record Begun(List<Key> keys, RecordPage page) {}
 
   private final NodeSession session;
+  private final Patience patience;
 
+  /** For a command that sends no other requests that wait. */
   public RingRecords(NodeSession session) {
+    this(session, new Patience(session.console()));
+  }
+
+  public RingRecords(NodeSession session, Patience patience) {
     this.session = session;
+    this.patience = patience;
   }
 
   /** Passes on each bucket of a type that has keys. */
@@ -175,9 +182,10 @@ public final class RingRecords {
 
   private ObjectResponse get(String verb, Scope scope, String path) {
     ObjectResponse response =
-        Retries.PATIENT.of(
+        patience.of(
             () -> exchange(ObjectRequest.of("GET", path)),
-            each -> each.status() == HttpStatus.SC_SERVICE_UNAVAILABLE);
+            each -> each.status() == HttpStatus.SC_SERVICE_UNAVAILABLE,
+            NodeResponse::of);
     if (!response.isDone())
       throw StoppedException.of(cannot(verb, scope), NodeResponse.of(response));
     return response;

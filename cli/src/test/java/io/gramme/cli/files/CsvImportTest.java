@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CsvImportTest {
 
@@ -121,13 +122,12 @@ class CsvImportTest {
 
   @Test
   void rejectsRowsOfAnotherWidthUnlessOnlyEmptyCellsMayDiffer() {
-    String file = "id,a,b\n1,x,y\n2,x\n3,x,y,\n4,x,y,z\n\uFEFFid,a,b\n";
-    assertThat(rows(file).subList(1, 5))
+    String file = "id,a,b\n1,x,y\n2,x\n3,x,y,\n4,x,y,z\n";
+    assertThat(rows(file).subList(1, 4))
         .satisfiesExactly(
             row -> assertThat(row).contains("line 3: the row has 2 cells, and not 3", "--ragged"),
             row -> assertThat(row).contains("line 4: the row has 4 cells, and not 3"),
-            row -> assertThat(row).contains("line 5: the row has 4 cells, and the table has 3"),
-            row -> assertThat(row).isEqualTo("line 6: the row repeats the header"));
+            row -> assertThat(row).contains("line 5: the row has 4 cells, and the table has 3"));
     assertThat(rows(file, "--ragged").subList(1, 4))
         .satisfiesExactly(
             row -> assertThat(row).isEqualTo("2 {'id':'2','a':'x','b':''}"),
@@ -197,5 +197,53 @@ class CsvImportTest {
         .isEqualTo(read(file).fingerprint())
         .isNotEqualTo(read(file, "--index city").fingerprint())
         .isNotEqualTo(read(TABLE.replace('4', '5').getBytes(UTF_8)).fingerprint());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"id,city", "\uFEFFid,city", "\uFEFF\"id\",\"city\"", "id,city,"})
+  void leavesOutRepeatedHeaderAndReportsIt(String header) {
+    byte[] file = ("id,city\n1,Oslo\n" + header + "\n2,Rome\n").getBytes(UTF_8);
+    assertThat(read(file).shown())
+        .containsExactly("1 {'id':'1','city':'Oslo'}", "2 {'id':'2','city':'Rome'}");
+    assertThat(read(file).notes()).contains("Line 3 repeats the header");
+    assertThat(read(file, "--columns town,id").shown()).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2,Rome\n3,Bern\nid,price",
+        "2,Rome\n\nid,price,tax",
+        "2,Rome\n\nID,price",
+        "2,Rome\n,\nprice,id",
+        "\nTable 2\nid,price",
+        "\nTable 2,\nprice,id"
+      })
+  void stopsAtAnotherTable(String lines) {
+    assertThatThrownBy(() -> rows("id,city\n1,Oslo\n" + lines + "\n7,12\n"))
+        .hasMessageContaining("line 5: another table begins");
+  }
+
+  @Test
+  void rejectsTitleAboveLaterHeaderAndKeepsOtherRowsWithOneCell() {
+    assertThat(rows("id,a\n\n1,\n2,x\n\nTable 2,\nid,a\n\n3,\n"))
+        .containsExactly(
+            "1 {'id':'1','a':''}",
+            "2 {'id':'2','a':'x'}",
+            "line 6: the row is a title above another header",
+            "3 {'id':'3','a':''}");
+  }
+
+  @Test
+  void readsKeyThatEqualsItsHeaderWhenColumnHasAnotherName() {
+    assertThat(rows("word,n\nword,7\n", "--columns id,n"))
+        .containsExactly("word {'id':'word','n':'7'}");
+  }
+
+  @Test
+  void countsRowsWithoutTerm() {
+    assertThat(read(TABLE.getBytes(UTF_8), "--index city", "--index born:int").notes())
+        .contains("1 row has no value for 'born', and so no entry in the index born_int.")
+        .doesNotContain("no value for 'city'");
   }
 }

@@ -65,7 +65,7 @@ class JsonImportTest {
         "{'id':1,'tag':1}~{'id':2,'a':'x | line 2: the file ends inside",
         "[{'id':1,'tag':1}~ | the file ends inside",
         "{'id':1,'tag':1}~7~ | line 2: a record must be a JSON object",
-        "{'id':1,'id':2} | line 1: invalid JSON: Duplicate field",
+        "{'id':1,'tag':1,'a':[{'b':1 | line 1: the file ends inside",
         "{'ID':1} | has no field 'id' in its object. The first one has 'ID'",
         "{'id':1}~{'id':2} | has no field 'tag' in 2 objects"
       })
@@ -106,6 +106,8 @@ class JsonImportTest {
         "'siblings':[{'value':1,'links':[{'url':'x','tag':'t'}]}] | must be a link",
         "'siblings':[{'value':1,'expires_at':'2030-01-01'}] | expires_at must be a time",
         "'siblings':[{'value':'*','value_encoding':'base64'}] | value must be Base64",
+        "'key':'y','siblings':[{'value':1}] | the field 'key' more than once",
+        "'datatype':'map','value':{'a_flag':true,'a_flag':false} | 'a_flag' more than once",
         "'siblings':[{}] | value is missing",
         "'siblings':[{'deleted':true}] | at least one value",
         "'datatype':'counter','value':1.5 | value must be an integer",
@@ -119,5 +121,23 @@ class JsonImportTest {
         .asString()
         .startsWith("line 2: ")
         .contains(reason);
+  }
+
+  @Test
+  void rejectsObjectsWithRepeatedNameAndContinues() {
+    String last = "{'id':7,'a':{'id':1},'b':{'id':1},'tag':null}";
+    assertThat(objects("{'id':4,'id':5}\n{'id':6,'a':[{'n':1,'n':2}]}\n" + last))
+        .containsExactly(
+            "line 1: an object has the field 'id' more than once",
+            "line 2: an object has the field 'n' more than once",
+            "7 " + last);
+  }
+
+  @Test
+  void countsRowsWithoutTerm() {
+    String file = "{'id':1,'tag':1}\n{'id':2,'Tag':1}\n{'id':3}\n{'id':4,'tag':[]}\n{}";
+    assertThat(
+            ReadFile.of(file.replace('\'', '"'), "--bucket b", "--key id", "--index tag").notes())
+        .contains("3 rows have no value for 'tag'");
   }
 }

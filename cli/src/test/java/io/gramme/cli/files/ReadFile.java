@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /**
  * What an import reads from a file on its standard input.
  *
- * @param notes the text on the error stream
+ * @param notes the text on the error stream, and the notes of the source
  */
 record ReadFile(List<Item> items, String notes, String fingerprint) {
 
@@ -48,6 +48,7 @@ record ReadFile(List<Item> items, String notes, String fingerprint) {
       List<Item> items = new ArrayList<>();
       for (Optional<Item> item = source.next(); item.isPresent(); item = source.next())
         items.add(item.get());
+      source.notes().forEach(writer::println);
       return new ReadFile(items, err.toString(), source.fingerprint().orElseThrow());
     }
   }

@@ -1,0 +1,52 @@
+package io.gramme.cli.files;
+
+import io.gramme.cli.importing.Item;
+import io.gramme.cli.input.Row;
+import io.gramme.model.Excerpt;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** One pass over rows as items. It counts the rows that an index cannot find. */
+final class RowItems implements FileSource.Items {
+
+  private final Row.Reader rows;
+  private final RowMapping mapping;
+  private final long[] withoutTerm;
+
+  RowItems(Row.Reader rows, RowMapping mapping) {
+    this.rows = rows;
+    this.mapping = mapping;
+    this.withoutTerm = new long[mapping.indexes().size()];
+  }
+
+  @Override
+  public Optional<Item> next() {
+    return rows.next().map(this::item);
+  }
+
+  private Item item(Row row) {
+    Item item = mapping.item(row);
+    if (item instanceof Item.Entry && row instanceof Row.Valid valid)
+      for (int i = 0; i < withoutTerm.length; i++)
+        if (valid.textsOf(mapping.indexes().get(i).column()).isEmpty()) withoutTerm[i]++;
+    return item;
+  }
+
+  @Override
+  public List<String> notes() {
+    List<String> notes = new ArrayList<>(rows.notes());
+    for (int i = 0; i < withoutTerm.length; i++) {
+      if (withoutTerm[i] == 0) continue;
+      IndexColumn index = mapping.indexes().get(i);
+      notes.add(
+          "%d %s no value for '%s', and so no entry in the index %s."
+              .formatted(
+                  withoutTerm[i],
+                  withoutTerm[i] == 1 ? "row has" : "rows have",
+                  new Excerpt(index.column()),
+                  index.name()));
+    }
+    return notes;
+  }
+}
