@@ -7,6 +7,7 @@ import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.model.Excerpt;
 import java.util.List;
 import org.apache.hc.core5.http.HttpStatus;
 
@@ -14,6 +15,7 @@ import org.apache.hc.core5.http.HttpStatus;
 public final class QueryCommand {
 
   private static final String ALL_KEYS = "$bucket";
+  private static final String UNKNOWN_INDEX_TYPE = "Unknown field type for field";
   private static final Option TERMS =
       Option.flag("--terms", "Print the term and a tab before each key.");
   private static final Option REGEX =
@@ -42,6 +44,12 @@ public final class QueryCommand {
   private static NodeResponse query(NodeSession session, ParsedArguments parsed)
       throws NodeUnreachableException {
     NodeResponse response = new Listing(session, parsed, source(parsed)).print();
+    if (response.status() == HttpStatus.SC_BAD_REQUEST
+        && response.text().contains(UNKNOWN_INDEX_TYPE))
+      return NodeResponse.text(
+          response.status(),
+          "%s The name of an index ends in _bin or _int, as in %s_bin."
+              .formatted(String.join("; ", response.reasons()), new Excerpt(parsed.second())));
     boolean hasNoRoute =
         response.status() == HttpStatus.SC_NOT_FOUND && response.text().strip().equals("not found");
     if (!hasNoRoute) return response;

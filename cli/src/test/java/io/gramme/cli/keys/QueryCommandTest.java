@@ -87,6 +87,13 @@ class QueryCommandTest {
   }
 
   @Test
+  void explainsNamesWhenIndexHasNoKind() {
+    runner.nodes.rejectAll(400, "Unknown field type for field: 'customer'.\n");
+    assertThat(runner.run("query", "b", "customer", "7")).isEqualTo(2);
+    assertThat(runner.err()).contains("'customer'. The name", "_bin or _int, as in customer_bin.");
+  }
+
+  @Test
   void asksForUpgradeWhenNodeHasNoIndexes() {
     runner.nodes.rejectAll(404, "not found\n");
     assertThat(runner.run("query", "b", "c_bin", "x")).isEqualTo(1);
