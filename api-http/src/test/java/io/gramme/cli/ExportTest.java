@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exports from real nodes, and imports of these files. */
+@Tag("cluster")
 class ExportTest {
 
   private static final String HEADERS = "/buckets/headers/keys/%FF+k";

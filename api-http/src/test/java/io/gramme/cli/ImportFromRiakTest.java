@@ -31,10 +31,12 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports from a second node of ours, and from a {@link FakeRiak}. */
+@Tag("cluster")
 class ImportFromRiakTest {
 
   private static final ByteString ODD =
