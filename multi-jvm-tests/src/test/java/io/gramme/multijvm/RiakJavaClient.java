@@ -93,6 +93,7 @@ final class RiakJavaClient implements AutoCloseable {
     BinIndexQuery.Builder query =
         new BinIndexQuery.Builder(new Namespace(bucket), INDEX, from, to)
             .withKeyAndIndex(true)
+            .withPaginationSort(true)
             .withMaxResults(PAGE);
     List<String> keys = new ArrayList<>();
     while (true) {
