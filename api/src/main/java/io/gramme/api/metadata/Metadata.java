@@ -5,7 +5,7 @@ import io.gramme.model.Blob;
 import io.gramme.model.Value;
 import io.gramme.model.Value.Attribute;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -46,22 +46,27 @@ public record Metadata(
 
   /**
    * Attributes as HTTP shows them. All terms of an index share one, because some clients read only
-   * one header of each name.
+   * one header of each name. It has the position of the first, so headers keep their order.
    */
   public static List<Attribute> shown(List<Attribute> stored) {
     if (stored.isEmpty()) return stored;
     List<Attribute> shown = new ArrayList<>(stored.size());
-    Map<String, StringJoiner> indexes = new LinkedHashMap<>();
+    Map<String, Integer> positions = new HashMap<>();
+    Map<Integer, StringJoiner> terms = new HashMap<>();
     for (Attribute each : stored) {
       Attribute attribute = EscapedEntry.shown(each);
-      if (attribute.name().startsWith(Attributes.INDEX)) {
-        StringJoiner terms =
-            indexes.computeIfAbsent(attribute.name(), none -> new StringJoiner(", "));
-        // A separator at the end of a header would become a part of the term before it.
-        if (!attribute.text().isEmpty()) terms.add(attribute.text());
-      } else shown.add(attribute);
+      if (!attribute.name().startsWith(Attributes.INDEX)) {
+        shown.add(attribute);
+        continue;
+      }
+      int position = positions.computeIfAbsent(attribute.name(), first -> shown.size());
+      if (position == shown.size()) shown.add(attribute);
+      StringJoiner joined = terms.computeIfAbsent(position, first -> new StringJoiner(", "));
+      // A separator at the end of a header would become a part of the term before it.
+      if (!attribute.text().isEmpty()) joined.add(attribute.text());
     }
-    indexes.forEach((name, terms) -> shown.add(new Attribute(name, terms.toString())));
+    terms.forEach(
+        (at, joined) -> shown.set(at, new Attribute(shown.get(at).name(), joined.toString())));
     return shown;
   }
 

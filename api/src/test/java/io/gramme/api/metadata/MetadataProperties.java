@@ -25,6 +25,16 @@ class MetadataProperties {
   private static final String TOKEN = "[-!#$%&'*+.^_`|~0-9A-Za-z]+";
   private static final String ONE_LINE = "[^\\x00-\\x08\\x0a-\\x1f\\x7f]*";
 
+  @Example
+  void showsAllTermsOfAnIndexAtItsFirstPosition() {
+    Attribute age = new Attribute("x-riak-index-age_int", "7");
+    Attribute row = new Attribute("x-riak-meta-row", "1");
+    String town = "x-riak-index-town_bin";
+    List<Attribute> stored =
+        List.of(new Attribute(town, "Ulm"), row, age, new Attribute(town, "Rome"));
+    assertThat(Metadata.shown(stored)).containsExactly(new Attribute(town, "Ulm, Rome"), row, age);
+  }
+
   @Property(tries = 500)
   void returnsStoredMetadata(@ForAll("metadata") Metadata sent) {
     Metadata read = Metadata.of(sent.toValue(Blob.EMPTY));
