@@ -92,8 +92,12 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   /** Each request needs the effective properties, and their computation takes microseconds. */
   private final Map<Scope, BucketProperties> effective = new ConcurrentHashMap<>();
 
+  private final boolean hasConsistentTypes;
+
   private BucketCatalog(Map<Scope, Entry> entries) {
     this.entries = Map.copyOf(entries);
+    hasConsistentTypes =
+        entries.keySet().stream().anyMatch(scope -> scope.isType() && isConsistent(scope.type()));
   }
 
   /** The entries by the bucket or type that they apply to. */
@@ -127,6 +131,21 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
         .filter(Scope::isType)
         .anyMatch(
             scope -> ofType(scope.type()).stream().anyMatch(type -> type.dataType().isPresent()));
+  }
+
+  /** Whether any bucket type is consistent. It takes constant time, and never becomes false. */
+  public boolean hasConsistentTypes() {
+    return hasConsistentTypes;
+  }
+
+  /** Whether a type exists and is consistent. */
+  public boolean isConsistent(String type) {
+    return BucketProperties.isConsistent(valuesAt(Scope.ofType(type)));
+  }
+
+  /** The names of the consistent types, sorted. */
+  public List<String> consistentTypes() {
+    return types().stream().filter(this::isConsistent).toList();
   }
 
   /** The number of replicas of a bucket's keys, or 1 if its type does not exist. */

@@ -41,6 +41,20 @@ public final class BucketProperties {
    */
   public static final String EFFECTIVE_DATA_TYPE = "gramme_datatype";
 
+  /** Whether a client requests linearizable keys for a new type. */
+  public static final String CONSISTENT = "gramme_consistent";
+
+  /** Riak's name for {@link #CONSISTENT}. */
+  public static final String RIAK_CONSISTENT = "consistent";
+
+  /**
+   * The protocol of a consistent type. Earlier versions store both names of {@link #CONSISTENT}
+   * without an effect, so these alone do not make a type consistent.
+   */
+  public static final String CONSENSUS = "gramme_consensus";
+
+  private static final String PAXOS = "paxos";
+
   /** The precision of HyperLogLogs, as in Riak. */
   public static final String PRECISION = "hll_precision";
 
@@ -83,6 +97,41 @@ public final class BucketProperties {
     return dataType(change.get(DATA_TYPE));
   }
 
+  /**
+   * The properties before the request that creates a consistent type.
+   *
+   * @param replicas the N of the ring
+   */
+  public static BucketProperties newConsistentType(int replicas) {
+    return NEW_TYPE.with(ownOfConsistent(replicas));
+  }
+
+  /**
+   * The properties that a consistent type stores from its creation. No request changes them.
+   *
+   * @param replicas the N of the ring
+   */
+  public static Map<String, Object> ownOfConsistent(int replicas) {
+    return Map.ofEntries(
+        Map.entry(CONSISTENT, true),
+        Map.entry(RIAK_CONSISTENT, true),
+        Map.entry(CONSENSUS, PAXOS),
+        Map.entry("n_val", replicas),
+        Map.entry("allow_mult", false),
+        Map.entry("last_write_wins", false));
+  }
+
+  /** Whether a client requests a consistent type, by either name. */
+  public static boolean requestsConsistent(Map<String, Object> change) {
+    return Boolean.TRUE.equals(change.get(CONSISTENT))
+        || Boolean.TRUE.equals(change.get(RIAK_CONSISTENT));
+  }
+
+  /** Whether these stored values are those of a consistent type. */
+  public static boolean isConsistent(Map<String, Object> stored) {
+    return PAXOS.equals(stored.get(CONSENSUS)) && Boolean.TRUE.equals(stored.get(CONSISTENT));
+  }
+
   private final SortedMap<String, Object> values;
 
   /** Parsed once, because each request reads several. */
@@ -91,6 +140,7 @@ public final class BucketProperties {
   private final Durability durability;
   private final Lifetime lifetime;
   private final Optional<DataType> dataType;
+  private final boolean isConsistent;
 
   private BucketProperties(SortedMap<String, Object> values) {
     this.values = values;
@@ -100,6 +150,7 @@ public final class BucketProperties {
     durability = durability(values.get(DURABILITY)).orElse(Durability.OS);
     lifetime = lifetime(values.get(EXPIRES_IN)).orElse(Lifetime.ENDLESS);
     dataType = dataType(values.get(EFFECTIVE_DATA_TYPE));
+    isConsistent = isConsistent(values);
   }
 
   /** These properties with some replaced. */
@@ -152,6 +203,11 @@ public final class BucketProperties {
   /** The convergent data type of all keys; empty for ordinary values. */
   public Optional<DataType> dataType() {
     return dataType;
+  }
+
+  /** Whether the keys are linearizable: each request for one is a consensus round. */
+  public boolean isConsistent() {
+    return isConsistent;
   }
 
   /** The binary logarithm of the number of registers of a HyperLogLog. */

@@ -17,6 +17,8 @@ public enum Feature {
    * would replace a value that is a sibling of the counter.
    */
   OLD_COUNTERS("counters", 1, "counters under ordinary keys"),
+  /** Earlier versions would serve such keys without a consensus round. */
+  CONSISTENT_TYPES("consistent", 3, "consistent bucket types"),
   /** The only feature that depends on the settings of a node: it needs a certificate. */
   TLS("tls", 1, "encrypted connections");
 

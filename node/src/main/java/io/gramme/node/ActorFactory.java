@@ -212,6 +212,7 @@ final class ActorFactory {
             dependencies.isJournalWhole(),
             catalog -> {
               if (catalog.hasDataTypes()) use(Feature.DATA_TYPES);
+              if (catalog.hasConsistentTypes()) use(Feature.CONSISTENT_TYPES);
               dependencies.view().publishCatalog(catalog);
               progress.onPublished();
               guardian.tell(new NodeGuardian.BucketsPublished(catalog));
