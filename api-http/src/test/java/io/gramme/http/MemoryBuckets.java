@@ -18,6 +18,11 @@ final class MemoryBuckets implements Buckets {
   private final Map<Bucket, Map<String, Object>> changes = new ConcurrentHashMap<>();
   private final Map<String, Map<String, Object>> types = new ConcurrentHashMap<>();
 
+  /** The members without consistent types. */
+  volatile List<String> earlierMembers = List.of();
+
+  volatile boolean hasMovingPartitions;
+
   @Override
   public Optional<BucketProperties> of(Bucket bucket) {
     return ofType(bucket.type()).map(type -> type.with(changes.getOrDefault(bucket, Map.of())));
@@ -77,6 +82,21 @@ final class MemoryBuckets implements Buckets {
   @Override
   public List<String> membersWithoutOldCounters(boolean isInUse) {
     return List.of();
+  }
+
+  @Override
+  public List<String> membersWithoutConsistentTypes() {
+    return earlierMembers;
+  }
+
+  @Override
+  public boolean hasMovingPartitions() {
+    return hasMovingPartitions;
+  }
+
+  @Override
+  public int ringReplicas() {
+    return 3;
   }
 
   @Override

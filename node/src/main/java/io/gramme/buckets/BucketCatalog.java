@@ -80,8 +80,13 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
       this(time, author, Map.copyOf(values), PropertyValues.bytesOf(values));
     }
 
-    /** Whether this entry wins over another. */
+    /**
+     * Whether this entry wins over another. Two nodes can create one name at the same time. A
+     * consistent type then wins at any time, because its clients already depend on its promise.
+     */
     public boolean isLaterThan(Entry other) {
+      boolean isConsistent = BucketProperties.isConsistent(values);
+      if (isConsistent != BucketProperties.isConsistent(other.values)) return isConsistent;
       int byTime = time.compareTo(other.time);
       return byTime != 0 ? byTime > 0 : author.compareTo(other.author) > 0;
     }
@@ -178,6 +183,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
    * bucket, so any entry of a bucket can hide one. A type has no reset.
    */
   public boolean mayHaveRisen(Scope scope) {
+    if (isConsistent(scope.type())) return false;
     return scope.isType() ? valuesAt(scope).containsKey(REPLICAS) : entries.containsKey(scope);
   }
 
@@ -186,6 +192,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
    * then lack keys.
    */
   public boolean mayHaveNewReplicas(Bucket bucket, long sinceMillis) {
+    if (hasConsistentTypes && isConsistent(bucket.type())) return false;
     return isSetSince(Scope.of(bucket), sinceMillis)
         || isSetSince(Scope.ofType(bucket.type()), sinceMillis);
   }
@@ -220,7 +227,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   /** The entry that results when a client changes some values. */
   public Entry changed(Scope scope, Map<String, Object> change, HybridTime now, String author) {
     Map<String, Object> values = new HashMap<>(valuesAt(scope));
-    values.putAll(change);
+    values.putAll(isConsistent(scope.type()) ? ConsistentRules.changeable(change) : change);
     return new Entry(HybridTime.latest(now, timeAt(scope).next()), author, values);
   }
 
@@ -317,9 +324,13 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     return digest;
   }
 
+  /** A bucket of a consistent type can have values from an ordinary type that lost the name. */
   private Map<String, Object> valuesAt(Scope scope) {
     Entry entry = entries.get(scope);
-    return entry == null ? Map.of() : entry.values();
+    if (entry == null) return Map.of();
+    return hasConsistentTypes && !scope.isType() && isConsistent(scope.type())
+        ? ConsistentRules.changeable(entry.values())
+        : entry.values();
   }
 
   private HybridTime timeAt(Scope scope) {

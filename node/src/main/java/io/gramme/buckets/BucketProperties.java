@@ -60,7 +60,7 @@ public final class BucketProperties {
 
   static final int DEFAULT_PRECISION = 14;
 
-  static final List<String> OWN = List.of(DURABILITY, EXPIRES_IN, STRICT_QUORUM);
+  static final List<String> OWN = List.of(CONSISTENT, DURABILITY, EXPIRES_IN, STRICT_QUORUM);
 
   static final List<String> QUORUMS = List.of("r", "w", "rw", "dw", "pr", "pw", "node_confirms");
   static final List<String> FLAGS =
@@ -144,13 +144,19 @@ public final class BucketProperties {
 
   private BucketProperties(SortedMap<String, Object> values) {
     this.values = values;
+    isConsistent = isConsistent(values);
     for (String name : QUORUMS) {
-      quorum(values.get(name)).ifPresent(quorum -> quorums.put(name, atMostAll(quorum)));
+      quorum(inEffect(name)).ifPresent(quorum -> quorums.put(name, atMostAll(quorum)));
     }
-    durability = durability(values.get(DURABILITY)).orElse(Durability.OS);
+    durability =
+        isConsistent ? Durability.SYNC : durability(values.get(DURABILITY)).orElse(Durability.OS);
     lifetime = lifetime(values.get(EXPIRES_IN)).orElse(Lifetime.ENDLESS);
     dataType = dataType(values.get(EFFECTIVE_DATA_TYPE));
-    isConsistent = isConsistent(values);
+  }
+
+  /** The value of a property that consistent types ignore, also in their queries. */
+  private Object inEffect(String name) {
+    return (isConsistent ? NEW_TYPE.values : values).get(name);
   }
 
   /** These properties with some replaced. */
@@ -189,11 +195,11 @@ public final class BucketProperties {
   }
 
   public boolean basicQuorum() {
-    return Boolean.TRUE.equals(values.get("basic_quorum"));
+    return Boolean.TRUE.equals(inEffect("basic_quorum"));
   }
 
   public boolean notfoundOk() {
-    return Boolean.TRUE.equals(values.get("notfound_ok"));
+    return Boolean.TRUE.equals(inEffect("notfound_ok"));
   }
 
   public Durability durability() {
@@ -225,12 +231,12 @@ public final class BucketProperties {
    * which count toward no quorum.
    */
   public boolean strictQuorum() {
-    return Boolean.TRUE.equals(values.get(STRICT_QUORUM));
+    return Boolean.TRUE.equals(inEffect(STRICT_QUORUM));
   }
 
   /** {@code default}, {@code backend}, {@code one} or {@code all}; see the write options. */
   public String syncOnWrite() {
-    return String.valueOf(values.get("sync_on_write"));
+    return String.valueOf(inEffect("sync_on_write"));
   }
 
   /** All properties as JSON values: texts, numbers, booleans, lists and maps. */

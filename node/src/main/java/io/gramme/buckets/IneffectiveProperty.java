@@ -19,12 +19,17 @@ import java.util.TreeMap;
  * such as an empty list of hooks, is therefore not ineffective.
  *
  * @param name the name that the client sent
+ * @param isOverruled whether the property has an effect only in types that are not consistent
  */
-public record IneffectiveProperty(String name) {
+public record IneffectiveProperty(String name, boolean isOverruled) {
 
   private static final String NO_HOOKS = "Gramme runs no hooks";
   private static final String NO_SEARCH = "Gramme has no search";
   private static final String NO_PRUNING = "Gramme does not prune contexts by this limit";
+  private static final String NOT_CONSISTENT =
+      "two simultaneous conditional writes can both succeed; create a new bucket type with it";
+  private static final String OVERRULED =
+      "a consistent type asks a majority of the primaries, which sync each write";
   private static final String ALLOW_MULT = "allow_mult";
 
   /** The reasons for the names that are spelt correctly. */
@@ -44,7 +49,8 @@ public record IneffectiveProperty(String name) {
           Map.entry("linkfun", "Gramme does not walk links"),
           Map.entry("repl", "Gramme does not replicate to other rings"),
           Map.entry("active", "a bucket type is always active"),
-          Map.entry("consistent", "two simultaneous conditional writes can both succeed"),
+          Map.entry(BucketProperties.RIAK_CONSISTENT, NOT_CONSISTENT),
+          Map.entry(BucketProperties.CONSISTENT, NOT_CONSISTENT),
           Map.entry("rw", "deletes use the properties r and w, or the parameter rw"),
           Map.entry(ALLOW_MULT, "last_write_wins is true"),
           Map.entry(BucketProperties.PRECISION, "the datatype is not hll"),
@@ -58,7 +64,8 @@ public record IneffectiveProperty(String name) {
           Map.entry("active", List.of(true)),
           Map.entry("aae_tree_exclude", List.of(false)),
           Map.entry("backend", List.of("")),
-          Map.entry("consistent", List.of(false)),
+          Map.entry(BucketProperties.RIAK_CONSISTENT, List.of(false)),
+          Map.entry(BucketProperties.CONSISTENT, List.of(false)),
           Map.entry("dvv_enabled", List.of(true)),
           Map.entry("has_postcommit", List.of(false, true)),
           Map.entry("has_precommit", List.of(false, true)),
@@ -75,6 +82,11 @@ public record IneffectiveProperty(String name) {
   private static final Comparator<Scope> BY_NAME =
       Comparator.comparing(Scope::type).thenComparing(Scope::bucket);
 
+  /** A property that has no effect in ordinary types. */
+  public IneffectiveProperty(String name) {
+    this(name, false);
+  }
+
   /**
    * The ineffective properties among some values, sorted by name.
    *
@@ -88,7 +100,10 @@ public record IneffectiveProperty(String name) {
         .filter(each -> asksForEffect(each.getKey(), each.getValue()))
         .map(Map.Entry::getKey)
         .sorted()
-        .map(IneffectiveProperty::new)
+        .map(
+            name ->
+                new IneffectiveProperty(
+                    name, effective.isConsistent() && ConsistentRules.ignores(name)))
         .toList();
   }
 
@@ -108,12 +123,15 @@ public record IneffectiveProperty(String name) {
 
   /** The real property that the client probably meant; empty if no name is similar. */
   public Optional<String> nearest() {
-    return REASONS.containsKey(name) ? Optional.empty() : PropertyNames.nearest(name);
+    return isOverruled || REASONS.containsKey(name)
+        ? Optional.empty()
+        : PropertyNames.nearest(name);
   }
 
   /** One line that names the property, and the nearest real one or the reason. */
   public String sentence() {
     String subject = new Excerpt(name) + " has no effect";
+    if (isOverruled) return subject + ": " + OVERRULED;
     if (REASONS.containsKey(name)) return subject + ": " + REASONS.get(name);
     return nearest()
         .map(real -> subject + "; the nearest property is " + real)
@@ -127,7 +145,10 @@ public record IneffectiveProperty(String name) {
   }
 
   private static boolean hasEffect(String name, Object value, BucketProperties effective) {
+    if (effective.isConsistent() && ConsistentRules.ignores(name)) return false;
     return switch (name) {
+      case BucketProperties.CONSISTENT, BucketProperties.RIAK_CONSISTENT ->
+          effective.isConsistent();
       case ALLOW_MULT -> !Boolean.TRUE.equals(value) || effective.keepsSiblings();
       case BucketProperties.DATA_TYPE -> effective.dataType().isPresent();
       case BucketProperties.PRECISION -> effective.dataType().equals(Optional.of(DataType.HLL));

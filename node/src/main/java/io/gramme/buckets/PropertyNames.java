@@ -35,6 +35,7 @@ final class PropertyNames {
           Map.entry("r", List.of("r_val", "read_quorum")),
           Map.entry("w", List.of("w_val", "write_quorum")),
           Map.entry(BucketProperties.DATA_TYPE, List.of("type", "crdt")),
+          Map.entry(BucketProperties.CONSISTENT, List.of("consistency", "linearizable")),
           Map.entry(BucketProperties.PRECISION, List.of("precision")),
           Map.entry(BucketProperties.EXPIRES_IN, List.of("ttl", "expiry", "expiry_secs")));
 
@@ -47,7 +48,9 @@ final class PropertyNames {
   private PropertyNames() {}
 
   static boolean isReal(String name) {
-    return REAL.contains(name) || name.equals(BucketProperties.EFFECTIVE_DATA_TYPE);
+    return REAL.contains(name)
+        || name.equals(BucketProperties.EFFECTIVE_DATA_TYPE)
+        || name.equals(BucketProperties.CONSENSUS);
   }
 
   /** The real name that a client probably meant; empty if none is similar. */

@@ -70,6 +70,8 @@ public final class PropertyRules {
       return Optional.of(new Problem(name, flaw.get().code(), flaw.get().permitted()));
     if (BucketProperties.QUORUMS.contains(name)) return quorumProblem(name, value);
     if (value.equals(before.get(name))) return Optional.empty();
+    if (ConsistentRules.appliesTo(name, before))
+      return ConsistentRules.problem(name, value, before);
     if (DataTypeRules.appliesTo(name, before)) return DataTypeRules.problem(name, value, before);
     if (BucketProperties.FLAGS.contains(name))
       return unless(value instanceof Boolean, name, "not_boolean", BOOLEANS);

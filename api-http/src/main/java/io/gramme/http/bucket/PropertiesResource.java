@@ -74,6 +74,10 @@ public final class PropertiesResource {
     return change(request, change -> changes.createType(type, change));
   }
 
+  DeferredResponse restoreType(Request request, String type) {
+    return change(request, change -> changes.restoreType(type, change));
+  }
+
   /** The response with the properties of a bucket. Its name comes first. */
   public static Response shown(BucketPath path, BucketProperties properties) {
     return Response.json(200, document(path, properties));

@@ -78,7 +78,8 @@ public final class RestoreResource {
 
   /** {@code POST /admin/restore/properties}: creates a type. */
   public DeferredResponse createType(Request request) {
-    return types.one(request, request.query().first("type").orElse(""));
+    String type = request.query().first("type").orElse("");
+    return types.creationRefusal(type).orElseGet(() -> properties.restoreType(request, type));
   }
 
   /** {@code PUT /admin/restore/properties}: changes a type or bucket that has no keys. */

@@ -49,7 +49,8 @@ public final class TypesResource {
   public DeferredResponse one(Request request, String type) {
     Optional<BucketProperties> existing =
         Bucket.isTypeName(type) ? buckets.ofType(type) : Optional.empty();
-    if (request.method().equals("POST")) return create(request, type, existing);
+    if (request.method().equals("POST"))
+      return creationRefusal(type).orElseGet(() -> properties.createType(request, type));
     if (!request.isRead()) return DeferredResponse.now(Response.notAllowed(request, METHODS));
     return existing
         .map(all -> properties.ofType(request, type, all))
@@ -65,18 +66,18 @@ public final class TypesResource {
         .orElseGet(() -> DeferredResponse.now(unknown(type)));
   }
 
-  private DeferredResponse create(
-      Request request, String type, Optional<BucketProperties> existing) {
+  /** The response if no type with this name can be created. */
+  Optional<DeferredResponse> creationRefusal(String type) {
     if (!Bucket.isTypeName(type))
-      return DeferredResponse.now(
-          Response.text(
-              400, "the name of a bucket type has 1 to 64 letters, digits, dots, - and _\n"));
-    if (existing.isPresent())
-      return DeferredResponse.now(
-          Response.text(
-              409,
-              "the bucket type exists; PUT /types/" + type + "/props changes its properties\n"));
-    return properties.createType(request, type);
+      return refusal(400, "the name of a bucket type has 1 to 64 letters, digits, dots, - and _");
+    if (buckets.ofType(type).isPresent())
+      return refusal(
+          409, "the bucket type exists; PUT /types/" + type + "/props changes its properties");
+    return Optional.empty();
+  }
+
+  private static Optional<DeferredResponse> refusal(int status, String sentence) {
+    return Optional.of(DeferredResponse.now(Response.text(status, sentence + "\n")));
   }
 
   /** 404 for a type that does not exist. */

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +46,7 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
   public CompletionStage<PropertyOutcome> change(
       Bucket bucket, BucketProperties before, PropertyChange change) {
     String subject = "the bucket " + bucket.type() + "/" + new Excerpt(bucket.name().text());
-    return checked(subject, before, change, () -> stored(buckets.change(bucket, change.values())));
+    return checked(subject, before, change, values -> stored(buckets.change(bucket, values)));
   }
 
   /** Resets a bucket to the properties of its type. */
@@ -62,32 +62,77 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
   public CompletionStage<PropertyOutcome> changeType(
       String type, BucketProperties before, PropertyChange change) {
     return checked(
-        subject(type), before, change, () -> stored(buckets.changeType(type, change.values())));
+        subject(type), before, change, values -> stored(buckets.changeType(type, values)));
   }
 
-  /** Creates a type. Only this request can give it a convergent data type. */
+  /**
+   * Creates a type. Only this request can give it a convergent data type, or make it consistent.
+   */
   public CompletionStage<PropertyOutcome> createType(String type, PropertyChange change) {
+    return BucketProperties.requestsConsistent(change.values())
+        ? createConsistent(type, change)
+        : createOrdinary(type, change);
+  }
+
+  /**
+   * Creates a type with the properties that another ring has stored for it. It is consistent only
+   * if it was there: an ordinary type can have {@code consistent: true} without an effect.
+   */
+  public CompletionStage<PropertyOutcome> restoreType(String type, PropertyChange change) {
+    return BucketProperties.isConsistent(change.values())
+        ? createConsistent(type, change)
+        : createOrdinary(type, change);
+  }
+
+  private CompletionStage<PropertyOutcome> createOrdinary(String type, PropertyChange change) {
     BucketProperties before =
         BucketProperties.requestedDataType(change.values())
             .map(BucketProperties::newType)
             .orElse(BucketProperties.NEW_TYPE);
-    return checked(subject(type), before, change, () -> create(type, change.values()));
+    return checked(subject(type), before, change, values -> create(type, values));
   }
 
   private CompletionStage<PropertyOutcome> create(String type, Map<String, Object> values) {
     Optional<DataType> dataType = BucketProperties.requestedDataType(values);
     if (dataType.isEmpty()) return stored(buckets.createType(type, values));
     List<String> others = buckets.membersWithoutDataTypes();
-    if (!others.isEmpty())
-      return CompletableFuture.completedStage(
-          new NotStored(
-              Reason.CONFLICT,
-              "these members have a version without datatypes, or an unknown one; upgrade or start"
-                  + " them: "
-                  + String.join(", ", others)));
-    Map<String, Object> all = new HashMap<>(BucketProperties.ownOf(dataType.get()));
+    return others.isEmpty()
+        ? create(type, BucketProperties.ownOf(dataType.get()), values)
+        : lacking("datatypes", others);
+  }
+
+  private CompletionStage<PropertyOutcome> createConsistent(String type, PropertyChange change) {
+    int replicas = buckets.ringReplicas();
+    return checked(
+        subject(type),
+        BucketProperties.newConsistentType(replicas),
+        change,
+        values -> {
+          List<String> others = buckets.membersWithoutConsistentTypes();
+          if (!others.isEmpty()) return lacking("consistent types", others);
+          if (buckets.hasMovingPartitions())
+            return conflict(
+                "partitions are moving; create a consistent type after the command transfers"
+                    + " shows none");
+          return create(type, BucketProperties.ownOfConsistent(replicas), values);
+        });
+  }
+
+  private CompletionStage<PropertyOutcome> create(
+      String type, Map<String, Object> own, Map<String, Object> values) {
+    Map<String, Object> all = new HashMap<>(own);
     all.putAll(values);
     return stored(buckets.createType(type, all));
+  }
+
+  private static CompletionStage<PropertyOutcome> lacking(String feature, List<String> members) {
+    return conflict(
+        "these members have a version without %s, or an unknown one; upgrade or start them: %s"
+            .formatted(feature, String.join(", ", members)));
+  }
+
+  private static CompletionStage<PropertyOutcome> conflict(String sentence) {
+    return CompletableFuture.completedStage(new NotStored(Reason.CONFLICT, sentence));
   }
 
   private static String subject(String type) {
@@ -103,16 +148,20 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
       String subject,
       BucketProperties before,
       PropertyChange change,
-      Supplier<CompletionStage<PropertyOutcome>> store) {
+      Function<Map<String, Object>, CompletionStage<PropertyOutcome>> store) {
     List<Problem> problems = PropertyRules.problemsIn(change.values(), before);
     if (!problems.isEmpty()) return CompletableFuture.completedStage(new Invalid(problems));
-    BucketProperties after = before.with(change.values());
+    Map<String, Object> values = new HashMap<>(change.values());
+    // An ordinary type has no such property, so that earlier versions accept its document.
+    if (!before.asMap().containsKey(BucketProperties.CONSISTENT))
+      values.remove(BucketProperties.CONSISTENT);
+    BucketProperties after = before.with(values);
     Optional<String> excess = excess(before, after);
     if (excess.isPresent())
       return CompletableFuture.completedStage(new NotStored(Reason.TOO_LARGE, excess.get()));
     List<String> warnings = warnings(change, after);
     return store
-        .get()
+        .apply(values)
         .thenApply(outcome -> outcome instanceof Stored ? logged(subject, warnings) : outcome);
   }
 

@@ -79,6 +79,15 @@ public interface Buckets {
    */
   List<String> membersWithoutOldCounters(boolean isInUse);
 
+  /** The other members that prevent the creation of a consistent type. */
+  List<String> membersWithoutConsistentTypes();
+
+  /** Whether partitions move to new replicas. That prevents the creation of a consistent type. */
+  boolean hasMovingPartitions();
+
+  /** The N of the ring, which is that of every consistent type. */
+  int ringReplicas();
+
   /** Resets a bucket to the properties of its type. */
   CompletionStage<Changed> reset(Bucket bucket);
 }

@@ -89,6 +89,21 @@ public final class GossipedBuckets implements Buckets {
     return membersLacking(Feature.OLD_COUNTERS, isInUse);
   }
 
+  @Override
+  public List<String> membersWithoutConsistentTypes() {
+    return membersLacking(Feature.CONSISTENT_TYPES, catalog().hasConsistentTypes());
+  }
+
+  @Override
+  public boolean hasMovingPartitions() {
+    return !view.ring().orElseThrow().isSettled();
+  }
+
+  @Override
+  public int ringReplicas() {
+    return view.ring().orElseThrow().version().replicas();
+  }
+
   private List<String> membersLacking(Feature feature, boolean isInUse) {
     return view.membersLacking(feature, isInUse).stream().map(NodeId::value).toList();
   }
