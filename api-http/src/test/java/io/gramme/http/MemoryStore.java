@@ -8,6 +8,7 @@ import io.gramme.causality.LocalRecord.Write;
 import io.gramme.causality.RequestMarks;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.StateEdit;
+import io.gramme.consensus.Condition;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOutcome;
 import io.gramme.coordination.ReadTargets;
@@ -114,6 +115,18 @@ final class MemoryStore implements KeyValue {
       Key key, Context seen, Value value, WriteOptions options) {
     Lifetime lifetime = options.lifetime().or(buckets.of(key.bucket()).orElseThrow().lifetime());
     return CompletableFuture.completedFuture(write(key, seen, value.expiring(lifetime.expiry())));
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> putIf(
+      Key key, Condition condition, Value value, WriteOptions options) {
+    throw new UnsupportedOperationException("the store has no consistent types");
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> deleteIf(
+      Key key, Condition condition, WriteOptions options) {
+    throw new UnsupportedOperationException("the store has no consistent types");
   }
 
   @Override

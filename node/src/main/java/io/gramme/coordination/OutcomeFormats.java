@@ -8,9 +8,11 @@ import io.gramme.causality.Siblings;
 import io.gramme.causality.VersionVector;
 import io.gramme.codec.ByteReader;
 import io.gramme.codec.ByteWriter;
+import io.gramme.coordination.Refusal.ConditionFailed;
 import io.gramme.coordination.Refusal.ContextOutdated;
 import io.gramme.coordination.Refusal.DiskError;
 import io.gramme.coordination.Refusal.FailedOnDisk;
+import io.gramme.coordination.Refusal.NoMajority;
 import io.gramme.coordination.Refusal.NotReady;
 import io.gramme.coordination.Refusal.ObjectTooLarge;
 import io.gramme.coordination.Refusal.OutcomeUnknown;
@@ -32,7 +34,7 @@ import io.gramme.wire.FormatTable;
 import java.util.List;
 
 /** The bytes of a {@link WriteOutcome} and of its {@link Refusal}: a number, then the fields. */
-final class OutcomeFormats {
+public final class OutcomeFormats {
 
   private static final FormatTable<Integer, WriteOutcome> OUTCOMES =
       new FormatTable<>("write outcome", outcomes());
@@ -73,12 +75,12 @@ final class OutcomeFormats {
   }
 
   /** A disk error travels as the overload that released nodes send for it. */
-  private static void writeRefusal(Refusal refusal, ByteWriter out) {
+  public static void writeRefusal(Refusal refusal, ByteWriter out) {
     Refusal sent = refusal instanceof DiskError it ? new Overloaded(it.kind().wireText()) : refusal;
     REFUSALS.write(sent, out.writeByte(REFUSALS.tagOf(sent)));
   }
 
-  private static Refusal readRefusal(ByteReader in) {
+  public static Refusal readRefusal(ByteReader in) {
     Refusal sent = REFUSALS.read(in.readByte(), in);
     for (DiskError.Kind kind : DiskError.Kind.values()) {
       if (sent.equals(new Overloaded(kind.wireText()))) return new DiskError(kind);
@@ -141,6 +143,16 @@ final class OutcomeFormats {
             (it, out) -> out.writeLong(it.required().packed()),
             in -> new WrongTime(new HybridTime(in.readLong()))),
         format(12, ContextOutdated.class, (it, out) -> {}, in -> new ContextOutdated()),
-        format(13, FailedOnDisk.class, (it, out) -> {}, in -> new FailedOnDisk()));
+        format(13, FailedOnDisk.class, (it, out) -> {}, in -> new FailedOnDisk()),
+        format(
+            14,
+            ConditionFailed.class,
+            (it, out) -> out.writeVarLong(it.revision()).writeVarLong(it.modifiedMillis()),
+            in -> new ConditionFailed(in.readVarLong(), in.readVarLong())),
+        format(
+            15,
+            NoMajority.class,
+            (it, out) -> out.writeText(it.why()),
+            in -> new NoMajority(in.readText())));
   }
 }

@@ -79,12 +79,15 @@ public sealed interface Refusal {
 
   /** Whether the reason concerns one node, and only for a moment. */
   default boolean isTransient() {
-    return this instanceof NotReady || this instanceof Overloaded || this instanceof DiskError;
+    return this instanceof NotReady
+        || this instanceof Overloaded
+        || this instanceof DiskError
+        || this instanceof NoMajority;
   }
 
   /** The cause for operators; empty if the client must change its request. */
   default Optional<Cause> cause() {
-    if (this instanceof Unsatisfied || this instanceof RingChanged)
+    if (this instanceof Unsatisfied || this instanceof RingChanged || this instanceof NoMajority)
       return Optional.of(Cause.QUORUM);
     if (this instanceof TimedOut || this instanceof OutcomeUnknown)
       return Optional.of(Cause.TIMEOUT);
@@ -149,7 +152,8 @@ public sealed interface Refusal {
 
   /**
    * The write may have been applied, and a second attempt could take effect too: the coordinator of
-   * an increment failed before it responded, or a repeat came too late to be recognized.
+   * an increment failed before it responded, a repeat came too late to be recognized, or a proposal
+   * for a consistent key has reached no known majority.
    */
   record OutcomeUnknown() implements Refusal {}
 
@@ -170,6 +174,21 @@ public sealed interface Refusal {
    * deleted and reaped since the client read it. Nothing was written.
    */
   record ContextOutdated() implements Refusal {}
+
+  /**
+   * The condition of a write to a consistent type does not hold. Nothing was written.
+   *
+   * @param revision revision of the key's value; 0 if it has none
+   * @param modifiedMillis time of that value, in milliseconds since 1970; 0 if there is none
+   */
+  record ConditionFailed(long revision, long modifiedMillis) implements Refusal {}
+
+  /**
+   * No majority of the replicas of a consistent key has voted. Nothing was written.
+   *
+   * @param why the replicas that did not vote, with their reasons
+   */
+  record NoMajority(String why) implements Refusal {}
 
   /** This node cannot serve requests yet: it is starting, or it has no ring. */
   record NotReady(String why) implements Refusal {}

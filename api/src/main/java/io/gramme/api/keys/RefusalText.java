@@ -54,6 +54,8 @@ public record RefusalText(Refusal refusal) {
     if (refusal instanceof Refusal.DiskError error) return diskError(error.kind());
     if (refusal instanceof Refusal.NotReady notReady)
       return "not ready: " + notReady.why() + "; try again";
+    if (refusal instanceof Refusal.NoMajority none)
+      return "not ready: no majority of the key's replicas votes (" + none.why() + "); try again";
     if (refusal instanceof Refusal.RingChanged)
       return "the ring has moved on since the request was planned; try again";
     if (refusal instanceof Refusal.OutcomeUnknown || refusal instanceof Refusal.FailedOnDisk)
@@ -87,6 +89,8 @@ public record RefusalText(Refusal refusal) {
     if (refusal instanceof Refusal.ContextOutdated)
       return "the context is older than a delete of the key, and nothing was changed; read the key"
           + " again, and send the context of that read";
+    if (refusal instanceof Refusal.ConditionFailed)
+      return "the condition does not hold; nothing was changed";
     throw new IllegalStateException("no sentence exists for this refusal: " + refusal);
   }
 

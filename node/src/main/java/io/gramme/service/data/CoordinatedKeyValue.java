@@ -4,6 +4,7 @@ import io.gramme.buckets.BucketProperties;
 import io.gramme.buckets.RaisedReplicas;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
+import io.gramme.consensus.Condition;
 import io.gramme.coordination.Coordinators;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOutcome;
@@ -154,6 +155,18 @@ public final class CoordinatedKeyValue implements KeyValue {
   public CompletionStage<WriteOutcome> put(
       Key key, Context seen, Value value, WriteOptions options) {
     return write(key, seen, value, options);
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> putIf(
+      Key key, Condition condition, Value value, WriteOptions options) {
+    return writeRefused(new Refusal.NotReady("this node runs no consensus rounds"));
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> deleteIf(
+      Key key, Condition condition, WriteOptions options) {
+    return writeRefused(new Refusal.NotReady("this node runs no consensus rounds"));
   }
 
   @Override

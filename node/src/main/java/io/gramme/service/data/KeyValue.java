@@ -1,6 +1,7 @@
 package io.gramme.service.data;
 
 import io.gramme.causality.Context;
+import io.gramme.consensus.Condition;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOutcome;
 import io.gramme.coordination.ReadTargets;
@@ -18,6 +19,10 @@ import java.util.concurrent.CompletionStage;
  * <p>Thread-safe. Every stage completes normally with an outcome, at the latest shortly after the
  * timeout of the request. An exceptional stage means a bug. The bucket type must exist: check it
  * with {@link Buckets} first.
+ *
+ * <p>In a consistent type, every method runs a consensus round, and quorums have no effect. A read
+ * finds at most one version. The context of a put or a delete is a condition, and an update is
+ * rejected.
  */
 public interface KeyValue {
 
@@ -47,6 +52,26 @@ public interface KeyValue {
    * @param seen the context of the client's last read, {@link Context#BLIND} for none
    */
   CompletionStage<WriteOutcome> put(Key key, Context seen, Value value, WriteOptions options);
+
+  /**
+   * Writes a value to a key of a consistent type if the condition holds, in one atomic step. Of the
+   * options, only the timeout, the lifetime and the trace apply. A value that has an expiry time
+   * keeps it.
+   *
+   * <p>The outcome is {@link WriteOutcome.Written} with the new version, or a refusal. After a
+   * refusal that {@linkplain io.gramme.coordination.Refusal#mayBeApplied may be applied}, the write
+   * takes effect at most once, perhaps later. After every other one, this call has changed nothing.
+   * Each call is a write of its own: it is safe to repeat only if the condition {@linkplain
+   * Condition#namesOneRevision names one revision}.
+   */
+  CompletionStage<WriteOutcome> putIf(
+      Key key, Condition condition, Value value, WriteOptions options);
+
+  /**
+   * Deletes a key of a consistent type, as {@link #putIf} writes it; {@link
+   * WriteOutcome.NothingToDelete} if the condition holds and there is no value.
+   */
+  CompletionStage<WriteOutcome> deleteIf(Key key, Condition condition, WriteOptions options);
 
   /**
    * Updates a key whose bucket has a convergent data type. In the type {@code default}, it
