@@ -11,6 +11,7 @@ import io.gramme.model.Tombstone;
 import io.gramme.vnode.RecordRules;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,9 @@ record DryRun(NodeConditions conditions) {
 
   /** Rounds need the limits only for the text of a refusal. */
   private static final RecordRules LIMITS = new RecordRules(1, 1, 1);
+
+  /** All orders of five nodes that reject a write. Of more nodes, only some orders are run. */
+  private static final int ENOUGH_ORDERS = 120;
 
   /**
    * Whether a read returns a value or "not found".
@@ -93,23 +97,41 @@ record DryRun(NodeConditions conditions) {
         WriteRound.begin(plan, coordinator, LIMITS, List.of(coordinator))
             .next()
             .onVersionCreated(VERSION, Reach.of(conditions.reachable()));
+    return outcomes(step, List.of()).stream().allMatch(WriteOutcome.Written.class::isInstance);
+  }
+
+  /**
+   * The outcomes of a write for the orders in which nodes can reject it. The order matters: the
+   * first to reject gets the next fallback, which then counts only for that node's replica set, and
+   * syncs only if that node would have synced.
+   *
+   * @param rejecting the nodes that were asked before this step, and have not rejected yet
+   */
+  private List<WriteOutcome> outcomes(Step<WriteRound, WriteEffect> step, List<NodeId> rejecting) {
+    List<NodeId> open = new ArrayList<>(rejecting);
+    WriteRound round = step.next();
     Deque<WriteEffect> effects = new ArrayDeque<>(step.effects());
     while (!effects.isEmpty()) {
       WriteEffect effect = effects.remove();
-      if (effect instanceof WriteEffect.Reply reply)
-        return reply.outcome() instanceof WriteOutcome.Written;
-      if (effect instanceof WriteEffect.Replicate sent) step = respond(step.next(), sent.to());
-      else if (effect instanceof WriteEffect.SendHint sent)
-        step = respond(step.next(), sent.fallback());
+      NodeId node;
+      if (effect instanceof WriteEffect.Reply reply) return List.of(reply.outcome());
+      if (effect instanceof WriteEffect.Replicate sent) node = sent.to();
+      else if (effect instanceof WriteEffect.SendHint sent) node = sent.fallback();
       else continue;
-      effects.addAll(step.effects());
+      if (conditions.acceptsWrites(node)) {
+        Step<WriteRound, WriteEffect> stored = round.onStored(node);
+        round = stored.next();
+        effects.addAll(stored.effects());
+      } else {
+        open.add(node);
+      }
     }
-    return false;
-  }
-
-  private Step<WriteRound, WriteEffect> respond(WriteRound round, NodeId node) {
-    return conditions.acceptsWrites(node)
-        ? round.onStored(node)
-        : round.onRefused(node, Reason.DISK_FULL);
+    if (open.isEmpty()) return List.of(new WriteOutcome.Refused(new Refusal.TimedOut()));
+    List<WriteOutcome> outcomes = new ArrayList<>();
+    for (int i = 0; i < open.size() && outcomes.size() < ENOUGH_ORDERS; i++) {
+      List<NodeId> others = new ArrayList<>(open);
+      outcomes.addAll(outcomes(round.onRefused(others.remove(i), Reason.DISK_FULL), others));
+    }
+    return outcomes;
   }
 }

@@ -47,6 +47,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -62,12 +63,22 @@ class BucketSentencesProperties {
   private static final Bucket INHERITING = new Bucket("typed", Blob.utf8("inheriting"));
   private static final Bucket OVERRIDING = new Bucket("typed", Blob.utf8("overriding"));
 
+  /** Some requests fail only in a few orders of the responses. The sentences name these too. */
+  private static final int MANY_ORDERS = 1_000;
+
   private final List<NodeId> running = new ArrayList<>();
   private final Set<NodeId> full = new HashSet<>();
   private final Set<NodeId> failing = new HashSet<>();
   private final Map<NodeId, List<Integer>> unverified = new HashMap<>();
   private Overviews overviews;
   private RoundsInRandomOrder rounds;
+
+  /** Found by the property: the outcome of a request depends on the order of its responses. */
+  @Example
+  void sentencesNameRequestsThatFailOnlyInSomeOrders() {
+    for (long seed : List.of(261_327L, 12_512_020L))
+      sentencesNameExactlyTheRequestsThatFail(new Random(seed));
+  }
 
   @Property(tries = 300)
   void sentencesNameExactlyTheRequestsThatFail(@ForAll Random random) {
@@ -82,7 +93,8 @@ class BucketSentencesProperties {
     ClusterOverview document = overviews.document();
     boolean isAnyFailing = false;
     for (Bucket bucket : List.of(PLAIN, OWN, INHERITING, OVERRIDING)) {
-      Set<String> failures = failures(bucket);
+      Set<String> failures = failures(bucket, 1);
+      if (!failures.equals(stated(document, bucket))) failures = failures(bucket, MANY_ORDERS);
       isAnyFailing |= !failures.isEmpty();
       assertThat(stated(document, bucket))
           .as(
@@ -190,11 +202,11 @@ class BucketSentencesProperties {
     return all;
   }
 
-  /** Sends requests for one key of each partition. */
-  private Set<String> failures(Bucket bucket) {
+  /** Sends requests for one key of each partition, each in a number of random orders. */
+  private Set<String> failures(Bucket bucket, int orders) {
     RequestPlanner planner =
         new RequestPlanner(overviews.ring, overviews.catalog.of(bucket).orElseThrow());
-    Collection<Key> keys = keys(bucket);
+    Sample keys = new Sample(keys(bucket), orders);
     Set<String> failures = new TreeSet<>();
     boolean hasFailedRead =
         add(failures, "Reads fail", keys, key -> readFails(planner, key, node -> true))
@@ -214,11 +226,21 @@ class BucketSentencesProperties {
     return failures;
   }
 
+  private record Sample(Collection<Key> keys, int orders) {
+
+    long failing(Predicate<Key> fails) {
+      return keys.stream()
+          .filter(key -> IntStream.range(0, orders).anyMatch(order -> fails.test(key)))
+          .count();
+    }
+  }
+
   private static boolean add(
-      Set<String> failures, String words, Collection<Key> keys, Predicate<Key> fails) {
-    long count = keys.stream().filter(fails).count();
+      Set<String> failures, String words, Sample keys, Predicate<Key> fails) {
+    long count = keys.failing(fails);
     return count > 0
-        && failures.add(words + (count == keys.size() ? " for all keys" : " for some keys"));
+        && failures.add(
+            words + (count == Overviews.PARTITIONS ? " for all keys" : " for some keys"));
   }
 
   private Collection<Key> keys(Bucket bucket) {
