@@ -1,6 +1,7 @@
 package io.gramme.client;
 
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -82,6 +83,22 @@ public final class AsyncBucket<T> {
   /** Like {@link Bucket#update(Name, Object, UnaryOperator)}. */
   public CompletableFuture<T> update(Name key, T ifAbsent, UnaryOperator<T> change) {
     return runner.later(() -> operations.update(key, ifAbsent, change));
+  }
+
+  /** Like {@link Bucket#updateAtomically(Name, Object, UnaryOperator)}. */
+  public CompletableFuture<T> updateAtomically(Name key, T initial, UnaryOperator<T> change) {
+    return runner.later(() -> operations.atomic().update(key, initial, change));
+  }
+
+  /** Like {@link Bucket#createAtomically(Name, Object)}. */
+  public CompletableFuture<Optional<Found<T>>> createAtomically(Name key, T value) {
+    return encoded(value, Context.NONE, write -> operations.atomic().create(key, value, write));
+  }
+
+  /** Like {@link Bucket#replaceAtomically(Name, Object, Found)}. */
+  public CompletableFuture<Optional<Found<T>>> replaceAtomically(Name key, T value, Found<T> read) {
+    return encoded(
+        value, read.context(), write -> operations.atomic().replace(key, value, write, read));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.gramme.client;
 
 import java.util.Collection;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
  *   <li>Writes without a context ("blind writes") are retried only if no node can have received the
  *       request, or if {@link Options#repeatingBlindWrites} allows it. Otherwise the {@link
  *       UnavailableException} states that the write may have succeeded: read the key, then decide.
+ *   <li>In a consistent type, a write takes effect at most once. After an attempt with an unknown
+ *       outcome, an operation succeeds or throws {@link UnavailableException}. It reports no
+ *       conflict then.
  * </ul>
  *
  * <p>Every operation can throw {@link BusyClientException} and {@link ClosedClientException}, which
@@ -105,6 +109,7 @@ public final class Bucket<T> {
    *
    * @param seen the context of an earlier read; the write replaces the values of that read, and
    *     keeps their index entries
+   * @throws ConflictException if the type is consistent, and the key has changed since that read
    * @throws TooLargeException if the value exceeds a limit of the client or the server
    * @throws TooManySiblingsException if the key has reached its limit of siblings
    * @throws UnreadableValueException if the codec cannot encode the value
@@ -140,9 +145,10 @@ public final class Bucket<T> {
   /**
    * Writes a key that has no value.
    *
-   * <p>This is no lock and no consensus: a node reads the key and then writes. Of two concurrent
-   * calls, both may return true. A bucket that keeps siblings then has both values, and a bucket
-   * that keeps the last write has one of them.
+   * <p>In a consistent type, this is atomic: of concurrent calls, at most one returns true. In
+   * other types, a node reads the key and then writes. Of two concurrent calls, both may return
+   * true. A bucket that keeps siblings then has both values, and a bucket that keeps the last write
+   * has one of them.
    *
    * <p>The client repeats an attempt whose response is lost. If the condition then fails, it checks
    * whether the first attempt succeeded. For this purpose, the value has the metadata {@code
@@ -170,8 +176,9 @@ public final class Bucket<T> {
    * boolean isSaved = pages.putIfUnchanged("start", "Welcome back", opened);
    * }</pre>
    *
-   * <p>The limits of {@link #putIfAbsent(Name, Object)} apply. A loop around this method therefore
-   * loses concurrent increments; {@link RemoteCounter} keeps them.
+   * <p>The limits of {@link #putIfAbsent(Name, Object)} apply. Unless the type is consistent, a
+   * loop around this method therefore loses concurrent increments; {@link RemoteCounter} keeps
+   * them.
    *
    * @param read of this key; if it was empty, the key must still have no value
    * @return true if the value was written; false if the key has changed
@@ -190,6 +197,7 @@ public final class Bucket<T> {
    * Deletes a key. Does nothing if it has no value.
    *
    * @param seen the context of an earlier read; concurrent writes that it does not cover stay
+   * @throws ConflictException if the type is consistent, and the key has changed since that read
    */
   public void delete(Name key, Context seen) {
     runner.now(
@@ -240,11 +248,12 @@ public final class Bucket<T> {
    * <p>The lifetime of the value starts again, as the {@link Options#expiring options} or the
    * bucket specify.
    *
-   * <p>The operation does not lock the key. A concurrent update creates a sibling if the bucket
-   * keeps siblings; otherwise one of the two updates is lost. A retry sends the same bytes and
-   * context, so the change is not applied twice. Only if the server rejects the write because of
-   * too many siblings does the client read and change the value again, up to three times. The first
-   * write of a new key has no context and is retried like a blind write.
+   * <p>In a consistent type, this is {@link #updateAtomically(Name, Object, UnaryOperator)}. In
+   * other types, the operation does not lock the key. A concurrent update creates a sibling if the
+   * bucket keeps siblings; otherwise one of the two updates is lost. A retry sends the same bytes
+   * and context, so the change is not applied twice. Only if the server rejects the write because
+   * of too many siblings does the client read and change the value again, up to three times. The
+   * first write of a new key has no context and is retried like a blind write.
    *
    * @param ifAbsent the value to change if the key has none
    * @param change returns the new value; its exceptions are passed on
@@ -258,6 +267,69 @@ public final class Bucket<T> {
   /** {@link #update(Name, Object, UnaryOperator)} with a text key. */
   public T update(String key, T ifAbsent, UnaryOperator<T> change) {
     return update(Name.of(key), ifAbsent, change);
+  }
+
+  /**
+   * Changes the value of a key in a consistent type, so that no concurrent change is lost.
+   *
+   * <pre>{@code
+   * int left = stock.updateAtomically("bread", 0, count -> count - 1);
+   * }</pre>
+   *
+   * <p>The operation repeats read and conditional write, with random pauses, until the key has not
+   * changed between the two. It stores at most one result of {@code change}. The lifetime of the
+   * value starts again.
+   *
+   * @param initial the value to change if the key has none
+   * @param change returns the new value. It can run several times, so it should have no side
+   *     effects. Its exceptions are passed on, and nothing is written then
+   * @return the stored value
+   * @throws ConflictException if other clients were faster in every attempt that began within the
+   *     {@link Timeouts#operation} timeout
+   * @throws RefusedRequestException also if the type is not consistent; nothing is written
+   */
+  public T updateAtomically(Name key, T initial, UnaryOperator<T> change) {
+    return runner.now(() -> operations.atomic().update(key, initial, change));
+  }
+
+  /** {@link #updateAtomically(Name, Object, UnaryOperator)} with a text key. */
+  public T updateAtomically(String key, T initial, UnaryOperator<T> change) {
+    return updateAtomically(Name.of(key), initial, change);
+  }
+
+  /**
+   * {@link #putIfAbsent(Name, Object)} for a consistent type, with the revision of the write. With
+   * {@link Options#expiring}, it acquires a lease, whose fencing token is that revision.
+   *
+   * @return the written value, as a read would return it; empty if the key has a value
+   * @throws RefusedRequestException also if the type is not consistent; nothing is written
+   */
+  public Optional<Found<T>> createAtomically(Name key, T value) {
+    EncodedWrite write = operations.encoded(value, Context.NONE);
+    return runner.now(() -> operations.atomic().create(key, value, write));
+  }
+
+  /** {@link #createAtomically(Name, Object)} with a text key. */
+  public Optional<Found<T>> createAtomically(String key, T value) {
+    return createAtomically(Name.of(key), value);
+  }
+
+  /**
+   * {@link #putIfUnchanged(Name, Object, Found)} for a consistent type, with the revision of the
+   * write. With {@link Options#expiring}, it renews a lease.
+   *
+   * @param read the result of a read or of an atomic write of this key
+   * @return the written value, as a read would return it; empty if the key has changed
+   * @throws RefusedRequestException also if the type is not consistent; nothing is written
+   */
+  public Optional<Found<T>> replaceAtomically(Name key, T value, Found<T> read) {
+    EncodedWrite write = operations.encoded(value, read.context());
+    return runner.now(() -> operations.atomic().replace(key, value, write, read));
+  }
+
+  /** {@link #replaceAtomically(Name, Object, Found)} with a text key. */
+  public Optional<Found<T>> replaceAtomically(String key, T value, Found<T> read) {
+    return replaceAtomically(Name.of(key), value, read);
   }
 
   /**

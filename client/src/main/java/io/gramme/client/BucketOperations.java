@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpStatus;
@@ -80,7 +82,12 @@ final class BucketOperations<T> {
   }
 
   Found<T> get(Name key) {
-    EncodedValues stored = EncodedValues.of(read(key));
+    return found(read(key));
+  }
+
+  /** Decodes the response to a read. */
+  Found<T> found(Response read) {
+    EncodedValues stored = EncodedValues.of(read);
     List<T> values;
     if (stored.values().size() == 1) {
       values = List.of(decoded(stored.values().get(0)));
@@ -88,10 +95,10 @@ final class BucketOperations<T> {
       values = new ArrayList<>(stored.values().size());
       for (byte[] each : stored.values()) values.add(decoded(each));
     }
-    return new Found<>(values, stored.context(), stored.secondsLeft(), resolver);
+    return new Found<>(values, stored.context(), stored.secondsLeft(), resolver, read.revision());
   }
 
-  private Response read(Name key) {
+  Response read(Name key) {
     return requests.send(
         name.at(key),
         PreparedRequest.get(path(key, readQuery), SIBLINGS_AS_PARTS, limits.answerBytes()));
@@ -113,39 +120,68 @@ final class BucketOperations<T> {
   }
 
   boolean putIf(Condition condition, Name key, EncodedWrite value) {
+    return confirmation(condition, key, value).isPresent();
+  }
+
+  /**
+   * Writes if a condition holds.
+   *
+   * @return the response to the write or, if that was lost, to a read of the written value; empty
+   *     if the condition has failed
+   */
+  Optional<Response> confirmation(Condition condition, Name key, EncodedWrite value) {
     WriteMark mark = WriteMark.random();
     List<Header> headers = headers(value, condition.headers());
     headers.add(new BasicHeader(WriteMark.HEADER, mark.text()));
     Response response = send("PUT", key, readingAndWriting(), headers, value.body(), true);
-    if (response.status() == HttpStatus.SC_PRECONDITION_FAILED)
-      return response.isRepeated() && hasSucceeded(mark.isOn(read(key)));
+    if (response.isRepeated() && response.status() / 100 != 2)
+      return Optional.of(evidence(key, read -> mark.isOn(read, value)));
+    if (response.status() == HttpStatus.SC_PRECONDITION_FAILED) return Optional.empty();
     requireSuccess(response);
-    return true;
+    return Optional.of(response);
   }
 
+  /** In a consistent type, an absent key is no evidence: only one of two deletes may succeed. */
   boolean deleteIf(Condition condition, Name key) {
     Response response =
         send(
             "DELETE", key, readingAndWriting(), condition.headers(), PreparedRequest.NO_BODY, true);
-    if (response.status() == HttpStatus.SC_PRECONDITION_FAILED)
-      return response.isRepeated() && hasSucceeded(EncodedValues.of(read(key)).values().isEmpty());
-    requireAbsent(response);
+    if (response.status() != HttpStatus.SC_PRECONDITION_FAILED) requireAbsent(response);
+    else if (!response.isRepeated()) return false;
+    else if (response.isConsistent()) throw unknown();
+    else evidence(key, read -> EncodedValues.of(read).values().isEmpty());
     return true;
   }
 
   /**
-   * Decides whether an earlier attempt without a response has succeeded, after the condition
-   * failed. Another client may have replaced the evidence since.
+   * A read which shows that an earlier attempt without a response has succeeded.
+   *
+   * @throws UnavailableException if there is none. Another client may have replaced the evidence
    */
-  private static boolean hasSucceeded(boolean isFound) {
-    if (isFound) return true;
-    throw new UnavailableException(
-        "the condition failed, and an earlier attempt got no response", true);
+  private Response evidence(Name key, Predicate<Response> showsSuccess) {
+    try {
+      Response read = read(key);
+      if (showsSuccess.test(read)) return read;
+    } catch (GrammeException e) {
+      // The exception of a read would state that the operation had no effect.
+      UnavailableException unknown = unknown();
+      unknown.addSuppressed(e);
+      throw unknown;
+    }
+    throw unknown();
+  }
+
+  private static UnavailableException unknown() {
+    return new UnavailableException(
+        "the last attempt changed nothing, and the outcome of an earlier one is unknown", true);
   }
 
   T update(Name key, T ifAbsent, UnaryOperator<T> change) {
+    long begun = System.nanoTime();
     for (int merges = 1; ; merges++) {
-      Found<T> found = get(key);
+      Response read = read(key);
+      if (read.isConsistent()) return atomic().update(key, ifAbsent, change, read, begun);
+      Found<T> found = found(read);
       T value = change.apply(found.value().orElse(ifAbsent));
       try {
         put(key, encoded(value, found.context()), found.context());
@@ -156,6 +192,10 @@ final class BucketOperations<T> {
         if (merges == MAX_MERGES) throw e;
       }
     }
+  }
+
+  AtomicOperations<T> atomic() {
+    return new AtomicOperations<>(this, requests);
   }
 
   BucketListings listings() {
@@ -228,7 +268,8 @@ final class BucketOperations<T> {
   }
 
   private static void requireSuccess(Response response) {
-    if (response.status() / 100 != 2) throw response.problem();
+    if (response.status() / 100 == 2) return;
+    throw response.isRepeated() && response.isConsistent() ? unknown() : response.problem();
   }
 
   /** Requires success, or that the key had no value to delete. */

@@ -12,7 +12,7 @@ import org.apache.hc.core5.http.message.BasicHeader;
  */
 record Condition(List<Header> headers) {
 
-  private static final Header ABSENT = new BasicHeader("If-None-Match", "*");
+  static final Header ABSENT = new BasicHeader("If-None-Match", "*");
 
   /** The key has no value. */
   static Condition absent() {

@@ -81,7 +81,7 @@ record EncodedValues(List<byte[]> values, Context context, long secondsLeft) {
   }
 
   /** The remaining lifetime. An invalid header is ignored, so that the value stays readable. */
-  private static long left(Optional<String> seconds) {
+  static long left(Optional<String> seconds) {
     if (seconds.isEmpty() || !seconds.get().matches("[0-9]{1,10}")) return 0;
     return Long.parseLong(seconds.get());
   }

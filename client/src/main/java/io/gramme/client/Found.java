@@ -10,22 +10,32 @@ import java.util.Optional;
  * @param siblings the values: empty if the key has none, several after concurrent writes. Deleted
  *     and duplicate siblings are not included
  * @param context for a write that replaces these values; {@link Context#NONE} if the key never had
- *     a value, or if its tombstone was reaped
+ *     a value, or if its tombstone was reaped. In a consistent type, every read has a context
  * @param secondsLeft the time until the last value expires; 0 if one does not expire, or if there
  *     is none
  * @param resolver merges siblings
+ * @param revision in a consistent type, the number of the write that has stored the value. The
+ *     revisions of a key grow, so they serve as fencing tokens. 0 without a value, and in other
+ *     types
  * @param <T> the type of the values
  */
-public record Found<T>(List<T> siblings, Context context, long secondsLeft, Resolver<T> resolver) {
+public record Found<T>(
+    List<T> siblings, Context context, long secondsLeft, Resolver<T> resolver, long revision) {
 
   /**
    * Copies the list.
    *
-   * @throws IllegalArgumentException if {@code secondsLeft} is negative
+   * @throws IllegalArgumentException if {@code secondsLeft} or {@code revision} is negative
    */
   public Found {
     if (secondsLeft < 0) throw new IllegalArgumentException("negative time left: " + secondsLeft);
+    if (revision < 0) throw new IllegalArgumentException("negative revision: " + revision);
     siblings = List.copyOf(siblings);
+  }
+
+  /** A result without a revision. */
+  public Found(List<T> siblings, Context context, long secondsLeft, Resolver<T> resolver) {
+    this(siblings, context, secondsLeft, resolver, 0);
   }
 
   /** The index entries of all siblings, each once. A write with the context keeps them. */

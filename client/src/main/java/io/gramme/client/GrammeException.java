@@ -7,6 +7,7 @@ package io.gramme.client;
 public abstract sealed class GrammeException extends RuntimeException
     permits BusyClientException,
         ClosedClientException,
+        ConflictException,
         MalformedAnswerException,
         RefusedRequestException,
         TooLargeException,

@@ -87,7 +87,7 @@ final class HttpTransport implements Transport, AutoCloseable {
 
   private Response sendTo(Endpoint node, PreparedRequest prepared, Deadline deadline)
       throws IOException {
-    Optional<HttpConnection> reused = idle.take(node, !prepared.isRepeatable());
+    Optional<HttpConnection> reused = idle.take(node, prepared.needsOpenConnection());
     if (reused.isEmpty()) return exchangeFirst(node, prepared, deadline);
     return exchangeAgain(node, prepared, reused.get(), deadline);
   }

@@ -57,6 +57,19 @@ record PreparedRequest(
     return identity.isPresent() && identity.get().attempt() == WriteIdentity.Attempt.FIRST;
   }
 
+  /** Whether this is a write that an earlier attempt may have performed. */
+  boolean isRepeat() {
+    return identity.isPresent() && identity.get().attempt() == WriteIdentity.Attempt.REPEAT;
+  }
+
+  /**
+   * Whether a connection that the node has closed would leave the outcome unknown. A consistent
+   * type rejects the repeat of a write that requires an absent key.
+   */
+  boolean needsOpenConnection() {
+    return !isRepeatable || headers.contains(Condition.ABSENT);
+  }
+
   /** Whether the request only reads. */
   boolean isRead() {
     return method.equals("GET");

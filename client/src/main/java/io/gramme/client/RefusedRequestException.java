@@ -1,5 +1,7 @@
 package io.gramme.client;
 
+import org.apache.hc.core5.http.HttpStatus;
+
 /**
  * The server rejects the request, and a retry will not help: change the request. It has changed
  * nothing.
@@ -14,6 +16,12 @@ public sealed class RefusedRequestException extends GrammeException
   RefusedRequestException(int status, String reason) {
     super("the server rejects the request with " + status + ": " + reason);
     this.status = status;
+  }
+
+  /** The client itself rejects a request that does not fit the bucket type. */
+  RefusedRequestException(String reason) {
+    super(reason);
+    this.status = HttpStatus.SC_BAD_REQUEST;
   }
 
   /** The HTTP status, 300 to 499. */

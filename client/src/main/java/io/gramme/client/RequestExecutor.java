@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 final class RequestExecutor {
 
   private static final int MAX_HEDGES_IN_FLIGHT = 64;
+  private static final String INTERRUPTED = "the waiting thread was interrupted";
 
   /** In a fast ring, a hedge costs more than the few milliseconds that it can save. */
   private static final Duration MIN_HEDGE_DELAY = Duration.ofMillis(10);
@@ -74,6 +75,22 @@ final class RequestExecutor {
     return new Operation(prepared, route(List.of(), 1, prepared), false).run();
   }
 
+  /** The pauses of an atomic update. */
+  Contention contention() {
+    return new Contention(settings.backoff().cap(), settings.timeouts().operation());
+  }
+
+  /** Blocks between two requests of an operation that has had no effect so far. */
+  void pause(Duration time) {
+    counters.retries.increment();
+    try {
+      threads.pause(time);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new UnavailableException(INTERRUPTED, false);
+    }
+  }
+
   private Route route(List<Endpoint> preferenceList, int replicas, PreparedRequest prepared) {
     long now = System.nanoTime();
     Set<Endpoint> last = suspects.at(now, prepared.isRepeatable());
@@ -91,7 +108,11 @@ final class RequestExecutor {
     /** Changes only for writes, which have one thread. */
     private PreparedRequest prepared;
 
-    private boolean mayBeStored;
+    /** Whether an attempt of a write has ended without a known outcome. */
+    private boolean isUncertain;
+
+    /** Whether an attempt may be in the log of a replica. This is never so in a consistent type. */
+    private boolean mayBeLogged;
 
     Operation(PreparedRequest prepared, Route route, boolean isHedged) {
       this.prepared = prepared;
@@ -109,11 +130,11 @@ final class RequestExecutor {
         Response response =
             outcome instanceof Outcome.Answered answered ? answered.response() : retried(outcome);
         if (isHedged) readLatencies.add(System.nanoTime() - begun);
-        return response;
+        return isUncertain ? response.repeated() : response;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         boolean mayHaveSucceeded = isBegun && !prepared.isRead();
-        throw new UnavailableException("the waiting thread was interrupted", mayHaveSucceeded);
+        throw new UnavailableException(INTERRUPTED, mayHaveSucceeded);
       }
     }
 
@@ -123,13 +144,12 @@ final class RequestExecutor {
           RetryState.begin(prepared.isRepeatable(), settings.backoff(), route.size());
       Outcome outcome = first;
       while (true) {
-        if (outcome instanceof Outcome.Answered answered)
-          return attempts.mayHaveSucceeded() ? answered.response().repeated() : answered.response();
+        if (outcome instanceof Outcome.Answered answered) return answered.response();
         if (threads.isClosed()) throw new ClosedClientException();
         if (outcome instanceof Outcome.Broken broken) throw broken.cause();
         if (Thread.interrupted()) throw new InterruptedException();
         attempts = retry(attempts, (Outcome.Failed) outcome);
-        mayBeStored |= attempts.mayHaveSucceeded();
+        isUncertain |= attempts.mayHaveSucceeded() && !prepared.isRead();
         identify();
         outcome = attemptWithAccess(attempts.made());
       }
@@ -139,7 +159,9 @@ final class RequestExecutor {
     private void identify() {
       if (prepared.isRead()) return;
       prepared =
-          mayBeStored ? prepared.repeated() : prepared.with(WriteIdentity.first(clock.next()));
+          isUncertain || mayBeLogged
+              ? prepared.repeated()
+              : prepared.with(WriteIdentity.first(clock.next()));
     }
 
     /**
@@ -152,6 +174,7 @@ final class RequestExecutor {
           first instanceof Outcome.Answered answered && answered.response().isDenied();
       if (!isDenied || route.size() == 1) return first;
       counters.retries.increment();
+      if (isUncertain) identify();
       Outcome second = attempt(made + 1);
       return second instanceof Outcome.Failed failed && failed.isUndone() ? first : second;
     }
@@ -208,14 +231,23 @@ final class RequestExecutor {
       }
     }
 
-    /** If the node rejects the time of a first attempt, sends it again with the node's time. */
+    /**
+     * If the node rejects the time of a first attempt, sends it again with the node's time. If a
+     * consistent type rejects a repeat that has followed only refusals, begins the write anew.
+     */
     private Response exchange(Endpoint node, Deadline deadline) throws IOException {
       long sentNanos = System.nanoTime();
       Response response = transport.send(node, prepared, deadline);
       Optional<String> date = response.header("date");
       if (date.isPresent()) clock.onResponse(date.get(), System.nanoTime() - sentNanos);
+      if (prepared.isRead()) return response;
+      isUncertain |= response.isRepeated();
       // A replica whose store fails reports an overload, but its log may contain the write.
-      if (!prepared.isRead() && response.isOverloaded()) mayBeStored = true;
+      mayBeLogged = !response.isConsistent() && (mayBeLogged || response.isOverloaded());
+      if (response.isRejectedRepeat() && prepared.isRepeat() && !isUncertain) {
+        prepared = prepared.with(WriteIdentity.first(clock.next()));
+        return exchange(node, Deadline.in(timeout()));
+      }
       OptionalLong required = WriteIdentity.requiredMicros(response);
       if (required.isEmpty() || response.isRepeated() || !prepared.isFirstAttempt())
         return response;
@@ -237,7 +269,7 @@ final class RequestExecutor {
         return again.attempts();
       }
       boolean mayHaveSucceeded =
-          ((RetryState.GiveUp) next).mayHaveSucceeded() && !prepared.isRead();
+          isUncertain || ((RetryState.GiveUp) next).mayHaveSucceeded() && !prepared.isRead();
       String reason = "after " + (attempts.made() + 1) + " attempts: " + failed.reason();
       throw new UnavailableException(reason, mayHaveSucceeded);
     }

@@ -27,6 +27,8 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
   /** The only "not ready" response after which another node may have performed the request. */
   private static final String NOT_REACHED = "not ready: no node that may coordinate";
 
+  private static final String NOT_REPEATED = "not repeated: ";
+
   private static final int MAX_TEXT_CHARACTERS = 300;
   private static final int MAX_PAUSE_SECONDS = 60;
 
@@ -52,6 +54,32 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
     return encoded.isEmpty() ? Context.NONE : new Context(encoded.get());
   }
 
+  /** Whether the key belongs to a consistent type. A node that rejects a request early omits it. */
+  boolean isConsistent() {
+    return head.containsHeader("x-gramme-consistent");
+  }
+
+  /** The revision of the value in a consistent type; 0 if the response has none. */
+  long revision() {
+    Optional<String> text = header("x-gramme-revision");
+    if (text.isEmpty()) return 0;
+    try {
+      long revision = Long.parseLong(text.get());
+      if (revision > 0) return revision;
+    } catch (NumberFormatException e) {
+      // The exception below names the header.
+    }
+    throw new MalformedAnswerException("X-Gramme-Revision is no positive number");
+  }
+
+  /**
+   * Whether a consistent type has rejected a repeat, because it could take effect beside an earlier
+   * attempt. Every node would do so.
+   */
+  boolean isRejectedRepeat() {
+    return status == HttpStatus.SC_SERVICE_UNAVAILABLE && text().startsWith(NOT_REPEATED);
+  }
+
   /** Whether the path names nothing. An unknown bucket type has the same status. */
   boolean isNotFound() {
     return status == HttpStatus.SC_NOT_FOUND && text().equals(NOT_FOUND);
@@ -59,6 +87,7 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
 
   /** Whether the node could not perform the request, so that another attempt can succeed. */
   boolean isUnavailable() {
+    if (isRejectedRepeat()) return false;
     return status >= HttpStatus.SC_SERVER_ERROR && status != HttpStatus.SC_NOT_IMPLEMENTED
         || status == HttpStatus.SC_REQUEST_TIMEOUT;
   }
@@ -66,6 +95,7 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
   /** Whether the node did not perform the request, and a later attempt can succeed. */
   boolean isRefusal() {
     if (status != HttpStatus.SC_SERVICE_UNAVAILABLE) return false;
+    if (isConsistent()) return head.containsHeader("retry-after");
     String text = text();
     return isOverloaded() || text.startsWith(NOT_READY) && !text.startsWith(NOT_REACHED);
   }
@@ -109,6 +139,8 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
           lacksPermission() ? new MissingPermissionException(text()) : refused();
       case HttpStatus.SC_CONFLICT ->
           text().contains(OTHER_DATA_TYPE) ? refused() : new TooManySiblingsException(text());
+      case HttpStatus.SC_PRECONDITION_FAILED ->
+          isConsistent() ? new ConflictException("the key has changed since the read") : refused();
       case HttpStatus.SC_REQUEST_TOO_LONG, HttpStatus.SC_REQUEST_HEADER_FIELDS_TOO_LARGE ->
           new TooLargeException(text());
       case HttpStatus.SC_NOT_IMPLEMENTED -> new UnsupportedRequestException(text());

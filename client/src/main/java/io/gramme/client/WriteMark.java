@@ -1,5 +1,6 @@
 package io.gramme.client;
 
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.hc.core5.http.HttpStatus;
@@ -19,8 +20,12 @@ record WriteMark(String text) {
     return new WriteMark(HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()));
   }
 
-  /** Whether this write created one of the values in a response. */
-  boolean isOn(Response read) {
+  /**
+   * Whether this write created one of the values in a response. Other clients can copy the metadata
+   * to their own value, whose revision is not that of this write.
+   */
+  boolean isOn(Response read, EncodedWrite write) {
+    if (read.isConsistent() && !Arrays.equals(read.body(), write.body())) return false;
     if (read.status() == HttpStatus.SC_MULTIPLE_CHOICES)
       return Multipart.parse(read.header("content-type").orElse(""), read.body()).parts().stream()
           .anyMatch(part -> text.equals(part.headers().get(HEADER)));
