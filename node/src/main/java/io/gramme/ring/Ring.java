@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * A ring version with the progress of its transfers. It returns the replicas of each partition.
@@ -252,6 +253,26 @@ public final class Ring {
     List<NodeId> before = first(originList(partition), n);
     if (stage(partition) != Stage.JOINT) return List.of(before);
     return List.of(before, first(targetList(partition), n));
+  }
+
+  /**
+   * The participants in the quorum groups of consistent keys, which have the ring's number of
+   * replicas. Each of them votes, once it has enrolled.
+   */
+  public List<NodeId> voters(int partition) {
+    return groups(partition, version().replicas()).stream()
+        .flatMap(List::stream)
+        .distinct()
+        .filter(participants::contains)
+        .toList();
+  }
+
+  /** The partitions among whose {@link #voters} a node is, ascending. */
+  public List<Integer> votingPartitionsOf(NodeId node) {
+    return IntStream.range(0, partitions())
+        .filter(p -> isPrimary(node, p, version().replicas()) && voters(p).contains(node))
+        .boxed()
+        .toList();
   }
 
   private static List<NodeId> first(List<NodeId> nodes, int n) {
