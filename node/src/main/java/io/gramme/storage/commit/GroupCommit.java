@@ -95,6 +95,15 @@ public final class GroupCommit implements AutoCloseable {
    */
   public GroupCommit(
       Engine engine, StorageSettings settings, SpaceGuard space, Consumer<Throwable> onFailure) {
+    this(engine, settings, space, onFailure, Thread::start);
+  }
+
+  private GroupCommit(
+      Engine engine,
+      StorageSettings settings,
+      SpaceGuard space,
+      Consumer<Throwable> onFailure,
+      Consumer<Thread> starter) {
     this.engine = engine;
     this.settings = settings;
     this.space = space;
@@ -103,7 +112,29 @@ public final class GroupCommit implements AutoCloseable {
     this.dead = new DeadRanges(engine);
     this.writer = new Thread(this::run, "storage-writer");
     writer.setDaemon(true);
-    writer.start();
+    starter.accept(writer);
+  }
+
+  /**
+   * A writer whose batches wait for {@link #commitNext}. A simulation thereby decides what happens
+   * between a write and its sync.
+   */
+  public static GroupCommit withoutThread(
+      Engine engine, StorageSettings settings, SpaceGuard space, Consumer<Throwable> onFailure) {
+    return new GroupCommit(engine, settings, space, onFailure, thread -> {});
+  }
+
+  /** Writes the next batch in the caller's thread, if writes wait and no other thread writes. */
+  public void commitNext() {
+    List<Write> batch;
+    lock.lock();
+    try {
+      if (isBusy || queue.isEmpty()) return;
+      batch = drain();
+    } finally {
+      lock.unlock();
+    }
+    perform(batch);
   }
 
   /**
