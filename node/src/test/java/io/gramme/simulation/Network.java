@@ -8,7 +8,7 @@ import java.util.Set;
  * The network between the nodes. It delays, loses, repeats and reorders messages, and it has
  * partitions.
  */
-final class Network {
+public final class Network {
 
   /**
    * The quality of the network.
@@ -17,8 +17,8 @@ final class Network {
    * @param doublePerMille messages that arrive twice, per mille
    * @param latePerMille messages that take up to {@code lateMillis}, per mille
    */
-  record Conditions(int lossPerMille, int doublePerMille, int latePerMille, int lateMillis) {
-    static final Conditions GOOD = new Conditions(0, 0, 0, 0);
+  public record Conditions(int lossPerMille, int doublePerMille, int latePerMille, int lateMillis) {
+    public static final Conditions GOOD = new Conditions(0, 0, 0, 0);
 
     boolean losesNothing() {
       return lossPerMille == 0;
@@ -34,12 +34,12 @@ final class Network {
   private final Set<Link> cut = new HashSet<>();
   private Conditions conditions = Conditions.GOOD;
 
-  Network(Timeline timeline, RandomSource random) {
+  public Network(Timeline timeline, RandomSource random) {
     this.timeline = timeline;
     this.random = random;
   }
 
-  void send(NodeId from, NodeId to, Runnable arrival) {
+  public void send(NodeId from, NodeId to, Runnable arrival) {
     boolean isSent = sendOnce(from, to, arrival);
     if (isSent && !from.equals(to) && random.chance(conditions.doublePerMille()))
       deliver(from, to, arrival);
@@ -50,7 +50,7 @@ final class Network {
    *
    * @return false if it is lost
    */
-  boolean sendOnce(NodeId from, NodeId to, Runnable arrival) {
+  public boolean sendOnce(NodeId from, NodeId to, Runnable arrival) {
     if (from.equals(to)) {
       timeline.after(0, arrival);
       return true;
@@ -76,15 +76,15 @@ final class Network {
   }
 
   /** Whether both nodes can send to each other. */
-  boolean joins(NodeId one, NodeId other) {
+  public boolean joins(NodeId one, NodeId other) {
     return carries(one, other) && carries(other, one);
   }
 
-  void cut(NodeId from, NodeId to) {
+  public void cut(NodeId from, NodeId to) {
     if (!from.equals(to)) cut.add(new Link(from, to));
   }
 
-  void heal() {
+  public void heal() {
     cut.clear();
   }
 
@@ -96,7 +96,7 @@ final class Network {
     return conditions;
   }
 
-  void setConditions(Conditions next) {
+  public void setConditions(Conditions next) {
     conditions = next;
   }
 }

@@ -29,7 +29,7 @@ public final class RandomSource {
     return random;
   }
 
-  long bits() {
+  public long bits() {
     return random.nextLong();
   }
 
@@ -47,11 +47,11 @@ public final class RandomSource {
     return perMille > 0 && random.nextInt(1000) < perMille;
   }
 
-  <T> T any(List<T> all) {
+  public <T> T any(List<T> all) {
     return all.get(random.nextInt(all.size()));
   }
 
-  <T> List<T> shuffled(Collection<T> all) {
+  public <T> List<T> shuffled(Collection<T> all) {
     List<T> rest = new ArrayList<>(all);
     List<T> shuffled = new ArrayList<>(rest.size());
     while (!rest.isEmpty()) shuffled.add(rest.remove(random.nextInt(rest.size())));

@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
  * The events of a history in order. It always computes their hash, to compare two runs of one seed.
  * It stores the texts only on request, because most histories are never read.
  */
-final class Trace {
+public final class Trace {
 
   /** The item of events that concern no key or all keys. */
-  static final int EVERYTHING = -1;
+  public static final int EVERYTHING = -1;
 
   private record Line(int item, String message) {}
 
@@ -20,7 +20,7 @@ final class Trace {
   private final List<Line> lines = new ArrayList<>();
   private long hash = 17;
 
-  Trace(Timeline timeline, boolean keepsText) {
+  public Trace(Timeline timeline, boolean keepsText) {
     this.timeline = timeline;
     this.keepsText = keepsText;
   }
@@ -31,7 +31,7 @@ final class Trace {
    * @param item number of the key, or {@link #EVERYTHING}
    * @param details numbers, names and texts, whose hashes are the same in every process
    */
-  void note(int item, String what, Object... details) {
+  public void note(int item, String what, Object... details) {
     hash = hash * 31 + timeline.nowMillis();
     hash = hash * 31 + item;
     hash = hash * 31 + what.hashCode();
@@ -54,7 +54,7 @@ final class Trace {
   }
 
   /** All events, one per line. */
-  String message() {
+  public String message() {
     return lines.stream().map(Line::message).collect(Collectors.joining("\n"));
   }
 
