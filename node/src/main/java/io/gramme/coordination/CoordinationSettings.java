@@ -16,6 +16,7 @@ import java.util.function.BooleanSupplier;
  * @param readRepairTimeout time for which a read waits for late answers after its reply
  * @param suspicionTimeout time for which a request waits for a suspected node
  * @param hintGrace time after the deadline of a write in which its hints are still stored
+ * @param tombstoneGrace minimum age of a reaped version
  * @param hasFailingDisk whether writes to the disk of this node fail or hang now
  */
 public record CoordinationSettings(
@@ -27,4 +28,5 @@ public record CoordinationSettings(
     Duration readRepairTimeout,
     Duration suspicionTimeout,
     Duration hintGrace,
+    Duration tombstoneGrace,
     BooleanSupplier hasFailingDisk) {}

@@ -134,6 +134,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
    * @param hints the local hint buffers
    * @param rules limits of the local replicas
    * @param settings the timeouts, and the limits until an operator changes them
+   * @param tombstoneGrace minimum age of a reaped version
    * @param hasFailingDisk whether writes to the disk of this node fail or hang now
    */
   public record Dependencies(
@@ -142,6 +143,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
       ActorRef<HintProtocol.Command> hints,
       RecordRules rules,
       NodeSettings.Requests settings,
+      Duration tombstoneGrace,
       BooleanSupplier hasFailingDisk) {}
 
   private final Dependencies dependencies;
@@ -176,6 +178,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
                 settings.readRepairTimeout(),
                 Suspicions.TIMEOUT,
                 HINT_GRACE,
+dependencies.tombstoneGrace(),
                 dependencies.hasFailingDisk()),
             new ChangeLimits(settings.inFlightLimit(), settings.bytesInFlightLimit()),
             new RunningRequests.Clocks(node.wallMillis(), System::nanoTime, identities(node)),

@@ -87,6 +87,19 @@ public sealed interface ReadEffect {
     }
   }
 
+  /** Read the hints for the key from a fallback, which may have the versions of a token. */
+  record AskForToken(NodeId fallback) implements ReadEffect {
+    @Override
+    public void performOn(Shell shell) {
+      shell.askFallback(fallback);
+    }
+
+    @Override
+    public void explain(Trace trace, NodeId self) {
+      trace.note("asked", fallback, "a fallback, for its hints, which may satisfy the token");
+    }
+  }
+
   /** Count a "not found" that does not count toward R, because the replica is unverified. */
   record IgnoreNotFound(NodeId primary) implements ReadEffect {
     @Override

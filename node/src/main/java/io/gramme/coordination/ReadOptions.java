@@ -1,5 +1,6 @@
 package io.gramme.coordination;
 
+import io.gramme.causality.Token;
 import io.gramme.quorum.Quorum;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param notfoundOk whether "not found" counts as an answer
  * @param timeout time until the client receives a refusal
  * @param trace receives the events of the read; {@link Trace#NONE} for no explanation
+ * @param after versions that the result must reflect
  */
 public record ReadOptions(
     Quorum r,
@@ -23,7 +25,13 @@ public record ReadOptions(
     Flag basicQuorum,
     Flag notfoundOk,
     Duration timeout,
-    Trace trace) {
+    Trace trace,
+    Token after) {
+
+  /** Options without a token. */
+  public ReadOptions(Quorum r, Quorum pr, Quorum nodeConfirms, Flag basicQuorum, Flag notfoundOk, Duration timeout, Trace trace) {
+    this(r, pr, nodeConfirms, basicQuorum, notfoundOk, timeout, trace, Token.NONE);
+  }
 
   /** Options without an explanation. */
   public ReadOptions(
@@ -56,6 +64,11 @@ public record ReadOptions(
     public boolean or(boolean fallback) {
       return this == DEFAULT ? fallback : this == TRUE;
     }
+  }
+
+  /** The same options for a result that satisfies a token. */
+  public ReadOptions satisfying(Token token) {
+    return token.equals(after) ? this : new ReadOptions(r, pr, nodeConfirms, basicQuorum, notfoundOk, timeout, trace, token);
   }
 
   /** Options that leave everything to the bucket. */

@@ -1,5 +1,8 @@
 package io.gramme.coordination;
 
+import java.util.List;
+import io.gramme.model.NodeId;
+import io.gramme.causality.Token;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.WriteIdentity;
@@ -21,8 +24,28 @@ public sealed interface ReadOutcome {
    *
    * @param siblings at least one version; {@link Siblings#isDeleted()} if all are tombstones
    * @param context covers all siblings
+   * @param holders fallbacks that returned hints which the answering primaries lack
    */
-  record Found(Siblings siblings, Context context) implements ReadOutcome {
+  record Found(Siblings siblings, Context context, List<NodeId> holders) implements ReadOutcome {
+
+    public Found {
+      holders = List.copyOf(holders);
+    }
+
+    /** Versions that primaries store. */
+    public Found(Siblings siblings, Context context) {
+      this(siblings, context, List.of());
+    }
+
+    /** The outcome with another form of the same versions. */
+    public Found showing(Siblings shown) {
+      return new Found(shown, context, holders);
+    }
+
+    /** The token for reads that must not return less. */
+    public Token token() {
+      return Token.of(siblings, context, holders);
+    }
 
     /**
      * The context for the write that this read precedes. A copy of the request may run late, and
@@ -43,7 +66,7 @@ public sealed interface ReadOutcome {
     @Override
     public ReadOutcome asOf(long nowMillis) {
       Siblings then = siblings.asOf(nowMillis);
-      return then == siblings ? this : new Found(then, context);
+      return then == siblings ? this : showing(then);
     }
   }
 

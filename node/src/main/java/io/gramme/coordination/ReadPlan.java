@@ -1,5 +1,7 @@
 package io.gramme.coordination;
 
+import java.util.ArrayList;
+import io.gramme.causality.Token;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
@@ -21,7 +23,8 @@ import java.util.Set;
  * @param basicQuorum whether the read returns "not found" when a majority found nothing; no effect
  *     with {@code notfoundOk}
  * @param waitsForAll whether "not found" waits for all primaries, up to the replica timeout,
- *     because some may not store the key yet
+ *     because some may not store the key yet. With a token, whether that timeout is still to come
+ * @param awaited what the result must satisfy
  */
 public record ReadPlan(
     Key key,
@@ -32,14 +35,15 @@ public record ReadPlan(
     ReplicationPolicy policy,
     boolean notfoundOk,
     boolean basicQuorum,
-    boolean waitsForAll) {
+    boolean waitsForAll,
+ AwaitedToken awaited) {
 
   public ReadPlan {
     fallbacks = List.copyOf(fallbacks);
     needs = List.copyOf(needs);
   }
 
-  /** A plan whose "not found" does not wait for all primaries. */
+  /** A plan without a token, whose "not found" does not wait for all primaries. */
   public ReadPlan(
       Key key,
       int partition,
@@ -49,7 +53,7 @@ public record ReadPlan(
       ReplicationPolicy policy,
       boolean notfoundOk,
       boolean basicQuorum) {
-    this(key, partition, replicas, fallbacks, needs, policy, notfoundOk, basicQuorum, false);
+    this(key, partition, replicas, fallbacks, needs, policy, notfoundOk, basicQuorum, false, AwaitedToken.NONE);
   }
 
   /** A plan for a partition that does not move, without a ring stamp. */
@@ -84,21 +88,42 @@ public record ReadPlan(
   }
 
   /**
-   * The plan with only the selected fallbacks, see {@link FallbackSelection}.
+   * The plan with only the selected fallbacks, see {@link FallbackSelection}, and the holders of its token.
    *
    * @param reachable the reachable nodes, including this one
    */
   public ReadPlan within(Set<NodeId> reachable) {
     FallbackSelection selection = new FallbackSelection(primaries(), fallbacks);
     if (selection.isWithinLimit()) return this;
-    List<NodeId> selected = selection.firstReachable(reachable);
+    List<NodeId> selected = new ArrayList<>(selection.firstReachable(reachable));
+    for (NodeId holder : awaited.holders()) if (!selected.contains(holder)) selected.add(holder);
     return new ReadPlan(
-        key, partition, replicas, selected, needs, policy, notfoundOk, basicQuorum, waitsForAll);
+        key, partition, replicas, selected, needs, policy, notfoundOk, basicQuorum, waitsForAll, awaited);
   }
 
   /** The plan with another value of {@code waitsForAll}. */
   public ReadPlan waitingForAll(boolean selection) {
     return new ReadPlan(
-        key, partition, replicas, fallbacks, needs, policy, notfoundOk, basicQuorum, selection);
+        key, partition, replicas, fallbacks, needs, policy, notfoundOk, basicQuorum, selection, awaited);
+  }
+
+  /** The plan of a read whose result must satisfy a token. Call it before {@link #within}. */
+  public ReadPlan satisfying(Token token) {
+    if (token.isEmpty()) return this;
+    List<NodeId> holders = token.sources().stream().filter(fallbacks::contains).toList();
+    return awaiting(new AwaitedToken(token, holders, Long.MIN_VALUE));
+  }
+
+  /**
+   * The plan as it begins on a node.
+   *
+   * @param reapableBeforeMillis time since 1970 before which a version may have been reaped
+   */
+  ReadPlan withReapingBefore(long reapableBeforeMillis) {
+    return awaiting(new AwaitedToken(awaited.token(), awaited.holders(), reapableBeforeMillis)).waitingForAll(true);
+  }
+
+  ReadPlan awaiting(AwaitedToken other) {
+    return new ReadPlan(key, partition, replicas, fallbacks, needs, policy, notfoundOk, basicQuorum, waitsForAll, other);
   }
 }

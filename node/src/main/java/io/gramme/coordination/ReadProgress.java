@@ -1,5 +1,6 @@
 package io.gramme.coordination;
 
+import io.gramme.causality.VersionVector;
 import io.gramme.causality.Siblings;
 import io.gramme.coordination.DigestReads.Entry;
 import io.gramme.machine.Step;
@@ -290,9 +291,24 @@ record ReadProgress(
         : Step.to(progress, effects);
   }
 
+  /** Asks all fallbacks that are left, for a token. They share a slot, so they count once. */
+  Step<ReadProgress, ReadEffect> askRemainingFallbacks() {
+    ReadProgress progress = this;
+    List<ReadEffect> effects = new ArrayList<>();
+    for (NodeId next : plan.fallbacks().subList(fallbacksTried, plan.fallbacks().size())) {
+      if (!reach.contains(next)) continue;
+      progress = progress.askFallback(0).next();
+      effects.add(new ReadEffect.AskForToken(next));
+    }
+    return Step.to(progress, effects);
+  }
+
   private boolean hasCountedAnswer(int slot) {
-    NodeId primary = plan.primaries().get(slot);
-    return answers.stream().anyMatch(it -> it.isCounted() && it.from().equals(primary));
+    return hasCountedAnswer(plan.primaries().get(slot));
+  }
+
+  boolean hasCountedAnswer(NodeId node) {
+    return answers.stream().anyMatch(it -> it.isCounted() && it.from().equals(node));
   }
 
   /** Asks the next reachable fallback, if there is one. */
@@ -315,6 +331,16 @@ record ReadProgress(
     Siblings merged = Siblings.NONE;
     for (Answer answer : answers) merged = merged.merge(answer.found());
     return plan.policy().reconciliation().resolve(merged);
+  }
+
+  /** The fallbacks that returned a version which the primaries' answers do not cover. */
+  List<NodeId> holders() {
+    if (fallbacks.isEmpty()) return List.of();
+    VersionVector stored = VersionVector.EMPTY;
+    for (Answer answer : answers) if (answer.isPrimary()) stored = stored.join(answer.found().seen());
+    List<NodeId> holders = new ArrayList<>();
+    for (Answer answer : answers) if (!stored.covers(answer.found().seen())) holders.add(answer.from());
+    return holders;
   }
 
   /** Whether any node has versions of the key. An unresolved digest stands for versions too. */

@@ -1,5 +1,6 @@
 package io.gramme.coordination;
 
+import java.util.function.BiFunction;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
 import io.gramme.coordination.ReadProgress.Answer;
@@ -23,8 +24,11 @@ import java.util.Set;
  * found" does not. Each primary gets one fallback; if the read would otherwise fail, it asks more
  * of them, and then the primaries that are only suspected to be down. No fallback replaces a
  * primary that knows a later ring than the plan.
+ *
+ * <p>With a token, the round stays in {@code Gathering} until its {@link TokenSearch} is over.
+ * {@link AskingHolders} may precede that state.
  */
-public sealed interface ReadRound {
+public sealed interface ReadRound permits AskingHolders, ReadRound.Gathering, ReadRound.Repairing, ReadRound.Finished {
 
   /**
    * A replica returned its versions, or a fallback its hints.
@@ -68,7 +72,7 @@ public sealed interface ReadRound {
    * @param reachable reachable nodes, including this one
    */
   static Step<ReadRound, ReadEffect> begin(ReadPlan plan, Set<NodeId> reachable) {
-    return Gathering.evaluate(ReadProgress.begin(plan, Reach.of(reachable)));
+    return start(plan, Reach.of(reachable), ReadProgress::begin);
   }
 
   /**
@@ -78,7 +82,7 @@ public sealed interface ReadRound {
    * @param self this node
    */
   static Step<ReadRound, ReadEffect> begin(ReadPlan plan, Reach reach, NodeId self) {
-    return Gathering.evaluate(ReadProgress.begin(plan, reach, self));
+    return start(plan, reach, (it, nodes) -> ReadProgress.begin(it, nodes, self));
   }
 
   /**
@@ -86,7 +90,13 @@ public sealed interface ReadRound {
    * reserves the memory before it requests the value.
    */
   static Step<ReadRound, ReadEffect> beginWithDigests(ReadPlan plan, Reach reach) {
-    return Gathering.evaluate(ReadProgress.begin(plan, reach, DigestReads.ALL));
+    return start(plan, reach, (it, nodes) -> ReadProgress.begin(it, nodes, DigestReads.ALL));
+  }
+
+  private static Step<ReadRound, ReadEffect> start(ReadPlan plan, Reach reach, BiFunction<ReadPlan, Reach, Step<ReadProgress, ReadEffect>> ask) {
+    return plan.awaited().needsHolders()
+        ? AskingHolders.begin(plan, reach, ask.andThen(Gathering::evaluate))
+        : Gathering.evaluate(ask.apply(plan, reach));
   }
 
   /** The client waits, and too few nodes have answered. */
@@ -141,6 +151,8 @@ public sealed interface ReadRound {
 
     @Override
     public Step<ReadRound, ReadEffect> onDeadline() {
+      if (!progress.plan().awaited().isNone() && progress.tally().shortfall().isEmpty())
+        return refuse(TokenSearch.of(progress).refusal());
       return progress.answers().isEmpty() && progress.ringChanged().isEmpty()
           ? refuse(new Refusal.TimedOut())
           : refuse(progress.refusal(progress.tally().shortfall()));
@@ -181,7 +193,7 @@ public sealed interface ReadRound {
             ? Step.to(this)
             : notFound();
       Context context = new Context(merged.context(), fastest().value());
-      return finish(merged, new ReadOutcome.Found(merged.distinct(), context));
+      return finish(merged, new ReadOutcome.Found(merged.distinct(), context, progress.holders()));
     }
 
     private Step<ReadRound, ReadEffect> notFound() {
@@ -189,6 +201,10 @@ public sealed interface ReadRound {
     }
 
     private Step<ReadRound, ReadEffect> finish(Siblings returned, ReadOutcome outcome) {
+      if (!progress.plan().awaited().isNone()) {
+        TokenSearch search = TokenSearch.of(progress);
+        if (!search.isOver()) return search.isExhausted() ? refuse(search.refusal()) : search.widen().and(next -> Step.to(new Gathering(next)));
+      }
       return new Repairing(progress, returned, progress.answers().size())
           .advance()
           .after(new ReadEffect.Reply(outcome));

@@ -99,6 +99,30 @@ public sealed interface Refusal {
     return Optional.empty();
   }
 
+  /**
+   * No node that answered a read has the versions of its token. It never travels between nodes.
+   *
+   * @param silent primaries, and fallbacks that the token names, without an answer that counts. If
+   *     there is none, the ring has lost the versions, and no node is at fault now
+   */
+  record TokenUnsatisfied(List<NodeId> silent) implements Refusal {
+
+    public TokenUnsatisfied {
+      silent = List.copyOf(silent);
+    }
+
+    /** Another node may reach the versions. */
+    @Override
+    public boolean isTransient() {
+      return true;
+    }
+
+    @Override
+    public Optional<Cause> cause() {
+      return silent.isEmpty() ? Optional.empty() : Optional.of(Cause.QUORUM);
+    }
+  }
+
   /** The deadline passed. The write may appear later. */
   record TimedOut() implements Refusal {}
 

@@ -56,7 +56,7 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
             needs.all,
             policy(),
             options.notfoundOk().or(bucket.notfoundOk()),
-            options.basicQuorum().or(bucket.basicQuorum())));
+            options.basicQuorum().or(bucket.basicQuorum())).satisfying(options.after()));
   }
 
   /**

@@ -88,7 +88,7 @@ public final class RunningRequests<A> {
       read.callback().accept(new ReadOutcome.Refused(overloaded()));
       return;
     }
-    ReadPlan plan = read.plan().within(router.reach().reachable());
+    ReadPlan plan = withAgeOfToken(read.plan()).within(router.reach().reachable());
     var request =
         new AdmittedRequest(
             ++lastRequest,
@@ -98,6 +98,11 @@ public final class RunningRequests<A> {
             read.trace(),
             read.startNanos());
     begin(request, host -> new ReadCoordinator(host, request, plan, read.callback()));
+  }
+
+  private ReadPlan withAgeOfToken(ReadPlan plan) {
+    if (plan.awaited().isNone()) return plan;
+    return plan.withReapingBefore(nowMillis() - settings.tombstoneGrace().toMillis());
   }
 
   public void onWrite(Coordinators.Write write) {

@@ -1,5 +1,9 @@
 package io.gramme.coordination;
 
+import java.util.List;
+import io.gramme.model.NodeId;
+import io.gramme.causality.Reconciliation;
+import io.gramme.causality.Token;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
 
@@ -32,6 +36,18 @@ public sealed interface WriteOutcome {
    * @param context covers all siblings
    */
   record Written(Siblings siblings, Context context) implements WriteOutcome {
+
+    /**
+     * The token for reads that must reflect this write. It names the coordinator, which is a
+     * fallback if no primary was reachable.
+     *
+     * @param earlier the client's token before the write. A concurrent write does not cover it
+     */
+    public Token tokenAfter(Token earlier, Reconciliation reconciliation) {
+      String coordinator = context.fastest();
+      List<NodeId> sources = NodeId.isValid(coordinator) ? List.of(new NodeId(coordinator)) : List.of();
+      return Token.of(siblings, context, sources).and(earlier.beyond(siblings, reconciliation));
+    }
 
     @Override
     public WriteOutcome asOf(long nowMillis) {

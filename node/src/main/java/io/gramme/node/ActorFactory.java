@@ -200,6 +200,7 @@ final class ActorFactory {
             hints,
             rules,
             dependencies.settings().requests(),
+            dependencies.settings().repair().tombstones().grace(),
             dependencies.directory().writes()::isFailing));
   }
 

@@ -96,8 +96,7 @@ class CoordinatorsTest {
                 vnodes.getRef(),
                 hints.getRef(),
                 new RecordRules(20, 5, 1_000),
-                SETTINGS,
-                () -> false)));
+SETTINGS, Duration.ofMinutes(10), () -> false)));
   }
 
   @Test

@@ -338,7 +338,7 @@ class ExplanationTest {
     var rules = new RecordRules(20, 5, 1_000);
     return new ReplicaRouter(
         new CoordinationSettings(
-            ANN, rules, 1 << 20, 16 << 10, LONG, LONG, LONG, LONG, () -> false),
+            ANN, rules, 1 << 20, 16 << 10, LONG, LONG, LONG, LONG, LONG, () -> false),
         reach,
         new ActorTransport(
             Map.of(ANN, vnodes.ref()::tell, BOB, vnodes.ref()::tell, CAT, vnodes.ref()::tell),

@@ -1,5 +1,6 @@
 package io.gramme.coordination;
 
+import io.gramme.causality.Context;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.causality.Reconciliation;
@@ -39,7 +40,7 @@ class SloppyReadTest extends ReadRoundFixture {
     step = ReadRound.begin(sloppy(2), Set.of(ANN, CAT, DAN));
     answer(ANN, OLD);
     askFallback(DAN, NEW);
-    assertThat(step.effects()).containsExactly(found(NEW, ANN));
+    assertThat(step.effects()).containsExactly(foundAsHint(NEW, ANN, DAN));
     answer(CAT, OLD);
     assertThat(step.effects())
         .containsExactly(new Repair(ANN, NEW, false), new Repair(CAT, NEW, true));
@@ -84,7 +85,7 @@ class SloppyReadTest extends ReadRoundFixture {
     answer(CAT, OLD);
     assertThat(step.effects()).isEmpty();
     askFallback(EVE, NEW);
-    assertThat(step.effects()).startsWith(found(NEW, ANN));
+    assertThat(step.effects()).startsWith(foundAsHint(NEW, ANN, EVE));
   }
 
   @Test
@@ -116,7 +117,7 @@ class SloppyReadTest extends ReadRoundFixture {
     assertThat(step.effects()).isEmpty();
     askFallback(DAN, NEW);
     answer(CAT, OLD);
-    assertThat(step.effects()).containsExactly(found(NEW, ANN));
+    assertThat(step.effects()).containsExactly(foundAsHint(NEW, ANN, DAN));
     answer(BOB, OLD);
     askFallback(EVE, NOTHING);
     assertThat(step.effects())
@@ -216,5 +217,10 @@ class SloppyReadTest extends ReadRoundFixture {
         new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS),
         true,
         false);
+  }
+
+  private static Reply foundAsHint(Siblings siblings, NodeId fastest, NodeId holder) {
+    Context context = new Context(siblings.seen(), fastest.value());
+    return new Reply(new ReadOutcome.Found(siblings, context, List.of(holder)));
   }
 }

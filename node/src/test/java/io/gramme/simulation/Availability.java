@@ -68,6 +68,11 @@ final class Availability {
           item.number(), "a read fails although all nodes respond: " + why);
   }
 
+  /** Whether no fault but a wrong suspicion has begun or ended since a time. */
+  boolean isUnharmedSince(long millis) {
+    return nemesis.lastHarmMillis() <= millis;
+  }
+
   /** Whether a query that arrives now must succeed if no fault follows: every replica counts. */
   boolean mustQuery() {
     return mustRead()

@@ -1,5 +1,7 @@
 package io.gramme.simulation;
 
+import java.util.Collection;
+import java.util.TreeMap;
 import io.gramme.causality.Context;
 import io.gramme.causality.Events;
 import io.gramme.causality.Siblings;
@@ -42,6 +44,8 @@ final class Client {
   private final Optional<ClientClock> clock;
   private final Map<Integer, Known> known = new HashMap<>();
 
+  private final Map<Integer, TokenPromise> tokens = new TreeMap<>();
+
   /** The number of the current read. Responses to earlier ones are ignored. */
   private long attempt;
 
@@ -81,6 +85,7 @@ final class Client {
     Item item = lastItem;
     int chance = random.below(100);
     if (chance < cluster.scenario().queryPercent() && item.type().isEmpty()) query(item);
+    else if (chance < 40 && cluster.scenario().hasTokens() && random.chance(700)) readWithToken(item, MAX_TRIES);
     else if (chance < 40) read(item, MAX_TRIES);
     else if (chance < 75) write(item, () -> value(item), knownOf(item));
     else if (chance < 85) write(item, () -> value(item), Known.NOTHING);
@@ -144,6 +149,24 @@ final class Client {
                 }));
   }
 
+  private void readWithToken(Item item, int tries) {
+    Machine machine = anyMachine();
+    long current = startTimeout(this::next);
+    if (!machine.isUp()) retry(current, tries, () -> readWithToken(item, tries - 1));
+    tokenOf(item).read(machine, () -> current == attempt, outcome -> {
+      if (outcome instanceof ReadOutcome.Refused) retry(current, tries, () -> readWithToken(item, tries - 1));
+      else next();
+    });
+  }
+
+  TokenPromise tokenOf(Item item) {
+    return tokens.computeIfAbsent(item.number(), number -> new TokenPromise(this, item));
+  }
+
+  Collection<TokenPromise> tokens() {
+    return tokens.values();
+  }
+
   /** The results are checked also if they arrive after the client has stopped waiting. */
   private void query(Item item) {
     Machine machine = anyMachine();
@@ -175,9 +198,11 @@ final class Client {
           siblings, siblings.isEmpty() ? Events.NONE : knownOf(item).seen(), earlier);
   }
 
-  void remember(Item item, Siblings siblings, Context context) {
+  /** Returns all writes that the client now knows. */
+  Events remember(Item item, Siblings siblings, Context context) {
     Events seen = cluster.oracle().of(item).returned(siblings, context);
     known.put(item.number(), new Known(context, seen));
+    return seen;
   }
 
   private void write(Item item, Supplier<Content> contents, Known with) {

@@ -1,5 +1,9 @@
 package io.gramme.simulation;
 
+import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.List;
+
 /** Runs one history of a cluster and checks its invariants. */
 final class ClusterSimulation {
 
@@ -25,6 +29,7 @@ final class ClusterSimulation {
    * @param repeats versions that are not the first of their request
    * @param promisedResults results that queries had to return, by I9
    * @param disputedEntries reads of queries whose replicas differed
+   * @param tokens reads with a token, by I10
    */
   record Totals(
       int writes,
@@ -34,6 +39,7 @@ final class ClusterSimulation {
       int repeats,
       int promisedResults,
       int disputedEntries,
+      TokenPromise.Counts tokens,
       long events,
       long virtualMillis) {}
 
@@ -51,6 +57,7 @@ final class ClusterSimulation {
   private final Workload workload;
   private final Availability availability;
   private final RandomSource random;
+  private final List<Client> clients = new ArrayList<>();
 
   private ClusterSimulation(Scenario scenario, boolean keepsText) {
     this.scenario = scenario;
@@ -83,6 +90,7 @@ final class ClusterSimulation {
       operator.end();
       converge();
       cluster.oracle().checkEnd();
+      if (scenario.hasTokens()) readWithAllTokens();
       return verdict("", trace.message());
     } catch (InvariantBrokenException e) {
       return verdict(e.getMessage(), trace.textOf(e.item()));
@@ -102,7 +110,8 @@ final class ClusterSimulation {
     }
     cluster.machines().forEach(Machine::start);
     for (int i = 0; i < scenario.clients(); i++) {
-      new Client(i, cluster, random.split(), workload, availability).next();
+      clients.add(new Client(i, cluster, random.split(), workload, availability));
+      clients.get(i).next();
     }
     nemesis.begin();
     operator.begin();
@@ -114,6 +123,18 @@ final class ClusterSimulation {
       if (timeline.nowMillis() > sinceMillis + MAX_REPAIR_MILLIS) return;
       pass();
     }
+  }
+
+  /** On the healed ring, every token passes once it is old, also that of a lost write. */
+  private void readWithAllTokens() {
+    timeline.runUntil(timeline.nowMillis() + TokenPromise.OLD_MILLIS);
+    passUntil(() -> tokens().allMatch(TokenPromise::mustPass), MAX_REPAIR_MILLIS, "I10: the ring does not heal");
+    tokens().forEach(TokenPromise::readAtTheEnd);
+    passUntil(() -> tokens().allMatch(TokenPromise::hasEnded), Client.SILENCE_MILLIS, "I10: a read fails on the healed ring");
+  }
+
+  private Stream<TokenPromise> tokens() {
+    return clients.stream().flatMap(client -> client.tokens().stream());
   }
 
   /** Advances the time until a condition holds. It fails after a maximum time. */
@@ -147,6 +168,7 @@ final class ClusterSimulation {
             cluster.oracle().repeats(),
             cluster.oracle().promisedResults(),
             cluster.oracle().disputedEntries(),
+ tokens().map(TokenPromise::counts).reduce(TokenPromise.Counts.NONE, TokenPromise.Counts::plus),
             timeline.events(),
             timeline.nowMillis()));
   }

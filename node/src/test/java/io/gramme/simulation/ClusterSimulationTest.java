@@ -30,6 +30,7 @@ class ClusterSimulationTest {
     int repeats = 0;
     int promisedResults = 0;
     int disputedEntries = 0;
+    TokenPromise.Counts tokens = TokenPromise.Counts.NONE;
     for (long seed = 1; seed <= SEEDS; seed++) {
       Verdict verdict = ClusterSimulation.run(Scenario.of(Options.of(seed, OPERATIONS)));
       if (!verdict.isGood()) {
@@ -44,6 +45,7 @@ class ClusterSimulationTest {
       reaped += verdict.figures().reaped();
       promisedResults += verdict.figures().promisedResults();
       disputedEntries += verdict.figures().disputedEntries();
+      tokens = tokens.plus(verdict.figures().tokens());
     }
     assertThat(writes).isGreaterThan(40 * SEEDS);
     assertThat(acknowledged).isGreaterThan(30 * SEEDS);
@@ -52,6 +54,9 @@ class ClusterSimulationTest {
     assertThat(reaped).isGreaterThan(SEEDS / 2);
     assertThat(promisedResults).isGreaterThan(20 * SEEDS);
     assertThat(disputedEntries).isGreaterThan(SEEDS / 5);
+    assertThat(tokens.satisfied()).isGreaterThan(10 * SEEDS);
+    assertThat(tokens.refused()).isGreaterThan(SEEDS / 10);
+    assertThat(tokens.afterReaping()).isGreaterThan(SEEDS / 5);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.gramme.simulation;
 
+import java.util.HashMap;
+import java.util.Map;
 import io.gramme.causality.Events;
 import io.gramme.causality.Siblings;
 import io.gramme.model.NodeId;
@@ -11,7 +13,7 @@ import java.util.List;
  * (I1). Siblings are exactly the concurrent versions, and no dot is used twice (I2). Replicas
  * converge, and hints and range repairs drain (I4). Deleted keys stay deleted, and tombstones are
  * reaped only after all replicas have confirmed them (I7). {@link Availability} checks I3, {@link
- * RequestHistory} I8, and {@link QueryPromise} I9.
+ * RequestHistory} I8, {@link QueryPromise} I9, and {@link TokenPromise} I10.
  */
 final class Oracle {
 
@@ -21,6 +23,7 @@ final class Oracle {
   private final Cluster cluster;
   private final List<KeyHistory> histories = new ArrayList<>();
   private final List<QueryPromise> promises = new ArrayList<>();
+  private final Map<NodeId, Long> lastLossMillis = new HashMap<>();
   private int reaped;
   private int promisedResults;
   private int disputedEntries;
@@ -53,12 +56,19 @@ final class Oracle {
 
   /** Records that a machine is about to get a new disk. */
   void beforeWipe(NodeId machine) {
+    lastLossMillis.put(machine, cluster.timeline().nowMillis());
     promises.forEach(promise -> promise.beforeWipe(machine));
   }
 
   /** Records that a machine may have lost writes without notice. */
   void onLoss(NodeId machine) {
+    lastLossMillis.put(machine, cluster.timeline().nowMillis());
     promises.forEach(promise -> promise.onLoss(machine));
+  }
+
+  /** Whether a machine may have lost writes since a time of the timeline. */
+  boolean hasLostSince(NodeId machine, long millis) {
+    return lastLossMillis.getOrDefault(machine, Long.MIN_VALUE) >= millis;
   }
 
   int promisedResults() {

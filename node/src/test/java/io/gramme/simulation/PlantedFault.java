@@ -72,7 +72,17 @@ enum PlantedFault {
   /** A node builds no indexes after a version without them has written. */
   TRUST_ENTRIES_AFTER_EARLIER_VERSION("I9: a query misses .*", 1, Kind.STOP, Kind.KILL),
   /** A write adds its entries, and deletes none. */
-  WRITE_KEEPS_FORMER_ENTRIES("I9: a query returns .* has removed", 1);
+  WRITE_KEEPS_FORMER_ENTRIES("I9: a query returns .* has removed", 1),
+  /** A read responds after R answers, whatever its token. */
+  READ_IGNORES_TOKEN("I10: a read misses .*", 1),
+  /** The token of a write omits the client's earlier writes. */
+  TOKEN_OMITS_EARLIER_WRITES("I10: a read misses .*", 1, Kind.HALVES, Kind.ALONE),
+  /** An old token passes when all primaries have answered, although its write is still a hint. */
+  TOKEN_NAMES_NO_FALLBACK("I10: a read misses .*", 1, Kind.ALONE),
+  /** A missing version counts as reaped, however young it is. */
+  EVERY_TOKEN_IS_OLD("I10: a read misses .*", 1, Kind.ALONE, Kind.WIPE, Kind.POWER),
+  /** No missing version counts as reaped. */
+  TOKEN_NEVER_AGES("I10: a read fails .*", 1);
 
   private static final int MAX_SEEDS = 1_000;
 
@@ -115,12 +125,17 @@ enum PlantedFault {
 
   /** Whether tombstones must be reaped to reveal it. */
   boolean needsReaping() {
-    return pattern.startsWith("I7");
+    return pattern.startsWith("I7") || this == TOKEN_NEVER_AGES || this == TOKEN_NAMES_NO_FALLBACK;
   }
 
   /** Whether clients must query to reveal it. */
   boolean needsQueries() {
     return pattern.startsWith("I9");
+  }
+
+  /** Whether clients must keep tokens to reveal it. */
+  boolean needsTokens() {
+    return pattern.startsWith("I10");
   }
 
   /** Whether an operator must change {@code n_val} to reveal it. */

@@ -43,6 +43,7 @@ final class Requests implements RequestActors<Requests.Actor> {
                 READ_REPAIR_TIMEOUT,
                 Duration.ofMillis(PeerView.SUSPICION_MILLIS),
                 HINT_GRACE,
+tombstoneGrace(),
                 () -> false),
             new Coordinators.ChangeLimits(REQUESTS_LIMIT, BYTES_LIMIT),
             new RunningRequests.Clocks(
@@ -56,6 +57,11 @@ final class Requests implements RequestActors<Requests.Actor> {
             this,
             messages,
             Cluster.STATS);
+  }
+
+  private Duration tombstoneGrace() {
+    if (process.has(PlantedFault.TOKEN_NEVER_AGES)) return Duration.ofDays(1);
+    return process.has(PlantedFault.EVERY_TOKEN_IS_OLD) ? Duration.ZERO : Reaper.SETTINGS.grace();
   }
 
   RunningRequests<Actor> running() {

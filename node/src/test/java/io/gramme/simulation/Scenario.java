@@ -31,6 +31,7 @@ import java.util.Optional;
  * @param changesReplicas whether an operator changes the buckets' {@code n_val}
  * @param hasQueries whether values have entries, and clients query them; not if {@code n_val}
  *     changes
+ * @param hasTokens whether clients keep tokens, and read with them
  * @param fault planted fault
  */
 record Scenario(
@@ -47,6 +48,7 @@ record Scenario(
     boolean isBusy,
     boolean changesReplicas,
     boolean hasQueries,
+    boolean hasTokens,
     PlantedFault fault) {
 
   /** The parameters that the caller selects. The seed determines the others. */
@@ -109,6 +111,7 @@ record Scenario(
             ? random.chance(300)
             : options.fault().needsChangedReplicas(),
         options.fault() == PlantedFault.NONE ? random.chance(600) : options.fault().needsQueries(),
+        options.fault() == PlantedFault.NONE ? random.chance(500) : options.fault().needsTokens(),
         options.fault());
   }
 
@@ -253,6 +256,7 @@ record Scenario(
         + ", storm "
         + badConditions
         + (changesReplicas ? ", n_val changes" : "")
-        + (hasQueries ? ", queries" : "");
+        + (hasQueries ? ", queries" : "")
+ + (hasTokens ? ", tokens" : "");
   }
 }

@@ -533,7 +533,9 @@ class WireProtocolTest {
 
   @Test
   void listsEveryRefusal() {
-    assertThat(refusals().stream().<Class<?>>map(Object::getClass))
+    // Only reads have this refusal, and no read is forwarded.
+    Stream<Refusal> local = Stream.of(new Refusal.TokenUnsatisfied(List.of()));
+    assertThat(Stream.concat(refusals().stream(), local).<Class<?>>map(Object::getClass))
         .containsOnly(Refusal.class.getPermittedSubclasses());
   }
 

@@ -48,6 +48,7 @@ public record RefusalText(Refusal refusal) {
   /** The sentence for any other request. */
   public String sentence() {
     if (refusal instanceof Refusal.Unsatisfied unsatisfied) return unsatisfied(unsatisfied);
+    if (refusal instanceof Refusal.TokenUnsatisfied token) return tokenUnsatisfied(token.silent());
     if (refusal instanceof Refusal.TimedOut) return "request timed out";
     if (refusal instanceof Refusal.Overloaded overloaded)
       return "overloaded: " + overloaded.what() + "; try again";
@@ -101,6 +102,13 @@ public record RefusalText(Refusal refusal) {
             ? "; the replica's disk rejects writes, see gramme status --cluster"
             : "";
     return "the " + request + " may have been applied; read the value before you retry" + cause;
+  }
+
+  /** Clients recognize this refusal by its first words. */
+  private static String tokenUnsatisfied(List<NodeId> silent) {
+    if (silent.isEmpty())
+      return "token unsatisfied: all replicas have responded, and none has the write; if the ring has lost it, read without the token, which passes after gramme.tombstones.grace";
+    return "token unsatisfied: the write may be on " + silent.stream().map(NodeId::value).collect(Collectors.joining(", ")) + ", which this node cannot read now; try again, or use another node";
   }
 
   private static String diskError(Refusal.DiskError.Kind kind) {

@@ -90,7 +90,7 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   private ReadOutcome withCounterAsValue(Key key, ReadOutcome outcome) {
     return outcome instanceof ReadOutcome.Found found && isOldCounter(key, found.siblings())
-        ? new ReadOutcome.Found(StateAsValue.ofCounter(found.siblings()), found.context())
+        ? found.showing(StateAsValue.ofCounter(found.siblings()))
         : outcome;
   }
 
