@@ -28,7 +28,9 @@ record AskingHolders(
       ReadPlan plan, Reach reach, BiFunction<ReadPlan, Reach, Step<ReadRound, ReadEffect>> gather) {
     List<NodeId> holders = plan.awaited().holders();
     if (!reach.reachable().containsAll(holders)) return gather.apply(plan, reach);
-    return Step.to(new AskingHolders(plan, reach, holders, gather), holders.stream().<ReadEffect>map(ReadEffect.AskForToken::new).toList());
+    return Step.to(
+        new AskingHolders(plan, reach, holders, gather),
+        holders.stream().<ReadEffect>map(ReadEffect.AskForToken::new).toList());
   }
 
   @Override
@@ -55,7 +57,9 @@ record AskingHolders(
   }
 
   private Step<ReadRound, ReadEffect> without(NodeId node, Reach smaller) {
-    return awaited.contains(node) ? gather.apply(plan, smaller) : Step.to(new AskingHolders(plan, smaller, awaited, gather));
+    return awaited.contains(node)
+        ? gather.apply(plan, smaller)
+        : Step.to(new AskingHolders(plan, smaller, awaited, gather));
   }
 
   @Override

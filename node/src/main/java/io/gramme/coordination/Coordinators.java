@@ -178,7 +178,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
                 settings.readRepairTimeout(),
                 Suspicions.TIMEOUT,
                 HINT_GRACE,
-dependencies.tombstoneGrace(),
+                dependencies.tombstoneGrace(),
                 dependencies.hasFailingDisk()),
             new ChangeLimits(settings.inFlightLimit(), settings.bytesInFlightLimit()),
             new RunningRequests.Clocks(node.wallMillis(), System::nanoTime, identities(node)),

@@ -112,7 +112,8 @@ final class ExplanationText {
   private static String cause(Refusal why) {
     if (why instanceof Refusal.Unsatisfied it) return shortfall(it);
     if (why instanceof Refusal.TokenUnsatisfied it)
-      return "no response satisfies the token" + (it.silent().isEmpty() ? "" : "; missing: " + names(it.silent()));
+      return "no response satisfies the token"
+          + (it.silent().isEmpty() ? "" : "; missing: " + names(it.silent()));
     if (why instanceof Refusal.TimedOut) return DEADLINE_PASSED;
     if (why instanceof Refusal.Overloaded it) return it.what();
     if (why instanceof Refusal.NotReady it) return it.why();

@@ -29,7 +29,14 @@ public record ReadOptions(
     Token after) {
 
   /** Options without a token. */
-  public ReadOptions(Quorum r, Quorum pr, Quorum nodeConfirms, Flag basicQuorum, Flag notfoundOk, Duration timeout, Trace trace) {
+  public ReadOptions(
+      Quorum r,
+      Quorum pr,
+      Quorum nodeConfirms,
+      Flag basicQuorum,
+      Flag notfoundOk,
+      Duration timeout,
+      Trace trace) {
     this(r, pr, nodeConfirms, basicQuorum, notfoundOk, timeout, trace, Token.NONE);
   }
 
@@ -68,7 +75,9 @@ public record ReadOptions(
 
   /** The same options for a result that satisfies a token. */
   public ReadOptions satisfying(Token token) {
-    return token.equals(after) ? this : new ReadOptions(r, pr, nodeConfirms, basicQuorum, notfoundOk, timeout, trace, token);
+    return token.equals(after)
+        ? this
+        : new ReadOptions(r, pr, nodeConfirms, basicQuorum, notfoundOk, timeout, trace, token);
   }
 
   /** Options that leave everything to the bucket. */

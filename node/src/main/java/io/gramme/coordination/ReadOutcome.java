@@ -1,11 +1,11 @@
 package io.gramme.coordination;
 
-import java.util.List;
-import io.gramme.model.NodeId;
-import io.gramme.causality.Token;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
+import io.gramme.causality.Token;
 import io.gramme.causality.WriteIdentity;
+import io.gramme.model.NodeId;
+import java.util.List;
 
 /** The outcome of a read. */
 public sealed interface ReadOutcome {

@@ -1,12 +1,12 @@
 package io.gramme.coordination;
 
-import java.util.ArrayList;
-import io.gramme.causality.Token;
 import io.gramme.causality.ReplicationPolicy;
+import io.gramme.causality.Token;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.quorum.Tally;
 import io.gramme.quorum.Tally.Need;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -36,7 +36,7 @@ public record ReadPlan(
     boolean notfoundOk,
     boolean basicQuorum,
     boolean waitsForAll,
- AwaitedToken awaited) {
+    AwaitedToken awaited) {
 
   public ReadPlan {
     fallbacks = List.copyOf(fallbacks);
@@ -53,7 +53,17 @@ public record ReadPlan(
       ReplicationPolicy policy,
       boolean notfoundOk,
       boolean basicQuorum) {
-    this(key, partition, replicas, fallbacks, needs, policy, notfoundOk, basicQuorum, false, AwaitedToken.NONE);
+    this(
+        key,
+        partition,
+        replicas,
+        fallbacks,
+        needs,
+        policy,
+        notfoundOk,
+        basicQuorum,
+        false,
+        AwaitedToken.NONE);
   }
 
   /** A plan for a partition that does not move, without a ring stamp. */
@@ -88,7 +98,8 @@ public record ReadPlan(
   }
 
   /**
-   * The plan with only the selected fallbacks, see {@link FallbackSelection}, and the holders of its token.
+   * The plan with only the selected fallbacks, see {@link FallbackSelection}, and the holders of
+   * its token.
    *
    * @param reachable the reachable nodes, including this one
    */
@@ -98,13 +109,31 @@ public record ReadPlan(
     List<NodeId> selected = new ArrayList<>(selection.firstReachable(reachable));
     for (NodeId holder : awaited.holders()) if (!selected.contains(holder)) selected.add(holder);
     return new ReadPlan(
-        key, partition, replicas, selected, needs, policy, notfoundOk, basicQuorum, waitsForAll, awaited);
+        key,
+        partition,
+        replicas,
+        selected,
+        needs,
+        policy,
+        notfoundOk,
+        basicQuorum,
+        waitsForAll,
+        awaited);
   }
 
   /** The plan with another value of {@code waitsForAll}. */
   public ReadPlan waitingForAll(boolean selection) {
     return new ReadPlan(
-        key, partition, replicas, fallbacks, needs, policy, notfoundOk, basicQuorum, selection, awaited);
+        key,
+        partition,
+        replicas,
+        fallbacks,
+        needs,
+        policy,
+        notfoundOk,
+        basicQuorum,
+        selection,
+        awaited);
   }
 
   /** The plan of a read whose result must satisfy a token. Call it before {@link #within}. */
@@ -120,10 +149,21 @@ public record ReadPlan(
    * @param reapableBeforeMillis time since 1970 before which a version may have been reaped
    */
   ReadPlan withReapingBefore(long reapableBeforeMillis) {
-    return awaiting(new AwaitedToken(awaited.token(), awaited.holders(), reapableBeforeMillis)).waitingForAll(true);
+    return awaiting(new AwaitedToken(awaited.token(), awaited.holders(), reapableBeforeMillis))
+        .waitingForAll(true);
   }
 
   ReadPlan awaiting(AwaitedToken other) {
-    return new ReadPlan(key, partition, replicas, fallbacks, needs, policy, notfoundOk, basicQuorum, waitsForAll, other);
+    return new ReadPlan(
+        key,
+        partition,
+        replicas,
+        fallbacks,
+        needs,
+        policy,
+        notfoundOk,
+        basicQuorum,
+        waitsForAll,
+        other);
   }
 }

@@ -1,7 +1,7 @@
 package io.gramme.coordination;
 
-import io.gramme.causality.VersionVector;
 import io.gramme.causality.Siblings;
+import io.gramme.causality.VersionVector;
 import io.gramme.coordination.DigestReads.Entry;
 import io.gramme.machine.Step;
 import io.gramme.model.NodeId;
@@ -337,9 +337,11 @@ record ReadProgress(
   List<NodeId> holders() {
     if (fallbacks.isEmpty()) return List.of();
     VersionVector stored = VersionVector.EMPTY;
-    for (Answer answer : answers) if (answer.isPrimary()) stored = stored.join(answer.found().seen());
+    for (Answer answer : answers)
+      if (answer.isPrimary()) stored = stored.join(answer.found().seen());
     List<NodeId> holders = new ArrayList<>();
-    for (Answer answer : answers) if (!stored.covers(answer.found().seen())) holders.add(answer.from());
+    for (Answer answer : answers)
+      if (!stored.covers(answer.found().seen())) holders.add(answer.from());
     return holders;
   }
 

@@ -1,6 +1,5 @@
 package io.gramme.coordination;
 
-import java.util.function.BiFunction;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
 import io.gramme.coordination.ReadProgress.Answer;
@@ -10,6 +9,7 @@ import io.gramme.quorum.Tally;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * One quorum read (Dynamo §4.6, §5), from the first request to the last repair.
@@ -28,7 +28,8 @@ import java.util.Set;
  * <p>With a token, the round stays in {@code Gathering} until its {@link TokenSearch} is over.
  * {@link AskingHolders} may precede that state.
  */
-public sealed interface ReadRound permits AskingHolders, ReadRound.Gathering, ReadRound.Repairing, ReadRound.Finished {
+public sealed interface ReadRound
+    permits AskingHolders, ReadRound.Gathering, ReadRound.Repairing, ReadRound.Finished {
 
   /**
    * A replica returned its versions, or a fallback its hints.
@@ -93,7 +94,8 @@ public sealed interface ReadRound permits AskingHolders, ReadRound.Gathering, Re
     return start(plan, reach, (it, nodes) -> ReadProgress.begin(it, nodes, DigestReads.ALL));
   }
 
-  private static Step<ReadRound, ReadEffect> start(ReadPlan plan, Reach reach, BiFunction<ReadPlan, Reach, Step<ReadProgress, ReadEffect>> ask) {
+  private static Step<ReadRound, ReadEffect> start(
+      ReadPlan plan, Reach reach, BiFunction<ReadPlan, Reach, Step<ReadProgress, ReadEffect>> ask) {
     return plan.awaited().needsHolders()
         ? AskingHolders.begin(plan, reach, ask.andThen(Gathering::evaluate))
         : Gathering.evaluate(ask.apply(plan, reach));
@@ -203,7 +205,10 @@ public sealed interface ReadRound permits AskingHolders, ReadRound.Gathering, Re
     private Step<ReadRound, ReadEffect> finish(Siblings returned, ReadOutcome outcome) {
       if (!progress.plan().awaited().isNone()) {
         TokenSearch search = TokenSearch.of(progress);
-        if (!search.isOver()) return search.isExhausted() ? refuse(search.refusal()) : search.widen().and(next -> Step.to(new Gathering(next)));
+        if (!search.isOver())
+          return search.isExhausted()
+              ? refuse(search.refusal())
+              : search.widen().and(next -> Step.to(new Gathering(next)));
       }
       return new Repairing(progress, returned, progress.answers().size())
           .advance()

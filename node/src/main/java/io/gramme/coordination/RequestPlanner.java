@@ -49,14 +49,15 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
     if (!fits) return new Impossible<>(quorumExceedsReplicas());
     return new Plan<>(
         new ReadPlan(
-            key,
-            partition,
-            replicas,
-            fallbacks(partition, replicas),
-            needs.all,
-            policy(),
-            options.notfoundOk().or(bucket.notfoundOk()),
-            options.basicQuorum().or(bucket.basicQuorum())).satisfying(options.after()));
+                key,
+                partition,
+                replicas,
+                fallbacks(partition, replicas),
+                needs.all,
+                policy(),
+                options.notfoundOk().or(bucket.notfoundOk()),
+                options.basicQuorum().or(bucket.basicQuorum()))
+            .satisfying(options.after()));
   }
 
   /**

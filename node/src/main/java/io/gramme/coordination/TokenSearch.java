@@ -1,10 +1,10 @@
 package io.gramme.coordination;
 
-import io.gramme.coordination.ReadProgress.FallbackRead;
-import io.gramme.quorum.Tally.PrimaryState;
 import io.gramme.causality.Token;
+import io.gramme.coordination.ReadProgress.FallbackRead;
 import io.gramme.machine.Step;
 import io.gramme.model.NodeId;
+import io.gramme.quorum.Tally.PrimaryState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -64,7 +64,8 @@ record TokenSearch(ReadProgress progress, Token missing) {
     List<NodeId> silent = new ArrayList<>(progress.plan().primaries());
     silent.removeIf(progress::hasCountedAnswer);
     silent.addAll(progress.plan().awaited().holders());
-    for (FallbackRead asked : progress.fallbacks()) if (asked.hasAnswered()) silent.remove(asked.node());
+    for (FallbackRead asked : progress.fallbacks())
+      if (asked.hasAnswered()) silent.remove(asked.node());
     return silent;
   }
 }

@@ -1,11 +1,11 @@
 package io.gramme.coordination;
 
-import java.util.List;
-import io.gramme.model.NodeId;
-import io.gramme.causality.Reconciliation;
-import io.gramme.causality.Token;
 import io.gramme.causality.Context;
+import io.gramme.causality.Reconciliation;
 import io.gramme.causality.Siblings;
+import io.gramme.causality.Token;
+import io.gramme.model.NodeId;
+import java.util.List;
 
 /** The outcome of a write. */
 public sealed interface WriteOutcome {
@@ -45,7 +45,8 @@ public sealed interface WriteOutcome {
      */
     public Token tokenAfter(Token earlier, Reconciliation reconciliation) {
       String coordinator = context.fastest();
-      List<NodeId> sources = NodeId.isValid(coordinator) ? List.of(new NodeId(coordinator)) : List.of();
+      List<NodeId> sources =
+          NodeId.isValid(coordinator) ? List.of(new NodeId(coordinator)) : List.of();
       return Token.of(siblings, context, sources).and(earlier.beyond(siblings, reconciliation));
     }
 

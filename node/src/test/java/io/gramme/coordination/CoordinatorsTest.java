@@ -96,7 +96,9 @@ class CoordinatorsTest {
                 vnodes.getRef(),
                 hints.getRef(),
                 new RecordRules(20, 5, 1_000),
-SETTINGS, Duration.ofMinutes(10), () -> false)));
+                SETTINGS,
+                Duration.ofMinutes(10),
+                () -> false)));
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.gramme.coordination;
 
-import io.gramme.causality.Context;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.causality.Context;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;

@@ -1,7 +1,5 @@
 package io.gramme.simulation;
 
-import java.util.Collection;
-import java.util.TreeMap;
 import io.gramme.causality.Context;
 import io.gramme.causality.Events;
 import io.gramme.causality.Siblings;
@@ -11,9 +9,11 @@ import io.gramme.model.DataType;
 import io.gramme.model.Tombstone;
 import io.gramme.model.Value;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -85,7 +85,8 @@ final class Client {
     Item item = lastItem;
     int chance = random.below(100);
     if (chance < cluster.scenario().queryPercent() && item.type().isEmpty()) query(item);
-    else if (chance < 40 && cluster.scenario().hasTokens() && random.chance(700)) readWithToken(item, MAX_TRIES);
+    else if (chance < 40 && cluster.scenario().hasTokens() && random.chance(700))
+      readWithToken(item, MAX_TRIES);
     else if (chance < 40) read(item, MAX_TRIES);
     else if (chance < 75) write(item, () -> value(item), knownOf(item));
     else if (chance < 85) write(item, () -> value(item), Known.NOTHING);
@@ -153,10 +154,15 @@ final class Client {
     Machine machine = anyMachine();
     long current = startTimeout(this::next);
     if (!machine.isUp()) retry(current, tries, () -> readWithToken(item, tries - 1));
-    tokenOf(item).read(machine, () -> current == attempt, outcome -> {
-      if (outcome instanceof ReadOutcome.Refused) retry(current, tries, () -> readWithToken(item, tries - 1));
-      else next();
-    });
+    tokenOf(item)
+        .read(
+            machine,
+            () -> current == attempt,
+            outcome -> {
+              if (outcome instanceof ReadOutcome.Refused)
+                retry(current, tries, () -> readWithToken(item, tries - 1));
+              else next();
+            });
   }
 
   TokenPromise tokenOf(Item item) {

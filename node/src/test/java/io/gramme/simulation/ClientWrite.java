@@ -117,7 +117,10 @@ final class ClientWrite {
   private void onOutcome(Attempt attempt, WriteOutcome outcome) {
     if (outcome instanceof WriteOutcome.Written written) {
       client.remember(item, written.siblings(), written.context());
-      if (cluster.scenario().hasTokens()) client.tokenOf(item).onWritten(requests.of(attempt.content().payload()), written, attempt.sentMillis());
+      if (cluster.scenario().hasTokens())
+        client
+            .tokenOf(item)
+            .onWritten(requests.of(attempt.content().payload()), written, attempt.sentMillis());
       end();
       return;
     }

@@ -1,8 +1,8 @@
 package io.gramme.simulation;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Runs one history of a cluster and checks its invariants. */
 final class ClusterSimulation {
@@ -128,9 +128,15 @@ final class ClusterSimulation {
   /** On the healed ring, every token passes once it is old, also that of a lost write. */
   private void readWithAllTokens() {
     timeline.runUntil(timeline.nowMillis() + TokenPromise.OLD_MILLIS);
-    passUntil(() -> tokens().allMatch(TokenPromise::mustPass), MAX_REPAIR_MILLIS, "I10: the ring does not heal");
+    passUntil(
+        () -> tokens().allMatch(TokenPromise::mustPass),
+        MAX_REPAIR_MILLIS,
+        "I10: the ring does not heal");
     tokens().forEach(TokenPromise::readAtTheEnd);
-    passUntil(() -> tokens().allMatch(TokenPromise::hasEnded), Client.SILENCE_MILLIS, "I10: a read fails on the healed ring");
+    passUntil(
+        () -> tokens().allMatch(TokenPromise::hasEnded),
+        Client.SILENCE_MILLIS,
+        "I10: a read fails on the healed ring");
   }
 
   private Stream<TokenPromise> tokens() {
@@ -168,7 +174,9 @@ final class ClusterSimulation {
             cluster.oracle().repeats(),
             cluster.oracle().promisedResults(),
             cluster.oracle().disputedEntries(),
- tokens().map(TokenPromise::counts).reduce(TokenPromise.Counts.NONE, TokenPromise.Counts::plus),
+            tokens()
+                .map(TokenPromise::counts)
+                .reduce(TokenPromise.Counts.NONE, TokenPromise.Counts::plus),
             timeline.events(),
             timeline.nowMillis()));
   }

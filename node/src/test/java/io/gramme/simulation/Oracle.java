@@ -1,12 +1,12 @@
 package io.gramme.simulation;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.gramme.causality.Events;
 import io.gramme.causality.Siblings;
 import io.gramme.model.NodeId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Records the exact history of all keys and checks the invariants. No acknowledged write is lost

@@ -43,7 +43,7 @@ final class Requests implements RequestActors<Requests.Actor> {
                 READ_REPAIR_TIMEOUT,
                 Duration.ofMillis(PeerView.SUSPICION_MILLIS),
                 HINT_GRACE,
-tombstoneGrace(),
+                tombstoneGrace(),
                 () -> false),
             new Coordinators.ChangeLimits(REQUESTS_LIMIT, BYTES_LIMIT),
             new RunningRequests.Clocks(

@@ -257,6 +257,6 @@ record Scenario(
         + badConditions
         + (changesReplicas ? ", n_val changes" : "")
         + (hasQueries ? ", queries" : "")
- + (hasTokens ? ", tokens" : "");
+        + (hasTokens ? ", tokens" : "");
   }
 }

@@ -17,9 +17,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * One client's token for one key, and what it promises (I10). A read with R = 1 returns each request
- * that the client has written or read with it, or a later one, or fails. It succeeds while all nodes
- * respond and the primaries store these versions, and on the healed ring in any case.
+ * One client's token for one key, and what it promises (I10). A read with R = 1 returns each
+ * request that the client has written or read with it, or a later one, or fails. It succeeds while
+ * all nodes respond and the primaries store these versions, and on the healed ring in any case.
  *
  * <p>The promise has one limit: an old token may pass if a node that had the version has lost data,
  * or if {@code n_val} changes. The checks use the true history, not the content of the token.
@@ -83,7 +83,8 @@ final class TokenPromise {
 
   private void keep(Token next) {
     token = Token.decode(next.encoded(item.key()), item.key());
-    if (cluster.has(PlantedFault.TOKEN_NAMES_NO_FALLBACK)) token = new Token(token.dots(), List.of());
+    if (cluster.has(PlantedFault.TOKEN_NAMES_NO_FALLBACK))
+      token = new Token(token.dots(), List.of());
   }
 
   /**
@@ -94,7 +95,8 @@ final class TokenPromise {
   void read(Machine machine, BooleanSupplier isAwaited, Consumer<ReadOutcome> then) {
     long sentMillis = cluster.timeline().nowMillis();
     boolean isRequired = mustPass() && areOnPrimaries();
-    client.note(item, "reads with a token at", machine.id(), token.dots().entries(), token.sources());
+    client.note(
+        item, "reads with a token at", machine.id(), token.dots().entries(), token.sources());
     machine.deliver(
         process ->
             process.read(
@@ -194,13 +196,17 @@ final class TokenPromise {
       return false;
     Events stored = Events.NONE;
     for (NodeId primary : cluster.replicasOf(item))
-      stored = stored.and(history.coveredBy(cluster.machine(primary).slot(item).record().siblings()));
+      stored =
+          stored.and(history.coveredBy(cluster.machine(primary).slot(item).record().siblings()));
     return stored.without(history.reaped()).containsAll(versions());
   }
 
   /** Reads once more, after all faults and repairs. */
   void readAtTheEnd() {
-    read(client.anyMachine(), () -> true, outcome -> hasEnded = !(outcome instanceof ReadOutcome.Refused));
+    read(
+        client.anyMachine(),
+        () -> true,
+        outcome -> hasEnded = !(outcome instanceof ReadOutcome.Refused));
   }
 
   boolean hasEnded() {

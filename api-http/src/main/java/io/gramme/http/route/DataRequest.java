@@ -14,7 +14,10 @@ import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Route;
 import io.gramme.http.exchange.Segment;
 import io.gramme.http.metrics.MeasuredRequest;
+import io.gramme.http.object.TokenHeaders;
+import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
+import io.gramme.model.Key;
 import io.gramme.service.listing.Listing;
 import java.util.Map;
 import java.util.Optional;
@@ -56,20 +59,51 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
     return measuredByMethod(
         path,
         () ->
-            switch (route.content()) {
-              case VALUE -> value(path, props, route.key());
-              case DATA_TYPE -> to.dataTypes().deferred(request, path, props, route.key());
-              case OLD_COUNTER -> to.counters().deferred(request, path, props, route.key());
-            });
+            TokenHeaders.areIn(request)
+                ? withTokens(route, props)
+                : content(route, props, to.keys()));
+  }
+
+  /** The resource rejects an invalid key. */
+  private DeferredResponse withTokens(Route.OfKey route, BucketProperties props) {
+    Blob name = route.key().bytes();
+    if (KeyRules.keyProblem(name).isPresent()) return content(route, props, to.keys());
+    Key key = new Key(route.bucket().toBucket(), name);
+    return withTokens(Optional.of(key), props, keys -> content(route, props, keys));
+  }
+
+  private DeferredResponse ofNewKey(
+      BucketProperties props, Function<KeyResources, DeferredResponse> resource) {
+    return TokenHeaders.areIn(request)
+        ? withTokens(Optional.empty(), props, resource)
+        : resource.apply(to.keys());
+  }
+
+  private DeferredResponse withTokens(
+      Optional<Key> key,
+      BucketProperties props,
+      Function<KeyResources, DeferredResponse> resource) {
+    return new TokenHeaders(request, props)
+        .serve(key, to.services().store(), store -> resource.apply(to.keys().on(store)));
+  }
+
+  private DeferredResponse content(Route.OfKey route, BucketProperties props, KeyResources keys) {
+    BucketPath path = route.bucket();
+    return switch (route.content()) {
+      case VALUE -> value(path, props, route.key(), keys);
+      case DATA_TYPE -> keys.dataTypes().deferred(request, path, props, route.key());
+      case OLD_COUNTER -> keys.counters().deferred(request, path, props, route.key());
+    };
   }
 
   /** A bucket with a data type accepts operations in place of values. */
-  private DeferredResponse value(BucketPath path, BucketProperties props, Segment key) {
-    if (props.dataType().isEmpty()) return to.objects().deferred(request, path, props, key);
+  private DeferredResponse value(
+      BucketPath path, BucketProperties props, Segment key, KeyResources keys) {
+    if (props.dataType().isEmpty()) return keys.objects().deferred(request, path, props, key);
     return switch (request.method()) {
-      case "GET", "HEAD" -> to.dataTypes().readAsObject(request, path, props, key);
+      case "GET", "HEAD" -> keys.dataTypes().readAsObject(request, path, props, key);
       case "PUT", "POST" -> valuesRefused(props);
-      default -> to.objects().deferred(request, path, props, key);
+      default -> keys.objects().deferred(request, path, props, key);
     };
   }
 
@@ -80,7 +114,9 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
       case PROPERTIES -> properties(path, () -> to.properties().deferred(request, path, props));
       case KEYS -> request.method().equals("POST") ? create(path, props) : keys(path, Map.of());
       case RECORDS -> to.records().deferred(request, path);
-      case DATATYPES -> measuredByMethod(path, () -> to.dataTypes().create(request, path, props));
+      case DATATYPES ->
+          measuredByMethod(
+              path, () -> ofNewKey(props, keys -> keys.dataTypes().create(request, path, props)));
     };
   }
 
@@ -99,7 +135,10 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
   private DeferredResponse create(BucketPath path, BucketProperties props) {
     return props.dataType().isPresent()
         ? valuesRefused(props)
-        : measured(Operation.PUT, path.type(), () -> to.objects().create(request, path, props));
+        : measured(
+            Operation.PUT,
+            path.type(),
+            () -> ofNewKey(props, keys -> keys.objects().create(request, path, props)));
   }
 
   private DeferredResponse keys(BucketPath path, Map<String, Object> fields) {

@@ -14,11 +14,8 @@ import io.gramme.http.bucket.PropertiesResource;
 import io.gramme.http.bucket.RecordsResource;
 import io.gramme.http.bucket.RestoreResource;
 import io.gramme.http.bucket.TypesResource;
-import io.gramme.http.datatype.CounterResource;
-import io.gramme.http.datatype.DataTypeResource;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.metrics.MetricsResource;
-import io.gramme.http.object.ObjectResource;
 import io.gramme.http.page.OperatorsPage;
 import io.gramme.http.query.QueryResource;
 import io.gramme.http.system.OverviewResource;
@@ -32,9 +29,7 @@ import java.util.Optional;
  */
 public record Resources(
     Services services,
-    ObjectResource objects,
-    DataTypeResource dataTypes,
-    CounterResource counters,
+    KeyResources keys,
     ListingResource listing,
     QueryResource queries,
     RecordsResource records,
@@ -68,9 +63,7 @@ public record Resources(
     TypesResource types = new TypesResource(services.buckets(), properties);
     return new Resources(
         services,
-        new ObjectResource(services.store(), limits),
-        new DataTypeResource(services.store(), services.buckets(), limits),
-        new CounterResource(services.store(), services.buckets(), limits),
+        KeyResources.of(services.store(), services.buckets(), limits),
         new ListingResource(services.listing(), limits, memory.responses()),
         new QueryResource(services.queries(), limits, memory.responses()),
         new RecordsResource(services.store(), services.admin(), limits),

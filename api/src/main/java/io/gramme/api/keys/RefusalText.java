@@ -108,7 +108,9 @@ public record RefusalText(Refusal refusal) {
   private static String tokenUnsatisfied(List<NodeId> silent) {
     if (silent.isEmpty())
       return "token unsatisfied: all replicas have responded, and none has the write; if the ring has lost it, read without the token, which passes after gramme.tombstones.grace";
-    return "token unsatisfied: the write may be on " + silent.stream().map(NodeId::value).collect(Collectors.joining(", ")) + ", which this node cannot read now; try again, or use another node";
+    return "token unsatisfied: the write may be on "
+        + silent.stream().map(NodeId::value).collect(Collectors.joining(", "))
+        + ", which this node cannot read now; try again, or use another node";
   }
 
   private static String diskError(Refusal.DiskError.Kind kind) {

@@ -1,0 +1,25 @@
+package io.gramme.http.route;
+
+import io.gramme.api.limits.Limits;
+import io.gramme.http.datatype.CounterResource;
+import io.gramme.http.datatype.DataTypeResource;
+import io.gramme.http.object.ObjectResource;
+import io.gramme.service.data.Buckets;
+import io.gramme.service.data.KeyValue;
+
+/** The resources of single keys, on one store. Thread-safe. */
+public record KeyResources(
+    ObjectResource objects, DataTypeResource dataTypes, CounterResource counters) {
+
+  static KeyResources of(KeyValue store, Buckets buckets, Limits limits) {
+    return new KeyResources(
+        new ObjectResource(store, limits),
+        new DataTypeResource(store, buckets, limits),
+        new CounterResource(store, buckets, limits));
+  }
+
+  /** The same resources on another store. */
+  KeyResources on(KeyValue store) {
+    return of(store, counters.buckets(), counters.limits());
+  }
+}

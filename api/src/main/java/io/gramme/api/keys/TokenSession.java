@@ -1,0 +1,132 @@
+package io.gramme.api.keys;
+
+import io.gramme.causality.Context;
+import io.gramme.causality.Reconciliation;
+import io.gramme.causality.Token;
+import io.gramme.consensus.Condition;
+import io.gramme.coordination.ReadOptions;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.ReadTargets;
+import io.gramme.coordination.WriteOptions;
+import io.gramme.coordination.WriteOutcome;
+import io.gramme.datatypes.Operation;
+import io.gramme.model.Key;
+import io.gramme.model.Value;
+import io.gramme.service.data.KeyValue;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The store for one request that sends or asks for a {@link Token}. Each read satisfies the token,
+ * also the read that precedes a write. Each result advances it. The calls concern one key, and
+ * follow each other.
+ */
+public final class TokenSession implements KeyValue {
+
+  private final KeyValue store;
+  private final Reconciliation reconciliation;
+  private volatile Token token;
+  private volatile Optional<Key> used = Optional.empty();
+
+  /**
+   * @param reconciliation that of the key's bucket
+   * @param after the client's token
+   */
+  public TokenSession(KeyValue store, Reconciliation reconciliation, Token after) {
+    this.store = store;
+    this.reconciliation = reconciliation;
+    this.token = after;
+  }
+
+  /** The text of the token that replaces the client's; empty if the store was not asked. */
+  public Optional<String> encodedToken() {
+    return used.map(token::encoded);
+  }
+
+  @Override
+  public long nowMillis() {
+    return store.nowMillis();
+  }
+
+  @Override
+  public Optional<ReadTargets> targets(Key key) {
+    return store.targets(key);
+  }
+
+  @Override
+  public CompletionStage<ReadOutcome> get(Key key, ReadOptions options) {
+    return read(key, store.get(key, options.satisfying(token)));
+  }
+
+  @Override
+  public CompletionStage<ReadOutcome> getState(Key key, ReadOptions options) {
+    return read(key, store.getState(key, options.satisfying(token)));
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> put(
+      Key key, Context seen, Value value, WriteOptions options) {
+    return written(key, store.put(key, seen, value, options));
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> putIf(
+      Key key, Condition condition, Value value, WriteOptions options) {
+    return written(key, store.putIf(key, condition, value, options));
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> deleteIf(
+      Key key, Condition condition, WriteOptions options) {
+    return written(key, store.deleteIf(key, condition, options));
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> update(
+      Key key, Context seen, Operation operation, WriteOptions options) {
+    return written(key, store.update(key, seen, operation, options));
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> update(
+      Key key, ReadOptions reading, Operation operation, WriteOptions options) {
+    return written(key, store.update(key, reading.satisfying(token), operation, options));
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> delete(Key key, Context seen, WriteOptions options) {
+    return written(key, store.delete(key, seen, options));
+  }
+
+  /**
+   * Reads through this session, because a delete that finds nothing needs the token of its read:
+   * the tombstone may be that of the client's earlier attempt.
+   */
+  @Override
+  public CompletionStage<WriteOutcome> delete(Key key, ReadOptions reading, WriteOptions options) {
+    return new KeyChange(this, key, Optional.empty(), reading, options)
+        .deleteIf(read -> Optional.empty())
+        .thenApply(outcome -> ((KeyChange.Attempted<?>) outcome).outcome());
+  }
+
+  /** A result has satisfied the token, so its own token stands for both. */
+  private CompletionStage<ReadOutcome> read(Key key, CompletionStage<ReadOutcome> stage) {
+    used = Optional.of(key);
+    return stage.thenApply(
+        outcome -> {
+          if (outcome instanceof ReadOutcome.Found found) token = found.token();
+          else if (outcome instanceof ReadOutcome.NotFound) token = Token.NONE;
+          return outcome;
+        });
+  }
+
+  private CompletionStage<WriteOutcome> written(Key key, CompletionStage<WriteOutcome> stage) {
+    used = Optional.of(key);
+    return stage.thenApply(
+        outcome -> {
+          if (outcome instanceof WriteOutcome.Written written)
+            token = written.tokenAfter(token, reconciliation);
+          return outcome;
+        });
+  }
+}
