@@ -243,7 +243,7 @@ public sealed interface SessionRound {
           here.policy()
               .merge(there.policy())
               .withMinReplicas(progress.bounds().bucketReplicas().applyAsInt(key.bucket()));
-      Siblings merged = policy.reconciliation().resolve(here.siblings().merge(there.siblings()));
+      Siblings merged = policy.reconciliation().merge(here.siblings(), there.siblings());
       OfMerge merge = new OfMerge(key, merged, policy, bytes(merged));
       OpenQuestions open = remaining;
       List<SessionEffect> copies = new ArrayList<>();

@@ -29,6 +29,7 @@ public record ImportWriter(long writerId, long run) {
 
   public ImportWriter {
     if (run < 0 || run > MAX_RUN) throw new IllegalArgumentException("invalid run number " + run);
+    writerId = Ballots.unreserved(writerId);
   }
 
   /**
@@ -90,6 +91,7 @@ public record ImportWriter(long writerId, long run) {
   /** Whether a vector contains a dot of another import. No vnode reaches such counters. */
   public boolean hasOtherImportIn(VersionVector seen) {
     return seen.withoutMarks().entries().stream()
+        .filter(it -> !Ballots.isReserved(it.writerId()))
         .anyMatch(it -> it.writerId() != writerId && it.counter() > RequestMark.MAX_COUNTER);
   }
 

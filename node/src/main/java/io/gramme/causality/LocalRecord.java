@@ -86,6 +86,22 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
   public record Updated(LocalRecord record, Version version, State before, State after) {}
 
   /**
+   * The record of a replica that has accepted a proposal. The vote ends with any change of the
+   * siblings, also with the expiry of the value: a copy and a tombstone are written without a sync.
+   *
+   * @param permit id of the voter permit of the store
+   */
+  public static LocalRecord ofVote(Version proposal, long permit, ReplicationPolicy policy) {
+    return new LocalRecord(
+        Siblings.of(proposal), DotSequence.ofVote(permit, Ballots.ballotOf(proposal)), policy);
+  }
+
+  /** Whether this replica has accepted the siblings as they are, under a voter permit. */
+  public boolean isVote(long permit) {
+    return dots.equals(DotSequence.ofVote(permit, Ballots.ballotOf(siblings)));
+  }
+
+  /**
    * Creates a version and merges it.
    *
    * <p>A write without a context supersedes the tombstones of this record if it has no other
@@ -156,7 +172,8 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
   }
 
   private Dot nextDot(boolean canContinue, long incarnation, LongSupplier writerIds) {
-    return (canContinue ? dots : new DotSequence(incarnation, writerIds.getAsLong(), 0)).nextDot();
+    if (canContinue) return dots.nextDot();
+    return new DotSequence(incarnation, Ballots.unreserved(writerIds.getAsLong()), 0).nextDot();
   }
 
   /** The record with a version that it has just created. */
@@ -170,6 +187,7 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
 
   private boolean canContinue(VersionVector seen, long incarnation) {
     return dots.counter() > 0
+        && !dots.isVote()
         && dots.counter() < RequestMark.MAX_COUNTER
         && dots.incarnation() == incarnation
         && seen.counterOf(dots.writerId()) <= dots.counter()
@@ -178,14 +196,12 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
 
   /** Merges the versions of another replica. */
   public LocalRecord merge(Siblings others) {
-    Siblings merged = siblings.merge(others);
-    return merged == siblings ? this : new LocalRecord(merged, dots, policy);
+    return withSiblings(siblings.merge(others));
   }
 
   /** The record with only its newest sibling, for last-write-wins. */
   public LocalRecord newestOnly() {
-    Siblings newest = siblings.newest();
-    return newest == siblings ? this : new LocalRecord(newest, dots, policy);
+    return withSiblings(siblings.newest());
   }
 
   /**
@@ -194,8 +210,14 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    * @param nowMillis milliseconds since 1970
    */
   public LocalRecord asOf(long nowMillis) {
-    Siblings then = siblings.asOf(nowMillis);
-    return then == siblings ? this : new LocalRecord(then, dots, policy);
+    return withSiblings(siblings.asOf(nowMillis));
+  }
+
+  /** The record with other siblings. */
+  public LocalRecord withSiblings(Siblings others) {
+    if (others == siblings) return this;
+    if (!dots.isVote()) return new LocalRecord(others, dots, policy);
+    return others.equals(siblings) ? this : new LocalRecord(others, DotSequence.NONE, policy);
   }
 
   /** The record with another replication policy. */

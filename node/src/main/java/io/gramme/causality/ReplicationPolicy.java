@@ -28,16 +28,17 @@ public record ReplicationPolicy(int replicas, Reconciliation reconciliation) {
 
   /**
    * The policy for two replicas that differ, without a writer that decides: the larger N, and
-   * siblings if either keeps them, so that no version is lost. Commutative, associative and
-   * idempotent.
+   * siblings if either keeps them, so that no version is lost. A key that has had a proposal stays
+   * consistent. Commutative, associative and idempotent.
    */
   public ReplicationPolicy merge(ReplicationPolicy other) {
-    boolean keeps =
-        reconciliation == Reconciliation.KEEP_SIBLINGS
-            || other.reconciliation == Reconciliation.KEEP_SIBLINGS;
     return new ReplicationPolicy(
-        Math.max(replicas, other.replicas),
-        keeps ? Reconciliation.KEEP_SIBLINGS : Reconciliation.LAST_WRITE_WINS);
+        Math.max(replicas, other.replicas), reconciliation.stricter(other.reconciliation));
+  }
+
+  /** Whether a replica has accepted a proposal for the key. */
+  public boolean isConsistent() {
+    return reconciliation == Reconciliation.HIGHEST_BALLOT;
   }
 
   /** The policy with at least this number of replicas. */

@@ -106,7 +106,7 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
         : new State(seen(), StateNode.EMPTY);
   }
 
-  void writeTo(ByteWriter out) {
+  public void writeTo(ByteWriter out) {
     out.writeLong(dot.writerId()).writeVarLong(dot.counter()).writeLong(time.packed());
     past.writeTo(out);
     writePayload(payload, out);
@@ -157,7 +157,12 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
     else out.writeByte(VALUE);
   }
 
-  static Version readFrom(ByteReader in) {
+  /**
+   * Reads what {@link #writeTo} wrote.
+   *
+   * @throws MalformedBytesException if the bytes are not a version
+   */
+  public static Version readFrom(ByteReader in) {
     try {
       Dot dot = new Dot(in.readLong(), in.readVarLong());
       HybridTime time = new HybridTime(in.readLong());

@@ -64,6 +64,7 @@ final class ExplanationText {
       case REPEAT_TOO_LATE -> "the retry came too late to be recognized";
       case UNVERIFIED -> "the replica is unverified";
       case INDEXES_INCOMPLETE -> "the indexes of the replica are incomplete";
+      case NOT_ENROLLED -> "the replica does not vote yet";
     };
   }
 

@@ -180,7 +180,8 @@ public sealed interface DeliveryRound {
             CONTEXT_OUTDATED,
             REPEAT_TOO_LATE,
             UNVERIFIED,
-            INDEXES_INCOMPLETE ->
+            INDEXES_INCOMPLETE,
+            NOT_ENROLLED ->
             next.with(new StopReason(stopReason.ending(), detail)).advance();
         case OVERLOADED, HINTS_FULL, DEADLINE_PASSED, DISK_FULL, STORE_FAILED ->
             next.stopping(Ending.REFUSED, detail).advance();

@@ -51,6 +51,7 @@ import io.gramme.vnode.VerifiedReplicas;
 import io.gramme.vnode.Vnode;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
+import io.gramme.vnode.Voters;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -77,6 +78,8 @@ final class ActorFactory {
   private final ActorRef<NodeGuardian.Command> guardian;
   private final RecordRules rules;
   private final VerifiedReplicas verified;
+  private final VotingGate votingGate;
+  private final Voters voters;
   private final LateRecords lateRecords;
   private final JournalRoom journalRoom;
 
@@ -112,6 +115,10 @@ final class ActorFactory {
         dependencies.directory().pendingRepairs().isEmpty()
             ? VerifiedReplicas.allVerified()
             : VerifiedReplicas.noneVerified();
+    votingGate = new VotingGate(dependencies.view());
+    voters =
+        new Voters(
+            node.id(), dependencies.directory().voterPermit(), Voters.Limits.DEFAULT, votingGate);
     lateRecords = new LateRecords(dependencies.view()::catalog);
     journalRoom = JournalRoom.of(settings.dataDirectory().resolve(JournalCopy.JOURNAL));
   }
@@ -120,7 +127,13 @@ final class ActorFactory {
     return Vnodes.create(
         dependencies.directory()::store,
         new Vnode.Dependencies(
-            node, rules, dependencies.directory()::incarnation, verified, fences, lateRecords));
+            node,
+            rules,
+            dependencies.directory()::incarnation,
+            verified,
+            fences,
+            voters,
+            lateRecords));
   }
 
   Behavior<QueryCoordinator.Command> queries(
@@ -268,7 +281,10 @@ final class ActorFactory {
             ring,
             endpoints -> guardian.tell(new NodeGuardian.EndpointsPublished(endpoints)),
             dependencies.view()::publishMembershipStatus,
-            disk::checkStart));
+            known -> {
+              disk.checkStart(known);
+              votingGate.onStartChecked();
+            }));
   }
 
   /** The stored bytes and the free space of this node. Reads them from disk on another thread. */

@@ -22,6 +22,7 @@ import io.gramme.storage.records.HintStore;
 import io.gramme.storage.records.IndexState;
 import io.gramme.storage.records.Store;
 import io.gramme.storage.records.Sweep;
+import io.gramme.storage.records.VoterPermit;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -266,6 +267,11 @@ public final class DataDirectory implements AutoCloseable {
   /** The current incarnation, never 0. Read records before it. */
   public long incarnation() {
     return state.incarnation();
+  }
+
+  /** The permit of the votes. A kill or a loss of power keeps it, and any loss of data ends it. */
+  public VoterPermit voterPermit() {
+    return state.voterPermit();
   }
 
   public EngineKind engineKind() {

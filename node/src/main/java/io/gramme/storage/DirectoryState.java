@@ -9,6 +9,7 @@ import io.gramme.storage.records.DamageReporter;
 import io.gramme.storage.records.IndexSeries;
 import io.gramme.storage.records.PendingRepairs;
 import io.gramme.storage.records.TreeValidity;
+import io.gramme.storage.records.VoterPermit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +21,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The small files of a data directory beside its database: identity, start count, clean mark,
- * pending repairs and reap mark. The incarnation follows from them.
+ * pending repairs, reap mark and voter permit. The incarnation follows from them.
  *
  * <p>A repair is recorded before the identity that would hide its cause. After a crash between the
- * two, the repair is still pending. Thread-safe.
+ * two, the repair is still pending. Likewise, the voter permit is revoked before a loss takes
+ * effect. Thread-safe.
  */
 final class DirectoryState implements DamageReporter {
 
@@ -64,6 +66,7 @@ final class DirectoryState implements DamageReporter {
   private final int previousStart;
   private final TreeValidity validity;
   private final IndexSeries indexSeries;
+  private final VoterPermit voterPermit;
   private Identity identity;
   private volatile long incarnation;
   private volatile boolean isEmptied;
@@ -111,6 +114,11 @@ final class DirectoryState implements DamageReporter {
     this.validity =
         TreeValidity.read(new DurableFile(root.resolve("failed-writes")), identity.startCount());
     this.indexSeries = recordIndexSeries(before, start);
+    var permitFile = new VoterPermitFile(root, database, identity.startCount());
+    this.voterPermit =
+        new VoterPermit(permitFile.read(validity.firstValidStart()), permitFile, randomness);
+    // A conversion marks damage that the checks of this start may take for the end of a crash.
+    if (past == Database.Past.SUSPECT) voterPermit.revoke();
   }
 
   /**
@@ -217,6 +225,10 @@ final class DirectoryState implements DamageReporter {
     return indexSeries;
   }
 
+  VoterPermit voterPermit() {
+    return voterPermit;
+  }
+
   /** The pending repairs by start count, with their reasons. */
   synchronized SortedMap<Integer, String> repairReasons() {
     try {
@@ -255,6 +267,7 @@ final class DirectoryState implements DamageReporter {
 
   /** Requests that the next start sets the data aside and begins empty. */
   void requestSetAside(String reason) {
+    voterPermit.revoke();
     try {
       outdated.request(reason);
     } catch (IOException e) {
@@ -264,6 +277,7 @@ final class DirectoryState implements DamageReporter {
 
   /** The database is damaged and is about to be set aside. */
   synchronized void onSetAside(String what, Database.Loss loss) throws IOException {
+    voterPermit.revoke();
     repairs.add(identity.startCount(), what);
     if (loss == Database.Loss.TABLES) validity.discardEarlier();
     renewIncarnation();
@@ -282,6 +296,7 @@ final class DirectoryState implements DamageReporter {
     String reason = String.format(COPIED, knownStart);
     LOG.error("{}: {}", root, reason);
     renewIncarnation();
+    voterPermit.revoke();
     try {
       repairs.add(identity.startCount(), reason);
     } catch (IOException e) {
@@ -303,7 +318,17 @@ final class DirectoryState implements DamageReporter {
   /** The engine failed a write. The writer calls this before reads return the previous content. */
   void onWriteFailed(Throwable reason) {
     renewIncarnation();
+    revokeAfterFailure();
     if (reason instanceof StoreDamagedException damage) reportDamage(damage);
+  }
+
+  /** If the file stays, the record of the failure in {@link TreeValidity} voids it. */
+  private void revokeAfterFailure() {
+    try {
+      voterPermit.revoke();
+    } catch (StorageFailedException e) {
+      LOG.debug("The voter permit of {} is void, but its file may remain", root, e);
+    }
   }
 
   /**
@@ -327,6 +352,7 @@ final class DirectoryState implements DamageReporter {
         root,
         damage.getMessage());
     renewIncarnation();
+    revokeAfterFailure();
     try {
       rewrite(identity.foundSuspect(incarnation));
       repairs.add(identity.startCount(), damage.getMessage());
@@ -348,6 +374,7 @@ final class DirectoryState implements DamageReporter {
         root,
         damage.getMessage());
     renewIncarnation();
+    voterPermit.revoke();
     try {
       repairs.add(identity.startCount(), damage.getMessage());
     } catch (IOException e) {

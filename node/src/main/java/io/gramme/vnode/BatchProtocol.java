@@ -1,5 +1,6 @@
 package io.gramme.vnode;
 
+import io.gramme.causality.Siblings;
 import io.gramme.model.Key;
 import io.gramme.vnode.VnodeProtocol.Command;
 import io.gramme.vnode.VnodeProtocol.DigestRead;
@@ -9,6 +10,10 @@ import io.gramme.vnode.VnodeProtocol.Merge;
 import io.gramme.vnode.VnodeProtocol.Refused;
 import io.gramme.vnode.VnodeProtocol.Reply;
 import io.gramme.vnode.VnodeProtocol.Stored;
+import io.gramme.vnode.VoteProtocol.Accept;
+import io.gramme.vnode.VoteProtocol.Outbid;
+import io.gramme.vnode.VoteProtocol.Prepare;
+import io.gramme.vnode.VoteProtocol.Promised;
 import io.gramme.wire.Outbox;
 import io.gramme.wire.WireMessage;
 import java.util.List;
@@ -76,7 +81,19 @@ public final class BatchProtocol {
       return MAX_BYTES_BESIDE_CONTENT + read.siblings().maxEncodedBytes();
     boolean isSmall =
         message instanceof Stored || message instanceof DigestRead || message instanceof Refused;
-    return isSmall ? MAX_BYTES_BESIDE_CONTENT : ALONE;
+    return isSmall ? MAX_BYTES_BESIDE_CONTENT : maxBytesOfVote(message);
+  }
+
+  private static long maxBytesOfVote(Object message) {
+    if (message instanceof Prepare prepare)
+      return MAX_BYTES_BESIDE_CONTENT + bytesOf(prepare.key());
+    if (message instanceof Accept accept)
+      return MAX_BYTES_BESIDE_CONTENT
+          + bytesOf(accept.key())
+          + Siblings.of(accept.proposal()).maxEncodedBytes();
+    if (message instanceof Promised promised)
+      return MAX_BYTES_BESIDE_CONTENT + promised.siblings().maxEncodedBytes();
+    return message instanceof Outbid ? MAX_BYTES_BESIDE_CONTENT : ALONE;
   }
 
   private static long bytesOf(Key key) {

@@ -2,6 +2,7 @@ package io.gramme.vnode;
 
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
+import io.gramme.causality.Version;
 import io.gramme.codec.ByteReader;
 import io.gramme.codec.ByteWriter;
 import io.gramme.index.Query;
@@ -30,6 +31,9 @@ import io.gramme.vnode.VnodeProtocol.ListNames;
 import io.gramme.vnode.VnodeProtocol.Merge;
 import io.gramme.vnode.VnodeProtocol.MergeCause;
 import io.gramme.vnode.VnodeProtocol.Reply;
+import io.gramme.vnode.VoteProtocol.Accept;
+import io.gramme.vnode.VoteProtocol.GetPromise;
+import io.gramme.vnode.VoteProtocol.Prepare;
 import io.gramme.wire.Format;
 import io.gramme.wire.RefSerializer;
 import io.gramme.wire.WireMessage;
@@ -53,10 +57,10 @@ final class CommandFormats {
 
   /** The commands of reads and writes. */
   List<Format<String, ? extends WireMessage>> ofKeys() {
-    return List.of(get(), merge());
+    return List.of(get(), merge(), prepare(), accept());
   }
 
-  /** The commands of listings, anti-entropy, reaping and transfers. */
+  /** The commands of listings, anti-entropy, reaping, transfers and enrolments. */
   List<Format<String, ? extends WireMessage>> ofPartitions() {
     return List.of(
         format(
@@ -133,6 +137,12 @@ final class CommandFormats {
             (it, out) -> out.writeLong(it.minStamp()),
             (request, partition, deadline, replyTo, in) ->
                 new Fence(request, partition, in.readLong(), deadline, replyTo)),
+        format(
+            "G",
+            GetPromise.class,
+            (it, out) -> out.writeLong(it.stamp()),
+            (request, partition, deadline, replyTo, in) ->
+                new GetPromise(request, partition, in.readLong(), deadline, replyTo)),
         format(
             "S",
             FetchRecords.class,
@@ -243,6 +253,46 @@ final class CommandFormats {
               deadline,
               replyTo);
         });
+  }
+
+  private Format<String, Prepare> prepare() {
+    return format(
+        "P",
+        Prepare.class,
+        (it, out) -> {
+          out.writeLong(it.stamp()).writeKey(it.key());
+          out.writeVarLong(it.ballot()).writeVarLong(it.omitAboveBytes());
+        },
+        (request, partition, deadline, replyTo, in) ->
+            new Prepare(
+                request,
+                partition,
+                in.readLong(),
+                in.readKey(),
+                in.readVarLong(),
+                in.readVarLong(),
+                deadline,
+                replyTo));
+  }
+
+  private Format<String, Accept> accept() {
+    return format(
+        "A",
+        Accept.class,
+        (it, out) -> {
+          it.proposal().writeTo(out.writeLong(it.stamp()).writeKey(it.key()));
+          out.writeVarLong(it.replicas());
+        },
+        (request, partition, deadline, replyTo, in) ->
+            new Accept(
+                request,
+                partition,
+                in.readLong(),
+                in.readKey(),
+                Version.readFrom(in),
+                in.readVarInt(),
+                deadline,
+                replyTo));
   }
 
   private <C extends Command> Format<String, C> format(

@@ -69,13 +69,17 @@ public record RecordRules(
     record AskForLaterTime(HybridTime stored) implements Change {}
   }
 
-  /** Creates a version in the replica that coordinates the write. */
+  /**
+   * Creates a version in the replica that coordinates the write. A key with a proposal rejects it:
+   * only a node that has not learned that the type is consistent sends such a write.
+   */
   public Change createVersion(
       LocalRecord record,
       VersionVector seen,
       Payload payload,
       ReplicationPolicy policy,
       VersionSource source) {
+    if (record.policy().isConsistent()) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
     LocalRecord withPolicy = record.withPolicy(withKnownReplicas(record, policy));
     return new VersionRules(this, withPolicy, seen, source).create(payload);
   }
@@ -85,10 +89,13 @@ public record RecordRules(
    * stores them. A record that contains them all is stored again: an earlier write of it may not be
    * on disk yet, and the acknowledgement must be true.
    *
-   * <p>A client's write defines the replication policy. Other merges only combine both policies.
+   * <p>A client's write defines the replication policy. Other merges only combine both policies. A
+   * consistent key stays consistent, and its merges ignore promises: they store copies, not votes.
    */
   public Change merge(
       LocalRecord record, Siblings siblings, ReplicationPolicy policy, MergeCause cause) {
+    if (record.policy().isConsistent() || policy.isConsistent())
+      return mergeProposals(record, siblings, record.policy().merge(policy));
     ReplicationPolicy agreed =
         cause == MergeCause.WRITE
             ? withKnownReplicas(record, policy)
@@ -96,6 +103,12 @@ public record RecordRules(
     LocalRecord merged = record.merge(siblings).withPolicy(agreed);
     LocalRecord resolved = resolve(merged);
     return new Change.Store(resolved, merged.siblings().size() - resolved.siblings().size());
+  }
+
+  private static Change mergeProposals(
+      LocalRecord record, Siblings siblings, ReplicationPolicy policy) {
+    Siblings merged = policy.reconciliation().merge(record.siblings(), siblings);
+    return new Change.Store(record.withSiblings(merged).withPolicy(policy), 0);
   }
 
   /**

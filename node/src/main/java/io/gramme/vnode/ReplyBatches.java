@@ -4,6 +4,8 @@ import io.gramme.vnode.VnodeProtocol.Command;
 import io.gramme.vnode.VnodeProtocol.Get;
 import io.gramme.vnode.VnodeProtocol.Merge;
 import io.gramme.vnode.VnodeProtocol.Reply;
+import io.gramme.vnode.VoteProtocol.Accept;
+import io.gramme.vnode.VoteProtocol.Prepare;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -38,6 +40,9 @@ final class ReplyBatches {
   Command collecting(Command command) {
     if (command instanceof Get get) return get.withReplyTo(collectorFor(get.replyTo()));
     if (command instanceof Merge merge) return merge.withReplyTo(collectorFor(merge.replyTo()));
+    if (command instanceof Prepare prepare)
+      return prepare.withReplyTo(collectorFor(prepare.replyTo()));
+    if (command instanceof Accept accept) return accept.withReplyTo(collectorFor(accept.replyTo()));
     return command;
   }
 

@@ -26,6 +26,9 @@ import io.gramme.vnode.VnodeProtocol.Reason;
 import io.gramme.vnode.VnodeProtocol.Refused;
 import io.gramme.vnode.VnodeProtocol.Reply;
 import io.gramme.vnode.VnodeProtocol.Stored;
+import io.gramme.vnode.VoteProtocol.HighestPromise;
+import io.gramme.vnode.VoteProtocol.Outbid;
+import io.gramme.vnode.VoteProtocol.Promised;
 import io.gramme.wire.Format;
 import io.gramme.wire.WireMessage;
 import java.util.List;
@@ -71,13 +74,28 @@ final class ReplyFormats {
         format(
             "s", Stored.class, (it, out) -> {}, (request, from, in) -> new Stored(request, from)),
         format(
+            "p",
+            Promised.class,
+            (it, out) -> {
+              it.siblings().writeTo(out);
+              out.writeBoolean(it.isVoted()).writeVarLong(it.omittedBytes());
+            },
+            (request, from, in) ->
+                new Promised(
+                    request, from, Siblings.readFrom(in), in.readBoolean(), in.readVarLong())),
+        format(
+            "u",
+            Outbid.class,
+            (it, out) -> out.writeVarLong(it.number()),
+            (request, from, in) -> new Outbid(request, from, in.readVarLong())),
+        format(
             "r",
             Refused.class,
             (it, out) -> out.writeEnum(it.why()),
             (request, from, in) -> new Refused(request, from, in.readEnum(Reason.values()))));
   }
 
-  /** The responses to listings, anti-entropy, reaping and transfers. */
+  /** The responses to listings, anti-entropy, reaping, transfers and enrolments. */
   static List<Format<String, ? extends WireMessage>> ofPartitions() {
     return List.of(
         format(
@@ -126,6 +144,11 @@ final class ReplyFormats {
             (request, from, in) -> new TombstonesReaped(request, from, in.readVarInt())),
         format(
             "e", Fenced.class, (it, out) -> {}, (request, from, in) -> new Fenced(request, from)),
+        format(
+            "v",
+            HighestPromise.class,
+            (it, out) -> out.writeVarLong(it.number()),
+            (request, from, in) -> new HighestPromise(request, from, in.readVarLong())),
         format(
             "i",
             RecordPage.class,

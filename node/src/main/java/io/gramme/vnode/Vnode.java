@@ -50,6 +50,9 @@ import io.gramme.vnode.VnodeProtocol.Refused;
 import io.gramme.vnode.VnodeProtocol.Reply;
 import io.gramme.vnode.VnodeProtocol.Stored;
 import io.gramme.vnode.VnodeProtocol.VersionCreated;
+import io.gramme.vnode.VoteProtocol.Accept;
+import io.gramme.vnode.VoteProtocol.Prepare;
+import io.gramme.vnode.VoteProtocol.VoteCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -77,6 +80,7 @@ public final class Vnode extends AbstractBehavior<Command> {
    * @param incarnation current incarnation of the store; read for each write
    * @param verified replicas whose "not found" is reliable
    * @param fences lowest ring stamps that the replicas accept
+   * @param voters decide about the keys of consistent types
    * @param records receives each record that a write or a merge has stored
    */
   public record Dependencies(
@@ -85,12 +89,14 @@ public final class Vnode extends AbstractBehavior<Command> {
       LongSupplier incarnation,
       VerifiedReplicas verified,
       Fences fences,
+      Voters voters,
       RecordListener records) {}
 
   private final Store store;
   private final Dependencies dependencies;
   private final ThisNode node;
   private final PartitionReader reader;
+  private final CommandGuard guard;
 
   public static Behavior<Command> create(Store store, Dependencies dependencies) {
     return Behaviors.setup(context -> new Vnode(context, store, dependencies));
@@ -102,6 +108,7 @@ public final class Vnode extends AbstractBehavior<Command> {
     this.dependencies = dependencies;
     this.node = dependencies.node();
     this.reader = new PartitionReader(store, node.id());
+    this.guard = new CommandGuard(node, dependencies.fences());
   }
 
   @Override
@@ -110,6 +117,7 @@ public final class Vnode extends AbstractBehavior<Command> {
         .onMessage(Get.class, this::onGet)
         .onMessage(CreateVersion.class, this::onCreateVersion)
         .onMessage(Merge.class, this::onMerge)
+        .onMessage(VoteCommand.class, this::onVoteCommand)
         .onMessage(GetRoots.class, get -> reply(get, () -> reader.roots(get)))
         .onMessage(GetBranches.class, get -> reply(get, () -> reader.branches(get)))
         .onMessage(GetLeaves.class, get -> reply(get, () -> reader.leaves(get)))
@@ -202,6 +210,20 @@ public final class Vnode extends AbstractBehavior<Command> {
     return this;
   }
 
+  private Behavior<Command> onVoteCommand(VoteCommand command) {
+    if (command instanceof Prepare) node.stats().count(Metric.VNODE_READS);
+    if (command instanceof Accept accept) {
+      node.stats().count(Metric.VNODE_WRITES);
+      node.clock().observe(accept.proposal().time());
+    }
+    ifCurrent(command, () -> voter(command).serve(command, reply -> respond(command, reply)));
+    return this;
+  }
+
+  private Voter voter(Command command) {
+    return dependencies.voters().of(command.partition(), store);
+  }
+
   /**
    * Stores matching tombstones again with a sync, so that they survive any crash. A value does not
    * match, although it has the digest of the tombstone that replaces it after its expiry.
@@ -216,7 +238,7 @@ public final class Vnode extends AbstractBehavior<Command> {
         confirm.entries(),
         (entry, record) -> {
           if (record.siblings().isDeleted())
-            store.put(entry.key(), record, record, Durability.SYNC, group.addWrite(entry));
+            voter(confirm).syncTombstone(entry.key(), record, group.addWrite(entry));
         },
         group);
   }
@@ -315,12 +337,7 @@ public final class Vnode extends AbstractBehavior<Command> {
                 : new Refused(fence.request(), node.id(), Reason.RING_BEHIND));
   }
 
-  /** A later ring may have made this node a replica again, so the stamp must be the current one. */
   private Behavior<Command> onCleanUpRecords(CleanUpRecords cleanUp) {
-    if (cleanUp.stamp() != dependencies.fences().adopted(cleanUp.partition())) {
-      refuse(cleanUp, Reason.RING_CHANGED);
-      return this;
-    }
     var group =
         new WriteGroup(
             deleted ->
@@ -330,7 +347,7 @@ public final class Vnode extends AbstractBehavior<Command> {
     return forEachMatching(
         cleanUp,
         cleanUp.entries(),
-        (entry, record) -> store.delete(entry.key(), record, Durability.OS, group.addWrite(entry)),
+        (entry, record) -> voter(cleanUp).cleanUp(entry.key(), record, group.addWrite(entry)),
         group);
   }
 
@@ -349,14 +366,13 @@ public final class Vnode extends AbstractBehavior<Command> {
 
   /** Responds with the result of a read, or with the reason why it failed. */
   private Behavior<Command> reply(Command command, Supplier<Reply> reading) {
-    ifCurrent(
-        command,
-        () -> {
-          Reply reply = reading.get();
-          if (reply instanceof Refused refused) refuse(command, refused.why());
-          else command.replyTo().tell(reply);
-        });
+    ifCurrent(command, () -> respond(command, reading.get()));
     return this;
+  }
+
+  private void respond(Command command, Reply reply) {
+    if (reply instanceof Refused refused) refuse(command, refused.why());
+    else command.replyTo().tell(reply);
   }
 
   private void withRecord(Command command, Key key, Consumer<LocalRecord> use) {
@@ -368,15 +384,9 @@ public final class Vnode extends AbstractBehavior<Command> {
    * is below the fence, or the read fails.
    */
   private void ifCurrent(Command command, Runnable work) {
-    if (node.isPast(command.deadlineMillis())) {
-      node.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
-      refuse(command, Reason.DEADLINE_PASSED);
-      return;
-    }
-    if (command.stamp() < dependencies.fences().minStamp(command.partition())) {
-      // After a start the replica counts as unreachable, so that a fallback may replace it.
-      boolean isAtStart = dependencies.fences().isAtStart(command.partition());
-      refuse(command, isAtStart ? Reason.RING_BEHIND : Reason.RING_CHANGED);
+    Optional<Reason> refusal = guard.refusal(command);
+    if (refusal.isPresent()) {
+      refuse(command, refusal.get());
       return;
     }
     long startNanos = System.nanoTime();
@@ -454,21 +464,14 @@ public final class Vnode extends AbstractBehavior<Command> {
 
     @Override
     public void failed(WriteFailure why) {
-      refuse(command, reason(why));
+      refuse(command, Reason.of(why));
     }
   }
 
   private void refuse(Command command, Reason why) {
     node.stats().count(Metric.VNODE_REFUSALS);
+    if (why == Reason.DEADLINE_PASSED) node.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
     if (why == Reason.TOO_MANY_SIBLINGS) node.stats().count(Metric.SIBLING_CAP_REFUSALS);
     command.replyTo().tell(new Refused(command.request(), node.id(), why));
-  }
-
-  private static Reason reason(WriteFailure why) {
-    return switch (why) {
-      case OVERLOADED -> Reason.OVERLOADED;
-      case DISK_FULL -> Reason.DISK_FULL;
-      default -> Reason.STORE_FAILED;
-    };
   }
 }

@@ -14,6 +14,7 @@ import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.model.Payload;
 import io.gramme.reactor.ShortCommand;
+import io.gramme.storage.commit.WriteFailure;
 import io.gramme.wire.WireMessage;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -52,7 +53,8 @@ public interface VnodeProtocol {
           TransferProtocol.Fence,
           TransferProtocol.FetchRecords,
           TransferProtocol.FindMatching,
-          TransferProtocol.CleanUpRecords {
+          TransferProtocol.CleanUpRecords,
+          VoteProtocol.VoteCommand {
 
     long request();
 
@@ -315,7 +317,10 @@ public interface VnodeProtocol {
           TransferProtocol.Fenced,
           TransferProtocol.RecordPage,
           TransferProtocol.MatchingFound,
-          TransferProtocol.RecordsCleanedUp {
+          TransferProtocol.RecordsCleanedUp,
+          VoteProtocol.Promised,
+          VoteProtocol.Outbid,
+          VoteProtocol.HighestPromise {
 
     long request();
 
@@ -436,6 +441,16 @@ public interface VnodeProtocol {
      */
     UNVERIFIED,
     /** Only for queries: the entries of the replica's records are still being built. */
-    INDEXES_INCOMPLETE
+    INDEXES_INCOMPLETE,
+    /** Only for consistent types: the replica does not vote until it has enrolled. */
+    NOT_ENROLLED;
+
+    static Reason of(WriteFailure why) {
+      return switch (why) {
+        case OVERLOADED -> OVERLOADED;
+        case DISK_FULL -> DISK_FULL;
+        case DISK_FILLED, FAILED, CLOSED -> STORE_FAILED;
+      };
+    }
   }
 }

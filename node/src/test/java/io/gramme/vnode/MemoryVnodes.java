@@ -51,6 +51,7 @@ public final class MemoryVnodes {
         directory::incarnation,
         verified,
         fences,
+        new Voters(directory.nodeId(), directory.voterPermit(), Voters.Limits.DEFAULT),
         records);
   }
 

@@ -47,6 +47,7 @@ class UnmarkedMessagesTest {
       TransferProtocol: CleanUpRecords
       Transfers: ChangeLimit Pause PeersChanged Resume RingChanged
       VnodeProtocol: CreateVersion
+      VoteProtocol: Enrol
       """;
 
   @Test

@@ -3,6 +3,7 @@ package io.gramme.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gramme.causality.Ballots;
 import io.gramme.causality.Context;
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
@@ -89,6 +90,7 @@ import io.gramme.vnode.VnodeProtocol.Refused;
 import io.gramme.vnode.VnodeProtocol.Stored;
 import io.gramme.vnode.VnodeProtocol.VersionCreated;
 import io.gramme.vnode.VnodeSerializer;
+import io.gramme.vnode.VoteProtocol;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -214,6 +216,20 @@ class WireProtocolTest {
                 new TermsFound(1, ANN, new IndexPage(List.of(TAGGED), TAGGED, false)),
                 new TermsFound(1, ANN, new IndexPage(List.of(), TAGGED, true)),
                 new Fenced(1, ANN),
+                new VoteProtocol.Prepare(1, 63, 5, CART, 300, 1 << 14, 2, REPLIES),
+                new VoteProtocol.Accept(
+                    1,
+                    63,
+                    5,
+                    CART,
+                    Ballots.proposal(300, 7, new HybridTime(7), RICH),
+                    3,
+                    2,
+                    REPLIES),
+                new VoteProtocol.GetPromise(1, 63, 5, 2, REPLIES),
+                new VoteProtocol.Promised(1, ANN, TWO, true, 1 << 20),
+                new VoteProtocol.Outbid(1, ANN, 1L << 40),
+                new VoteProtocol.HighestPromise(1, ANN, 1L << 40),
                 new MatchingFound(1, ANN, ENTRIES),
                 new RecordPage(1, ANN, COPIES, Blob.utf8("last"), false, 1 << 20, 1L << 40),
                 new RecordPage(1, ANN, List.of(), Blob.EMPTY, true, 0, -1),

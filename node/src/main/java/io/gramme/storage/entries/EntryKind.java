@@ -16,6 +16,7 @@ import io.gramme.storage.records.StoredKey;
  *   leaf                partition 'l' replicas leaf                            hash
  *   record              partition 'r' key                                      record
  *   tombstone           partition 't' millis key                               nothing
+ *   voter               partition 'v'                                          ceiling permit
  *   term                partition 'x' type bucket index term name              expiry
  *   built               partition 'z'                                          start
  *   stop                partition, the letter before a kind, nothing or 0      nothing
@@ -26,10 +27,10 @@ import io.gramme.storage.records.StoredKey;
  *   dead                255 'd' section                                        from to bytes
  * </pre>
  *
- * <p>Partition, leaf and start have four bytes, the number of replicas has one. Hash, digest and
- * milliseconds have eight. All are big-endian, so the entries sort by number. The target is ASCII.
- * {@link StoredKey} describes the key, {@link io.gramme.causality.LocalRecord} the record. Each
- * value has a {@link ChecksummedValue checksum}.
+ * <p>Partition, leaf and start have four bytes, the number of replicas has one. Hash, digest,
+ * milliseconds, ceiling and permit have eight. All are big-endian, so the entries sort by number.
+ * The target is ASCII. {@link StoredKey} describes the key, {@link io.gramme.causality.LocalRecord}
+ * the record. Each value has a {@link ChecksummedValue checksum}.
  *
  * <p>The letter before a kind of a partition belongs to its {@linkplain DeadRanges stops}, so no
  * two kinds are neighbors. A stop among the records would be read as a damaged record.
@@ -47,6 +48,8 @@ public enum EntryKind {
   RECORD('r'),
   /** An entry for each record that contains only tombstones, by the time of the latest one. */
   TOMBSTONE('t'),
+  /** The ceiling of the partition's promises, and the permit under which the replica votes. */
+  VOTER('v'),
   /** An entry for each term of a record in a secondary index, with its latest expiry. */
   TERM('x'),
   /** The start in which the terms of the partition became complete. */

@@ -5,6 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
@@ -34,9 +35,16 @@ public record DurableFolder(Path path) {
 
   /** Syncs the folder and the content of its files. */
   public void syncAll() throws IOException {
-    for (Path file : files(".*")) {
+    syncFiles(".*");
+  }
+
+  /** Syncs the folder and the files whose complete name matches. An engine may be using them. */
+  public void syncFiles(String namePattern) throws IOException {
+    for (Path file : files(namePattern)) {
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
         channel.force(true);
+      } catch (NoSuchFileException deleted) {
+        // An engine deletes a file only after it has synced the content elsewhere.
       }
     }
     sync();

@@ -60,7 +60,7 @@ public record ControlJournal(Path root, DataDirectory directory) {
       damages.addAll(
           new SnapshotFolder(snapshots)
               .check(new DamagedFolder(snapshots).asideName(directory.startCount())));
-      if (!damages.isEmpty()) mark().set();
+      if (!damages.isEmpty()) onDamage();
       for (String damage : damages) LOG.error("The journal is damaged: {}", damage);
       if (!damages.isEmpty())
         LOG.error(
@@ -106,7 +106,7 @@ public record ControlJournal(Path root, DataDirectory directory) {
   /** Combines the undamaged entries of the copy and of the journal. The journal is newer. */
   private void makeSuccessor(DamagedFolder journal) throws IOException {
     JournalRoom.of(journal()).prepareOpening();
-    mark().set();
+    onDamage();
     Path successor = journal.successor();
     new DurableFolder(successor).delete();
     OwnerOnly.createDirectory(successor);
@@ -171,6 +171,12 @@ public record ControlJournal(Path root, DataDirectory directory) {
       LOG.warn("Cannot copy the journal to {}: {}", copy(), e.toString());
       next.delete();
     }
+  }
+
+  /** An earlier ring state lowers the fences, behind which the replicas have voted. */
+  private void onDamage() throws IOException {
+    directory.voterPermit().revoke();
+    mark().set();
   }
 
   private PartialMark mark() {

@@ -1,5 +1,6 @@
 package io.gramme.storage.records;
 
+import io.gramme.causality.Ballots;
 import io.gramme.causality.LocalRecord;
 import io.gramme.codec.ByteWriter;
 import io.gramme.merkle.EntryDigest;
@@ -85,14 +86,21 @@ record RecordUpdate(
 
   /**
    * Whether an update frees space: the new record has no value, or at most half of the data. A
-   * tombstone counts even for an absent key, because reaping needs it on every replica.
+   * tombstone counts even for an absent key, because reaping needs it on every replica. So does a
+   * vote for the stored revision, which adds nothing and which a read can need.
    */
   static boolean isShrinking(LocalRecord before, LocalRecord after) {
     long dataBytes = after.siblings().dataBytes();
     long oldBytes = before.siblings().dataBytes();
     return (oldBytes - dataBytes >= Math.max(dataBytes, MIN_FREED_BYTES))
         || after.siblings().isEmpty()
-        || after.siblings().isDeleted();
+        || after.siblings().isDeleted()
+        || after.dots().isVote() && hasSameRevision(before, after);
+  }
+
+  private static boolean hasSameRevision(LocalRecord before, LocalRecord after) {
+    return !before.siblings().isEmpty()
+        && Ballots.revisionOf(before.siblings()) == Ballots.revisionOf(after.siblings());
   }
 
   /** The size of a record on disk, with its metadata. */

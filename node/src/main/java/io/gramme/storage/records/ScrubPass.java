@@ -18,9 +18,9 @@ import java.util.Optional;
 /**
  * Checks one slice of a partition's entries, of all kinds, in the order of their keys.
  *
- * <p>A record is correct if its checksum matches. Every other entry must match the records. Each
- * record needs its index entry, its entries by time and its terms, and no others may exist. The
- * hash of a leaf must be the XOR of its index entries, on disk and in memory.
+ * <p>A record or a voter entry is correct if its checksum matches. Every other entry must match the
+ * records. Each record needs its index entry, its entries by time and its terms, and no others may
+ * exist. The hash of a leaf must be the XOR of its index entries, on disk and in memory.
  *
  * <p>Incomplete terms are no damage, and are left to their build. Wrong entries are corrected
  * immediately, an index entry together with its leaf. Slices do not depend on each other, so writes
@@ -109,7 +109,18 @@ final class ScrubPass {
       repair(new EntryChange.Delete(key));
     }
     if (EntryKind.RECORD.isKindOf(key)) checkRecord(key, value);
+    else if (EntryKind.VOTER.isKindOf(key)) checkVoterEntry(key, value);
     else if (EntryKind.TERM.isKindOf(key) && indexes.areComplete()) terms.checkEntry(key, value);
+  }
+
+  /** Nothing here can restore the ceiling, so the replica must enrol again. */
+  private void checkVoterEntry(byte[] key, byte[] value) {
+    try {
+      VoterEntry.of(key, value);
+    } catch (StoreDamagedException damaged) {
+      damage.reportRemoval(damaged);
+      repair(new EntryChange.Delete(key));
+    }
   }
 
   private void checkIndex(IndexKey at, byte[] key, byte[] value) {

@@ -169,6 +169,36 @@ public final class Store {
   }
 
   /**
+   * The voter entry; {@link VoterEntry#NONE} if there is none. A damaged one is reported and counts
+   * as none, so that an enrolment can replace it. Throws like {@link #get} if it cannot be read.
+   */
+  public VoterEntry voterEntry() {
+    byte[] key = VoterEntry.keyOf(partition);
+    Optional<byte[]> value = reading(() -> writer.get(key));
+    try {
+      return value.map(bytes -> VoterEntry.of(key, bytes)).orElse(VoterEntry.NONE);
+    } catch (StoreDamagedException e) {
+      reported(e);
+      return VoterEntry.NONE;
+    }
+  }
+
+  /**
+   * Replaces the voter entry with a sync. Deletes need it, so it passes on a low disk. Any thread
+   * can call it.
+   *
+   * @return as {@link GroupCommit#submit}
+   */
+  public boolean putVoterEntry(VoterEntry entry, WriteListener listener) {
+    return writer.submitShrinking(List.of(entry.toChange(partition)), 0, Durability.SYNC, listener);
+  }
+
+  /** Reports to the listener when the engine has all earlier writes, and has synced its log. */
+  public void sync(WriteListener listener) {
+    writer.submitShrinking(List.of(), 0, Durability.SYNC, listener);
+  }
+
+  /**
    * The root hashes of the non-empty trees, by number of replicas.
    *
    * @throws StoreDamagedException if a rebuild finds a damaged record

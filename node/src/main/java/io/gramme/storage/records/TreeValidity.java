@@ -79,7 +79,7 @@ public final class TreeValidity {
   }
 
   /** The first start after the last failure of an earlier start; 0 without a failure. */
-  int firstValidStart() {
+  public int firstValidStart() {
     return failedBefore == NEVER ? 0 : failedBefore + 1;
   }
 
