@@ -6,6 +6,7 @@ import io.gramme.ring.Ring;
 import io.gramme.ring.RingId;
 import io.gramme.ring.Stage;
 import io.gramme.ring.TransferMark;
+import io.gramme.vnode.Voters.Standing;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -34,8 +35,11 @@ public final class Enrolments {
   /** The maximum number of rounds. Further replicas wait for the end of one. */
   static final int MAX_ROUNDS = 2_048;
 
-  /** The maximum number of timers that expire in one tick, so that no queue to a peer overflows. */
-  static final int MAX_TIMERS_PER_TICK = 256;
+  /**
+   * The maximum number of timers that expire, and of entries that are read, in one tick. No queue
+   * overflows then.
+   */
+  static final int MAX_STEPS_PER_TICK = 256;
 
   /** The node, or a simulation. Each response follows after the call has returned, or never. */
   public interface Host {
@@ -44,7 +48,10 @@ public final class Enrolments {
     long elapsedMillis();
 
     /** Whether this node's replica has a voter entry. */
-    boolean isVoter(int partition);
+    Standing standing(int partition);
+
+    /** Makes the replica read its voter entry, so that its standing becomes known. */
+    void readVoterEntry(int partition);
 
     /** A number that grows whenever this node's replica loses records or promises. */
     long lossCount(int partition);
@@ -56,8 +63,7 @@ public final class Enrolments {
     void compare(Enrolment enrolment);
 
     /**
-     * Writes and syncs the entry, unless the ring stamp or the loss count has changed. {@link
-     * #onWritten} follows.
+     * Writes and syncs the entry, unless the loss count has changed. {@link #onWritten} follows.
      */
     void writeVoterEntry(Enrolment enrolment, long floor);
   }
@@ -121,12 +127,16 @@ public final class Enrolments {
 
   /** Begins and replaces rounds, and lets their timers expire, the earliest first. */
   public void onTick() {
+    counted.stream()
+        .filter(partition -> host.standing(partition) == Standing.UNKNOWN)
+        .limit(MAX_STEPS_PER_TICK)
+        .forEach(host::readVoterEntry);
     updateRounds();
     long now = host.elapsedMillis();
     byPartition.values().stream()
         .filter(running -> running.dueMillis <= now)
         .sorted(Comparator.comparingLong(running -> running.dueMillis))
-        .limit(MAX_TIMERS_PER_TICK)
+        .limit(MAX_STEPS_PER_TICK)
         .toList()
         .forEach(running -> running.apply(running.round.onTimer()));
   }
@@ -146,10 +156,11 @@ public final class Enrolments {
     onResponse(number, EnrolmentRound::onWritten);
   }
 
-  /** The partitions in which a majority would count this node, but it has no voter entry. */
+  /** The partitions in which a majority would count this node, but it is not known to vote. */
   public SortedSet<Integer> withoutVote() {
     SortedSet<Integer> partitions = new TreeSet<>();
-    for (int partition : counted) if (!host.isVoter(partition)) partitions.add(partition);
+    for (int partition : counted)
+      if (host.standing(partition) != Standing.VOTING) partitions.add(partition);
     return partitions;
   }
 
@@ -181,7 +192,7 @@ public final class Enrolments {
    */
   private boolean mustEnrol(int partition) {
     if (requests.containsKey(partition)) return true;
-    if (host.isVoter(partition)) return false;
+    if (host.standing(partition) != Standing.NOT_VOTING) return false;
     Ring now = ring.orElseThrow();
     return now.groups(partition, now.version().replicas()).get(0).contains(self)
         || now.marks().has(partition, self, TransferMark.COMPLETE);

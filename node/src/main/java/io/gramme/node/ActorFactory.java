@@ -6,6 +6,7 @@ import io.gramme.admission.Admission;
 import io.gramme.admission.SlicePlan;
 import io.gramme.antientropy.AntiEntropy;
 import io.gramme.antientropy.Compactor;
+import io.gramme.antientropy.Enroller;
 import io.gramme.antientropy.FilledReplicasFile;
 import io.gramme.antientropy.LateRecords;
 import io.gramme.buckets.BucketKeeper;
@@ -349,6 +350,13 @@ final class ActorFactory {
             dependencies.view()::publishAntiEntropy));
   }
 
+  Behavior<Enroller.Command> enroller(
+      ActorRef<VnodeProtocol.Command> vnodes, ActorRef<AntiEntropy.Command> antiEntropy) {
+    return Enroller.create(
+        new Enroller.Dependencies(
+            node, voters, vnodes, antiEntropy, dependencies.view()::publishWithoutVote));
+  }
+
   Behavior<TombstoneReaper.Command> reaper(
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<HintProtocol.Command> hints,
@@ -401,6 +409,7 @@ final class ActorFactory {
   Behavior<Transfers.Command> transfers(
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<AntiEntropy.Command> antiEntropy,
+      ActorRef<Enroller.Command> enroller,
       ActorRef<RingProtocol.Command> ring,
       ActorRef<Admission.Command> admission) {
     return Transfers.create(
@@ -408,6 +417,7 @@ final class ActorFactory {
             node,
             vnodes,
             antiEntropy,
+            enroller,
             admission,
             new Checkpoints(dependencies.settings().dataDirectory().resolve("transfers")),
             dependencies.settings().transfers(),

@@ -3,6 +3,7 @@ package io.gramme.node;
 import io.gramme.access.AccessKeeper;
 import io.gramme.admission.Admission;
 import io.gramme.antientropy.AntiEntropy;
+import io.gramme.antientropy.Enroller;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
@@ -131,12 +132,14 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private final ActorRef<CatalogKeeper.Command> access;
   private final ActorRef<Object> hintBuffers;
   private final ActorRef<Object> antiEntropy;
+  private final ActorRef<Enroller.Command> enroller;
   private final ActorRef<TombstoneReaper.Command> reaper;
   private final List<ActorRef<PartitionScanner.Command>> scanners;
   private final ActorRef<Transfers.Command> transfers;
   private final ActorRef<RingProtocol.Command> ring;
   private final ActorRef<RingGossip.Command> ringGossip;
   private final ActorRef<PeerMonitor.Command> membership;
+  private boolean hasConsistentType;
 
   static Behavior<Command> create(Dependencies dependencies) {
     return Behaviors.setup(
@@ -186,6 +189,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     membership = start(actors.peerMonitor(disk, ringGossip), "membership");
     antiEntropy = startBlocking(actors.antiEntropy(vnodes, admission), AntiEntropy.PATH);
     ActorRef<AntiEntropy.Command> comparisons = antiEntropy.unsafeUpcast();
+    enroller = start(actors.enroller(vnodes, comparisons), "enroller");
     var reapMarks = startBlocking(ReapMarks.create(self, disk::store), ReapMarks.PATH);
     reaper = start(actors.reaper(vnodes, hints, comparisons, reapMarks, admission), "reaper");
     scanners =
@@ -194,7 +198,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             start(actors.indexBuilder(vnodes, admission), "index-builder"),
             start(actors.expirer(vnodes, admission), "expirer"));
     transfers =
-        startBlocking(actors.transfers(vnodes, comparisons, ring, admission), Transfers.PATH);
+        startBlocking(
+            actors.transfers(vnodes, comparisons, enroller, ring, admission), Transfers.PATH);
     startBlocking(DamageWatch.create(damageWatch(dependencies)), "damage-watch");
     dependencies
         .started()
@@ -269,7 +274,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     others.remove(dependencies.self().id());
     tellCatalogs(new CatalogKeeper.RingKnown(Set.copyOf(others)));
     hintBuffers.tell(new HintBuffers.RingChanged(message.ring()));
-    // Anti-entropy comes first: it ignores the comparisons that others request for a newer ring.
+    enroller.tell(new Enroller.RingChanged(message.ring()));
+    // Anti-entropy comes next: it ignores the comparisons that others request for a newer ring.
     antiEntropy.tell(new AntiEntropy.RingChanged(message.ring()));
     reaper.tell(new TombstoneReaper.RingChanged(message.ring()));
     transfers.tell(new Transfers.RingChanged(message.ring()));
@@ -284,6 +290,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     coordinators.tell(new Coordinators.PeersChanged(message.peers()));
     hintBuffers.tell(new HintBuffers.PeersChanged(message.peers()));
     antiEntropy.tell(new AntiEntropy.PeersChanged(message.peers()));
+    enroller.tell(new Enroller.PeersChanged(message.peers()));
     reaper.tell(new TombstoneReaper.PeersChanged(message.peers()));
     transfers.tell(new Transfers.PeersChanged(message.peers()));
     tellCatalogs(new CatalogKeeper.PeersChanged(message.peers()));
@@ -309,6 +316,11 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   private Behavior<Command> onBucketsPublished(BucketsPublished message) {
     antiEntropy.tell(new AntiEntropy.BucketsChanged(message.catalog()));
+    if (!hasConsistentType && message.catalog().hasConsistentTypes()) {
+      hasConsistentType = true;
+      enroller.tell(new Enroller.ConsistentTypeFound());
+      transfers.tell(new Transfers.ConsistentTypeFound());
+    }
     return this;
   }
 

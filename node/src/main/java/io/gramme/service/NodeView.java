@@ -53,6 +53,7 @@ public final class NodeView {
   private volatile boolean isRestarting;
   private volatile boolean isNewRing;
   private volatile AntiEntropyView antiEntropy = AntiEntropyView.NONE;
+  private volatile Optional<Set<Integer>> withoutVote = Optional.empty();
   private volatile TombstonesView tombstones = TombstonesView.NONE;
   private volatile AdmissionView admission;
   private volatile HintsView hints = HintsView.NONE;
@@ -243,6 +244,10 @@ public final class NodeView {
     antiEntropy = now;
   }
 
+  public void publishWithoutVote(Set<Integer> partitions) {
+    withoutVote = Optional.of(Set.copyOf(partitions));
+  }
+
   public void publishTombstones(TombstonesView now) {
     tombstones = now;
   }
@@ -317,6 +322,11 @@ public final class NodeView {
   /** The state of anti-entropy. */
   public AntiEntropyView antiEntropy() {
     return antiEntropy;
+  }
+
+  /** The partitions in which this node does not vote yet; empty without a consistent type. */
+  public Optional<Set<Integer>> withoutVote() {
+    return withoutVote;
   }
 
   /** The state of admission control; empty before its first evaluation. */

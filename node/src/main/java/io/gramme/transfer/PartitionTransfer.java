@@ -1,6 +1,7 @@
 package io.gramme.transfer;
 
 import io.gramme.antientropy.AntiEntropy;
+import io.gramme.antientropy.Enroller;
 import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
 import io.gramme.machine.Step;
@@ -49,6 +50,9 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   /** The reachable peers or their addresses have changed. */
   record PeersChanged(Peers peers) implements Command {}
 
+  /** A consistent type exists. */
+  record ConsistentTypeFound() implements Command {}
+
   /** The fetch queue has a place for this partition. */
   record FetchGranted() implements Command {}
 
@@ -57,6 +61,8 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   private record FetchFailed(long number, String why) implements Command {}
 
   private record ComparisonDone(AntiEntropy.Compared compared) implements Command {}
+
+  private record EnrolmentDone() implements Command {}
 
   private record ReplicaReplied(VnodeProtocol.Reply reply) implements Command {}
 
@@ -106,6 +112,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   private final NodeRefs<VnodeProtocol.Command> vnodes;
   private final TimerScheduler<Command> timers;
   private final ActorRef<AntiEntropy.Compared> comparisons;
+  private final ActorRef<Enroller.Enrolled> enrolments;
   private final ActorRef<VnodeProtocol.Reply> replies;
   private Ring ring;
   private Peers peers;
@@ -131,6 +138,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     this.timers = timers;
     this.peers = request.peers();
     this.comparisons = context.messageAdapter(AntiEntropy.Compared.class, ComparisonDone::new);
+    this.enrolments = context.messageAdapter(Enroller.Enrolled.class, done -> new EnrolmentDone());
     this.replies = context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new);
     this.ring = request.ring();
     this.round = new Finished();
@@ -148,10 +156,12 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     return newReceiveBuilder()
         .onMessage(RingChanged.class, this::onRingChanged)
         .onMessage(PeersChanged.class, this::onPeersChanged)
+        .onMessage(ConsistentTypeFound.class, this::onConsistentTypeFound)
         .onMessage(FetchGranted.class, this::onFetchGranted)
         .onMessage(SliceStored.class, this::onSliceStored)
         .onMessage(FetchFailed.class, this::onFetchFailed)
         .onMessage(ComparisonDone.class, this::onComparisonDone)
+        .onMessage(EnrolmentDone.class, this::onEnrolmentDone)
         .onMessage(ReplicaReplied.class, this::onReplicaReplied)
         .onMessage(TimerDue.class, this::onTimerDue)
         .onSignal(PostStop.class, this::onPostStop)
@@ -176,6 +186,10 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     return apply(round.onReachable(peers.reachable()));
   }
 
+  private Behavior<Command> onConsistentTypeFound(ConsistentTypeFound message) {
+    return apply(round.onConsistentType());
+  }
+
   private Behavior<Command> onFetchGranted(FetchGranted message) {
     return apply(round.onFetchGranted());
   }
@@ -191,6 +205,10 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
 
   private Behavior<Command> onComparisonDone(ComparisonDone message) {
     return apply(round.onCompared(message.compared().number()));
+  }
+
+  private Behavior<Command> onEnrolmentDone(EnrolmentDone message) {
+    return apply(round.onEnrolled());
   }
 
   private Behavior<Command> onReplicaReplied(ReplicaReplied message) {
@@ -285,6 +303,14 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   }
 
   @Override
+  public void enrol() {
+    request
+        .dependencies()
+        .enroller()
+        .tell(new Enroller.EnrolGained(request.partition(), request.of(), enrolments));
+  }
+
+  @Override
   public void publish(TransferMark mark) {
     getContext()
         .getLog()
@@ -334,6 +360,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     if (round instanceof TransferRound.Pausing) return Phase.PAUSING;
     if (round instanceof TransferRound.Comparing comparing)
       return comparing.isLast() ? Phase.CONFIRMING : Phase.COMPARING;
+    if (round instanceof TransferRound.Enrolling) return Phase.ENROLLING;
     if (round instanceof TransferRound.Ready) return Phase.READY;
     return round instanceof TransferRound.Fencing ? Phase.FENCING : Phase.COMPLETE;
   }

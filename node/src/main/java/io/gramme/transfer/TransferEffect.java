@@ -65,6 +65,16 @@ sealed interface TransferEffect {
     }
   }
 
+  /**
+   * Requests the enrolment of this replica. Idempotent. {@link TransferRound#onEnrolled} follows.
+   */
+  record Enrol() implements TransferEffect {
+    @Override
+    public void performOn(Shell shell) {
+      shell.enrol();
+    }
+  }
+
   /** Publishes the transfer mark of this node to all members. */
   record Publish(TransferMark mark) implements TransferEffect {
     @Override
@@ -106,6 +116,8 @@ sealed interface TransferEffect {
     void deleteCheckpoint();
 
     void compare(long number);
+
+    void enrol();
 
     void publish(TransferMark mark);
 

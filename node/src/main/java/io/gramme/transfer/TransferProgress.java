@@ -25,6 +25,7 @@ import java.util.Set;
  * @param sourcesTried number of failed sources, which selects the next one
  * @param failures number of consecutive failures
  * @param lastError message of the last failure; empty after progress
+ * @param hasConsistentType whether the replica must enrol before the transfer ends
  */
 record TransferProgress(
     Plan plan,
@@ -34,7 +35,8 @@ record TransferProgress(
     long number,
     int sourcesTried,
     int failures,
-    String lastError) {
+    String lastError,
+    boolean hasConsistentType) {
 
   private static final int MAX_DOUBLINGS = 5;
 
@@ -72,7 +74,15 @@ record TransferProgress(
   Step<TransferRound, TransferEffect> failed(String why) {
     TransferProgress next =
         new TransferProgress(
-            plan, checkpoint, view, reachable, number, sourcesTried + 1, failures + 1, why);
+            plan,
+            checkpoint,
+            view,
+            reachable,
+            number,
+            sourcesTried + 1,
+            failures + 1,
+            why,
+            hasConsistentType);
     return Step.to(new Pausing(next), awaitBackOff());
   }
 
@@ -90,31 +100,62 @@ record TransferProgress(
   }
 
   TransferProgress with(Checkpoint other) {
-    return new TransferProgress(plan, other, view, reachable, number, sourcesTried, 0, "");
+    return new TransferProgress(
+        plan, other, view, reachable, number, sourcesTried, 0, "", hasConsistentType);
   }
 
   TransferProgress with(RingView other) {
     return new TransferProgress(
-        plan, checkpoint, other, reachable, number, sourcesTried, failures, lastError);
+        plan,
+        checkpoint,
+        other,
+        reachable,
+        number,
+        sourcesTried,
+        failures,
+        lastError,
+        hasConsistentType);
   }
 
   TransferProgress with(Set<NodeId> others) {
     return new TransferProgress(
-        plan, checkpoint, view, others, number, sourcesTried, failures, lastError);
+        plan,
+        checkpoint,
+        view,
+        others,
+        number,
+        sourcesTried,
+        failures,
+        lastError,
+        hasConsistentType);
   }
 
   TransferProgress withError(String why) {
     return new TransferProgress(
-        plan, checkpoint, view, reachable, number, sourcesTried, failures, why);
+        plan, checkpoint, view, reachable, number, sourcesTried, failures, why, hasConsistentType);
   }
 
   /** Resets the number of failures after progress. */
   TransferProgress withoutFailures() {
-    return new TransferProgress(plan, checkpoint, view, reachable, number, sourcesTried, 0, "");
+    return new TransferProgress(
+        plan, checkpoint, view, reachable, number, sourcesTried, 0, "", hasConsistentType);
+  }
+
+  TransferProgress withConsistentType() {
+    return new TransferProgress(
+        plan, checkpoint, view, reachable, number, sourcesTried, failures, lastError, true);
   }
 
   TransferProgress numbered() {
     return new TransferProgress(
-        plan, checkpoint, view, reachable, number + 1, sourcesTried, failures, lastError);
+        plan,
+        checkpoint,
+        view,
+        reachable,
+        number + 1,
+        sourcesTried,
+        failures,
+        lastError,
+        hasConsistentType);
   }
 }

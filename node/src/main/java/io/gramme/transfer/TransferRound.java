@@ -7,6 +7,7 @@ import io.gramme.ring.Stage;
 import io.gramme.ring.TransferMark;
 import io.gramme.transfer.TransferEffect.Compare;
 import io.gramme.transfer.TransferEffect.DeleteCheckpoint;
+import io.gramme.transfer.TransferEffect.Enrol;
 import io.gramme.transfer.TransferEffect.Fence;
 import io.gramme.transfer.TransferEffect.Publish;
 import io.gramme.transfer.TransferEffect.ReleaseFetch;
@@ -28,13 +29,14 @@ import java.util.Set;
  *              └──── Pausing ◄────┘                                                    │
  *                                                                                      │
  *   Finished ◄─settled─ Complete ◄─equal─ Comparing ◄───all old replicas are fenced────┘
- *                  publishes COMPLETE
+ *               publishes COMPLETE ◄─enrolled─ Enrolling, instead, if a consistent type exists
  * </pre>
  *
  * <p>The fetch only saves time: it can miss concurrent writes, and its source can lack data. The
  * comparison with all other replicas ensures that nothing is missing. The second comparison is the
  * decisive one. It starts after the fence excludes coordinators that still use the pending stage
- * and do not write to this node.
+ * and do not write to this node. If a consistent type exists, the replica enrols instead, which
+ * includes that comparison. It thus takes over the promises of the old replicas before they leave.
  *
  * <p>No failure ends the round: it retries the same step after a backoff. After a crash, the node
  * continues at its checkpoint or at the transfer mark that it has published. Late and repeated
@@ -72,6 +74,16 @@ sealed interface TransferRound {
   /** A replica did not store the fence. */
   default Step<TransferRound, TransferEffect> onNotFenced(NodeId from, String why) {
     return Step.to(this);
+  }
+
+  /** This replica has enrolled since the request. */
+  default Step<TransferRound, TransferEffect> onEnrolled() {
+    return Step.to(this);
+  }
+
+  /** A consistent type exists. */
+  default Step<TransferRound, TransferEffect> onConsistentType() {
+    return Step.to(with(progress().withConsistentType()));
   }
 
   /** The timer of the last {@link TransferEffect.Await} has expired. */
@@ -133,7 +145,7 @@ sealed interface TransferRound {
   static Step<TransferRound, TransferEffect> begin(
       Plan plan, Checkpoint checkpoint, RingView view, Set<NodeId> reachable) {
     TransferProgress progress =
-        new TransferProgress(plan, checkpoint, view, reachable, 0, 0, 0, "");
+        new TransferProgress(plan, checkpoint, view, reachable, 0, 0, 0, "", false);
     if (view.stage() == Stage.SETTLED) return Finished.now();
     if (view.has(TransferMark.COMPLETE)) return Complete.enter(progress);
     if (view.has(TransferMark.READY)) return Ready.enter(progress);
@@ -235,6 +247,12 @@ sealed interface TransferRound {
           : Ready.enter(progress.withoutFailures());
     }
 
+    @Override
+    public Step<TransferRound, TransferEffect> onConsistentType() {
+      TransferProgress now = progress.withConsistentType();
+      return isLast ? new Enrolling(now).onTimer() : Step.to(with(now));
+    }
+
     /** Repeats the request, because a comparison can take longer than the timeout. */
     @Override
     public Step<TransferRound, TransferEffect> onTimer() {
@@ -306,7 +324,10 @@ sealed interface TransferRound {
     }
 
     private Step<TransferRound, TransferEffect> ask() {
-      if (unfenced.isEmpty()) return Comparing.begin(progress.withoutFailures(), true);
+      if (unfenced.isEmpty())
+        return progress.hasConsistentType()
+            ? new Enrolling(progress.withoutFailures()).onTimer()
+            : Comparing.begin(progress.withoutFailures(), true);
       List<TransferEffect> effects = new ArrayList<>();
       for (NodeId holder : progress.plan().holders()) {
         if (unfenced.contains(holder)) effects.add(new Fence(holder));
@@ -337,6 +358,25 @@ sealed interface TransferRound {
     @Override
     public TransferRound with(TransferProgress other) {
       return new Fencing(other, unfenced);
+    }
+  }
+
+  /** Waits for the enrolment of this replica. All old replicas have stored the fence. */
+  record Enrolling(TransferProgress progress) implements TransferRound {
+
+    @Override
+    public Step<TransferRound, TransferEffect> onEnrolled() {
+      return Complete.enter(progress);
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onTimer() {
+      return Step.to(this, new Enrol(), progress.await(progress.plan().settings().timeout()));
+    }
+
+    @Override
+    public TransferRound with(TransferProgress other) {
+      return new Enrolling(other);
     }
   }
 
@@ -376,6 +416,11 @@ sealed interface TransferRound {
 
     @Override
     public Step<TransferRound, TransferEffect> onReachable(Set<NodeId> reachable) {
+      return Step.to(this);
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onConsistentType() {
       return Step.to(this);
     }
 

@@ -2,6 +2,7 @@ package io.gramme.transfer;
 
 import io.gramme.admission.Admission;
 import io.gramme.antientropy.AntiEntropy;
+import io.gramme.antientropy.Enroller;
 import io.gramme.config.NodeSettings.TransferSettings;
 import io.gramme.documents.TransferStatus.Outgoing;
 import io.gramme.liveness.NodeRefs;
@@ -51,6 +52,9 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
   /** The reachable peers or their addresses have changed. */
   public record PeersChanged(Peers peers) implements Command {}
 
+  /** A consistent type exists, so each transfer ends with an enrolment. */
+  public record ConsistentTypeFound() implements Command {}
+
   /** An operator pauses all transfers, also across restarts. */
   public record Pause(ActorRef<TransfersView> replyTo) implements Command {}
 
@@ -83,6 +87,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
    *
    * @param vnodes ref of this node's vnodes
    * @param antiEntropy compares partitions on request
+   * @param enroller enrols replicas on request
    * @param checkpoints in a folder of the data directory
    * @param marks publishes the transfer marks of this node
    * @param view receives each new view
@@ -91,6 +96,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
       ThisNode node,
       ActorRef<VnodeProtocol.Command> vnodes,
       ActorRef<AntiEntropy.Command> antiEntropy,
+      ActorRef<Enroller.Command> enroller,
       ActorRef<Admission.Command> admission,
       Checkpoints checkpoints,
       TransferSettings settings,
@@ -114,6 +120,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
   private Peers peers = Peers.NONE;
   private Optional<Ring> ring = Optional.empty();
   private boolean isPaused;
+  private boolean hasConsistentType;
   private boolean changed = true;
   private long lastNumber;
 
@@ -146,6 +153,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
     return newReceiveBuilder()
         .onMessage(RingChanged.class, this::onRingChanged)
         .onMessage(PeersChanged.class, this::onPeersChanged)
+        .onMessage(ConsistentTypeFound.class, this::onConsistentTypeFound)
         .onMessage(Pause.class, this::onPause)
         .onMessage(Resume.class, this::onResume)
         .onMessage(ChangeLimit.class, this::onChangeLimit)
@@ -184,6 +192,14 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
     peers = message.peers();
     cleanup.tell(new PartitionCleanup.PeersChanged(peers));
     running.values().forEach(each -> each.actor().tell(new PartitionTransfer.PeersChanged(peers)));
+    return this;
+  }
+
+  private Behavior<Command> onConsistentTypeFound(ConsistentTypeFound message) {
+    hasConsistentType = true;
+    running
+        .values()
+        .forEach(each -> each.actor().tell(new PartitionTransfer.ConsistentTypeFound()));
     return this;
   }
 
@@ -243,6 +259,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
                     new PartitionTransfer.Request(
                         partition, now, peers, dependencies, listener(number, partition))),
                 DispatcherSelector.sameAsParent());
+    if (hasConsistentType) transfer.tell(new PartitionTransfer.ConsistentTypeFound());
     running.put(partition, new Running(number, transfer));
     getContext().watchWith(transfer, new TransferStopped(number, partition));
     changed = true;

@@ -51,6 +51,8 @@ public record TransfersView(boolean isPaused, List<Incoming> incoming, Outgoing 
     FENCING,
     /** Compares this replica once more after the fences are set. */
     CONFIRMING,
+    /** Enrols this replica, in place of that comparison, because a consistent type exists. */
+    ENROLLING,
     /** Has finished and waits for the other new replicas. */
     COMPLETE
   }

@@ -8,6 +8,7 @@ import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import io.gramme.ring.TransferMark;
 import io.gramme.ring.TransferMarks;
+import io.gramme.vnode.Voters.Standing;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +40,7 @@ class EnrolmentsTest implements Enrolments.Host {
   private final List<Runnable> heldComparisons = new ArrayList<>();
   private final Set<NodeId> asked = new HashSet<>();
   private final List<Enrolment> questions = new ArrayList<>();
+  private final Set<Integer> unread = new HashSet<>();
   private boolean holdsComparisons;
   private int replies;
   private long now;
@@ -59,7 +61,7 @@ class EnrolmentsTest implements Enrolments.Host {
     assertThat(questions).isEmpty();
     assertThat(enrolments.withoutVote()).hasSize(1_024);
     run(TICK);
-    assertThat(floors).hasSize(Enrolments.MAX_TIMERS_PER_TICK);
+    assertThat(floors).hasSize(Enrolments.MAX_STEPS_PER_TICK);
     run(3 * TICK);
     assertThat(enrolments.withoutVote()).isEmpty();
     assertThat(floors.values()).containsOnly(7L);
@@ -85,7 +87,16 @@ class EnrolmentsTest implements Enrolments.Host {
     enrolments.onRing(ring);
     run(WAIT);
     for (int partition = 0; partition < 16; partition++)
-      assertThat(isVoter(partition)).isEqualTo(ring.isPrimary(ANN, partition, 3));
+      assertThat(floors.containsKey(partition)).isEqualTo(ring.isPrimary(ANN, partition, 3));
+  }
+
+  @Test
+  void enrolsAfterStartOnlyWhereEntryIsMissing() {
+    unread.addAll(List.of(0, 1));
+    floors.put(0, 1L);
+    start(ring(2, ANN, BOB));
+    run(2 * WAIT);
+    assertThat(floors).isEqualTo(Map.of(0, 1L, 1, 7L));
   }
 
   @Test
@@ -252,8 +263,14 @@ class EnrolmentsTest implements Enrolments.Host {
   }
 
   @Override
-  public boolean isVoter(int partition) {
-    return floors.containsKey(partition);
+  public Standing standing(int partition) {
+    if (unread.contains(partition)) return Standing.UNKNOWN;
+    return floors.containsKey(partition) ? Standing.VOTING : Standing.NOT_VOTING;
+  }
+
+  @Override
+  public void readVoterEntry(int partition) {
+    responses.add(() -> unread.remove(partition));
   }
 
   @Override

@@ -173,6 +173,11 @@ public final class SimulatedTransfers {
     }
 
     @Override
+    public void enrol() {
+      throw new IllegalStateException("this simulation has no consistent type");
+    }
+
+    @Override
     public void publish(TransferMark mark) {
       RingId of = ring.orElseThrow().id();
       environment.after(Duration.ZERO, () -> environment.publish(of, partition, mark));

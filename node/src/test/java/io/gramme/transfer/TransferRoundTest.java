@@ -11,6 +11,7 @@ import io.gramme.ring.TransferMark;
 import io.gramme.transfer.TransferEffect.Await;
 import io.gramme.transfer.TransferEffect.Compare;
 import io.gramme.transfer.TransferEffect.DeleteCheckpoint;
+import io.gramme.transfer.TransferEffect.Enrol;
 import io.gramme.transfer.TransferEffect.Fence;
 import io.gramme.transfer.TransferEffect.Fetch;
 import io.gramme.transfer.TransferEffect.Publish;
@@ -183,6 +184,55 @@ class TransferRoundTest {
     step = step.next().onFenced(BOB);
     assertThat(step.effects()).containsExactly(new Compare(2), new Await(TIMEOUT));
     assertThat(step.next().onCompared(1).effects()).isEmpty();
+  }
+
+  @Test
+  void enrolsBehindFencesWhenConsistentTypeExists() {
+    fencing();
+    step = step.next().onConsistentType();
+    assertThat(step.effects()).isEmpty();
+    assertThat(step.next().onEnrolled().effects()).isEmpty();
+    step = step.next().onFenced(ANN);
+    assertThat(step.effects()).isEmpty();
+    step = step.next().onFenced(BOB);
+    assertThat(step.effects()).containsExactly(new Enrol(), new Await(TIMEOUT));
+    assertThat(step.next().onTimer().effects()).containsExactly(new Enrol(), new Await(TIMEOUT));
+    step = step.next().onEnrolled();
+    assertThat(step.effects())
+        .containsExactly(new Publish(TransferMark.COMPLETE), new Await(BACK_OFF));
+    assertThat(step.next().onEnrolled().effects()).isEmpty();
+  }
+
+  @Test
+  void enrolsOnlyAfterFencesWhenConsistentTypeExistsFromTheStart() {
+    step = step.next().onConsistentType();
+    step = step.next().onFetchGranted();
+    step = step.next().onStored(1, REST);
+    assertThat(step.next().onConsistentType().effects()).isEmpty();
+    step = step.next().onCompared(2);
+    assertThat(step.effects()).contains(new Publish(TransferMark.READY));
+    step = step.next().onRingView(joint()).and(TransferRound::onTimer);
+    step = step.next().onFenced(ANN).and(round -> round.onFenced(BOB));
+    assertThat(step.effects()).containsExactly(new Enrol(), new Await(TIMEOUT));
+  }
+
+  @Test
+  void replacesLastComparisonByEnrolmentWhenConsistentTypeIsCreated() {
+    fencing();
+    step = step.next().onFenced(ANN).and(round -> round.onFenced(BOB));
+    step = step.next().onConsistentType();
+    assertThat(step.effects()).containsExactly(new Enrol(), new Await(TIMEOUT));
+    assertThat(step.next().onCompared(1).effects()).isEmpty();
+  }
+
+  /** The replica then enrols like one that has lost its disk. */
+  @Test
+  void staysCompleteWhenConsistentTypeIsCreatedLater() {
+    fencing();
+    step = step.next().onFenced(ANN).and(round -> round.onFenced(BOB));
+    step = step.next().onCompared(1).next().onConsistentType();
+    assertThat(step.effects()).isEmpty();
+    assertThat(step.next()).isInstanceOf(TransferRound.Complete.class);
   }
 
   @Test

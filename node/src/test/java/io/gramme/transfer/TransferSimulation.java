@@ -251,6 +251,11 @@ final class TransferSimulation implements TransferEffect.Shell {
   }
 
   @Override
+  public void enrol() {
+    throw new IllegalStateException("this simulation has no consistent type");
+  }
+
+  @Override
   public void publish(TransferMark next) {
     if (next == TransferMark.COMPLETE && mark.filter(known -> known == next).isEmpty()) {
       assertThat(holders.values())

@@ -284,6 +284,7 @@ class TransfersTest {
                     TestNodes.of(ANN),
                     kit.spawn(rejecting()),
                     antiEntropy.narrow(),
+                    kit.system().ignoreRef(),
                     kit.spawn(FreeAdmission.create()),
                     checkpoints,
                     SETTINGS,
