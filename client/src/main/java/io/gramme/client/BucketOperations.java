@@ -38,6 +38,7 @@ final class BucketOperations<T> {
   private final String keysPath;
   private final String readQuery;
   private final String writeQuery;
+  private final boolean hasTokens;
   private final List<Header> valueHeaders = new ArrayList<>();
 
   BucketOperations(
@@ -58,6 +59,7 @@ final class BucketOperations<T> {
     this.keysPath = name.path() + "/keys/";
     this.readQuery = query(options.reading());
     this.writeQuery = query(options.writing());
+    this.hasTokens = options.reading().containsKey(OwnWrites.PARAMETER);
     valueHeaders.add(new BasicHeader("Content-Type", codec.contentType()));
     options.saying().forEach((header, value) -> valueHeaders.add(new BasicHeader(header, value)));
   }
@@ -99,9 +101,8 @@ final class BucketOperations<T> {
   }
 
   Response read(Name key) {
-    return requests.send(
-        name.at(key),
-        PreparedRequest.get(path(key, readQuery), SIBLINGS_AS_PARTS, limits.answerBytes()));
+    return send(
+        key, PreparedRequest.get(path(key, readQuery), SIBLINGS_AS_PARTS, limits.answerBytes()));
   }
 
   void put(Name key, EncodedWrite value, Context seen) {
@@ -216,10 +217,16 @@ final class BucketOperations<T> {
       List<Header> headers,
       byte[] body,
       boolean isRepeatable) {
-    return requests.send(
-        name.at(key),
+    return send(
+        key,
         new PreparedRequest(
             method, path(key, query), headers, body, limits.answerBytes(), isRepeatable));
+  }
+
+  private Response send(Name key, PreparedRequest request) {
+    return hasTokens
+        ? requests.sendWithTokens(name.at(key), request)
+        : requests.send(name.at(key), request);
   }
 
   /** Unlike the operator {@code +}, {@code concat} is also fast before the JVM has compiled it. */

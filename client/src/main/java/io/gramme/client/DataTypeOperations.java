@@ -12,9 +12,17 @@ import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.message.BasicHeader;
 
-/** Reads and updates one key with a convergent data type. Immutable and thread-safe. */
+/**
+ * Reads and updates one key with a convergent data type. Immutable and thread-safe.
+ *
+ * @param hasTokens whether reads must reflect the client's own updates
+ */
 record DataTypeOperations(
-    OperationRunner runner, RequestExecutor requests, Limits limits, KeyLocation location) {
+    OperationRunner runner,
+    RequestExecutor requests,
+    Limits limits,
+    KeyLocation location,
+    boolean hasTokens) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final List<Header> TYPE =
@@ -23,18 +31,17 @@ record DataTypeOperations(
   /** A read of a data type. An absent key has no value. */
   record Read(Optional<JsonNode> value, Context context) {}
 
+  DataTypeOperations readingOwnWrites() {
+    return new DataTypeOperations(runner, requests, limits, location, true);
+  }
+
   /**
    * Reads the key.
    *
    * @param types the data types whose values the caller can convert
    */
   Read read(String... types) {
-    Response response =
-        runner.now(
-            () ->
-                requests.send(
-                    location,
-                    PreparedRequest.get(location.dataTypePath(), List.of(), limits.answerBytes())));
+    Response response = send(PreparedRequest.get(path(), List.of(), limits.answerBytes()));
     JsonNode document = parsed(response);
     boolean isAbsent = response.status() == HttpStatus.SC_NOT_FOUND && document.has("type");
     if (response.status() != HttpStatus.SC_OK && !isAbsent) throw response.problem();
@@ -73,10 +80,21 @@ record DataTypeOperations(
       throw new IllegalArgumentException("the operation contains invalid text", e);
     }
     var request =
-        new PreparedRequest(
-            "POST", location.dataTypePath(), TYPE, body, limits.answerBytes(), isRepeatable);
-    Response response = runner.now(() -> requests.send(location, request));
+        new PreparedRequest("POST", path(), TYPE, body, limits.answerBytes(), isRepeatable);
+    Response response = send(request);
     if (response.status() / 100 != 2) throw response.problem();
+  }
+
+  private Response send(PreparedRequest request) {
+    return runner.now(
+        () ->
+            hasTokens
+                ? requests.sendWithTokens(location, request)
+                : requests.send(location, request));
+  }
+
+  private String path() {
+    return location.dataTypePath() + (hasTokens ? "?" + OwnWrites.PARAMETER + "=true" : "");
   }
 
   private static JsonNode parsed(Response response) {

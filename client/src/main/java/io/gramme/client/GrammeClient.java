@@ -93,7 +93,8 @@ public final class GrammeClient implements AutoCloseable {
   }
 
   private DataTypeOperations dataType(BucketName bucket, String key) {
-    return new DataTypeOperations(runner, requests, settings.limits(), bucket.at(Name.of(key)));
+    return new DataTypeOperations(
+        runner, requests, settings.limits(), bucket.at(Name.of(key)), false);
   }
 
   /**

@@ -113,6 +113,23 @@ public record Options(
     return new Options(reading, writing, saying, true);
   }
 
+  /**
+   * Reads return this client's own writes and deletes, or later ones, with any R and W and while
+   * the network is split. A read that finds no such node throws {@link UnavailableException}.
+   *
+   * <p>The client keeps a token for each of the last 10,000 keys that it has written with this
+   * option, in any thread and through any {@link Bucket}. Reads need the option too. Conditional
+   * writes and deletes without a context read first, so they can fail in the same way; other writes
+   * cannot. Nodes of earlier versions ignore tokens.
+   */
+  public Options readingOwnWrites() {
+    return new Options(
+        plus(reading, OwnWrites.PARAMETER, "true"),
+        plus(writing, OwnWrites.PARAMETER, "true"),
+        saying,
+        repeatsBlindWrites);
+  }
+
   private Options read(String name, int replicas) {
     return new Options(plus(reading, name, text(replicas)), writing, saying, repeatsBlindWrites);
   }

@@ -30,7 +30,8 @@ sealed interface Outcome {
   static Outcome of(Endpoint node, Response response) {
     if (!response.isUnavailable()) return new Answered(response);
     String reason = node + " responded " + response.status() + " " + response.text();
-    boolean isUndone = response.isRefusal() && !response.isRepeated();
+    boolean isUndone =
+        (response.isRefusal() || response.missesOwnWrite()) && !response.isRepeated();
     return new Failed(
         isUndone ? RetryState.Failure.REFUSED : RetryState.Failure.UNAVAILABLE,
         reason,

@@ -1,5 +1,6 @@
 package io.gramme.client;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.hc.core5.http.Header;
@@ -45,6 +46,12 @@ record PreparedRequest(
   PreparedRequest with(WriteIdentity other) {
     return new PreparedRequest(
         method, path, headers, body, maxAnswerBytes, isRepeatable, Optional.of(other));
+  }
+
+  PreparedRequest with(Header header) {
+    List<Header> more = new ArrayList<>(headers);
+    more.add(header);
+    return new PreparedRequest(method, path, more, body, maxAnswerBytes, isRepeatable, identity);
   }
 
   /** The request for an attempt after one that may have an effect. */

@@ -12,6 +12,11 @@ public final class RemoteCounter {
     this.operations = operations;
   }
 
+  /** The same counter, whose reads reflect its updates; see {@link Options#readingOwnWrites}. */
+  public RemoteCounter readingOwnWrites() {
+    return new RemoteCounter(operations.readingOwnWrites());
+  }
+
   /**
    * The value; 0 for a new counter.
    *

@@ -19,6 +19,11 @@ public final class RemoteMap {
     this.operations = operations;
   }
 
+  /** The same map, whose reads reflect its updates; see {@link Options#readingOwnWrites}. */
+  public RemoteMap readingOwnWrites() {
+    return new RemoteMap(operations.readingOwnWrites());
+  }
+
   /** Reads the fields; none for a new map. */
   public MapFields read() {
     DataTypeOperations.Read read = operations.read("map");

@@ -23,6 +23,11 @@ public final class RemoteSet {
     this.operations = operations;
   }
 
+  /** The same set, whose reads reflect its updates; see {@link Options#readingOwnWrites}. */
+  public RemoteSet readingOwnWrites() {
+    return new RemoteSet(operations.readingOwnWrites());
+  }
+
   /**
    * The result of a read.
    *

@@ -12,6 +12,11 @@ public final class RemoteSketch {
     this.operations = operations;
   }
 
+  /** The same sketch, whose reads reflect its updates; see {@link Options#readingOwnWrites}. */
+  public RemoteSketch readingOwnWrites() {
+    return new RemoteSketch(operations.readingOwnWrites());
+  }
+
   /** The estimated number of distinct texts; the usual error is below one percent. */
   public long estimate() {
     return operations.read("hll").value().map(value -> value.asLong()).orElse(0L);

@@ -33,6 +33,7 @@ final class RequestExecutor {
   private final RingRefresher ring;
   private final ClientStats.Counters counters;
   private final SuspectNodes suspects = new SuspectNodes();
+  private final OwnWrites ownWrites = new OwnWrites();
   private final RingClock clock = RingClock.ofMachine();
   private final ReadLatencies readLatencies;
   private final Semaphore hedges = new Semaphore(MAX_HEDGES_IN_FLIGHT);
@@ -68,6 +69,11 @@ final class RequestExecutor {
     Route route =
         route(isClientDriven ? view.membersFor(location) : List.of(), view.replicas(), prepared);
     return new Operation(prepared, route, prepared.isRead()).run();
+  }
+
+  /** Sends a request with the tokens of its key, and keeps the token of the response. */
+  Response sendWithTokens(KeyLocation location, PreparedRequest prepared) {
+    return ownWrites.send(this, location, prepared);
   }
 
   /** Sends a request that reads all partitions. A hedge would double the work of every node. */

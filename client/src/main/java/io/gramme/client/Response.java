@@ -27,6 +27,7 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
   /** The only "not ready" response after which another node may have performed the request. */
   private static final String NOT_REACHED = "not ready: no node that may coordinate";
 
+  private static final String TOKEN_UNSATISFIED = "token unsatisfied: ";
   private static final String NOT_REPEATED = "not repeated: ";
 
   private static final int MAX_TEXT_CHARACTERS = 300;
@@ -98,6 +99,13 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
     if (isConsistent()) return head.containsHeader("retry-after");
     String text = text();
     return isOverloaded() || text.startsWith(NOT_READY) && !text.startsWith(NOT_REACHED);
+  }
+
+  /**
+   * Whether a read has not found the client's own write. Nothing has changed, and the node works.
+   */
+  boolean missesOwnWrite() {
+    return status == HttpStatus.SC_SERVICE_UNAVAILABLE && text().startsWith(TOKEN_UNSATISFIED);
   }
 
   /** Whether the node has no capacity for the request, also because of a full or failing disk. */
