@@ -120,13 +120,19 @@ final class MemoryStore implements KeyValue {
   @Override
   public CompletionStage<WriteOutcome> putIf(
       Key key, Condition condition, Value value, WriteOptions options) {
-    throw new UnsupportedOperationException("the store has no consistent types");
+    return refusedByVote(key);
   }
 
   @Override
   public CompletionStage<WriteOutcome> deleteIf(
       Key key, Condition condition, WriteOptions options) {
-    throw new UnsupportedOperationException("the store has no consistent types");
+    return refusedByVote(key);
+  }
+
+  /** The store has no consensus, so it can only reject the keys of a consistent type. */
+  private CompletionStage<WriteOutcome> refusedByVote(Key key) {
+    Refusal why = Optional.ofNullable(refused.get(key)).orElseThrow();
+    return CompletableFuture.completedStage(new WriteOutcome.Refused(why));
   }
 
   @Override

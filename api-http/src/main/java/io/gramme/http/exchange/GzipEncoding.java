@@ -27,6 +27,11 @@ public record GzipEncoding(Request request) {
     return tag + TAG_SUFFIX;
   }
 
+  /** The entity tag of the plain form, for the tag of either form. */
+  public static String plainTagOf(String tag) {
+    return tag.endsWith(TAG_SUFFIX) ? tag.substring(0, tag.length() - TAG_SUFFIX.length()) : tag;
+  }
+
   /** The response, compressed if the client prefers that. */
   Response applyTo(Response plain) {
     if (!isNegotiated(plain)) return plain;

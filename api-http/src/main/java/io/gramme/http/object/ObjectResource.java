@@ -54,7 +54,10 @@ public final class ObjectResource {
     Key key = new Key(path.toBucket(), name.bytes());
     Trace trace = Explanation.traceOf(request);
     Parameters parameters = new Parameters(request, properties.replicas(), limits, trace);
-    DeferredResponse deferred = deferred(request, path, key, parameters);
+    DeferredResponse deferred =
+        properties.isConsistent()
+            ? deferred(new ConsistentObject(store, limits, request, path, key, parameters))
+            : deferred(request, path, key, parameters);
     return trace.isOn() ? explained(deferred, request, trace) : deferred;
   }
 
@@ -65,6 +68,15 @@ public final class ObjectResource {
       case "PUT", "POST" -> store(request, path, key, parameters, UnaryOperator.identity());
       case "DELETE" -> delete(request, key, parameters);
       default -> DeferredResponse.now(Response.notAllowed(request, METHODS));
+    };
+  }
+
+  private static DeferredResponse deferred(ConsistentObject object) {
+    return switch (object.request().method()) {
+      case "GET", "HEAD" -> object.fetch();
+      case "PUT", "POST" -> object.store(UnaryOperator.identity());
+      case "DELETE" -> object.delete();
+      default -> DeferredResponse.now(Response.notAllowed(object.request(), METHODS));
     };
   }
 
@@ -94,8 +106,11 @@ public final class ObjectResource {
     Parameters parameters = new Parameters(request, properties.replicas(), limits, trace);
     Blob name = KeyRules.newName();
     Key key = new Key(path.toBucket(), name);
+    UnaryOperator<Response> toResponse = stored -> created(stored, path.of(name.text()));
     DeferredResponse deferred =
-        store(request, path, key, parameters, stored -> created(stored, path.of(name.text())));
+        properties.isConsistent()
+            ? new ConsistentObject(store, limits, request, path, key, parameters).store(toResponse)
+            : store(request, path, key, parameters, toResponse);
     return trace.isOn() ? explained(deferred, request, trace) : deferred;
   }
 
@@ -118,7 +133,11 @@ public final class ObjectResource {
     Representation shown = shown(path, found.siblings(), found.context());
     if (found.siblings().isDeleted()) return shown.deleted();
     Response full = chosen(request, shown);
-    if (full.isProblem()) return full;
+    return full.isProblem() ? full : conditional(request, full);
+  }
+
+  /** What the conditions and ranges of a read leave of a value. */
+  static Response conditional(Request request, Response full) {
     Conditions conditions = Conditions.of(request);
     if (conditions.isEmpty()) return full;
     Response wanted = new ReadConditions(request, conditions).applyTo(full);
@@ -144,7 +163,7 @@ public final class ObjectResource {
         : Response.notAcceptable(ACCEPT, Response.TEXT, Representation.MULTIPART, Response.JSON);
   }
 
-  private static Response single(Request request, Representation shown, Version version) {
+  static Response single(Request request, Representation shown, Version version) {
     Accept accept = request.accept();
     String type = Representation.contentType(version);
     return accept.accepts(type.toLowerCase(Locale.ROOT))
@@ -238,7 +257,7 @@ public final class ObjectResource {
         : Response.noContent(Response.HTML);
   }
 
-  private static Response notFound() {
+  static Response notFound() {
     return Response.text(404, "not found\n");
   }
 }

@@ -95,6 +95,19 @@ public final class Parameters {
         trace);
   }
 
+  /** The options of a read in a consistent type, which ignores quorums. */
+  ReadOptions readingByVote() {
+    Quorum any = Quorum.DEFAULT;
+    return new ReadOptions(any, any, any, Flag.DEFAULT, Flag.DEFAULT, timeout(), trace);
+  }
+
+  /** The options of a write or delete in a consistent type, which ignores quorums. */
+  WriteOptions writingByVote() {
+    Quorum any = Quorum.DEFAULT;
+    return new WriteOptions(
+        any, any, any, any, SyncOnWrite.DEFAULT, timeout(), Lifetime.DEFAULT, identity(), trace);
+  }
+
   private WriteIdentity identity() {
     List<String> lines = request.headerLines(WriteHeader.NAME);
     if (lines.isEmpty()) return WriteIdentity.NONE;

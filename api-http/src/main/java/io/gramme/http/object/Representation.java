@@ -70,6 +70,13 @@ record Representation(
     return new Response(200, contentType(version), headers, data(version));
   }
 
+  /** 204 with what the writer of a version needs to replace it, and to do so before it expires. */
+  Response withoutBody(Version version, String contentType) {
+    List<Header> headers = new ArrayList<>(List.of(contextHeader()));
+    addLifetime(version, headers);
+    return new Response(204, contentType, headers, Blob.EMPTY);
+  }
+
   /** 300 with the tags of the siblings, one per line. */
   Response list() {
     StringBuilder lines = new StringBuilder("Siblings:\n");

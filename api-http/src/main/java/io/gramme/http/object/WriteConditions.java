@@ -100,6 +100,11 @@ record WriteConditions(Request request, Conditions conditions) {
   }
 
   private static Optional<Response> failed(Field field) {
-    return Optional.of(Response.text(412, field + " does not hold; nothing was changed\n"));
+    return Optional.of(failed(field.toString()));
+  }
+
+  /** 412 for the condition in a header. */
+  static Response failed(String header) {
+    return Response.text(412, header + " does not hold; nothing was changed\n");
   }
 }

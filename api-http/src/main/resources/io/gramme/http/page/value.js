@@ -103,7 +103,8 @@ function marked(text, common) {
 function Figure({ address, version, common }) {
   const { path, headers, size, isWhole, text, json = '' } = version;
   const time = headers.get('Last-Modified');
-  const written = time && `, written ${time}`;
+  const revision = headers.get('X-Gramme-Revision');
+  const written = time && `, written ${time}${revision ? `, revision ${revision}` : ''}`;
   const download = html`<a href=${path} download="">Download</a>`;
   // Only a data type has no time, so a value cannot pass for one.
   const dataType = !time && DATA_TYPE.exec(json)?.[1];

@@ -30,8 +30,9 @@ public record ErrorText(Refusal refusal) {
 
   private Optional<String> exact() {
     if (refusal instanceof Refusal.TimedOut) return Optional.of("timeout");
-    if (refusal instanceof Refusal.Overloaded || refusal instanceof Refusal.NotReady)
-      return Optional.of("overload");
+    if (refusal instanceof Refusal.Overloaded
+        || refusal instanceof Refusal.NotReady
+        || refusal instanceof Refusal.NoMajority) return Optional.of("overload");
     if (refusal instanceof Refusal.QuorumExceedsReplicas exceeds)
       return Optional.of("{n_val_violation," + exceeds.replicas() + "}");
     if (!(refusal instanceof Refusal.Unsatisfied it)) return Optional.empty();

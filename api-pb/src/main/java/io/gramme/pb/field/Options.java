@@ -11,7 +11,8 @@ import java.time.Duration;
 
 /**
  * Collects the options of one request. Messages have no common interface, so the caller passes each
- * field with its presence. The bucket defines the absent ones. Not thread-safe.
+ * field with its presence. The bucket defines the absent ones, and a consistent type ignores all
+ * quorums. Not thread-safe.
  */
 public final class Options {
 
@@ -121,11 +122,13 @@ public final class Options {
 
   /** A quorum of at least 1, because a read needs a replica. */
   private Quorum positive(String name, int number) throws RejectedException {
-    if (number == 0) throw new RejectedException(name + " must be 1 or more");
+    if (number == 0 && !bucket.isConsistent())
+      throw new RejectedException(name + " must be 1 or more");
     return quorum(number);
   }
 
   private Quorum quorum(int number) throws RejectedException {
+    if (bucket.isConsistent()) return Quorum.DEFAULT;
     Quorum quorum = QuorumNumber.toQuorum(number);
     if (quorum.exceeds(bucket.replicas())) throw violation();
     return quorum;

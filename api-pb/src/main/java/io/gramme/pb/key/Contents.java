@@ -3,6 +3,7 @@ package io.gramme.pb.key;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.gramme.api.datatypes.DataTypeDocument;
+import io.gramme.api.keys.Revision;
 import io.gramme.api.metadata.ContentType;
 import io.gramme.api.metadata.IndexEntry;
 import io.gramme.api.metadata.Metadata;
@@ -26,8 +27,9 @@ import java.util.function.Function;
  * They share the stored values. A convergent data type is one value with its JSON document.
  *
  * @param hasValues false for the head, whose values are empty
+ * @param isConsistent whether the type is consistent, so that the tag is the revision
  */
-record Contents(Siblings siblings, boolean hasValues) {
+record Contents(Siblings siblings, boolean hasValues, boolean isConsistent) {
 
   /**
    * Each index entry repeats its name, so metadata can be many times as large as their attributes.
@@ -62,12 +64,16 @@ record Contents(Siblings siblings, boolean hasValues) {
     Content.Builder content =
         Content.newBuilder()
             .setValue(hasValues ? Bytes.of(data(version)) : ByteString.EMPTY)
-            .setVtag(Bytes.of(Tag.of(version.dot()).text()))
+            .setVtag(Bytes.of(tag(version).text()))
             .setLastMod((int) (micros / MICROS_PER_SECOND))
             .setLastModUsecs((int) (micros % MICROS_PER_SECOND));
     if (version.payload() instanceof Value value) add(Metadata.of(value), content);
     else content.setDeleted(true);
     return content.build();
+  }
+
+  private Tag tag(Version version) {
+    return isConsistent ? Revision.of(siblings).tag() : Tag.of(version.dot());
   }
 
   private static void add(Metadata metadata, Content.Builder content) {

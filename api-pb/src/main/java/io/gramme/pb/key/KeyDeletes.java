@@ -2,6 +2,7 @@ package io.gramme.pb.key;
 
 import io.gramme.access.Permission;
 import io.gramme.api.access.Requirement;
+import io.gramme.api.keys.ConsistentChange;
 import io.gramme.api.keys.KeyChange;
 import io.gramme.api.metrics.RequestOutcome;
 import io.gramme.causality.Context;
@@ -50,9 +51,22 @@ public final class KeyDeletes {
             .sloppyQuorum(request.hasSloppyQuorum(), request.getSloppyQuorum())
             .replicas(request.hasNVal(), request.getNVal());
     Optional<Context> own = Contexts.parse(request.getVclock());
+    if (bucket.properties().isConsistent())
+      return new ConsistentChange<>(
+              call.services().store(),
+              key,
+              ConsistentReplies.requirements(own, false, false),
+              options.writing())
+          .delete()
+          .thenApply(KeyDeletes::reply);
     return new KeyChange(call.services().store(), key, own, options.reading(), options.writing())
         .delete()
         .thenApply(KeyDeletes::reply);
+  }
+
+  private static Reply reply(ConsistentChange.Outcome<String> outcome) {
+    return ConsistentReplies.error(outcome)
+        .orElse(outcome instanceof ConsistentChange.Absent<String> ? ABSENT : Reply.EMPTY);
   }
 
   private static Reply reply(WriteOutcome outcome) {

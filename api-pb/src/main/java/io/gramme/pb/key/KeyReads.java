@@ -48,7 +48,7 @@ public final class KeyReads {
         .thenApply(
             outcome -> {
               call.services().metrics().requests().countSiblings(outcome);
-              return reply(request, known, outcome);
+              return reply(request, bucket, known, outcome);
             });
   }
 
@@ -66,7 +66,8 @@ public final class KeyReads {
   }
 
   /** A value that expires keeps its context, so "not found" comes before "unchanged". */
-  private static Reply reply(GetRequest request, Optional<Context> known, ReadOutcome outcome) {
+  private static Reply reply(
+      GetRequest request, NamedBucket bucket, Optional<Context> known, ReadOutcome outcome) {
     if (outcome instanceof ReadOutcome.Refused refused) return new ErrorText(refused.why()).reply();
     if (!(outcome instanceof ReadOutcome.Found found)) return NOT_FOUND;
     if (found.siblings().isDeleted())
@@ -76,7 +77,7 @@ public final class KeyReads {
     // Riak omits the context here, but its client for Node.js fails without one.
     if (known.filter(found.context()::hasSameVersionsAs).isPresent())
       return Reply.of(withContext(found).setUnchanged(true).build());
-    return new Contents(found.siblings(), !request.getHead())
+    return new Contents(found.siblings(), !request.getHead(), bucket.properties().isConsistent())
         .reply(contents -> withContext(found).addAllContent(contents).build());
   }
 

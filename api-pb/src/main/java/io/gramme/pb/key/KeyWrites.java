@@ -3,6 +3,7 @@ package io.gramme.pb.key;
 import io.gramme.access.Permission;
 import io.gramme.api.access.Requirement;
 import io.gramme.api.datatypes.DataTypeRules;
+import io.gramme.api.keys.ConsistentChange;
 import io.gramme.api.keys.KeyChange;
 import io.gramme.api.metrics.RequestOutcome;
 import io.gramme.causality.Context;
@@ -31,10 +32,12 @@ public final class KeyWrites {
 
   private final PutRequest request;
   private final KeyChange change;
+  private final boolean isConsistent;
 
-  private KeyWrites(PutRequest request, KeyChange change) {
+  private KeyWrites(PutRequest request, KeyChange change, boolean isConsistent) {
     this.request = request;
     this.change = change;
+    this.isConsistent = isConsistent;
   }
 
   /** What the sender of a put needs. */
@@ -49,7 +52,8 @@ public final class KeyWrites {
     NamedBucket bucket =
         new Names(call.services().buckets())
             .bucket(request.hasType(), request.getType(), request.getBucket());
-    KeyWrites write = new KeyWrites(request, change(request, bucket, call));
+    KeyWrites write =
+        new KeyWrites(request, change(request, bucket, call), bucket.properties().isConsistent());
     if (request.getContent().getDeleted()) return write.delete();
     Optional<DataType> dataType = bucket.properties().dataType();
     if (dataType.isPresent())
@@ -76,15 +80,37 @@ public final class KeyWrites {
   }
 
   private CompletionStage<Reply> store(Value value) {
+    if (isConsistent) return consistent().put(value).thenApply(this::replyAfterVote);
     return hasCondition()
         ? change.putIf(this::failure, value).thenApply(this::replyAfterCondition)
         : change.put(value).thenApply(this::reply);
   }
 
   private CompletionStage<Reply> delete() {
+    if (isConsistent) return consistent().delete().thenApply(this::replyAfterVote);
     return hasCondition()
         ? change.deleteIf(this::failure).thenApply(this::replyAfterCondition)
         : change.delete().thenApply(this::reply);
+  }
+
+  private ConsistentChange<String> consistent() {
+    return new ConsistentChange<>(
+        change.store(),
+        change.key(),
+        ConsistentReplies.requirements(
+            change.own(), request.getIfNoneMatch(), request.getIfNotModified()),
+        change.writing());
+  }
+
+  private Reply replyAfterVote(ConsistentChange.Outcome<String> outcome) {
+    if (!(outcome instanceof ConsistentChange.Done<String> done))
+      return ConsistentReplies.error(outcome)
+          .orElseGet(() -> reply(new WriteOutcome.NothingToDelete()));
+    WriteOutcome.Written written = done.written();
+    return reply(
+        request.getContent().getDeleted()
+            ? written
+            : new WriteOutcome.Written(written.siblings(), done.context()));
   }
 
   private boolean hasCondition() {
@@ -94,11 +120,13 @@ public final class KeyWrites {
   /** Riak's text for a condition that does not hold. Programs compare it. */
   private Optional<String> failure(ReadOutcome read) {
     if (!(read instanceof ReadOutcome.Found found) || found.siblings().isDeleted())
-      return request.getIfNotModified() ? Optional.of("notfound") : Optional.empty();
-    if (request.getIfNoneMatch()) return Optional.of("match_found");
+      return request.getIfNotModified()
+          ? Optional.of(ConsistentReplies.NOT_FOUND)
+          : Optional.empty();
+    if (request.getIfNoneMatch()) return Optional.of(ConsistentReplies.MATCH_FOUND);
     return change.own().filter(found.context()::hasSameVersionsAs).isPresent()
         ? Optional.empty()
-        : Optional.of("modified");
+        : Optional.of(ConsistentReplies.MODIFIED);
   }
 
   private Reply replyAfterCondition(KeyChange.Outcome<String> outcome) {
@@ -116,7 +144,7 @@ public final class KeyWrites {
       return Reply.of(response.build());
     response.setVclock(Contexts.of(written.context()));
     if (written.siblings().isDeleted()) return Reply.of(response.build());
-    return new Contents(written.siblings(), request.getReturnBody())
+    return new Contents(written.siblings(), request.getReturnBody(), isConsistent)
         .reply(contents -> response.addAllContent(contents).build());
   }
 

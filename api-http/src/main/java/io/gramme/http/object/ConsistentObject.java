@@ -1,0 +1,141 @@
+package io.gramme.http.object;
+
+import io.gramme.api.keys.ConsistentChange;
+import io.gramme.api.keys.ConsistentChange.Outcome;
+import io.gramme.api.keys.Revision;
+import io.gramme.api.limits.Limits;
+import io.gramme.causality.Context;
+import io.gramme.causality.Siblings;
+import io.gramme.causality.Version;
+import io.gramme.coordination.ReadOptions;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.Refusal;
+import io.gramme.coordination.WriteOptions;
+import io.gramme.http.exchange.BucketPath;
+import io.gramme.http.exchange.DeferredResponse;
+import io.gramme.http.exchange.Request;
+import io.gramme.http.exchange.Response;
+import io.gramme.model.Key;
+import io.gramme.model.Value;
+import io.gramme.service.data.KeyValue;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * One request for a key of a consistent type. A 503 has {@code Retry-After} only if the request has
+ * changed nothing.
+ */
+record ConsistentObject(
+    KeyValue store,
+    Limits limits,
+    Request request,
+    BucketPath path,
+    Key key,
+    Parameters parameters) {
+
+  /** Tells a client that these rules apply, also in a response without a revision. */
+  private static final String CONSISTENT = "X-Gramme-Consistent";
+
+  private static final String REVISION = "X-Gramme-Revision";
+  private static final String TAG = "ETag";
+
+  /** Clients compare the beginning. */
+  private static final String NOT_REPEATED =
+      "not repeated: this attempt changed nothing, and an earlier one may have been applied; read"
+          + " the key\n";
+
+  DeferredResponse fetch() {
+    ReadOptions options = parameters.readingByVote();
+    if (parameters.problem().isPresent()) return now(parameters.problem().get());
+    return later(store.get(key, options), this::fetched);
+  }
+
+  private Response fetched(ReadOutcome outcome) {
+    if (outcome instanceof ReadOutcome.Refused refused)
+      return new RefusalResponse(refused.why()).responseToRead();
+    if (!(outcome instanceof ReadOutcome.Found found))
+      return ObjectResource.notFound().with(ParsedWrite.CONTEXT, Context.NONE.encoded());
+    Representation shown = shown(found.siblings(), found.context());
+    if (found.siblings().isDeleted()) return shown.deleted();
+    Response full = ObjectResource.single(request, shown, only(found.siblings()));
+    if (full.isProblem()) return full;
+    Revision revision = Revision.of(found.siblings());
+    return ObjectResource.conditional(request, full.replacing(TAG, revision.tag().quoted()))
+        .with(REVISION, revision.tag().text());
+  }
+
+  /** Stores a value. {@code toResponse} converts the response to a write with a known key. */
+  DeferredResponse store(UnaryOperator<Response> toResponse) {
+    WriteOptions options = parameters.writingByVote();
+    if (parameters.problem().isPresent()) return now(parameters.problem().get());
+    ParsedWrite parsed = ParsedWrite.of(request, path, key, limits);
+    if (parsed instanceof ParsedWrite.Invalid invalid) return now(invalid.response());
+    ConsistentConditions conditions = ConsistentConditions.of(request);
+    Optional<Response> problem = conditions.problem();
+    if (problem.isPresent()) return now(problem.get());
+    ParsedWrite.Valid valid = (ParsedWrite.Valid) parsed;
+    return later(
+        change(conditions, options.lasting(valid.lifetime())).put(valid.value()),
+        outcome ->
+            outcome instanceof ConsistentChange.Done<String> done
+                ? toResponse.apply(stored(valid.value(), done))
+                : failure(outcome));
+  }
+
+  private Response stored(Value value, ConsistentChange.Done<String> done) {
+    Siblings siblings = done.written().siblings();
+    Representation shown = shown(siblings, done.context());
+    Response response =
+        request.query().has("returnbody", "true") && !siblings.isDeleted()
+            ? shown.single(only(siblings))
+            : shown.withoutBody(only(siblings), value.contentType());
+    Revision revision = Revision.of(siblings);
+    return response.replacing(TAG, revision.tag().quoted()).with(REVISION, revision.tag().text());
+  }
+
+  DeferredResponse delete() {
+    WriteOptions options = parameters.writingByVote();
+    ConsistentConditions conditions = ConsistentConditions.of(request);
+    Optional<Response> problem = parameters.problem().or(conditions::problem);
+    if (problem.isPresent()) return now(problem.get());
+    return later(
+        change(conditions, options).delete(),
+        outcome ->
+            outcome instanceof ConsistentChange.Done<String>
+                ? Response.noContent(Response.HTML)
+                : failure(outcome));
+  }
+
+  private ConsistentChange<String> change(ConsistentConditions conditions, WriteOptions options) {
+    return new ConsistentChange<>(store, key, conditions.requirements(), options);
+  }
+
+  private static Response failure(Outcome<String> outcome) {
+    if (outcome instanceof ConsistentChange.Failed<String> failed)
+      return WriteConditions.failed(failed.failure());
+    if (outcome instanceof ConsistentChange.Absent<String>) return ObjectResource.notFound();
+    if (outcome instanceof ConsistentChange.Unchanged<String> unchanged)
+      return new RefusalResponse(unchanged.why()).response();
+    return outcome instanceof ConsistentChange.NotRepeated<String>
+        ? Response.text(503, NOT_REPEATED)
+        : new RefusalResponse(new Refusal.OutcomeUnknown()).response();
+  }
+
+  private Representation shown(Siblings siblings, Context context) {
+    return new Representation(path, siblings, context, store.nowMillis(), limits.isSandboxed());
+  }
+
+  private static Version only(Siblings siblings) {
+    return siblings.versions().get(0);
+  }
+
+  private static DeferredResponse now(Response response) {
+    return DeferredResponse.now(response.with(CONSISTENT, "true"));
+  }
+
+  private static <T> DeferredResponse later(CompletionStage<T> stage, Function<T, Response> then) {
+    return DeferredResponse.later(stage, outcome -> then.apply(outcome).with(CONSISTENT, "true"));
+  }
+}
