@@ -159,7 +159,7 @@ public record Gramme(
         .footer(
             "",
             "start, stop and status without --node run one node here: " + Program.NAME + " --help",
-            "Exit codes: 0 done, 1 refused or not found, 2 usage error, 3 no answer from a node.");
+            "Exit codes: 0 done, 1 refused or not found, 2 usage error, 3 no answer from a node, 4 nothing changed: try again.");
     addShared(top);
     // All commands inherit these.
     ConnectionOptions.ALL.forEach(

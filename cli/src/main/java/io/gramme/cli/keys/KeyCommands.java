@@ -41,8 +41,6 @@ public final class KeyCommands {
   private static final Option TAG = new Option("--tag", "TAG", "Read the sibling with this tag.");
   private static final Option CONTENT_TYPE =
       new Option("--content-type", "TYPE", "Content type of the value (default: by file name).");
-  private static final Option IF_NONE_MATCH =
-      Option.flag("--if-none-match", "Write only if the key has no value.");
   private static final Option EXPIRES_IN =
       new Option("--expires-in", "SECONDS", "Time until the value is deleted; 0: never.");
   private static final Option INDEX =
@@ -77,12 +75,14 @@ public final class KeyCommands {
             KeyCommands::read,
             new ValueFormatter())
         .withExample("get --type siblings --siblings --context seen carts/ann")
+        .withExample("get --type names --revision -o value.txt users/ann")
         .with(
             TYPE,
             SIBLINGS,
             TAG,
             OUTPUT_FILE,
             context("Write the causal context to this file, for put and del."))
+        .with(Revisions.PRINT)
         .with(READ_COUNTS.toArray(Option[]::new))
         .with(TIMEOUT, ENCODED, EXPLAIN);
   }
@@ -96,11 +96,13 @@ public final class KeyCommands {
             List.of(
                 KEY, Argument.one("VALUE", "Text, @FILE for a file, or - for the standard input.")),
             KeyCommands::write,
-            Action::confirmation)
+            Revisions::lines)
         .withExample("put --type siblings --context seen carts/ann @cart.txt")
         .withExample("put people/ann @ann.json --index city_bin=Oslo --index age_int=34")
+        .withExample("put --type names --if-match 4711 users/ann 18")
+        .withExample("put --type names --if-none-match --expires-in 30 --revision locks/report h1")
         .with(TYPE, CONTENT_TYPE, context("File that get --context has written."))
-        .with(INDEX, IF_NONE_MATCH, EXPIRES_IN)
+        .with(INDEX, Revisions.IF_NONE_MATCH, Revisions.IF_MATCH, Revisions.PRINT, EXPIRES_IN)
         .with(WRITE_COUNTS.toArray(Option[]::new))
         .with(TIMEOUT, ENCODED, EXPLAIN);
   }
@@ -115,7 +117,8 @@ public final class KeyCommands {
             List.of(KEY),
             KeyCommands::remove,
             Action::confirmation)
-        .with(TYPE, context("File that get --context has written."))
+        .withExample("del --type names --if-match 4711 locks/report")
+        .with(TYPE, context("File that get --context has written."), Revisions.IF_MATCH)
         .with(counts.toArray(Option[]::new))
         .with(TIMEOUT, ENCODED, EXPLAIN);
   }
@@ -134,6 +137,7 @@ public final class KeyCommands {
             parsed,
             ObjectRequest.of("GET", objectPath.keyPath() + query(parsed, tag))
                 .with("Accept", "multipart/mixed, */*;q=0.9"));
+    if (parsed.has(Revisions.PRINT.name())) Revisions.requireConsistent(response);
     Optional<String> file = parsed.option(CONTEXT);
     if (file.isPresent() && (response.isDone() || !response.context().isEmpty()))
       LocalFile.of(file.get()).write(response.context() + "\n");
@@ -141,6 +145,10 @@ public final class KeyCommands {
       return response.status() == 404 ? notFound(response, objectPath) : response.refusal();
     KeyContents contents = KeyContents.of(response);
     if (file.isPresent()) warnOfEntries(contents, session.console());
+    if (parsed.has(Revisions.PRINT.name())) {
+      parsed.option(OUTPUT_FILE.name()).ifPresent(it -> LocalFile.of(it).write(response.body()));
+      return Revisions.only(response);
+    }
     if (parsed.has("--json")) return NodeResponse.of(contents.tree());
     if (parsed.has(SIBLINGS.name())) {
       ObjectNode tree = contents.tree().deepCopy();
@@ -175,12 +183,12 @@ public final class KeyCommands {
   private static final class ValueFormatter implements Action.Formatter {
     @Override
     public List<String> lines(JsonNode tree) {
-      return tree.has("done") ? Action.confirmation(tree) : new KeyContents(tree).lines();
+      return tree.has("siblings") ? new KeyContents(tree).lines() : Revisions.lines(tree);
     }
 
     @Override
     public Optional<byte[]> value(JsonNode tree) {
-      boolean isAll = tree.path("all").asBoolean() || tree.has("done");
+      boolean isAll = tree.path("all").asBoolean() || !tree.has("siblings");
       return isAll ? Optional.empty() : new KeyContents(tree).single();
     }
   }
@@ -197,11 +205,16 @@ public final class KeyCommands {
                 parsed.option(CONTENT_TYPE.name()).orElseGet(() -> contentTypeOf(argument)))
             .with(value);
     request = IndexEntries.parse(parsed.values(INDEX)).addedTo(request);
-    if (parsed.has(IF_NONE_MATCH.name())) request = request.with("If-None-Match", "*");
+    request = Revisions.withCondition(request, parsed);
     Optional<String> expires = parsed.option(EXPIRES_IN.name());
     if (expires.isPresent()) request = request.with("X-Gramme-Expires-In", expires.get());
-    ObjectResponse response = exchange(session, parsed, withContext(request, parsed));
-    return response.isDone() ? done("Stored " + objectPath + ".") : response.refusal();
+    boolean printsRevision = parsed.has(Revisions.PRINT.name());
+    if (printsRevision)
+      Revisions.requireConsistent(session.exchange(ObjectRequest.of("GET", objectPath.keyPath())));
+    ObjectResponse response = change(session, parsed, request);
+    return printsRevision && response.isDone()
+        ? Revisions.only(response)
+        : new WriteResult(objectPath, response).described("Stored");
   }
 
   /** Returns the content type of a value without {@code --content-type}. */
@@ -216,13 +229,19 @@ public final class KeyCommands {
       throws NodeUnreachableException {
     ObjectPath objectPath = objectPath(parsed);
     ObjectRequest request = ObjectRequest.of("DELETE", objectPath.keyPath() + query(parsed, ""));
-    ObjectResponse response = exchange(session, parsed, withContext(request, parsed));
+    ObjectResponse response = change(session, parsed, Revisions.withCondition(request, parsed));
     if (response.status() == 404) return notFound(response, objectPath);
-    return response.isDone() ? done("Deleted " + objectPath + ".") : response.refusal();
+    return new WriteResult(objectPath, response).described("Deleted");
   }
 
-  private static NodeResponse done(String sentence) {
-    return NodeResponse.of(NodeSession.document("done", sentence));
+  private static ObjectResponse change(
+      NodeSession session, ParsedArguments parsed, ObjectRequest request)
+      throws NodeUnreachableException {
+    try {
+      return exchange(session, parsed, withContext(request, parsed));
+    } catch (NodeUnreachableException e) {
+      throw WriteResult.withoutResponse(e);
+    }
   }
 
   /** Keeps the text of the node if it has one, for example about an unknown bucket type. */

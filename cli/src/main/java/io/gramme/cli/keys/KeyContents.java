@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
- * The siblings of a key as one document: {@code context}, and {@code siblings} with the {@code
- * tag}, {@code content_type}, {@code modified}, {@code indexes} and {@code value} of each. A value
- * that is not UTF-8 is in {@code value_base64}.
+ * The siblings of a key as one document: {@code context}, the {@code revision} in a consistent
+ * type, and {@code siblings} with the {@code tag}, {@code content_type}, {@code modified}, {@code
+ * indexes} and {@code value} of each. A value that is not UTF-8 is in {@code value_base64}.
  *
  * @param tree the document
  */
@@ -32,6 +32,7 @@ record KeyContents(JsonNode tree) {
   /** Converts the response to a read, which has one value or the siblings as parts. */
   static KeyContents of(ObjectResponse response) {
     ObjectNode tree = NodeSession.document("context", response.context());
+    response.revision().ifPresent(revision -> tree.put("revision", revision));
     ArrayNode siblings = tree.putArray("siblings");
     if (response.status() == HttpStatus.SC_MULTIPLE_CHOICES) {
       for (ObjectResponse part : parts(response)) siblings.add(sibling(part));

@@ -20,6 +20,7 @@ import io.gramme.cli.terminal.JsonOutline;
 import io.gramme.cli.terminal.Table;
 import io.gramme.model.DataType;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,8 @@ public final class TypeCommands {
       Option.flag("--reset", "Reset the bucket to the properties of its type.");
   private static final Option FORCE =
       Option.flag("--force", "Create the type although a property looks like a misspelt datatype.");
+  private static final Option WAIT =
+      new Option("--wait", "SECONDS", "Time for the replicas of a consistent type to enrol (60).");
   private static final List<String> COLUMNS =
       List.of(
           "n_val",
@@ -42,7 +45,8 @@ public final class TypeCommands {
           "allow_mult",
           "last_write_wins",
           "gramme_durability",
-          "datatype");
+          "datatype",
+          "gramme_consistent");
   private static final String CREATE = "create";
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -61,7 +65,8 @@ public final class TypeCommands {
             TypeCommands::listOrCreate,
             tree -> tree.has("types") ? table(tree.path("types")) : Action.confirmation(tree))
         .withExample("types create carts n_val=3 allow_mult=true")
-        .with(FORCE);
+        .withExample("types create names gramme_consistent=true")
+        .with(FORCE, WAIT);
   }
 
   private static Action properties() {
@@ -96,7 +101,31 @@ public final class TypeCommands {
               + " has no effect; the nearest property is datatype. A type cannot get a datatype"
               + " later, and cannot be deleted. Correct the name, or add --force.");
     ObjectRequest request = ObjectRequest.of("POST", "/types/" + type);
-    return store(session, request, properties, "The type " + parsed.second() + " is there");
+    EnrolmentWait wait = new EnrolmentWait(session, waitOf(parsed));
+    NodeResponse created =
+        store(session, request, properties, "The type " + parsed.second() + " is there");
+    return created.isDone() && isConsistent(properties) ? afterEnrolment(created, wait) : created;
+  }
+
+  private static Duration waitOf(ParsedArguments parsed) {
+    String seconds = parsed.option(WAIT.name()).orElse("60");
+    if (seconds.matches("[0-9]{1,6}")) return Duration.ofSeconds(Long.parseLong(seconds));
+    throw new IllegalArgumentException("--wait is a number of seconds, not " + seconds);
+  }
+
+  private static boolean isConsistent(ObjectNode properties) {
+    return properties.path("gramme_consistent").asBoolean()
+        || properties.path("consistent").asBoolean();
+  }
+
+  /** The type exists whatever the wait shows, so the command has succeeded. */
+  private static NodeResponse afterEnrolment(NodeResponse created, EnrolmentWait wait) {
+    List<String> obstacles = wait.obstacles();
+    List<String> sentences = new ArrayList<>(Action.confirmation(created.tree()));
+    sentences.addAll(obstacles.isEmpty() ? List.of("All its replicas vote.") : obstacles);
+    ObjectNode result = created.tree().deepCopy();
+    result.put("done", String.join(" ", sentences)).put("enrolled", obstacles.isEmpty());
+    return NodeResponse.of(result);
   }
 
   /** The name of a property that probably stands for {@code datatype}, if that one is missing. */

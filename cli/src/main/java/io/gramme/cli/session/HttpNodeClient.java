@@ -104,10 +104,13 @@ public record HttpNodeClient(
   private ObjectResponse send(String node, String address, ObjectRequest request)
       throws NodeUnreachableException {
     Connections.Security security = connections.to(node);
+    boolean isSent = false;
     try (NodeConnection connection = new NodeConnection(address, security.encryption(), timeout)) {
+      isSent = true;
       return connection.exchange(request, security.credentials());
     } catch (IOException e) {
-      throw new NodeUnreachableException("The node at " + address + " does not answer" + reason(e));
+      throw new NodeUnreachableException(
+          "The node at " + address + " does not answer" + reason(e), isSent);
     }
   }
 

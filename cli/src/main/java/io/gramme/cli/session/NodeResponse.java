@@ -22,12 +22,19 @@ import org.apache.hc.core5.http.HttpStatus;
  */
 public record NodeResponse(int status, JsonNode tree, String text) {
 
-  /** The exit codes: done, refused or not found, usage error, no answer from a node. */
+  /** The status of a write that has certainly changed nothing, and can succeed later. */
+  public static final int UNCHANGED = HttpStatus.SC_TOO_EARLY;
+
+  /**
+   * The exit codes: done, refused or not found, usage error, no answer from a node, and a write to
+   * a consistent type that may be repeated.
+   */
   public enum Exit {
     DONE(0),
     REFUSED(1),
     USAGE(2),
-    UNREACHABLE(3);
+    UNREACHABLE(3),
+    TRY_AGAIN(4);
 
     private final int code;
 
@@ -76,6 +83,7 @@ public record NodeResponse(int status, JsonNode tree, String text) {
       case REFUSED -> printed(HttpStatus.SC_CONFLICT, "");
       case USAGE -> printed(HttpStatus.SC_BAD_REQUEST, "");
       case UNREACHABLE -> printed(HttpStatus.SC_SERVICE_UNAVAILABLE, "");
+      case TRY_AGAIN -> printed(UNCHANGED, "");
     };
   }
 
@@ -122,6 +130,7 @@ public record NodeResponse(int status, JsonNode tree, String text) {
     return switch (status) {
       case HttpStatus.SC_BAD_REQUEST -> Exit.USAGE;
       case HttpStatus.SC_SERVICE_UNAVAILABLE -> Exit.UNREACHABLE;
+      case UNCHANGED -> Exit.TRY_AGAIN;
       default -> Exit.REFUSED;
     };
   }

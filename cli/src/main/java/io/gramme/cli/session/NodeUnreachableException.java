@@ -5,7 +5,19 @@ public final class NodeUnreachableException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
+  private final boolean isSent;
+
   public NodeUnreachableException(String message) {
+    this(message, false);
+  }
+
+  NodeUnreachableException(String message, boolean isSent) {
     super(message);
+    this.isSent = isSent;
+  }
+
+  /** Whether a connection was open, so that the node may have received the request. */
+  public boolean isSent() {
+    return isSent;
   }
 }

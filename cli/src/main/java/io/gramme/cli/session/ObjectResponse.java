@@ -44,6 +44,16 @@ public record ObjectResponse(int status, Map<String, String> headers, byte[] bod
     return header("x-riak-vclock").orElse("");
   }
 
+  /** Whether the key belongs to a consistent type. */
+  public boolean isConsistent() {
+    return header("x-gramme-consistent").isPresent();
+  }
+
+  /** Returns the revision of the value in a consistent type. */
+  public Optional<Long> revision() {
+    return header("x-gramme-revision").map(Long::valueOf);
+  }
+
   public String text() {
     return new String(body, StandardCharsets.UTF_8);
   }
