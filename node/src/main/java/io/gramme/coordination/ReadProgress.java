@@ -304,11 +304,8 @@ record ReadProgress(
   }
 
   private boolean hasCountedAnswer(int slot) {
-    return hasCountedAnswer(plan.primaries().get(slot));
-  }
-
-  boolean hasCountedAnswer(NodeId node) {
-    return answers.stream().anyMatch(it -> it.isCounted() && it.from().equals(node));
+    NodeId primary = plan.primaries().get(slot);
+    return answers.stream().anyMatch(it -> it.isCounted() && it.from().equals(primary));
   }
 
   /** Asks the next reachable fallback, if there is one. */

@@ -59,10 +59,10 @@ record TokenSearch(ReadProgress progress, Token missing) {
         : new Refusal.RingChanged();
   }
 
-  /** The primaries and holders without an answer that counts. */
+  /** The primaries and holders without an answer. That of an unverified primary is enough: its repair adds only what the others have, and a replica beyond the ring's N may stay unverified. */
   private List<NodeId> silent() {
     List<NodeId> silent = new ArrayList<>(progress.plan().primaries());
-    silent.removeIf(progress::hasCountedAnswer);
+    silent.removeIf(progress::hasAnswered);
     silent.addAll(progress.plan().awaited().holders());
     for (FallbackRead asked : progress.fallbacks())
       if (asked.hasAnswered()) silent.remove(asked.node());

@@ -37,6 +37,7 @@ final class Nemesis {
   private static final int MIN_PAUSE_MILLIS = 300;
   private static final int MAX_PAUSE_MILLIS = 5_000;
   private static final int MAX_DURATION_MILLIS = 12_000;
+  private static final int LONG_CUT_MILLIS = 40_000;
   private static final long JUMP_MILLIS = 7_200_000;
 
   /** The time in which a moved node asks all seeds. */
@@ -51,6 +52,9 @@ final class Nemesis {
 
   /** The same without wrong suspicions. */
   private long lastHarmMillis;
+
+  /** The end of a split that outlasts the grace of tombstones. No other split replaces it. */
+  private long longCutEndMillis;
 
   private int moves;
 
@@ -153,6 +157,7 @@ final class Nemesis {
   }
 
   private void cut(Kind kind, Machine machine) {
+    if (isInLongCut()) return;
     Network network = cluster.network();
     network.heal();
     List<NodeId> nodes = random.shuffled(cluster.scenario().nodes());
@@ -168,14 +173,31 @@ final class Nemesis {
       }
     }
     cluster.trace().note(Trace.EVERYTHING, "the network is cut off:", kind.name(), left.toString());
-    later(network::heal);
+    int millis = random.between(MIN_PAUSE_MILLIS, MAX_DURATION_MILLIS);
+    if (cluster.scenario().hasTokens() && random.chance(150)) {
+      millis += LONG_CUT_MILLIS;
+      longCutEndMillis = cluster.timeline().nowMillis() + millis;
+    }
+    after(millis, this::heal);
+  }
+
+  private void heal() {
+    if (!isInLongCut()) cluster.network().heal();
+  }
+
+  private boolean isInLongCut() {
+    return cluster.timeline().nowMillis() < longCutEndMillis;
   }
 
   private void later(Runnable end) {
+    after(random.between(MIN_PAUSE_MILLIS, MAX_DURATION_MILLIS), end);
+  }
+
+  private void after(int millis, Runnable end) {
     cluster
         .timeline()
         .after(
-            random.between(MIN_PAUSE_MILLIS, MAX_DURATION_MILLIS),
+            millis,
             () -> {
               lastChangeMillis = cluster.timeline().nowMillis();
               if (moves > 0) lastChangeMillis += SEARCH_MILLIS;

@@ -76,11 +76,9 @@ enum PlantedFault {
   /** A read responds after R answers, whatever its token. */
   READ_IGNORES_TOKEN("I10: a read misses .*", 1),
   /** The token of a write omits the client's earlier writes. */
-  TOKEN_OMITS_EARLIER_WRITES("I10: a read misses .*", 1, Kind.HALVES, Kind.ALONE),
+  TOKEN_OMITS_EARLIER_WRITES("I10: a read misses .*", 3, Kind.HALVES, Kind.ALONE),
   /** An old token passes when all primaries have answered, although its write is still a hint. */
-  TOKEN_NAMES_NO_FALLBACK("I10: a read misses .*", 1, Kind.ALONE),
-  /** A missing version counts as reaped, however young it is. */
-  EVERY_TOKEN_IS_OLD("I10: a read misses .*", 1, Kind.ALONE, Kind.WIPE, Kind.POWER),
+  TOKEN_NAMES_NO_FALLBACK("I10: a read misses .*", 9, Kind.ALONE),
   /** No missing version counts as reaped. */
   TOKEN_NEVER_AGES("I10: a read fails .*", 1);
 

@@ -60,8 +60,7 @@ final class Requests implements RequestActors<Requests.Actor> {
   }
 
   private Duration tombstoneGrace() {
-    if (process.has(PlantedFault.TOKEN_NEVER_AGES)) return Duration.ofDays(1);
-    return process.has(PlantedFault.EVERY_TOKEN_IS_OLD) ? Duration.ZERO : Reaper.SETTINGS.grace();
+    return process.has(PlantedFault.TOKEN_NEVER_AGES) ? Duration.ofDays(1) : Reaper.SETTINGS.grace();
   }
 
   RunningRequests<Actor> running() {

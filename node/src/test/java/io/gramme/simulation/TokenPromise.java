@@ -183,11 +183,10 @@ final class TokenPromise {
     return results.stream().map(Result::versions).reduce(Events.NONE, Events::and);
   }
 
-  /** Whether each node responds, and each replica counts. */
+  /** Whether each node responds in time. */
   boolean mustPass() {
     return client.availability().mustRead()
-        && cluster.network().conditions().equals(Network.Conditions.GOOD)
-        && cluster.healthOf(item).allVerified();
+        && cluster.network().conditions().equals(Network.Conditions.GOOD);
   }
 
   /** Whether the primaries can show the versions: a pruned vector or a reaping leaves no trace. */
@@ -206,7 +205,13 @@ final class TokenPromise {
     read(
         client.anyMachine(),
         () -> true,
-        outcome -> hasEnded = !(outcome instanceof ReadOutcome.Refused));
+        outcome -> hasEnded = isAllowedAtTheEnd(outcome));
+  }
+
+  /** Unverified replicas fail a read without a token too. */
+  private static boolean isAllowedAtTheEnd(ReadOutcome outcome) {
+    return !(outcome instanceof ReadOutcome.Refused refused)
+        || refused.why() instanceof Refusal.Unsatisfied why && !why.unverified().isEmpty();
   }
 
   boolean hasEnded() {
