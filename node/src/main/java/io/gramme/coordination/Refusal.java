@@ -102,8 +102,8 @@ public sealed interface Refusal {
   /**
    * No node that answered a read has the versions of its token. It never travels between nodes.
    *
-   * @param silent primaries, and fallbacks that the token names, that have not answered. If
-   *     there is none, the ring has lost the versions, and no node is at fault now
+   * @param silent primaries, and fallbacks that the token names, that have not answered. If there
+   *     is none, the ring has lost the versions, and no node is at fault now
    */
   record TokenUnsatisfied(List<NodeId> silent) implements Refusal {
 

@@ -59,7 +59,10 @@ record TokenSearch(ReadProgress progress, Token missing) {
         : new Refusal.RingChanged();
   }
 
-  /** The primaries and holders without an answer. That of an unverified primary is enough: its repair adds only what the others have, and a replica beyond the ring's N may stay unverified. */
+  /**
+   * The primaries and holders without an answer. That of an unverified primary is enough: its
+   * repair adds only what the others have, and a replica beyond the ring's N may stay unverified.
+   */
   private List<NodeId> silent() {
     List<NodeId> silent = new ArrayList<>(progress.plan().primaries());
     silent.removeIf(progress::hasAnswered);

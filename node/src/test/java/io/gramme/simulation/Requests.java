@@ -60,7 +60,9 @@ final class Requests implements RequestActors<Requests.Actor> {
   }
 
   private Duration tombstoneGrace() {
-    return process.has(PlantedFault.TOKEN_NEVER_AGES) ? Duration.ofDays(1) : Reaper.SETTINGS.grace();
+    return process.has(PlantedFault.TOKEN_NEVER_AGES)
+        ? Duration.ofDays(1)
+        : Reaper.SETTINGS.grace();
   }
 
   RunningRequests<Actor> running() {

@@ -202,10 +202,7 @@ final class TokenPromise {
 
   /** Reads once more, after all faults and repairs. */
   void readAtTheEnd() {
-    read(
-        client.anyMachine(),
-        () -> true,
-        outcome -> hasEnded = isAllowedAtTheEnd(outcome));
+    read(client.anyMachine(), () -> true, outcome -> hasEnded = isAllowedAtTheEnd(outcome));
   }
 
   /** Unverified replicas fail a read without a token too. */
