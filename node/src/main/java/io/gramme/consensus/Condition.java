@@ -1,5 +1,7 @@
 package io.gramme.consensus;
 
+import io.gramme.causality.Ballots;
+import io.gramme.causality.Context;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,6 +33,16 @@ public record Condition(List<Long> revisions, boolean isExcluding, long latestMi
 
   public Condition {
     revisions = revisions.stream().distinct().sorted().toList();
+  }
+
+  /**
+   * Holds for the value that a context came with. An empty context is no condition, and that of an
+   * ordinary type never holds.
+   */
+  public static Condition of(Context context) {
+    return context.seen().isEmpty()
+        ? NONE
+        : revisionIn(List.of(Ballots.revisionOf(context.seen())));
   }
 
   /** Holds for a value with one of these revisions, and never if there is none. */

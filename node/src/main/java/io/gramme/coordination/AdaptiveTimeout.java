@@ -46,6 +46,13 @@ final class AdaptiveTimeout {
     return new Measurement();
   }
 
+  /** For a request whose first response tells nothing about the load, as after a queue. */
+  Measurement none() {
+    Measurement stopped = new Measurement();
+    stopped.isStopped = true;
+    return stopped;
+  }
+
   /** The measurement of one request. */
   final class Measurement {
 

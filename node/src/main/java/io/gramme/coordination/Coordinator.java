@@ -8,7 +8,7 @@ import io.gramme.vnode.VnodeProtocol;
  * It acts only through a {@link RequestHost} and a {@link Transport}, so a node and the cluster
  * simulation run the same code. Not thread-safe.
  */
-public sealed interface Coordinator permits ReadCoordinator, WriteCoordinator {
+public interface Coordinator {
 
   /** The key of the one timer for the replica timeout and the deadline. */
   String TIMER = "time";
@@ -30,4 +30,7 @@ public sealed interface Coordinator permits ReadCoordinator, WriteCoordinator {
 
   /** Whether the request has ended. It must receive no more events then. */
   boolean isFinished();
+
+  /** Runs once, after the event that has finished the request. */
+  default void end() {}
 }

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -40,6 +41,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
   public sealed interface Command
       permits Read,
           Write,
+          Run,
           PeersChanged,
           ChangeLimits,
           CoordinationProtocol.ForwardedWrite,
@@ -100,6 +102,34 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
     public Write(
         WritePlan plan, String fastest, Duration timeout, Consumer<WriteOutcome> callback) {
       this(plan, fastest, Set.of(), timeout, Trace.NONE, callback, System.nanoTime());
+    }
+  }
+
+  /**
+   * Runs a request of another protocol, with an actor and within the limits as a read or a write.
+   *
+   * @param payloadBytes size of the value that the request holds
+   * @param coordinator creates the coordinator in the request's actor; it must end its scope
+   * @param onRefused receives the limit that the request exceeds; it must not block
+   * @param startNanos arrival of the request, as {@link System#nanoTime}
+   */
+  public record Run(
+      Duration timeout,
+      long payloadBytes,
+      Trace trace,
+      BiFunction<RequestHost, RequestScope, Coordinator> coordinator,
+      Consumer<Refusal> onRefused,
+      long startNanos)
+      implements Command {
+
+    /** A request that arrives now. */
+    public Run(
+        Duration timeout,
+        long payloadBytes,
+        Trace trace,
+        BiFunction<RequestHost, RequestScope, Coordinator> coordinator,
+        Consumer<Refusal> onRefused) {
+      this(timeout, payloadBytes, trace, coordinator, onRefused, System.nanoTime());
     }
   }
 
@@ -202,6 +232,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
         .onMessage(RequestEnded.class, this::onRequestEnded)
         .onMessage(Read.class, this::onRead)
         .onMessage(Write.class, this::onWrite)
+        .onMessage(Run.class, this::onRun)
         .onMessage(CoordinationProtocol.ForwardedWrite.class, this::onForwardedWrite)
         .onMessage(ForwardAnswered.class, this::onForwardAnswered)
         .onMessage(ActorStopped.class, this::onActorStopped)
@@ -232,6 +263,11 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
 
   private Behavior<Command> onWrite(Write message) {
     requests.onWrite(message);
+    return this;
+  }
+
+  private Behavior<Command> onRun(Run message) {
+    requests.onRun(message);
     return this;
   }
 

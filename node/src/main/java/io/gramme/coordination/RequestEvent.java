@@ -12,7 +12,7 @@ public sealed interface RequestEvent {
       implements RequestEvent {}
 
   /** An event of the request that the actor runs. */
-  sealed interface Input extends RequestEvent {
+  non-sealed interface Input extends RequestEvent {
 
     /** Calls the coordinator's method for this event. */
     void applyTo(Coordinator coordinator);

@@ -2,10 +2,13 @@ package io.gramme.coordination;
 
 import java.time.Duration;
 
-/** The mailbox, the timers and the clock of a {@link Coordinator}. Only its thread calls them. */
+/**
+ * The mailbox, the timers and the clock of a {@link Coordinator}. Only its thread calls them,
+ * except for {@link #enqueue}.
+ */
 public interface RequestHost {
 
-  /** Delivers an event after those that already wait. */
+  /** Delivers an event after those that already wait, perhaps to a later request. Thread-safe. */
   void enqueue(RequestEvent.Input event);
 
   /** Delivers an event after a delay. An earlier timer with this key delivers nothing any more. */

@@ -83,6 +83,13 @@ final class RequestLimiter {
      */
     private long heldBytes;
 
+    private Runnable onRelease = () -> {};
+
+    /** Sets an action that runs once, with the first {@link #release}. */
+    void whenReleased(Runnable action) {
+      onRelease = action;
+    }
+
     /** The refusal when the byte limit is reached. */
     Refusal bytesLimitReached() {
       return RequestLimiter.this.bytesLimitReached();
@@ -147,10 +154,11 @@ final class RequestLimiter {
      * the actor has stopped, because it may have failed.
      */
     void release() {
-      if (phase == Phase.WAITING) waiting.decrementAndGet();
-      if (phase == Phase.LISTENING) listening.decrementAndGet();
-      if (phase != Phase.ENDED && heldBytes > 0) bytes.addAndGet(-heldBytes);
+      if (phase == Phase.ENDED) return;
+      (phase == Phase.WAITING ? waiting : listening).decrementAndGet();
+      if (heldBytes > 0) bytes.addAndGet(-heldBytes);
       phase = Phase.ENDED;
+      onRelease.run();
     }
   }
 }

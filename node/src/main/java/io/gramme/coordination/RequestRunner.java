@@ -23,6 +23,7 @@ public final class RequestRunner {
       input.applyTo(coordinator);
     }
     if (coordinator == null || !coordinator.isFinished()) return;
+    coordinator.end();
     coordinator = null;
     host.end(request);
   }

@@ -59,7 +59,7 @@ public final class RunningRequests<A> {
   private final Deque<A> idle = new ArrayDeque<>();
 
   private int requestsLimit;
-  private ReplicaRouter router;
+  private volatile ReplicaRouter router;
   private long lastRequest;
 
   /** No requests, on a node that reaches only itself. */
@@ -97,7 +97,10 @@ public final class RunningRequests<A> {
             router,
             read.trace(),
             read.startNanos());
-    begin(request, host -> new ReadCoordinator(host, request, plan, read.callback()));
+    begin(
+        request,
+        adaptiveTimeout.begin(),
+        host -> new ReadCoordinator(host, request, plan, read.callback()));
   }
 
   private ReadPlan withAgeOfToken(ReadPlan plan) {
@@ -151,6 +154,23 @@ public final class RunningRequests<A> {
           transport.answer(write, new WriteAnswered(write.request(), self, readable));
         },
         System.nanoTime());
+  }
+
+  public void onRun(Coordinators.Run run) {
+    Optional<RequestLimiter.Permit> permit = permitFor(run.payloadBytes(), run.onRefused());
+    if (permit.isEmpty()) return;
+    var request =
+        new AdmittedRequest(
+            ++lastRequest,
+            timeoutsOfClient(run.timeout()),
+            permit.get(),
+            router,
+            run.trace(),
+            run.startNanos());
+    begin(
+        request,
+        adaptiveTimeout.none(),
+        host -> run.coordinator().apply(host, new RequestScope(request, () -> router)));
   }
 
   public void onReplied(VnodeProtocol.Reply reply) {
@@ -211,34 +231,44 @@ public final class RunningRequests<A> {
       Trace trace,
       Consumer<WriteOutcome> callback,
       long startNanos) {
-    Optional<RequestLimiter.Permit> permit = limiter.admit();
-    if (permit.isEmpty()) {
-      callback.accept(new WriteOutcome.Refused(overloaded()));
-      return;
-    }
-    if (!permit.get().hold(plan.payloadBytes())) {
-      permit.get().release();
-      stats.count(Metric.REQUESTS_OVERLOADED);
-      callback.accept(new WriteOutcome.Refused(limiter.bytesLimitReached()));
-      return;
-    }
+    Optional<RequestLimiter.Permit> permit =
+        permitFor(plan.payloadBytes(), why -> callback.accept(new WriteOutcome.Refused(why)));
+    if (permit.isEmpty()) return;
     var request =
         new AdmittedRequest(++lastRequest, timeouts, permit.get(), router, trace, startNanos);
     begin(
         request,
+        adaptiveTimeout.begin(),
         host ->
             new WriteCoordinator(host, request, plan, candidates, clocks.identities(), callback));
   }
 
-  private void begin(AdmittedRequest request, Function<RequestHost, Coordinator> coordinator) {
+  /** Admits a request that holds a value, or reports the limit that it exceeds. */
+  private Optional<RequestLimiter.Permit> permitFor(long bytes, Consumer<Refusal> onRefused) {
+    Optional<RequestLimiter.Permit> permit = limiter.admit();
+    if (permit.isEmpty()) {
+      onRefused.accept(overloaded());
+      return permit;
+    }
+    if (permit.get().hold(bytes)) return permit;
+    permit.get().release();
+    stats.count(Metric.REQUESTS_OVERLOADED);
+    onRefused.accept(limiter.bytesLimitReached());
+    return Optional.empty();
+  }
+
+  private void begin(
+      AdmittedRequest request,
+      AdaptiveTimeout.Measurement measurement,
+      Function<RequestHost, Coordinator> coordinator) {
     A actor = idle.isEmpty() ? actors.start() : idle.pop();
-    running.put(request.number(), new Running<>(actor, request.permit(), adaptiveTimeout.begin()));
+    running.put(request.number(), new Running<>(actor, request.permit(), measurement));
     actors.tell(actor, new RequestEvent.Begin(request.number(), coordinator));
   }
 
   private void deliver(NodeId from, long number, RequestEvent response) {
     budget.release(from, number);
-    Running<A> request = running.get(number);
+    Running<A> request = running.get(RequestScope.requestOf(number));
     if (request == null) return;
     request.measurement().stop();
     actors.tell(request.actor(), response);

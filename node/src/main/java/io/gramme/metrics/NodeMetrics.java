@@ -7,6 +7,7 @@ import io.gramme.model.RequestFailure;
 import io.gramme.service.NodeView;
 import io.gramme.service.QuorumReach;
 import io.gramme.service.overview.FailingPartitions;
+import io.gramme.stats.ConsensusOutcome;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -111,6 +113,10 @@ public final class NodeMetrics implements MetricSource {
                     metric.kind() == Metric.Kind.DISCARD
                         ? MetricSample.of(Metric.DATA_DISCARDED, metric, total)
                         : MetricSample.of(metric, total)));
+    for (ConsensusOutcome outcome : ConsensusOutcome.values()) {
+      String label = outcome.name().toLowerCase(Locale.ROOT);
+      all.add(new MetricSample(Metric.CONSENSUS_ROUNDS, label, stats.total(outcome)));
+    }
     return all;
   }
 

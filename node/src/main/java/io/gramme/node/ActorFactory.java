@@ -13,6 +13,9 @@ import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
 import io.gramme.causality.SteadyClock;
 import io.gramme.config.NodeSettings;
+import io.gramme.consensus.ConsensusInbox;
+import io.gramme.consensus.ConsensusLimits;
+import io.gramme.consensus.ConsensusRequests;
 import io.gramme.coordination.Coordinators;
 import io.gramme.hints.HintBuffers;
 import io.gramme.hints.HintProtocol;
@@ -216,6 +219,17 @@ final class ActorFactory {
             dependencies.settings().requests(),
             dependencies.settings().repair().tombstones().grace(),
             dependencies.directory().writes()::isFailing));
+  }
+
+  ConsensusRequests consensus(ActorSystem<?> system, ActorRef<Coordinators.Command> coordinators) {
+    var host =
+        new NodeConsensusHost(
+            dependencies.view(),
+            coordinators,
+            NodeRefs.ofPeers(ConsensusInbox.PATH, system),
+            voters,
+            node.randomness().getAsLong());
+    return new ConsensusRequests(node.id(), ConsensusLimits.DEFAULT, host, node.stats());
   }
 
   Behavior<CatalogKeeper.Command> bucketKeeper(CatalogProgress progress) {

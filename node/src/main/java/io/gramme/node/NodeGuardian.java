@@ -8,6 +8,8 @@ import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
 import io.gramme.config.NodeSettings;
+import io.gramme.consensus.ConsensusInbox;
+import io.gramme.consensus.ConsensusRequests;
 import io.gramme.coordination.Coordinators;
 import io.gramme.hints.HintBuffers;
 import io.gramme.hints.HintProtocol;
@@ -113,6 +115,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   /** The actors that the services use. */
   record ServiceRefs(
       ActorRef<Coordinators.Command> coordinators,
+      ConsensusRequests consensus,
       ActorRef<QueryCoordinator.Command> queries,
       ActorRef<BucketKeeper.Command> buckets,
       ActorRef<AccessKeeper.Change> access,
@@ -172,6 +175,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     hintBuffers = startBlocking(actors.hintBuffers(vnodes, admission), HintBuffers.PATH);
     ActorRef<HintProtocol.Command> hints = hintBuffers.unsafeUpcast();
     coordinators = start(actors.coordinators(vnodes, hints), Coordinators.PATH);
+    ConsensusRequests consensus = actors.consensus(context.getSystem(), coordinators);
+    start(ConsensusInbox.create(consensus), ConsensusInbox.PATH);
     var queries =
         start(actors.queries(context.getSystem(), vnodes, coordinators), QueryCoordinator.PATH);
     start(OversizedMessages.create(dependencies.stats()), "oversized-messages");
@@ -206,6 +211,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         .complete(
             new ServiceRefs(
                 coordinators,
+                consensus,
                 queries,
                 buckets.narrow(),
                 access.narrow(),

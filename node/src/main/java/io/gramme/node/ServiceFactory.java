@@ -86,7 +86,7 @@ final class ServiceFactory {
 
   KeyValue keyValue() {
     return new CoordinatedKeyValue(
-        view, actors.coordinators(), system, node.stats(), peerClients.clock());
+        view, actors.coordinators(), actors.consensus(), system, node.stats(), peerClients.clock());
   }
 
   Buckets buckets() {

@@ -13,6 +13,8 @@ public enum Metric {
   WRITES_REFUSED(Kind.COUNTED, "Rejected writes."),
   REQUESTS_OVERLOADED(Kind.COUNTED, "Requests rejected because too many were in flight."),
   WRITES_FORWARDED(Kind.COUNTED, "Writes forwarded to another coordinator."),
+  CONSENSUS_ROUNDS(Kind.TOTAL, "outcome", "Requests of this node's clients for consistent keys."),
+  CONSENSUS_RETRIES(Kind.COUNTED, "Further attempts of the consensus rounds on this node."),
   FALLBACKS_ASKED(Kind.COUNTED, "Requests sent to a fallback instead of a primary."),
   SUSPECTED_PRIMARIES_ASKED(
       Kind.COUNTED, "Requests sent to a primary that seemed to be down, as the last resort."),

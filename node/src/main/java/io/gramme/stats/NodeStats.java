@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class NodeStats {
 
   private final Map<Metric, LongAdder> counters = new EnumMap<>(Metric.class);
+  private final Map<ConsensusOutcome, LongAdder> rounds = new EnumMap<>(ConsensusOutcome.class);
   private final Latency reads;
   private final Latency writes;
   private final MinuteCounts minute;
@@ -28,6 +29,7 @@ public final class NodeStats {
   public NodeStats(long nowNanos, Duration slowAbove) {
     slow = new SlowRequests(slowAbove);
     for (Metric metric : Metric.COUNTERS) counters.put(metric, new LongAdder());
+    for (ConsensusOutcome each : ConsensusOutcome.values()) rounds.put(each, new LongAdder());
     reads = new Latency(nowNanos);
     writes = new Latency(nowNanos);
     minute = new MinuteCounts(Metric.COUNTERS, nowNanos);
@@ -40,6 +42,15 @@ public final class NodeStats {
 
   public void count(Metric metric, long times) {
     counters.get(metric).add(times);
+  }
+
+  public void count(ConsensusOutcome outcome) {
+    rounds.get(outcome).increment();
+  }
+
+  /** The requests for consistent keys with this outcome, since the start of the node. */
+  public long total(ConsensusOutcome outcome) {
+    return rounds.get(outcome).sum();
   }
 
   /** The total since the start of the node. */

@@ -34,7 +34,7 @@ class UnmarkedMessagesTest {
       AntiEntropy: BucketsChanged Compare PeersChanged RingChanged
       BucketKeeper: Change Create Reset
       CatalogKeeper: PeersChanged RingCreated RingKnown RingMissing
-      Coordinators: ChangeLimits PeersChanged Read Write
+      Coordinators: ChangeLimits PeersChanged Read Run Write
       HintBuffers: DamageFound PeersChanged PendingRepairFound RingChanged TargetChanged TargetCounted
       HintProtocol: CreateHintedVersion RequireRepair
       MaintenanceProtocol: BuildIndexes Expire FindTombstones ScrubEntries
@@ -45,7 +45,7 @@ class UnmarkedMessagesTest {
       RingKeeper: MergeDelta PeersChanged
       RingProtocol: Adopt Clear Commit CreateRing GetPlan GetRingSnapshot MeetMember PublishMark Stage StageNewcomer
       TransferProtocol: CleanUpRecords
-      Transfers: ChangeLimit Pause PeersChanged Resume RingChanged
+      Transfers: ChangeLimit ConsistentTypeFound Pause PeersChanged Resume RingChanged
       VnodeProtocol: CreateVersion
       VoteProtocol: Enrol
       """;

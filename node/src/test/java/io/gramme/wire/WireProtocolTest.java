@@ -305,6 +305,7 @@ class WireProtocolTest {
                 new WriteAnswered(
                     7, ANN, new WriteOutcome.Written(TWO, new Context(TWO.seen(), "bob"))),
                 new WriteAnswered(8, ANN, new WriteOutcome.NothingToDelete())));
+    all.addAll(ConsensusMessages.all());
     for (Reason why : Reason.values()) all.add(new Refused(9, ANN, why));
     for (Refusal why : refusals()) {
       all.add(new WriteAnswered(10, ANN, new WriteOutcome.Refused(why)));
@@ -371,6 +372,8 @@ class WireProtocolTest {
         new Refusal.OutcomeUnknown(),
         new Refusal.WrongTime(new HybridTime(7)),
         new Refusal.ContextOutdated(),
+        new Refusal.ConditionFailed(4711, 1L << 40),
+        new Refusal.NoMajority("bob is down"),
         new Refusal.FailedOnDisk());
   }
 

@@ -2,7 +2,10 @@ package io.gramme.service.data;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -16,6 +19,11 @@ final class AwaitedRequests {
 
   private static final Duration CHECK_EVERY = Duration.ofMillis(500);
 
+  /**
+   * The coordinator responds by the deadline. The request is lost if this time has passed as well.
+   */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
   private final Set<Awaited> requests = ConcurrentHashMap.newKeySet();
 
   /**
@@ -23,7 +31,7 @@ final class AwaitedRequests {
    *
    * @param untilNanos its deadline by {@link System#nanoTime}
    */
-  record Awaited(long untilNanos, Runnable onTimeout) {}
+  private record Awaited(long untilNanos, Runnable onTimeout) {}
 
   AwaitedRequests(ActorSystem<?> system) {
     system
@@ -32,15 +40,24 @@ final class AwaitedRequests {
             CHECK_EVERY, CHECK_EVERY, this::timeOutExpired, system.executionContext());
   }
 
-  /** Adds a request, which times out unless {@link #remove} follows before. */
-  Awaited await(Duration time, Runnable onTimeout) {
-    Awaited request = new Awaited(System.nanoTime() + time.toNanos(), onTimeout);
+  /**
+   * Sends a request to a coordinator. The stage completes in the thread of the coordinator's actor,
+   * which saves a switch of threads.
+   *
+   * @param ifLost the outcome if the coordinator has not responded shortly after the timeout
+   * @param send receives the callback for the outcome
+   */
+  <T> CompletionStage<T> ask(Duration timeout, T ifLost, Consumer<Consumer<T>> send) {
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    long untilNanos = System.nanoTime() + timeout.plus(GRACE).toNanos();
+    Awaited request = new Awaited(untilNanos, () -> answer.complete(ifLost));
     requests.add(request);
-    return request;
-  }
-
-  void remove(Awaited request) {
-    requests.remove(request);
+    send.accept(
+        outcome -> {
+          requests.remove(request);
+          answer.complete(outcome);
+        });
+    return answer;
   }
 
   private void timeOutExpired() {

@@ -5,6 +5,10 @@ import io.gramme.buckets.RaisedReplicas;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
 import io.gramme.consensus.Condition;
+import io.gramme.consensus.ConsensusPlan;
+import io.gramme.consensus.ConsensusRequests;
+import io.gramme.consensus.Decision;
+import io.gramme.consensus.KeyOperation;
 import io.gramme.coordination.Coordinators;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOutcome;
@@ -14,23 +18,22 @@ import io.gramme.coordination.Refusal;
 import io.gramme.coordination.RequestPlanner;
 import io.gramme.coordination.RequestPlanner.Impossible;
 import io.gramme.coordination.RequestPlanner.Plan;
+import io.gramme.coordination.Trace;
 import io.gramme.coordination.WriteOptions;
 import io.gramme.coordination.WriteOutcome;
 import io.gramme.coordination.WritePlan;
 import io.gramme.datatypes.Operation;
 import io.gramme.datatypes.OperationFormat;
 import io.gramme.datatypes.StateAsValue;
-import io.gramme.model.Bucket;
 import io.gramme.model.DataType;
 import io.gramme.model.DataTypeUpdate;
-import io.gramme.model.Excerpt;
+import io.gramme.model.Expiry;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.model.Payload;
 import io.gramme.model.Tombstone;
 import io.gramme.model.Value;
 import io.gramme.service.NodeView;
-import io.gramme.stats.Latency;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import java.time.Duration;
@@ -39,26 +42,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * Plans each request and sends it to a coordinator. A value that has expired by the time of the
- * response is returned as deleted, even if no replica has replaced it by a tombstone yet.
+ * response is returned as deleted, even if no replica has replaced it by a tombstone yet. In a
+ * consistent type, only a vote expires a value.
  */
 public final class CoordinatedKeyValue implements KeyValue {
 
-  /**
-   * The coordinator responds by the deadline. The request is lost if this time has passed as well.
-   */
-  private static final Duration GRACE = Duration.ofSeconds(1);
-
   private final NodeView view;
   private final ActorRef<Coordinators.Command> coordinators;
+  private final ConsensusRequests consensus;
   private final AwaitedRequests awaited;
+  private final RequestFigures figures;
   private final NodeStats stats;
   private final LongSupplier wallMillis;
 
@@ -68,11 +67,14 @@ public final class CoordinatedKeyValue implements KeyValue {
   public CoordinatedKeyValue(
       NodeView view,
       ActorRef<Coordinators.Command> coordinators,
+      ConsensusRequests consensus,
       ActorSystem<?> system,
       NodeStats stats,
       LongSupplier wallMillis) {
     this.view = view;
     this.coordinators = coordinators;
+    this.consensus = consensus;
+    this.figures = new RequestFigures(stats);
     this.awaited = new AwaitedRequests(system);
     this.stats = stats;
     this.wallMillis = wallMillis;
@@ -117,31 +119,41 @@ public final class CoordinatedKeyValue implements KeyValue {
   private CompletionStage<ReadOutcome> read(Key key, ReadOptions options, boolean isMeasured) {
     long startNanos = System.nanoTime();
     Optional<RequestPlanner> planner = planner(key);
-    if (planner.isEmpty()) return readRefused(failed(key, notReady()));
-    RequestPlanner.Planned<ReadPlan> planned = planner.get().read(key, options);
-    if (planned instanceof Impossible<ReadPlan> impossible) return readRefused(impossible.why());
-    ReadPlan plan = ((Plan<ReadPlan>) planned).plan().waitingForAll(mayHaveNewReplicas(key));
-    if (isMeasured) stats.reads().begin();
-    return this.<ReadOutcome>ask(
-            replyTo ->
+    if (planner.isEmpty()) return readRefused(figures.failed(key, notReady()));
+    CompletionStage<ReadOutcome> outcome;
+    if (planner.get().bucket().isConsistent()) {
+      if (isMeasured) stats.reads().begin();
+      outcome =
+          decide(planner.get(), key, new KeyOperation.Read(), options.timeout(), options.trace())
+              .thenApply(Decision::ofRead);
+    } else {
+      RequestPlanner.Planned<ReadPlan> planned = planner.get().read(key, options);
+      if (planned instanceof Impossible<ReadPlan> impossible) return readRefused(impossible.why());
+      ReadPlan plan = ((Plan<ReadPlan>) planned).plan().waitingForAll(mayHaveNewReplicas(key));
+      if (isMeasured) stats.reads().begin();
+      outcome = coordinate(plan, options, startNanos);
+    }
+    if (!isMeasured) return outcome;
+    return outcome.thenApply(
+        ended -> {
+          figures.readEnded(key, ended, startNanos, options.timeout());
+          return ended;
+        });
+  }
+
+  private CompletionStage<ReadOutcome> coordinate(
+      ReadPlan plan, ReadOptions options, long startNanos) {
+    return awaited.ask(
+        options.timeout(),
+        new ReadOutcome.Refused(new Refusal.TimedOut()),
+        replyTo ->
+            coordinators.tell(
                 new Coordinators.Read(
-                    plan, options.timeout(), options.trace(), replyTo, startNanos),
-            options.timeout(),
-            ReadOutcome.Refused::new)
-        .thenApply(
-            outcome -> {
-              long tookNanos = System.nanoTime() - startNanos;
-              ReadOutcome current = outcome.asOf(wallMillis.getAsLong());
-              if (!isMeasured) return current;
-              if (current instanceof ReadOutcome.Refused refused) {
-                stats.count(Metric.READS_REFUSED);
-                recordRefused(
-                    stats.reads(), tookNanos, failed(key, refused.why()), options.timeout());
-              } else {
-                stats.reads().record(tookNanos);
-              }
-              return current;
-            });
+                    plan,
+                    options.timeout(),
+                    options.trace(),
+                    outcome -> replyTo.accept(outcome.asOf(wallMillis.getAsLong())),
+                    startNanos)));
   }
 
   @Override
@@ -160,13 +172,13 @@ public final class CoordinatedKeyValue implements KeyValue {
   @Override
   public CompletionStage<WriteOutcome> putIf(
       Key key, Condition condition, Value value, WriteOptions options) {
-    return writeRefused(new Refusal.NotReady("this node runs no consensus rounds"));
+    return writeIf(key, condition, value, options);
   }
 
   @Override
   public CompletionStage<WriteOutcome> deleteIf(
       Key key, Condition condition, WriteOptions options) {
-    return writeRefused(new Refusal.NotReady("this node runs no consensus rounds"));
+    return writeIf(key, condition, new Tombstone(), options);
   }
 
   @Override
@@ -174,7 +186,12 @@ public final class CoordinatedKeyValue implements KeyValue {
       Key key, Context seen, Operation operation, WriteOptions options) {
     return (OldCounters.canBeIn(key.bucket()) ? Optional.of(DataType.COUNTER) : dataType(key))
         .map(type -> write(key, seen, OperationFormat.encode(type, operation), options))
-        .orElseGet(() -> writeRefused(failed(key, notReady())));
+        .orElseGet(
+            () ->
+                writeRefused(
+                    isConsistent(key)
+                        ? new Refusal.WrongDataType()
+                        : figures.failed(key, notReady())));
   }
 
   @Override
@@ -204,6 +221,7 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public CompletionStage<WriteOutcome> delete(Key key, ReadOptions reading, WriteOptions options) {
+    if (isConsistent(key)) return deleteIf(key, Condition.NONE, options);
     return getState(key, reading)
         .thenCompose(
             outcome -> {
@@ -226,62 +244,72 @@ public final class CoordinatedKeyValue implements KeyValue {
       Key key, Context seen, Payload payload, WriteOptions options) {
     long startNanos = System.nanoTime();
     Optional<RequestPlanner> planner = planner(key);
-    if (planner.isEmpty()) return writeRefused(failed(key, notReady()));
+    if (planner.isEmpty()) return writeRefused(figures.failed(key, notReady()));
+    if (planner.get().bucket().isConsistent())
+      return writeIf(key, Condition.of(seen), payload, options);
     RequestPlanner.Planned<WritePlan> planned = planner.get().write(key, seen, payload, options);
     if (planned instanceof Impossible<WritePlan> impossible) return writeRefused(impossible.why());
     WritePlan plan = ((Plan<WritePlan>) planned).plan();
     Set<NodeId> near =
         view.self().map(self -> planner.get().sameZone(plan, self.id())).orElseGet(Set::of);
     stats.writes().begin();
-    return this.<WriteOutcome>ask(
-            replyTo ->
-                new Coordinators.Write(
-                    plan,
-                    seen.fastest(),
-                    near,
-                    options.timeout(),
-                    options.trace(),
-                    replyTo,
-                    startNanos),
+    return awaited
+        .<WriteOutcome>ask(
             options.timeout(),
-            WriteOutcome.Refused::new)
+            new WriteOutcome.Refused(new Refusal.TimedOut()),
+            replyTo ->
+                coordinators.tell(
+                    new Coordinators.Write(
+                        plan,
+                        seen.fastest(),
+                        near,
+                        options.timeout(),
+                        options.trace(),
+                        replyTo,
+                        startNanos)))
         .thenApply(
             outcome -> {
-              long tookNanos = System.nanoTime() - startNanos;
-              WriteOutcome current = outcome.asOf(wallMillis.getAsLong());
-              if (current instanceof WriteOutcome.Refused refused) {
-                stats.count(Metric.WRITES_REFUSED);
-                recordRefused(
-                    stats.writes(), tookNanos, failed(key, refused.why()), options.timeout());
-              } else {
-                stats.writes().record(tookNanos);
-                view.publishAcknowledgedWrite();
-              }
+              WriteOutcome current =
+                  ended(key, outcome.asOf(wallMillis.getAsLong()), startNanos, options);
               return payload instanceof DataTypeUpdate ? current : withCounterAsValue(key, current);
             });
   }
 
-  /** Counts a refusal as a failure, unless the client has caused it, and returns it. */
-  private Refusal failed(Key key, Refusal why) {
-    why.cause().ifPresent(cause -> stats.failed().add(cause, name(key.bucket())));
-    return why;
+  /** Runs a write as a consensus round. A type that is not consistent has no voters. */
+  private CompletionStage<WriteOutcome> writeIf(
+      Key key, Condition condition, Payload payload, WriteOptions options) {
+    long startNanos = System.nanoTime();
+    Optional<RequestPlanner> planner = planner(key).filter(it -> it.bucket().isConsistent());
+    if (planner.isEmpty()) return writeRefused(figures.failed(key, notReady()));
+    if (payload instanceof DataTypeUpdate) return writeRefused(new Refusal.WrongDataType());
+    Payload expiring =
+        payload instanceof Value value && !(value.expiry() instanceof Expiry.At)
+            ? value.expiring(options.lifetime().or(planner.get().bucket().lifetime()).expiry())
+            : payload;
+    stats.writes().begin();
+    var write = new KeyOperation.Write(condition, expiring);
+    return decide(planner.get(), key, write, options.timeout(), options.trace())
+        .thenApply(decision -> ended(key, decision.ofWrite(), startNanos, options));
   }
 
-  private static String name(Bucket bucket) {
-    String type = bucket.type().equals(Bucket.DEFAULT_TYPE) ? "" : bucket.type() + "/";
-    return type + new Excerpt(bucket.name().text());
+  private CompletionStage<Decision> decide(
+      RequestPlanner planner, Key key, KeyOperation operation, Duration timeout, Trace trace) {
+    int partition = planner.ring().partitionOf(key);
+    var plan = new ConsensusPlan(key, partition, planner.bucket().replicas(), operation);
+    return awaited.ask(
+        timeout,
+        new Decision.Refused(new Refusal.TimedOut()),
+        replyTo -> consensus.submit(plan, timeout, trace, replyTo));
   }
 
-  /**
-   * A rejected request takes no time, and a short deadline ends a slow request early. Neither may
-   * count as a fast request.
-   */
-  private static void recordRefused(
-      Latency latency, long tookNanos, Refusal why, Duration timeout) {
-    if (why instanceof Refusal.Overloaded || why instanceof Refusal.DiskError)
-      latency.recordRejected();
-    else if (Duration.ofNanos(tookNanos).compareTo(timeout) >= 0) latency.recordLate(tookNanos);
-    else latency.record(tookNanos);
+  private WriteOutcome ended(Key key, WriteOutcome outcome, long startNanos, WriteOptions options) {
+    figures.writeEnded(key, outcome, startNanos, options.timeout());
+    if (outcome instanceof WriteOutcome.Written) view.publishAcknowledgedWrite();
+    return outcome;
+  }
+
+  private boolean isConsistent(Key key) {
+    return view.catalog().filter(all -> all.isConsistent(key.bucket().type())).isPresent();
   }
 
   private Optional<RequestPlanner> planner(Key key) {
@@ -301,27 +329,6 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   private Refusal notReady() {
     return new Refusal.NotReady(view.whyNotReady());
-  }
-
-  /**
-   * Sends a request to a coordinator. The stage completes in the thread of the coordinator's actor,
-   * which saves a switch of threads. A lost request, for example while the node stops, times out.
-   */
-  private <T> CompletionStage<T> ask(
-      Function<Consumer<T>, Coordinators.Command> command,
-      Duration timeout,
-      Function<Refusal, T> refused) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
-    var request =
-        awaited.await(
-            timeout.plus(GRACE), () -> answer.complete(refused.apply(new Refusal.TimedOut())));
-    coordinators.tell(
-        command.apply(
-            outcome -> {
-              awaited.remove(request);
-              answer.complete(outcome);
-            }));
-    return answer;
   }
 
   private CompletionStage<ReadOutcome> readRefused(Refusal why) {

@@ -10,6 +10,9 @@ import io.gramme.causality.HybridTime;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
+import io.gramme.consensus.ConsensusLimits;
+import io.gramme.consensus.ConsensusRequests;
+import io.gramme.consensus.TestConsensusHost;
 import io.gramme.coordination.Coordinators;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOutcome;
@@ -43,6 +46,7 @@ import org.junit.jupiter.api.Test;
 /** Requests and their statistics, with a probe for the coordinators. */
 class CoordinatedKeyValueTest {
 
+  private static final NodeId ANN = new NodeId("ann");
   private static final Key CART = Key.of("carts", "ann");
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Duration AT_ONCE = Duration.ofNanos(1);
@@ -56,11 +60,22 @@ class CoordinatedKeyValueTest {
   private final NodeView view = TestViews.create();
   private final TestProbe<Coordinators.Command> coordinators = kit.createTestProbe();
   private final KeyValue values =
-      new CoordinatedKeyValue(view, coordinators.ref(), kit.system(), stats, () -> NOW);
+      new CoordinatedKeyValue(
+          view,
+          coordinators.ref(),
+          new ConsensusRequests(
+              ANN,
+              ConsensusLimits.DEFAULT,
+              new TestConsensusHost(
+                  List.of(ANN), coordinators.ref()::tell, message -> {}, () -> NOW),
+              stats),
+          kit.system(),
+          stats,
+          () -> NOW);
 
   @BeforeEach
   void start() {
-    Member ann = Member.of(new NodeId("ann"));
+    Member ann = Member.of(ANN);
     view.publishRing(Ring.of(RingVersion.first(List.of(ann), 16, 3)));
     view.publishMembershipStatus(new MembershipStatus(MembershipStatus.Kind.MEMBER, ""));
     view.publishCatalog(BucketCatalog.EMPTY);

@@ -1,0 +1,65 @@
+package io.gramme.node;
+
+import io.gramme.causality.HybridClock;
+import io.gramme.consensus.ConsensusHost;
+import io.gramme.consensus.ConsensusProtocol;
+import io.gramme.coordination.Coordinators;
+import io.gramme.coordination.ReplicaSet;
+import io.gramme.liveness.NodeRefs;
+import io.gramme.model.NodeId;
+import io.gramme.service.NodeView;
+import io.gramme.vnode.Voters;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The ports of the consensus requests on a running node.
+ *
+ * @param salt secure random bits, so that two starts of a node never draw the same numbers
+ */
+record NodeConsensusHost(
+    NodeView view,
+    ActorRef<Coordinators.Command> coordinators,
+    NodeRefs<ConsensusProtocol.Message> inboxes,
+    Voters voters,
+    long salt)
+    implements ConsensusHost {
+
+  @Override
+  public void run(Coordinators.Run request) {
+    coordinators.tell(request);
+  }
+
+  @Override
+  public void send(NodeId node, ConsensusProtocol.Message message) {
+    inboxes.on(node, view.peers()).tell(message);
+  }
+
+  @Override
+  public Optional<ReplicaSet> replicas(int partition, int n) {
+    return view.ring()
+        .filter(ring -> view.membershipStatus().mayServe() && partition < ring.partitions())
+        .map(ring -> ReplicaSet.of(ring, partition, n));
+  }
+
+  @Override
+  public long highestPromise(int partition) {
+    return voters.highestPromise(partition);
+  }
+
+  @Override
+  public HybridClock clock() {
+    return view.clock();
+  }
+
+  @Override
+  public long wallMillis() {
+    return view.time().getAsLong();
+  }
+
+  @Override
+  public long random() {
+    return ThreadLocalRandom.current().nextLong() ^ salt;
+  }
+}
