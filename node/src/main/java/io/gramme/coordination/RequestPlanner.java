@@ -190,6 +190,8 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
 
   /** The bucket's number of replicas and conflict resolution. */
   public ReplicationPolicy policy() {
+    if (bucket.isConsistent())
+      return new ReplicationPolicy(bucket.replicas(), Reconciliation.HIGHEST_BALLOT);
     return new ReplicationPolicy(
         bucket.replicas(),
         bucket.keepsSiblings() ? Reconciliation.KEEP_SIBLINGS : Reconciliation.LAST_WRITE_WINS);

@@ -108,6 +108,11 @@ public final class FailingEngine implements Engine {
   }
 
   @Override
+  public boolean withStableFiles(Runnable task) {
+    return engine.withStableFiles(task);
+  }
+
+  @Override
   public void close() {
     engine.close();
   }

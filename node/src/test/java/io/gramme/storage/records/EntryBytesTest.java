@@ -154,6 +154,14 @@ class EntryBytesTest {
   }
 
   @Test
+  void writesVoterEntry() {
+    Answer answer = new Answer();
+    directory.store(3).putVoterEntry(new VoterEntry(1 << 20, 9), answer);
+    assertThat(answer.await()).isEqualTo(Answer.STORED);
+    assertThat(entries()).containsExactly("0000000376 b0dc48c300000000001000000000000000000009");
+  }
+
+  @Test
   void writesIdentityAsTextWithChecksum() throws IOException {
     DurableFile file = new DurableFile(scratch.at("identity"));
     new Identity(1, new NodeId("ann"), 9, 2, 7, true, false, new BootId("monday")).writeTo(file);
