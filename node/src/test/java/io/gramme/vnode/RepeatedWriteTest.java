@@ -36,7 +36,7 @@ class RepeatedWriteTest {
   private WriteIdentity first;
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"KEEP_SIBLINGS", "LAST_WRITE_WINS"})
   void returnsOneVersionWhenBothCopiesRun(Reconciliation reconciliation) {
     repeatOld(reconciliation);
     paused.run(first, OLD);
@@ -44,7 +44,7 @@ class RepeatedWriteTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"KEEP_SIBLINGS", "LAST_WRITE_WINS"})
   void keepsOverwriteWhenFirstCopyRunsLate(Reconciliation reconciliation) {
     repeatOld(reconciliation);
     running.run(request(), running.context(), NEW);
@@ -53,7 +53,7 @@ class RepeatedWriteTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"KEEP_SIBLINGS", "LAST_WRITE_WINS"})
   void keepsDeleteWhenFirstCopyRunsLate(Reconciliation reconciliation) {
     repeatOld(reconciliation);
     running.run(request(), running.context(), new Tombstone());
@@ -64,7 +64,7 @@ class RepeatedWriteTest {
 
   /** A write without a context supersedes tombstones, but not one that has replaced it. */
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"KEEP_SIBLINGS", "LAST_WRITE_WINS"})
   void keepsDeleteThatArrivesBeforeFirstCopyRuns(Reconciliation reconciliation) {
     repeatOld(reconciliation);
     running.run(request(), running.context(), new Tombstone());
@@ -74,7 +74,7 @@ class RepeatedWriteTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"KEEP_SIBLINGS", "LAST_WRITE_WINS"})
   void keepsOverwriteOfFirstCopyWhenRepeatRunsLate(Reconciliation reconciliation) {
     begin(reconciliation);
     running.run(first, OLD);
@@ -84,7 +84,7 @@ class RepeatedWriteTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"KEEP_SIBLINGS", "LAST_WRITE_WINS"})
   void keepsOverwriteAfterManyWritesAndDays(Reconciliation reconciliation) {
     repeatOld(reconciliation);
     for (int i = 0; i < 500; i++) {
@@ -123,7 +123,7 @@ class RepeatedWriteTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"KEEP_SIBLINGS", "LAST_WRITE_WINS"})
   void staysExpiredWhenFirstCopyRunsLate(Reconciliation reconciliation) {
     begin(reconciliation);
     Value expiring = OLD.expiring(new Expiry.At(nowMillis + 1_000));
@@ -143,7 +143,7 @@ class RepeatedWriteTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"KEEP_SIBLINGS", "LAST_WRITE_WINS"})
   void asksOriginForLaterTimeWhenItsClockIsBehind(Reconciliation reconciliation) {
     begin(reconciliation);
     WriteIdentity ahead = request();

@@ -162,8 +162,7 @@ class VoterLossTest extends VoterFixture {
   void recognisedCopyEndsVotes() {
     directory.close();
     try (DataDirectory later =
-        DataDirectory.open(
-            root, Optional.of(ANN), 1_000, EngineContract.SMALL, random::nextLong)) {
+        DataDirectory.open(root, Optional.of(ANN), 1_000, EngineContract.SMALL, random::nextLong)) {
       assertThat(later.voterPermit().id()).isNotZero();
       assertThat(later.repairIfCopied(500)).isTrue();
     }
@@ -178,13 +177,18 @@ class VoterLossTest extends VoterFixture {
         new NodeBackup.Options(new BackupManifest.RingInfo(3, 64, NOW), 1, () -> Long.MAX_VALUE);
     try (DataDirectory hints =
         DataDirectory.open(
-            root.resolve("hints"), ANN, EngineContract.SMALL.withEngine(ENGINE), random::nextLong)) {
+            root.resolve("hints"),
+            ANN,
+            EngineContract.SMALL.withEngine(ENGINE),
+            random::nextLong)) {
       var node = new NodeBackup(root, directory, hints, repository);
       node.run(options, NOW, progress -> {}, () -> false);
     }
     assertThat(read()).isEqualTo(VOTE);
     directory.close();
-    new BackupRestore(BackupSelection.of(List.of(scratch.at("backups"))).manifests().get(0), scratch.at("restored"))
+    new BackupRestore(
+            BackupSelection.of(List.of(scratch.at("backups"))).manifests().get(0),
+            scratch.at("restored"))
         .restore(random::nextLong, Instant.parse("2026-11-23T12:00:00Z"), bytes -> {});
     open(scratch.at("restored"), ENGINE, "monday");
     assertDoesNotVote();

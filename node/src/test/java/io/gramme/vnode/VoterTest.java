@@ -156,7 +156,16 @@ class VoterTest extends VoterFixture {
     answerTo(merge(new Version(new Dot(1, 1), HybridTime.ofMillis(NOW), seen, late)));
     var create =
         new CreateVersion(
-            1, PARTITION, NAME, seen, late, Identities.atMillis(NOW), ORDINARY, Durability.OS, NOW, replyTo);
+            1,
+            PARTITION,
+            NAME,
+            seen,
+            late,
+            Identities.atMillis(NOW),
+            ORDINARY,
+            Durability.OS,
+            NOW,
+            replyTo);
     assertThat(answerTo(create)).isEqualTo(refused(Reason.WRONG_DATA_TYPE));
     assertThat(read()).isEqualTo(promised(proposal(5), true));
   }
@@ -187,7 +196,8 @@ class VoterTest extends VoterFixture {
 
   @Test
   void ordinaryTombstoneLeavesNoVoterEntry() {
-    answerTo(merge(new Version(new Dot(1, 1), HybridTime.ZERO, VersionVector.EMPTY, new Tombstone())));
+    answerTo(
+        merge(new Version(new Dot(1, 1), HybridTime.ZERO, VersionVector.EMPTY, new Tombstone())));
     answerTo(new SyncMatching(1, PARTITION, entries(), NOW, replyTo));
     answerTo(new CleanUpRecords(1, PARTITION, STAMP, entries(), NOW, replyTo));
     assertThat(directory.store(PARTITION).voterEntry()).isEqualTo(VoterEntry.NONE);
@@ -249,7 +259,9 @@ class VoterTest extends VoterFixture {
     assertThat(read()).isEqualTo(ABSENT);
     fences.raise(PARTITION, STAMP + 1);
     var getPromise = new GetPromise(1, PARTITION, STAMP, NOW, replyTo);
-    assertThat(List.of(answerTo(prepare(NAME, 1)), answerTo(accept(proposal(1))), answerTo(getPromise)))
+    assertThat(
+            List.of(
+                answerTo(prepare(NAME, 1)), answerTo(accept(proposal(1))), answerTo(getPromise)))
         .containsOnly(refused(Reason.RING_CHANGED));
   }
 
@@ -263,7 +275,15 @@ class VoterTest extends VoterFixture {
 
   private Merge merge(Version version) {
     return new Merge(
-        1, PARTITION, NAME, Siblings.of(version), ORDINARY, MergeCause.WRITE, Durability.OS, NOW, replyTo);
+        1,
+        PARTITION,
+        NAME,
+        Siblings.of(version),
+        ORDINARY,
+        MergeCause.WRITE,
+        Durability.OS,
+        NOW,
+        replyTo);
   }
 
   private List<LeafEntry> entries() {
