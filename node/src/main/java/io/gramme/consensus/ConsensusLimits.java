@@ -9,8 +9,8 @@ import java.time.Duration;
  *     waits longer than this before it enrols
  * @param request longest time of a request, whatever its timeout. It is far below the time until a
  *     tombstone is reaped, so a request can see what has followed its own proposal
- * @param grace time for which a phase waits for more than it needs: for a further replica that may
- *     save a write, or for the confirmation of a forwarded write
+ * @param grace time for which a round waits for what it can do without: a further replica that may
+ *     save a write, the confirmation of a forwarded write, or the responses to its rivals
  * @param attempts number of times that a round sends {@code Prepare}, at most 1,000
  * @param waitingPerKey number of requests that wait for one key
  * @param waiting number of requests that wait for all keys

@@ -17,7 +17,6 @@ final class ForwardedCoordinator implements ConsensusCoordinator {
   private final Address address;
   private final RoundRunner runner;
 
-  private boolean isConfirmed;
   private boolean isAnswered;
 
   /**
@@ -37,10 +36,7 @@ final class ForwardedCoordinator implements ConsensusCoordinator {
     runner = new RoundRunner(node, host, request, forward.plan(), false, () -> {}, this::reply);
   }
 
-  /**
-   * If the key is free, the confirmation travels while the replicas promise, and costs no time.
-   * Otherwise only a confirmed request joins the queue, so that a silent origin delays no other.
-   */
+  /** The confirmation travels while the request waits for its key and for the promises. */
   @Override
   public void begin() {
     request.whenEnded(
@@ -51,18 +47,15 @@ final class ForwardedCoordinator implements ConsensusCoordinator {
         });
     Address origin = forward.from();
     node.host().send(origin.node(), new ConsensusProtocol.Confirm(address, origin.id()));
-    if (node.queues().isFree(forward.plan().key())) runner.enterQueue();
-    else runner.awaitConfirmation();
+    runner.enterQueue();
   }
 
   /** Once confirmed, the round completes: the origin's end does not undo a proposal. */
   @Override
   public void onMessage(ConsensusProtocol.Addressed message) {
-    if (message.to() != address.id() || isConfirmed) return;
+    if (message.to() != address.id() || runner.isConfirmed()) return;
     if (message instanceof ConsensusProtocol.Withdrawn) isAnswered = true;
-    if (!(message instanceof ConsensusProtocol.Confirmed)) return;
-    isConfirmed = true;
-    runner.onConfirmed();
+    if (message instanceof ConsensusProtocol.Confirmed) runner.onConfirmed();
   }
 
   @Override

@@ -68,13 +68,28 @@ final class KeyQueues {
     return queue != null && queue.peek() == place;
   }
 
-  synchronized boolean isFree(Key key) {
-    return !queues.containsKey(key);
+  /**
+   * Moves the place that has the key behind all that wait, and notifies the first of them.
+   *
+   * @return false, without a change, if none waits
+   */
+  boolean moveToEnd(Place place) {
+    Optional<Place> next = rotate(place);
+    next.ifPresent(it -> it.onTurn.run());
+    return next.isPresent();
   }
 
   /** Removes a place, if it is in a queue, and notifies the one that gets the key. */
   void leave(Place place) {
     remove(place).ifPresent(next -> next.onTurn.run());
+  }
+
+  private synchronized Optional<Place> rotate(Place place) {
+    if (!hasTurn(place) || queues.get(place.key).size() == 1) return Optional.empty();
+    Optional<Place> next = remove(place);
+    queues.get(place.key).add(place);
+    count(place, 1);
+    return next;
   }
 
   private synchronized Optional<Place> remove(Place place) {

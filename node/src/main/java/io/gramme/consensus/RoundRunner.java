@@ -16,6 +16,8 @@ import io.gramme.stats.Metric;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VoteProtocol;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -50,6 +52,10 @@ final class RoundRunner implements ConsensusEffect.Shell {
   private ConsensusRound round;
   private Wait wait = Wait.NOTHING;
   private boolean isInQueue;
+  private boolean isConfirmed;
+
+  /** The outcome of a write that waits behind its rivals, see {@link #reply}. */
+  private Optional<Decision> withheld = Optional.empty();
 
   /**
    * @param isConfirmed false for a forwarded request, until {@link #onConfirmed}
@@ -68,6 +74,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
     this.host = host;
     this.request = request;
     this.plan = plan;
+    this.isConfirmed = isConfirmed;
     this.onNeedsTurn = onNeedsTurn;
     this.onDecided = onDecided;
     endNanos = host.nanoTime() + request.timeout().toNanos();
@@ -95,9 +102,11 @@ final class RoundRunner implements ConsensusEffect.Shell {
       return;
     }
     isInQueue = true;
+    if (node.queues().hasTurn(place)) {
+      attempt();
+      return;
+    }
     wait = Wait.TURN;
-    onTurn();
-    if (wait != Wait.TURN) return;
     explanation.queued();
     startTimer(timeLeft());
   }
@@ -108,11 +117,20 @@ final class RoundRunner implements ConsensusEffect.Shell {
     isInQueue = false;
   }
 
+  /** An origin that has not confirmed during the wait may be paused, and must delay no other. */
   void onTurn() {
-    if (wait == Wait.TURN && node.queues().hasTurn(place)) attempt();
+    if (wait != Wait.TURN || !node.queues().hasTurn(place)) return;
+    if (withheld.isPresent()) respond(withheld.get());
+    else if (isConfirmed) attempt();
+    else awaitConfirmation();
+  }
+
+  boolean isConfirmed() {
+    return isConfirmed;
   }
 
   void onConfirmed() {
+    isConfirmed = true;
     boolean wasWaiting = wait == Wait.CONFIRMATION;
     apply(round.onConfirmed(now()));
     if (wasWaiting) enterQueue();
@@ -136,6 +154,8 @@ final class RoundRunner implements ConsensusEffect.Shell {
   void onTimeout() {
     if (wait == Wait.PAUSE) {
       attempt();
+    } else if (withheld.isPresent()) {
+      respond(withheld.get());
     } else if (round instanceof ConsensusRound.Finished) {
       messages.stopListening();
     } else {
@@ -230,8 +250,27 @@ final class RoundRunner implements ConsensusEffect.Shell {
     startTimer(timeLeft());
   }
 
+  /**
+   * The winner of a compare-and-set gets its response after the requests that wait for the key.
+   * Otherwise it would be the first to read the new revision, and would win every time.
+   */
   @Override
   public void reply(Decision decision) {
+    boolean hasWon =
+        decision instanceof Decision.Chosen
+            && plan.operation() instanceof KeyOperation.Write write
+            && write.condition().namesOneRevision();
+    if (!hasWon || !node.queues().moveToEnd(place)) {
+      respond(decision);
+      return;
+    }
+    withheld = Optional.of(decision);
+    wait = Wait.TURN;
+    startTimer(Collections.min(List.of(node.limits().grace(), timeLeft())));
+  }
+
+  private void respond(Decision decision) {
+    withheld = Optional.empty();
     wait = Wait.NOTHING;
     leaveQueue();
     onDecided.accept(decision);

@@ -116,6 +116,25 @@ class ConsensusRequestsTest {
   }
 
   @Test
+  void respondsToWinnerAfterItsRival() {
+    ConsensusPlan swap =
+        plan(new KeyOperation.Write(Condition.revisionIn(List.of(1L)), Value.text("eggs")));
+    submit(swap);
+    Prepare first = prepared();
+    submit(swap);
+    submit(swap);
+    assertThat(client.expectMessageClass(Decision.Refused.class).why().isTransient()).isTrue();
+    promise(first, Siblings.of(RoundFixture.version(1, 1, Value.text("milk"))));
+    vote();
+    Prepare rival = prepared();
+    assertThat(stats.total(ConsensusOutcome.WRITTEN)).isZero();
+    promise(rival, Siblings.of(RoundFixture.version(2, 2, Value.text("eggs"))));
+    assertThat(client.receiveSeveralMessages(2))
+        .hasAtLeastOneElementOfType(Decision.Chosen.class)
+        .contains(new Decision.Refused(new Refusal.ConditionFailed(2, 2)));
+  }
+
+  @Test
   void freesKeyAndPermitWhenActorFails() {
     coordinators.tell(new Coordinators.ChangeLimits(2, MAX_BYTES));
     submit(PUT);
@@ -204,7 +223,11 @@ class ConsensusRequestsTest {
   }
 
   private static void promise(Prepare prepare) {
-    prepare.replyTo().tell(new Promised(prepare.request(), ANN, Siblings.NONE, true, 0));
+    promise(prepare, Siblings.NONE);
+  }
+
+  private static void promise(Prepare prepare, Siblings stored) {
+    prepare.replyTo().tell(new Promised(prepare.request(), ANN, stored, true, 0));
   }
 
   private Version vote() {

@@ -33,7 +33,7 @@ class KeyQueuesTest {
     queues.leave(second);
     queues.leave(third);
     assertThat(turns).containsExactly("second", "third");
-    assertThat(queues.isFree(CART)).isTrue();
+    assertThat(queues.hasTurn(enter(CART, "fourth", 0))).isTrue();
   }
 
   @Test
@@ -43,6 +43,17 @@ class KeyQueuesTest {
     enter(CART, "third", 100);
     queues.leave(first);
     assertThat(turns).containsExactly("third");
+  }
+
+  @Test
+  void movesRequestToEndOnlyIfOthersWait() {
+    Place first = enter(CART, "first", 100);
+    assertThat(queues.moveToEnd(first)).isFalse();
+    Place second = enter(CART, "second", 0);
+    assertThat(queues.moveToEnd(first)).isTrue();
+    assertThat(queues.enter(place(CART, "", 1))).containsInstanceOf(Refusal.Overloaded.class);
+    queues.leave(second);
+    assertThat(turns).containsExactly("second", "first");
   }
 
   @Test
