@@ -171,7 +171,12 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
     return measured(
         Operation.LIST,
         type,
-        () -> to.listing().deferred(request, new Listing.BucketNames(type), Map.of()));
+        () ->
+            to.listing()
+                .deferred(
+                    request,
+                    new Listing.BucketNames(type, request.query().has("quorum", "true")),
+                    Map.of()));
   }
 
   private DeferredResponse logged(DeferredResponse deferred) {

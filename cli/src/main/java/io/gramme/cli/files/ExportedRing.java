@@ -14,6 +14,7 @@ import io.gramme.documents.Documents;
 import io.gramme.documents.RingStatus;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
+import io.gramme.quorum.Quorum;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -83,6 +84,13 @@ final class ExportedRing {
     return properties;
   }
 
+  /** Whether the {@code r} of a bucket is so low that a query can miss keys. */
+  boolean readsLessThanQuorum(Bucket bucket) {
+    BucketProperties properties = BucketProperties.DEFAULT_TYPE.with(read(Scope.of(bucket)));
+    int replicas = properties.replicas();
+    return properties.quorum("r").among(replicas) < Quorum.QUORUM.among(replicas);
+  }
+
   /** The ids of the ring's versions, the current one first. They identify the ring. */
   List<String> versions() {
     RingStatus ring = Documents.read(get("/admin/ring", "read its ring"), RingStatus.class);
@@ -90,7 +98,7 @@ final class ExportedRing {
         .toList();
   }
 
-  /** Earlier versions store a {@code datatype} without effect, and an import would give it one. */
+  /** Earlier versions store two properties without effect, and an import could give them one. */
   private Map<String, Object> read(Scope scope) {
     JsonNode tree =
         get(
@@ -101,6 +109,7 @@ final class ExportedRing {
     properties.remove("name");
     if (!properties.containsKey(BucketProperties.EFFECTIVE_DATA_TYPE))
       properties.remove(BucketProperties.DATA_TYPE);
+    if (!BucketProperties.isConsistent(properties)) properties.remove(BucketProperties.CONSISTENT);
     return properties;
   }
 

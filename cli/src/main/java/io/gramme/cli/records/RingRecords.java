@@ -57,10 +57,13 @@ public final class RingRecords {
     this.patience = patience;
   }
 
-  /** Passes on each bucket of a type that has keys. */
+  /**
+   * Passes on each bucket of a type that has keys. It reads quorums, because one replica can lack a
+   * whole bucket.
+   */
   public void forEachBucket(String type, Consumer<Bucket> action) {
     Scope scope = Scope.ofType(type);
-    String path = RingProperties.path(scope).bucketsPath() + "?buckets=true&max=";
+    String path = RingProperties.path(scope).bucketsPath() + "?buckets=true&quorum=true&max=";
     forEachPage(
         scope,
         path,
@@ -69,20 +72,22 @@ public final class RingRecords {
           if (!page.path("complete").asBoolean())
             throw new StoppedException(
                 Exit.UNREACHABLE,
-                cannot("list", scope) + ": some partitions have no verified replica that responds");
+                cannot("list", scope)
+                    + ": some partitions have too few verified replicas that respond");
           names(page.path("buckets")).forEach(name -> action.accept(new Bucket(type, name)));
         });
   }
 
   /** Passes on the keys of a bucket in their order, page by page. */
   public void forEachKey(Bucket bucket, Consumer<List<Key>> action) {
-    forEachKey(bucket, Optional.empty(), action);
+    forEachKey(bucket, false, Optional.empty(), action);
   }
 
-  private void forEachKey(Bucket bucket, Optional<Blob> after, Consumer<List<Key>> action) {
+  private void forEachKey(
+      Bucket bucket, boolean needsQuorum, Optional<Blob> after, Consumer<List<Key>> action) {
     forEachPage(
         Scope.of(bucket),
-        path(bucket) + "/index/$bucket/_?max_results=",
+        path(bucket) + "/index/$bucket/_?" + (needsQuorum ? "r=quorum&" : "") + "max_results=",
         after.map(name -> new Continuation(TermEntry.ofKey(name)).text()).orElse(""),
         page ->
             action.accept(names(page.path("keys")).map(name -> new Key(bucket, name)).toList()));
@@ -91,12 +96,16 @@ public final class RingRecords {
   /**
    * Passes on the keys of a bucket with their content, in their order and on this thread.
    *
+   * @param needsQuorum whether the query for the keys reads a quorum instead of the bucket's {@code
+   *     r}
    * @param after the name of the last key to leave out; empty for all keys
    */
-  public void forEach(Bucket bucket, Optional<Blob> after, BiConsumer<Key, Content> action) {
+  public void forEach(
+      Bucket bucket, boolean needsQuorum, Optional<Blob> after, BiConsumer<Key, Content> action) {
     try (OrderedWork<Begun> work = new OrderedWork<>(begun -> passOn(begun, action))) {
       forEachKey(
           bucket,
+          needsQuorum,
           after,
           page -> {
             for (int from = 0; from < page.size(); from += RecordBatch.MAX_ITEMS) {

@@ -15,9 +15,11 @@ import io.gramme.vnode.VnodeProtocol.ListNames;
 import io.gramme.vnode.VnodeProtocol.NamesListed;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
@@ -74,8 +76,14 @@ public final class CoveringListing implements Listing {
                 node -> isSelf(node) || view.peers().isReachable(node),
                 node -> view.peers().isSuspected(node))
             .whileFilling(view.antiEntropy().raised(), subject);
+    Optional<BiPredicate<Integer, Set<NodeId>>> quorum =
+        subject instanceof BucketNames names && names.needsQuorum()
+            ? Optional.of(
+                TypeQuorums.of(ring.get(), catalog.get(), names.type(), view.antiEntropy().raised())
+                    ::areMetBy)
+            : Optional.empty();
     ListingRound round =
-        new ListingRound(subject, from, max, ring.get().partitions(), coverage::sources);
+        new ListingRound(subject, from, max, ring.get().partitions(), coverage::sources, quorum);
     if (inFlight.incrementAndGet() > MAX_IN_FLIGHT) {
       inFlight.decrementAndGet();
       return refused(new Refusal.Overloaded("listings in progress"));

@@ -45,8 +45,20 @@ public interface Listing {
     }
   }
 
-  /** The buckets of a type that store any keys, in the order of their bytes. */
-  record BucketNames(String type) implements Subject {}
+  /**
+   * The buckets of a type that store any keys, in the order of their bytes.
+   *
+   * @param needsQuorum whether each partition is read from a quorum of its primaries, and from at
+   *     least as many as a query of any bucket reads. The list then has every bucket with a key
+   *     that a quorum has stored
+   */
+  record BucketNames(String type, boolean needsQuorum) implements Subject {
+
+    /** A list from one replica of each partition. */
+    public BucketNames(String type) {
+      this(type, false);
+    }
+  }
 
   /**
    * A position in a listing. It is valid on every node.

@@ -11,7 +11,11 @@ import io.gramme.vnode.VnodeProtocol.ListNames;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.IntFunction;
 
 /**
@@ -19,7 +23,8 @@ import java.util.function.IntFunction;
  * replica fails, is unverified or does not store all listed buckets, it tries the next one.
  *
  * <p>A page of keys ends when it is full. A bucket can have keys in any partition, so a page of
- * buckets reads all partitions and keeps the first names after the start position.
+ * buckets reads all partitions and keeps the first names after the start position. With a quorum,
+ * it reads further replicas of each partition, and unites their names.
  *
  * <p>Not thread-safe.
  */
@@ -37,6 +42,8 @@ public final class ListingRound {
   private final int max;
   private final int partitions;
   private final IntFunction<List<Source>> replicas;
+  private final Optional<BiPredicate<Integer, Set<NodeId>>> quorum;
+  private final Set<NodeId> read = new HashSet<>();
   private final boolean isOfBuckets;
   private final List<Blob> keys = new ArrayList<>();
   private final FirstNames buckets;
@@ -56,6 +63,20 @@ public final class ListingRound {
    */
   public ListingRound(
       Subject subject, Position from, int max, int partitions, IntFunction<List<Source>> replicas) {
+    this(subject, from, max, partitions, replicas, Optional.empty());
+  }
+
+  /**
+   * @param quorum whether these replicas suffice for a partition; empty if one does
+   */
+  ListingRound(
+      Subject subject,
+      Position from,
+      int max,
+      int partitions,
+      IntFunction<List<Source>> replicas,
+      Optional<BiPredicate<Integer, Set<NodeId>>> quorum) {
+    this.quorum = quorum;
     this.from = from;
     this.max = max;
     this.partitions = partitions;
@@ -76,24 +97,36 @@ public final class ListingRound {
 
   /** The replica returned names. */
   public void onListed(List<Blob> more, Blob last, boolean isEnd, boolean isVerified) {
-    boolean isComplete = isVerified && sources.element().isComplete();
+    boolean isComplete = isVerified && (quorum.isPresent() || sources.element().isComplete());
     if (!isComplete && !acceptsUnverified) {
-      unverified.add(sources.remove());
+      unverified.add(nextSource());
       return;
     }
     after = last;
     add(more);
     if (!isEnd && isOfBuckets && buckets.endsBefore(after)) {
       hasMore = true;
-      nextPartition();
+      onSourceRead();
     } else if (isEnd) {
-      nextPartition();
+      onSourceRead();
     }
+  }
+
+  private void onSourceRead() {
+    read.add(nextSource().node());
+    if (acceptsUnverified || quorum.map(it -> it.test(partition, read)).orElse(true))
+      nextPartition();
+  }
+
+  /** Returns the current replica. In a quorum, the next one must show all of its own names. */
+  private Source nextSource() {
+    if (quorum.isPresent()) after = from.after();
+    return sources.remove();
   }
 
   /** The replica rejected the request or did not reply. */
   void onFailure() {
-    sources.remove();
+    nextSource();
   }
 
   private void add(List<Blob> more) {
@@ -118,6 +151,7 @@ public final class ListingRound {
     partition = next;
     this.after = after;
     acceptsUnverified = false;
+    read.clear();
     sources.clear();
     unverified.clear();
     if (next < partitions) sources.addAll(replicas.apply(next));
