@@ -26,6 +26,9 @@ public record Plan(
     List<String> risks,
     List<String> warnings) {
 
+  /** The first words of each sentence about the guarantee of consistent types. */
+  public static final String CONSISTENT_TYPES = "consistent types";
+
   /** The transfer of one replica. */
   public record Move(int partition, String from, String to, long bytes) {}
 

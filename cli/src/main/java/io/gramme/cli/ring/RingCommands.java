@@ -6,6 +6,8 @@ import io.gramme.cli.session.Action.Argument;
 import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.terminal.Console;
 import io.gramme.documents.Documents;
 import io.gramme.documents.Plan;
 import io.gramme.documents.StagedList;
@@ -169,20 +171,33 @@ public final class RingCommands {
             "Applies the staged changes. --force ignores the risks that plan lists.",
             "commit",
             List.of(new Argument("PLAN", "Id from plan (default: the current plan).", 0, 1)),
-            (session, parsed) -> {
-              String id;
-              if (parsed.arguments().isEmpty()) {
-                NodeResponse plan = session.get(PLAN);
-                if (!plan.isDone()) return plan;
-                id = Documents.read(plan.tree(), Plan.class).plan();
-              } else {
-                id = parsed.first();
-              }
-              return session.post(
-                  COMMIT, NodeSession.document("plan", id).put("force", parsed.force()));
-            },
+            RingCommands::commit,
             Action::confirmation)
         .forcible();
+  }
+
+  private static NodeResponse commit(NodeSession session, ParsedArguments parsed)
+      throws NodeUnreachableException {
+    // An operator with an id has read the risks in the output of plan.
+    if (!parsed.arguments().isEmpty()) return commit(session, parsed.first(), parsed.force());
+    NodeResponse response = session.get(PLAN);
+    if (!response.isDone()) return response;
+    Plan plan = Documents.read(response.tree(), Plan.class);
+    if (parsed.force()) warnOfConsistentTypes(plan, session.console());
+    return commit(session, plan.plan(), parsed.force());
+  }
+
+  private static NodeResponse commit(NodeSession session, String id, boolean force)
+      throws NodeUnreachableException {
+    return session.post(COMMIT, NodeSession.document("plan", id).put("force", force));
+  }
+
+  private static void warnOfConsistentTypes(Plan plan, Console console) {
+    plan.risks().stream()
+        .filter(sentence -> sentence.startsWith(Plan.CONSISTENT_TYPES))
+        .findFirst()
+        .ifPresent(sentence -> console.errorLine("Warning: " + sentence + "."));
+    console.err().flush();
   }
 
   /** Creates the JSON of a staged change. */

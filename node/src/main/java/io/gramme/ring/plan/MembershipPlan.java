@@ -178,6 +178,14 @@ public record MembershipPlan(
         id, current, target, staged, moves, balances, etaSeconds, violations, all, warnings);
   }
 
+  /** This plan with a further warning, which precedes the others. */
+  public MembershipPlan withWarning(String warning) {
+    List<String> all = new ArrayList<>(warnings);
+    all.add(0, warning);
+    return new MembershipPlan(
+        id, current, target, staged, moves, balances, etaSeconds, violations, problems, all);
+  }
+
   /** The risks of a forced commit, and the reasons why some problems cannot be forced. */
   public List<String> risks() {
     return problems.stream().map(PlanProblem::risk).distinct().toList();

@@ -7,9 +7,15 @@ import io.gramme.ring.plan.MembershipPlan;
 import io.gramme.ring.plan.Move;
 import io.gramme.ring.plan.PlanProblem;
 import io.gramme.service.status.RingReport;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Describes a membership plan for operators. */
-record PlanReport(MembershipPlan plan) {
+/**
+ * Describes a membership plan for operators.
+ *
+ * @param firstRisk a risk of a forced commit that precedes those of the problems
+ */
+record PlanReport(MembershipPlan plan, Optional<String> firstRisk) {
 
   /** The plan with its moves, balance and problems. */
   Plan document() {
@@ -23,7 +29,7 @@ record PlanReport(MembershipPlan plan) {
         plan.etaSeconds(),
         RingReport.avoidable(plan.violations()),
         plan.problems().stream().map(PlanProblem::toString).toList(),
-        plan.risks(),
+        Stream.concat(firstRisk.stream(), plan.risks().stream()).distinct().toList(),
         plan.warnings());
   }
 

@@ -3,6 +3,7 @@ package io.gramme.service.ring;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.config.NodeSettings.NewRingSettings;
 import io.gramme.documents.Confirmation;
+import io.gramme.documents.Plan;
 import io.gramme.documents.RingCommitted;
 import io.gramme.documents.RingExchange;
 import io.gramme.documents.TransferStatus;
@@ -184,7 +185,8 @@ public final class RingAdminService implements RingAdmin {
     Change change = changeOf(request);
     return keeper
         .order((deadline, replyTo) -> new RingProtocol.Stage(change, deadline, replyTo))
-        .thenApply(reply -> reply.result(staged -> staged("staged: " + change)));
+        .thenCompose(
+            reply -> withRisk(change, reply.result(staged -> staged("staged: " + change))));
   }
 
   private static Change changeOf(MembershipRequest request) {
@@ -217,7 +219,29 @@ public final class RingAdminService implements RingAdmin {
         .order(
             (deadline, replyTo) ->
                 new RingProtocol.StageNewcomer(change, newNode, deadline, replyTo))
-        .thenApply(reply -> reply.result(staged -> staged("staged: " + change)));
+        .thenCompose(
+            reply -> withRisk(change, reply.result(staged -> staged("staged: " + change))));
+  }
+
+  /** A removal that ends the guarantee of consistent types says so before its confirmation. */
+  private CompletionStage<AdminResult> withRisk(Change change, AdminResult result) {
+    boolean canLoseNode = change instanceof Change.ForceRemove || change instanceof Change.Replace;
+    if (!(result instanceof AdminResult.Done) || !canLoseNode || !catalog().hasConsistentTypes())
+      return done(result);
+    return keeper
+        .ask(RingProtocol.GetPlan::new)
+        .thenApplyAsync(
+            reply ->
+                reply
+                    .outcome()
+                    .filter(RingProtocol.Planned.class::isInstance)
+                    .flatMap(
+                        outcome -> risksOf(((RingProtocol.Planned) outcome).plan()).lostMajority())
+                    .<AdminResult>map(
+                        problem ->
+                            new AdminResult.Done(
+                                staged("warning: " + problem.message() + "; staged: " + change)))
+                    .orElse(result));
   }
 
   private static Confirmation staged(String what) {
@@ -240,19 +264,32 @@ public final class RingAdminService implements RingAdmin {
   public CompletionStage<AdminResult> plan() {
     return keeper
         .ask(RingProtocol.GetPlan::new)
-        .thenApplyAsync(
-            reply -> reply.result(outcome -> new PlanReport(checked(outcome)).document()));
+        .thenApplyAsync(reply -> reply.result(outcome -> report(checked(outcome)).document()));
+  }
+
+  private PlanReport report(MembershipPlan plan) {
+    return new PlanReport(plan, risksOf(plan).ofForce());
   }
 
   /** The ring keeper has no bucket properties, so this service adds their problems. */
   private MembershipPlan checked(RingProtocol.Outcome planned) {
-    MembershipPlan plan = ((RingProtocol.Planned) planned).plan();
-    Ring now = dependencies.view().ring().orElseGet(() -> Ring.of(plan.current()));
-    BucketCatalog catalog = dependencies.view().catalog().orElse(BucketCatalog.EMPTY);
+    MembershipPlan plan = risksOf(((RingProtocol.Planned) planned).plan()).checked();
     List<RaisedBucket> raised =
         BucketQuorums.raisedBuckets(dependencies.view().antiEntropy().raised());
-    BucketQuorums quorums = BucketQuorums.in(catalog).whileFilling(raised);
-    return plan.with(new BucketRisks(now, plan.target(), quorums).problems());
+    BucketQuorums quorums = BucketQuorums.in(catalog()).whileFilling(raised);
+    return plan.with(new BucketRisks(ringOf(plan), plan.target(), quorums).problems());
+  }
+
+  private ConsistentRisks risksOf(MembershipPlan plan) {
+    return new ConsistentRisks(ringOf(plan), plan, catalog().consistentTypes());
+  }
+
+  private Ring ringOf(MembershipPlan plan) {
+    return dependencies.view().ring().orElseGet(() -> Ring.of(plan.current()));
+  }
+
+  private BucketCatalog catalog() {
+    return dependencies.view().catalog().orElse(BucketCatalog.EMPTY);
   }
 
   @Override
@@ -282,13 +319,22 @@ public final class RingAdminService implements RingAdmin {
   private CompletionStage<AdminResult> commit(RingId id, boolean force) {
     return keeper
         .order((deadline, replyTo) -> new RingProtocol.Commit(id, force, deadline, replyTo))
-        .thenApply(reply -> reply.result(outcome -> committed((RingProtocol.RingAdopted) outcome)));
+        .thenApply(
+            reply -> reply.result(outcome -> committed((RingProtocol.RingAdopted) outcome, force)));
   }
 
-  private static RingCommitted committed(RingProtocol.RingAdopted now) {
+  private RingCommitted committed(RingProtocol.RingAdopted now, boolean force) {
+    String warning =
+        force && catalog().hasConsistentTypes()
+            ? "warning: "
+                + Plan.CONSISTENT_TYPES
+                + " lose their guarantee if --force has overridden an objection of plan; "
+            : "";
     String next = "partitions begin to move; watch: scripts/gramme transfers";
     return new RingCommitted(
-        "epoch " + now.epoch() + " is in force, and " + next, now.epoch(), now.ring().hex());
+        warning + "epoch " + now.epoch() + " is in force, and " + next,
+        now.epoch(),
+        now.ring().hex());
   }
 
   @Override

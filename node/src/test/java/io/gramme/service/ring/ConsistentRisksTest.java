@@ -1,0 +1,91 @@
+package io.gramme.service.ring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.documents.Plan;
+import io.gramme.model.Member;
+import io.gramme.model.NodeId;
+import io.gramme.ring.Ring;
+import io.gramme.ring.RingVersion;
+import io.gramme.ring.plan.Change;
+import io.gramme.ring.plan.MembershipPlan;
+import io.gramme.ring.plan.PlanInputs;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ConsistentRisksTest {
+
+  private static final NodeId ANN = new NodeId("ann");
+  private static final NodeId BOB = new NodeId("bob");
+  private static final NodeId CAT = new NodeId("cat");
+  private static final NodeId DAN = new NodeId("dan");
+  private static final NodeId EVE = new NodeId("eve");
+  private static final Ring RING =
+      Ring.of(RingVersion.first(Stream.of(ANN, BOB, CAT).map(Member::of).toList(), 8, 3));
+  private static final List<String> NAMES = List.of("names");
+
+  private static Plan plan(List<String> types, List<NodeId> answering, Change... changes) {
+    SortedMap<NodeId, PlanInputs.Report> reports = new TreeMap<>();
+    for (NodeId node : answering)
+      reports.put(
+          node, new PlanInputs.Report(RING.id(), 1, RING.marks(), new TreeMap<>(), Long.MAX_VALUE));
+    MembershipPlan plan = MembershipPlan.of(RING, List.of(changes), new PlanInputs(reports, 0));
+    MembershipPlan checked = new ConsistentRisks(RING, plan, types).checked();
+    return new PlanReport(checked, new ConsistentRisks(RING, checked, types).ofForce()).document();
+  }
+
+  @Test
+  void objectsWhenAMajorityIsRemovedOrReplacedWithoutATransfer() {
+    Plan plan =
+        plan(
+            NAMES,
+            List.of(ANN, DAN),
+            new Change.ForceRemove(BOB),
+            new Change.Replace(CAT, Member.of(DAN)));
+
+    assertThat(plan.refusals())
+        .singleElement()
+        .asString()
+        .startsWith("consistent types (names) would lose their guarantee, because 8 of 8");
+    assertThat(plan.risks()).singleElement().asString().contains("lose their guarantee");
+  }
+
+  @Test
+  void onlyWarnsWhenAMinorityIsLost() {
+    Plan plan = plan(NAMES, List.of(ANN, BOB), new Change.ForceRemove(CAT));
+
+    assertThat(plan.refusals()).isEmpty();
+    assertThat(plan.risks()).isEmpty();
+    assertThat(plan.warnings().get(0)).startsWith(Plan.CONSISTENT_TYPES).contains("superseded");
+  }
+
+  @Test
+  void acceptsTheReplacementOfAMajorityThatTransfersItsData() {
+    Plan plan =
+        plan(
+            NAMES,
+            List.of(ANN, BOB, CAT, DAN, EVE),
+            new Change.Replace(BOB, Member.of(DAN)),
+            new Change.Replace(CAT, Member.of(EVE)));
+
+    assertThat(plan.refusals()).isEmpty();
+  }
+
+  @Test
+  void namesTheGuaranteeFirstAmongTheRisksOfAnyForcedCommit() {
+    Plan plan = plan(NAMES, List.of(ANN, BOB, DAN), new Change.Join(Member.of(DAN)));
+
+    assertThat(plan.risks()).hasSize(2).first().asString().startsWith(Plan.CONSISTENT_TYPES);
+  }
+
+  @Test
+  void addsNothingWithoutConsistentTypes() {
+    Plan plan =
+        plan(List.of(), List.of(ANN), new Change.ForceRemove(BOB), new Change.ForceRemove(CAT));
+
+    assertThat(plan.toString()).doesNotContain("consistent");
+  }
+}
