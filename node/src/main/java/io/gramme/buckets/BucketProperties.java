@@ -55,6 +55,10 @@ public final class BucketProperties {
 
   private static final String PAXOS = "paxos";
 
+  /** The stored values that make a type consistent. */
+  public static final Map<String, Object> CONSISTENT_MARKS =
+      Map.of(CONSISTENT, true, CONSENSUS, PAXOS);
+
   /** The precision of HyperLogLogs, as in Riak. */
   public static final String PRECISION = "hll_precision";
 
@@ -112,13 +116,12 @@ public final class BucketProperties {
    * @param replicas the N of the ring
    */
   public static Map<String, Object> ownOfConsistent(int replicas) {
-    return Map.ofEntries(
-        Map.entry(CONSISTENT, true),
-        Map.entry(RIAK_CONSISTENT, true),
-        Map.entry(CONSENSUS, PAXOS),
-        Map.entry("n_val", replicas),
-        Map.entry("allow_mult", false),
-        Map.entry("last_write_wins", false));
+    Map<String, Object> own = new HashMap<>(CONSISTENT_MARKS);
+    own.put(RIAK_CONSISTENT, true);
+    own.put("n_val", replicas);
+    own.put("allow_mult", false);
+    own.put("last_write_wins", false);
+    return own;
   }
 
   /** Whether a client requests a consistent type, by either name. */

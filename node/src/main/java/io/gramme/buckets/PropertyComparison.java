@@ -21,9 +21,13 @@ import java.util.function.BooleanSupplier;
  */
 public record PropertyComparison(Side backup, Side ring) {
 
-  /** Only the creation of a type sets these. Earlier versions store the first without an effect. */
+  /** Only the creation of a type sets these. Earlier versions store some without an effect. */
   private static final Set<String> OF_CREATION =
-      Set.of(BucketProperties.DATA_TYPE, BucketProperties.EFFECTIVE_DATA_TYPE);
+      Set.of(
+          BucketProperties.DATA_TYPE,
+          BucketProperties.EFFECTIVE_DATA_TYPE,
+          BucketProperties.CONSISTENT,
+          BucketProperties.CONSENSUS);
 
   private static final Set<String> OF_SIBLINGS = Set.of("allow_mult", "last_write_wins");
   private static final String NOT_SET = "not set";
@@ -40,14 +44,19 @@ public record PropertyComparison(Side backup, Side ring) {
     public static Side ofType(String type, BucketProperties effective) {
       BucketProperties defaults =
           BucketCatalog.EMPTY.ofType(type).orElse(BucketProperties.NEW_TYPE);
-      return new Side(
-          effective,
-          defaults.with(effective.dataType().map(BucketProperties::ownOf).orElse(Map.of())));
+      Map<String, Object> own =
+          effective.isConsistent()
+              ? BucketProperties.ownOfConsistent(effective.replicas())
+              : effective.dataType().map(BucketProperties::ownOf).orElse(Map.of());
+      return new Side(effective, defaults.with(own));
     }
 
-    /** The side of a type before the request that creates it. */
-    public static Side ofNewType(Optional<DataType> dataType) {
-      return inheriting(dataType.map(BucketProperties::newType).orElse(BucketProperties.NEW_TYPE));
+    /** The side of a type before the request that creates it like the wanted one. */
+    public static Side ofNewType(BucketProperties wanted) {
+      return inheriting(
+          wanted.isConsistent()
+              ? BucketProperties.newConsistentType(wanted.replicas())
+              : wanted.dataType().map(BucketProperties::newType).orElse(BucketProperties.NEW_TYPE));
     }
 
     /** The side of a type or bucket without values of its own. */
@@ -58,6 +67,13 @@ public record PropertyComparison(Side backup, Side ring) {
     /** Whether a property differs from the inherited one. */
     public boolean isSet(String name) {
       return !Objects.equals(valueOf(name), inherited.asMap().get(name));
+    }
+
+    /** The value of a property that decides the kind, without what earlier versions stored. */
+    private Object inEffect(String name) {
+      return name.equals(BucketProperties.CONSISTENT)
+          ? effective.isConsistent()
+          : effective.dataType().map(DataType::text).orElse(NOT_SET);
     }
 
     private Object valueOf(String name) {
@@ -79,25 +95,33 @@ public record PropertyComparison(Side backup, Side ring) {
     }
   }
 
-  /** Whether both have the same convergent data type, or none. No request can change it. */
-  public boolean hasSameDataType() {
-    return backup.effective().dataType().equals(ring.effective().dataType());
+  /**
+   * The property in which both differ and that no request can change: the convergent data type, or
+   * whether they are consistent. Empty if they are of the same kind.
+   */
+  public Optional<String> differenceInKind() {
+    if (backup.effective().isConsistent() != ring.effective().isConsistent())
+      return Optional.of(BucketProperties.CONSISTENT);
+    return backup.effective().dataType().equals(ring.effective().dataType())
+        ? Optional.empty()
+        : Optional.of(BucketProperties.DATA_TYPE);
   }
 
   /**
    * The conflicts, in the order of their properties. A bucket does not repeat those that it
-   * inherits from its type, except that of the data type.
+   * inherits from its type, except a difference in kind.
    *
    * @param hasKeys whether the ring stores keys in the type or bucket; called at most once, and
    *     only if the result depends on it
    */
   public List<Conflict> conflicts(BooleanSupplier hasKeys) {
-    if (!hasSameDataType())
+    Optional<String> kind = differenceInKind();
+    if (kind.isPresent())
       return List.of(
           conflict(
-              BucketProperties.DATA_TYPE,
-              dataType(backup),
-              dataType(ring),
+              kind.get(),
+              backup.inEffect(kind.get()),
+              ring.inEffect(kind.get()),
               ", where it cannot change"));
     SortedMap<String, String> reasons = new TreeMap<>();
     for (Problem each : PropertyRules.problemsIn(change(Set.of()), ring.effective()))
@@ -124,7 +148,7 @@ public record PropertyComparison(Side backup, Side ring) {
   public SortedMap<String, Object> change(Set<String> kept) {
     SortedMap<String, Object> change = differences();
     change.keySet().removeAll(kept);
-    if (change.isEmpty() || !hasSameDataType()) return new TreeMap<>();
+    if (change.isEmpty() || differenceInKind().isPresent()) return new TreeMap<>();
     // A stored number above N means all replicas, but a request must not leave one.
     BucketProperties after = ring.effective().with(change);
     for (String name : BucketProperties.QUORUMS)
@@ -136,6 +160,7 @@ public record PropertyComparison(Side backup, Side ring) {
   /** The values of the request that creates the type of the backup. */
   public SortedMap<String, Object> creation(Set<String> kept) {
     SortedMap<String, Object> values = change(kept);
+    if (backup.effective().isConsistent()) values.putAll(BucketProperties.CONSISTENT_MARKS);
     Optional<DataType> dataType = backup.effective().dataType();
     dataType.ifPresent(type -> values.put(BucketProperties.DATA_TYPE, type.text()));
     if (dataType.equals(Optional.of(DataType.HLL)))
@@ -147,6 +172,8 @@ public record PropertyComparison(Side backup, Side ring) {
     SortedMap<String, Object> differences = backup.effective().asMap();
     differences.entrySet().removeAll(ring.effective().asMap().entrySet());
     differences.keySet().removeAll(OF_CREATION);
+    // A consistent type has the N of its ring.
+    if (ring.effective().isConsistent()) differences.remove("n_val");
     for (String name : BucketProperties.QUORUMS)
       if (isEquivalentQuorum(name)) differences.remove(name);
     return differences;
@@ -171,9 +198,5 @@ public record PropertyComparison(Side backup, Side ring) {
 
   private static Excerpt shown(Object value) {
     return new Excerpt(Objects.toString(value, NOT_SET));
-  }
-
-  private static String dataType(Side side) {
-    return side.effective().dataType().map(DataType::text).orElse(NOT_SET);
   }
 }

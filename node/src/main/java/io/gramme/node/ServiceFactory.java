@@ -12,6 +12,7 @@ import io.gramme.overview.CommandLine;
 import io.gramme.service.NodeView;
 import io.gramme.service.backup.BackupService;
 import io.gramme.service.backup.Backups;
+import io.gramme.service.backup.ConditionalWrites;
 import io.gramme.service.backup.RecordImport;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.CoordinatedKeyValue;
@@ -162,6 +163,7 @@ final class ServiceFactory {
                 actors.hints(),
                 actors.admission(),
                 new OldCounters(buckets()),
+                new ConditionalWrites(keyValue())::write,
                 system)
             ::take);
   }

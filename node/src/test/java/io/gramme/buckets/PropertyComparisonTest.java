@@ -95,8 +95,7 @@ class PropertyComparisonTest {
   }
 
   private static Map<String, Object> creation(BucketProperties type) {
-    var comparison =
-        new PropertyComparison(Side.ofType("t", type), Side.ofNewType(type.dataType()));
+    var comparison = new PropertyComparison(Side.ofType("t", type), Side.ofNewType(type));
     assertThat(comparison.conflicts(() -> false)).isEmpty();
     return comparison.creation(Set.of());
   }

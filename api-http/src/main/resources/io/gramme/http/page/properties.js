@@ -28,7 +28,8 @@ export function summary(properties) {
   const hasSiblings =
     properties.get('allow_mult') === 'true' && properties.get('last_write_wins') !== 'true';
   const lifetime = dataType ? 0 : Number(properties.get('gramme_expires_in') ?? 0);
-  const ofValues = hasSiblings ? 'kept as siblings' : 'last one wins';
+  const ofOneValue = properties.has('gramme_consensus') ? 'one at a time' : 'last one wins';
+  const ofValues = hasSiblings ? 'kept as siblings' : ofOneValue;
   return {
     Content: dataType || 'values',
     'Concurrent writes': dataType ? 'merged' : ofValues,

@@ -1,9 +1,12 @@
 package io.gramme.cli.backup;
 
+import io.gramme.causality.Ballots;
+import io.gramme.causality.Siblings;
 import io.gramme.cli.records.RecordSender;
 import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.model.Bucket;
+import io.gramme.model.Key;
 import io.gramme.service.backup.RecordBatch;
 import io.gramme.storage.backup.BackupSet;
 import io.gramme.storage.backup.KeyCounts;
@@ -103,10 +106,25 @@ final class BackupUpload {
     backups.forEach(
         partition,
         (key, siblings) -> {
-          add(new RecordBatch.Item(key, siblings), partition);
+          if (backups.catalog().isConsistent(key.bucket().type()))
+            addConsistent(key, siblings, partition);
+          else add(new RecordBatch.Item(key, siblings), partition);
           return true;
         });
     flush(partition);
+  }
+
+  /**
+   * A key has no proposal if an ordinary type has written it, and then lost its name to a
+   * consistent one. The ring accepts its value only through a consensus round.
+   */
+  private void addConsistent(Key key, Siblings siblings, int partition) {
+    Siblings current = Ballots.current(siblings).map(Siblings::of).orElse(Siblings.NONE);
+    RecordBatch.Item item = new RecordBatch.Item(key, current);
+    if (current.isEmpty() || Ballots.ballotOf(current) > 0) add(item, partition);
+    else if (sender.sendIf(() -> new RecordBatch(List.of(item), List.of(0L)))
+        == RecordSender.Sent.TOO_LARGE) onTooLarge(key, partition);
+    else sent.add(key, current);
   }
 
   private void add(RecordBatch.Item item, int partition) {
@@ -129,8 +147,12 @@ final class BackupUpload {
     } else if (items.size() > 1) {
       items.forEach(item -> send(List.of(item), partition));
     } else {
-      unsent.add(partition);
-      if (tooLarge.size() < UploadReport.MAX_NAMED) tooLarge.add(items.get(0).key().path());
+      onTooLarge(items.get(0).key(), partition);
     }
+  }
+
+  private void onTooLarge(Key key, int partition) {
+    unsent.add(partition);
+    if (tooLarge.size() < UploadReport.MAX_NAMED) tooLarge.add(key.path());
   }
 }

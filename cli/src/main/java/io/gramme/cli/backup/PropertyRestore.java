@@ -104,7 +104,7 @@ final class PropertyRestore {
         type.map(inherited -> new Side(ring.read(scope).orElse(inherited), inherited))
             .orElseGet(() -> Side.inheriting(inBackup(bucket).inherited()));
     PropertyComparison comparison = new PropertyComparison(inBackup(bucket), inRing);
-    if (comparison.hasSameDataType()) compare(scope, comparison);
+    if (comparison.differenceInKind().isEmpty()) compare(scope, comparison);
   }
 
   private void compareBucketWithKeys(Bucket bucket) {
@@ -210,7 +210,7 @@ final class PropertyRestore {
         Side.ofType(type, wanted),
         existingTypes.containsKey(type)
             ? Side.ofType(type, existingTypes.get(type))
-            : Side.ofNewType(wanted.dataType()));
+            : Side.ofNewType(wanted));
   }
 
   private Side inBackup(Bucket bucket) {

@@ -16,6 +16,7 @@ import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cli.terminal.ProgressBar;
 import io.gramme.cli.terminal.ProgressMeter;
+import io.gramme.overview.Names;
 import io.gramme.storage.backup.BackupCheck;
 import io.gramme.storage.backup.BackupManifest;
 import io.gramme.storage.backup.BackupRestore;
@@ -71,6 +72,18 @@ public final class RestoreCommand {
           "With --data: no node of the ring runs; all are restored from backups.");
   private static final Option FORCE =
       Option.flag("--force", "With --data: restore although deleted keys can return.");
+
+  private static final String WHOLE_CLUSTER_RISK =
+      "consistent types lose their guarantee across this restore. Writes since the backup are lost,"
+          + " so a name can be granted twice, and revisions can repeat. Reset what compares them as"
+          + " fencing tokens.";
+  private static final String FORCE_RISK =
+      "consistent types lose their guarantee if a key was deleted or has expired since the backup:"
+          + " its value can return. An empty data directory keeps the guarantee.";
+  private static final String INTO_RISK =
+      "the keys of consistent types (%s) arrive as copies, without conditions. They keep their"
+          + " guarantee only if no client uses these types in this ring before the restore has"
+          + " ended. Revisions that clients received after the backup can repeat.";
 
   /** The result of {@code --into}, with its document if that is printed. */
   private record Upload(UploadReport report, Optional<ObjectNode> document) {}
@@ -154,6 +167,8 @@ public final class RestoreCommand {
           objection.get()
               + ". Start the node with an empty data directory instead: its peers send its data."
               + " Or use --whole-cluster if no member runs, or --force if deleted keys can return.");
+    if (backup.hasConsistentTypes() && has(WHOLE_CLUSTER)) warn(WHOLE_CLUSTER_RISK);
+    else if (backup.hasConsistentTypes() && objection.isPresent()) warn(FORCE_RISK);
     BackupRestore restore = new BackupRestore(manifests.get(0), directory);
     restore.restore(new SecureRandom()::nextLong, Instant.now(), progressOf(backup));
     if (has(WHOLE_CLUSTER)) restore.trustJournal();
@@ -170,6 +185,13 @@ public final class RestoreCommand {
                   + " --data %s%n",
               directory, backup.origin().node(), backup.name(), Program.NAME, directory);
     return Exit.DONE;
+  }
+
+  /** The warning precedes the work, so that the operator can still interrupt it. */
+  private void warn(String risk) {
+    meter.end();
+    console.errorLine("Warning: " + risk);
+    console.err().flush();
   }
 
   private Exit check(List<Path> manifests) {
@@ -232,6 +254,8 @@ public final class RestoreCommand {
     sender.begin();
     RingProperties ring = new RingProperties(session, sender.isEarlierVersion());
     try (BackupSet backups = open(selection)) {
+      List<String> consistent = backups.catalog().consistentTypes();
+      if (!consistent.isEmpty()) warn(INTO_RISK.formatted(Names.first(consistent)));
       PropertyRestore properties =
           new PropertyRestore(backups.catalog(), ring, has(KEEP_PROPERTIES));
       UploadReport report = new BackupUpload(backups, properties, sender, meter).run();

@@ -20,6 +20,11 @@ final class FileSource implements Source {
   interface Items {
     Optional<Item> next();
 
+    /** See {@link Source#declaredTypes}. */
+    default List<Item.Properties> declaredTypes() {
+      return List.of();
+    }
+
     /** See {@link Source#notes}. */
     default List<String> notes() {
       return List.of();
@@ -68,6 +73,11 @@ final class FileSource implements Source {
   @Override
   public Optional<String> fingerprint() {
     return Optional.of(fingerprint);
+  }
+
+  @Override
+  public List<Item.Properties> declaredTypes() {
+    return items.declaredTypes();
   }
 
   @Override

@@ -26,10 +26,18 @@ record Selection(List<String> types, List<String> buckets) {
   /** The selected items of an export. A line that cannot be read is among them. */
   FileSource.Items itemsOf(InputFile file) {
     ExportReader reader = new ExportReader(file);
-    return () -> {
-      Optional<Item> item = reader.next();
-      while (item.isPresent() && !contains(item.get())) item = reader.next();
-      return item;
+    return new FileSource.Items() {
+      @Override
+      public Optional<Item> next() {
+        Optional<Item> item = reader.next();
+        while (item.isPresent() && !contains(item.get())) item = reader.next();
+        return item;
+      }
+
+      @Override
+      public List<Item.Properties> declaredTypes() {
+        return ExportReader.typesIn(file).stream().filter(type -> contains(type.scope())).toList();
+      }
     };
   }
 

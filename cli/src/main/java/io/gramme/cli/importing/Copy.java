@@ -73,6 +73,8 @@ final class Copy implements Mode {
 
   @Override
   public long begin() {
+    for (Item.Properties type : source.declaredTypes())
+      new SourceProperties(properties, type).requireNoLoss();
     if (finished == 0) return 0;
     report.note("Continuing an interrupted import after " + finished + " keys.");
     if (source instanceof LiveSource)
@@ -96,19 +98,22 @@ final class Copy implements Mode {
                     refused(
                         "This ring has no bucket type " + bucket.type() + ". Create it first."));
     RecordPage ring = records.read(bucket, List.of());
-    claim(ring.ring(), bucket);
+    claim(ring.ring(), bucket, ring.nowMillis());
     if (!effective.lifetime().equals(Lifetime.ENDLESS))
       report.note(
           RingProperties.nameOf(scope)
               + ": gramme_expires_in does not apply to imported values. They keep the expiry of the source, or have none.");
     Target target = new Target(bucket, effective, ring.maxValueBytes(), ring.maxMetadataBytes());
+    if (effective.isConsistent())
+      return new ConsistentCopy(
+          target, claims.millisOf(ring.ring(), bucket), state.writer(), records, sender);
     var situation =
         new KeyChange.Situation(effective.keepsSiblings(), !(source instanceof LiveSource));
     return new BucketCopy(target, situation, state.writer(), records, sender);
   }
 
   /** In a bucket that others have filled, each key would get a sibling, or count twice. */
-  private void claim(String ring, Bucket bucket) {
+  private void claim(String ring, Bucket bucket, long nowMillis) {
     Optional<String> earlier = claims.sourceOf(ring, bucket);
     if (earlier.equals(Optional.of(claimant))) return;
     Scope scope = Scope.of(bucket);
@@ -120,7 +125,7 @@ final class Copy implements Mode {
                   earlier
                       .map(other -> state.path() + " has filled it from " + other)
                       .orElse("no import with " + state.path() + " has filled it")));
-    onFiles(() -> claims.add(ring, bucket, claimant));
+    onFiles(() -> claims.add(ring, bucket, claimant, nowMillis));
   }
 
   @Override

@@ -37,10 +37,7 @@ record KeyChange(Kind kind, Siblings versions) {
   static KeyChange of(Content source, Siblings here, Situation situation, KeyVersions run) {
     ImportWriter writer = run.writer();
     VersionVector seen = here.seen();
-    if (writer.isOvertakenIn(seen))
-      throw new StoppedException(
-          Exit.REFUSED,
-          "A later run has written keys with a copy of the state directory. Use only one of them.");
+    if (writer.isOvertakenIn(seen)) throw overtaken();
     Siblings own = new Siblings(here.versions().stream().filter(writer::hasCreated).toList());
     boolean isAlone = own.size() == here.size() || here.isDeleted() && !writer.isIn(seen);
     Siblings versions = run.of(source, isAlone ? here : own, situation.keepsSiblings());
@@ -61,6 +58,13 @@ record KeyChange(Kind kind, Siblings versions) {
           "a client has changed the key in this ring. If the file has its increments, a copy counts them twice");
     if (wanted.dataType().isPresent()) checkState(wanted, stored, seen, writer);
     return new KeyChange(Kind.CONCURRENT, versions);
+  }
+
+  /** The end of a run that finds the write of a later one. */
+  static StoppedException overtaken() {
+    return new StoppedException(
+        Exit.REFUSED,
+        "A later run has written keys with a copy of the state directory. Use only one of them.");
   }
 
   private static boolean canCount(Content content) {

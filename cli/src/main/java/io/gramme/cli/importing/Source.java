@@ -27,6 +27,14 @@ public interface Source extends AutoCloseable {
   }
 
   /**
+   * The properties of the types among the items, so that a conflict stops the import before it
+   * writes. It precedes the first {@link #next}.
+   */
+  default List<Item.Properties> declaredTypes() {
+    return List.of();
+  }
+
+  /**
    * Returns the next item; empty at the end.
    *
    * @throws io.gramme.cli.records.StoppedException if the rest cannot be read

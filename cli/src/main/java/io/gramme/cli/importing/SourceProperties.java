@@ -43,6 +43,14 @@ final class SourceProperties {
     values.putAll(item.values());
     if (values.containsValue(null) || !(values.getOrDefault("n_val", 1) instanceof Integer))
       throw stopped("has a property that is null, or an n_val that is no number");
+    if (BucketProperties.isConsistent(values) && scope.isType())
+      values.putAll(
+          BucketProperties.ownOfConsistent(BucketProperties.NEW_TYPE.with(values).replicas()));
+    // An operator can create a consistent type for the keys of an ordinary one.
+    else if (existing.filter(BucketProperties::isConsistent).isPresent())
+      values
+          .keySet()
+          .removeAll(Set.of(BucketProperties.CONSISTENT, BucketProperties.RIAK_CONSISTENT));
     this.wanted = existing.orElse(BucketProperties.NEW_TYPE).with(values);
   }
 
@@ -54,23 +62,40 @@ final class SourceProperties {
    */
   void copy(Consumer<String> notes) {
     PropertyComparison comparison = comparison();
-    List<Conflict> conflicts =
-        comparison.conflicts(() -> existing.isPresent() && ring.hasKeys(scope));
-    for (Conflict conflict : conflicts) {
-      String difference = difference(conflict.property());
-      // The buckets of the type default can still have values of their own.
-      if (conflict.losesDataOf(wanted) && !scope.equals(Scope.ofType(Bucket.DEFAULT_TYPE)))
-        throw new StoppedException(
-            Exit.REFUSED,
-            difference
-                + ". The ring would lose siblings or reject keys: set the source's value, or use a new ring.");
-      notes.accept(difference + ", which keeps its value.");
-    }
+    List<Conflict> conflicts = harmless(comparison);
+    for (Conflict conflict : conflicts)
+      notes.accept(difference(conflict.property()) + ", which keeps its value.");
     Set<String> kept = conflicts.stream().map(Conflict::property).collect(Collectors.toSet());
     if (existing.isEmpty()) ring.create(scope, comparison.creation(kept));
     else if (!comparison.change(kept).isEmpty()) ring.change(scope, comparison.change(kept));
     for (IneffectiveProperty each : IneffectiveProperty.among(item.values(), wanted))
       notes.accept(RingProperties.nameOf(scope) + ": " + each.sentence() + ".");
+  }
+
+  /**
+   * Changes nothing.
+   *
+   * @throws StoppedException if {@link #copy} would stop at a conflict
+   */
+  void requireNoLoss() {
+    harmless(comparison());
+  }
+
+  private List<Conflict> harmless(PropertyComparison comparison) {
+    List<Conflict> conflicts =
+        comparison.conflicts(() -> existing.isPresent() && ring.hasKeys(scope));
+    for (Conflict conflict : conflicts)
+      // The buckets of the type default can still have values of their own.
+      if (conflict.losesDataOf(wanted) && !scope.equals(Scope.ofType(Bucket.DEFAULT_TYPE)))
+        throw new StoppedException(
+            Exit.REFUSED, difference(conflict.property()) + ". " + remedy(conflict));
+    return conflicts;
+  }
+
+  private static String remedy(Conflict conflict) {
+    return conflict.property().equals(BucketProperties.CONSISTENT)
+        ? "Conditional writes would not be atomic, and the type cannot change: use a new ring."
+        : "The ring would lose siblings or reject keys: set the source's value, or use a new ring.";
   }
 
   /** A sentence for each difference. */
@@ -80,7 +105,8 @@ final class SourceProperties {
           ? List.of(RingProperties.nameOf(scope) + ": only in the source")
           : List.of();
     PropertyComparison comparison = comparison();
-    if (!comparison.hasSameDataType()) return List.of(difference(BucketProperties.DATA_TYPE));
+    Optional<String> kind = comparison.differenceInKind();
+    if (kind.isPresent()) return List.of(difference(kind.get()));
     return comparison.change(Set.of()).keySet().stream().map(this::difference).toList();
   }
 
@@ -90,7 +116,7 @@ final class SourceProperties {
           Side.ofType(scope.type(), wanted),
           existing
               .map(it -> Side.ofType(scope.type(), it))
-              .orElseGet(() -> Side.ofNewType(wanted.dataType())));
+              .orElseGet(() -> Side.ofNewType(wanted)));
     BucketProperties type =
         ring.read(Scope.ofType(scope.type()))
             .orElseThrow(() -> stopped("has a type that neither the source nor this ring defines"));
@@ -107,6 +133,8 @@ final class SourceProperties {
   }
 
   private static Excerpt shown(BucketProperties properties, String name) {
+    if (name.equals(BucketProperties.CONSISTENT))
+      return new Excerpt(String.valueOf(properties.isConsistent()));
     return new Excerpt(Objects.toString(properties.asMap().get(name), "not set"));
   }
 

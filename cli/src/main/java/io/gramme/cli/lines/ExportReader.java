@@ -21,7 +21,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.buckets.BucketProperties;
 import io.gramme.cli.importing.Item;
 import io.gramme.cli.input.InputFile;
 import io.gramme.cli.input.InvalidFileException;
@@ -33,6 +35,7 @@ import io.gramme.model.DataType;
 import io.gramme.model.Key;
 import io.gramme.model.Value;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,6 +95,40 @@ public final class ExportReader {
     return Optional.empty();
   }
 
+  /**
+   * Reads only the properties of types, at most as many as a ring can have. It ends at a fault of
+   * the file, which the pass over the keys reports.
+   */
+  public static List<Item.Properties> typesIn(InputFile file) {
+    ExportReader reader = new ExportReader(file);
+    List<Item.Properties> types = new ArrayList<>();
+    try {
+      while (types.size() < BucketCatalog.MAX_ENTRIES) {
+        Optional<JsonNode> line = reader.objects.next(ExportReader::readWithoutContent);
+        if (line.isEmpty()) break;
+        if (line.get().has(FORMAT) || line.get().has(END))
+          reader.needsLastLine = line.get().has(FORMAT);
+        else if (line.get().has(PROPS)
+            && !line.get().has(BUCKET)
+            && reader.item(line.get()) instanceof Item.Properties type) types.add(type);
+      }
+      return types;
+    } catch (InvalidFileException reportedLater) {
+      return types;
+    }
+  }
+
+  private static JsonNode readWithoutContent(JsonParser parser) throws IOException {
+    ObjectNode line = JsonObjects.MAPPER.createObjectNode();
+    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+      String name = parser.currentName();
+      parser.nextToken();
+      if (name.equals(SIBLINGS) || name.equals(VALUE)) parser.skipChildren();
+      else line.set(name, readTree(parser));
+    }
+    return line;
+  }
+
   private void begin(JsonNode line) {
     if (needsLastLine) throw invalid("an export begins, and the one before it is cut.");
     if (!line.path(FORMAT).isInt() || line.path(FORMAT).intValue() != ExportLines.VERSION)
@@ -129,12 +166,20 @@ public final class ExportReader {
     }
   }
 
-  private static Item properties(String origin, Part line) {
+  /**
+   * An export names a consistent type by its stored marks. Another program only requests one, as a
+   * client does. Riak's name never counts, because an ordinary type can have it without an effect.
+   */
+  private Item properties(String origin, Part line) {
     Part values = line.get(PROPS);
     values.require(values.node().isObject(), "an object");
     Scope scope = line.has(BUCKET) ? Scope.of(bucket(line)) : Scope.ofType(type(line));
-    return new Item.Properties(
-        origin, scope, JsonObjects.MAPPER.convertValue(values.node(), PROPERTIES));
+    Map<String, Object> all = JsonObjects.MAPPER.convertValue(values.node(), PROPERTIES);
+    if (!needsLastLine
+        && scope.isType()
+        && Boolean.TRUE.equals(all.get(BucketProperties.CONSISTENT)))
+      all.putAll(BucketProperties.CONSISTENT_MARKS);
+    return new Item.Properties(origin, scope, all);
   }
 
   private static String type(Part line) {

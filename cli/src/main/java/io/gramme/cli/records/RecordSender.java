@@ -8,8 +8,10 @@ import io.gramme.documents.Documents;
 import io.gramme.documents.ImportedRecords;
 import io.gramme.service.backup.RecordBatch;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Supplier;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
@@ -17,6 +19,16 @@ import org.apache.hc.core5.http.HttpStatus;
  * that lacks the earlier records. Thread-safe after {@link #begin}.
  */
 public final class RecordSender {
+
+  /** The result of a conditional batch. */
+  public enum Sent {
+    /** Each write has taken effect. */
+    WRITTEN,
+    /** The conditions of some writes have failed, and the others have taken effect. */
+    CONFLICT,
+    /** The batch is too large for the node. */
+    TOO_LARGE
+  }
 
   private final String node;
   private final NodeClient client;
@@ -63,6 +75,27 @@ public final class RecordSender {
     return post(batch, "");
   }
 
+  /**
+   * Sends conditional writes. After an unknown outcome, it retries with a new batch.
+   *
+   * @param batches reads the keys, and returns the writes that they still need
+   * @throws StoppedException like {@link #send}
+   */
+  public Sent sendIf(Supplier<RecordBatch> batches) {
+    record Attempt(RecordBatch batch, NodeResponse response) {}
+    Attempt last =
+        patience.of(
+            () -> {
+              RecordBatch batch = batches.get();
+              return new Attempt(batch, exchange(request(batch, "")));
+            },
+            each -> isTemporary(each.response()),
+            Attempt::response);
+    return stored(last.response())
+        .map(it -> it.records() == last.batch().items().size() ? Sent.WRITTEN : Sent.CONFLICT)
+        .orElse(Sent.TOO_LARGE);
+  }
+
   /** Tells the node that the import has ended. Without this, it notices after some seconds. */
   public void end(int total) {
     try {
@@ -84,13 +117,18 @@ public final class RecordSender {
 
   private boolean post(RecordBatch batch, String query) {
     ObjectRequest request = request(batch, query);
-    NodeResponse response =
-        patience.of(() -> exchange(request), RecordSender::isTemporary, each -> each);
-    if (response.status() == HttpStatus.SC_REQUEST_TOO_LONG) return false;
+    return stored(patience.of(() -> exchange(request), RecordSender::isTemporary, each -> each))
+        .isPresent();
+  }
+
+  /** Returns the result of a batch; empty if it is too large. */
+  private Optional<ImportedRecords> stored(NodeResponse response) {
+    if (response.status() == HttpStatus.SC_REQUEST_TOO_LONG) return Optional.empty();
     if (!response.isDone())
       throw StoppedException.of("The node at " + node + " does not store the records", response);
-    onStored(Documents.read(response.tree(), ImportedRecords.class));
-    return true;
+    ImportedRecords result = Documents.read(response.tree(), ImportedRecords.class);
+    onStored(result);
+    return Optional.of(result);
   }
 
   /** Returns whether the node has an earlier version. Call {@link #begin} first. */

@@ -169,7 +169,20 @@ public final class RiakSource implements LiveSource {
   private Optional<Item> onType(String name) {
     type = name;
     if (type.equals(Bucket.DEFAULT_TYPE) && !options.buckets().isEmpty()) return Optional.empty();
-    return Optional.of(new Item.Properties("", Scope.ofType(type), typeProperties.get(type)));
+    return Optional.of(declared(type));
+  }
+
+  /** Riak's name has its effect in Riak, so such a type is consistent here too. */
+  private Item.Properties declared(String name) {
+    Map<String, Object> values = new HashMap<>(typeProperties.get(name));
+    if (BucketProperties.requestsConsistent(values))
+      values.putAll(BucketProperties.CONSISTENT_MARKS);
+    return new Item.Properties("", Scope.ofType(name), values);
+  }
+
+  @Override
+  public List<Item.Properties> declaredTypes() {
+    return options.types().stream().map(this::declared).toList();
   }
 
   /** The type {@code default} can have other properties here, so its buckets name all of theirs. */

@@ -71,7 +71,7 @@ class StateDirectoryTest {
     Path file = folder.resolve("buckets");
     Bucket bucket = Bucket.of("a b\n");
     Files.writeString(file, "\nring default cut fil");
-    new BucketClaims(file).add("ring", bucket, "Riak at h:1");
+    new BucketClaims(file).add("ring", bucket, "Riak at h:1", 17);
     BucketClaims claims = new BucketClaims(file);
     assertThat(claims.sourceOf("ring", bucket)).contains("Riak at h:1");
     assertThat(claims.sourceOf("other", bucket)).isEmpty();

@@ -51,6 +51,10 @@ public interface Backups {
    * Imports records into the ring: a quorum of the replicas merges each record, as in a repair. The
    * import creates no new version, so a repeated import changes nothing. If the result is not a
    * success, some of the records may be stored. The stage never completes exceptionally.
+   *
+   * <p>A {@linkplain RecordBatch#isConditional conditional} batch is written by consensus rounds
+   * instead. Its success counts only the records whose condition has held. Do not repeat it after a
+   * failure without a new read of its keys.
    */
   CompletionStage<AdminResult> take(RecordBatch batch);
 

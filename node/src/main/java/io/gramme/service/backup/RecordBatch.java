@@ -16,8 +16,10 @@ import java.util.List;
  * Records from a backup or another source, for the import into a ring.
  *
  * @param items at most {@link #MAX_ITEMS}
+ * @param revisions none if replicas merge the records. Otherwise a consensus round writes the value
+ *     or the tombstone of each item, if its key still has this revision; 0 stands for no value
  */
-public record RecordBatch(List<Item> items) {
+public record RecordBatch(List<Item> items, List<Long> revisions) {
 
   /** Maximum number of records in a batch. */
   public static final int MAX_ITEMS = 64;
@@ -29,6 +31,7 @@ public record RecordBatch(List<Item> items) {
   public static final int ACCEPTED_BYTES = 9 << 20;
 
   private static final int FORMAT = 1;
+  private static final int CONDITIONAL_FORMAT = 2;
   private static final int MIN_ITEM_BYTES = 5;
 
   /**
@@ -78,13 +81,33 @@ public record RecordBatch(List<Item> items) {
     if (items.size() > MAX_ITEMS)
       throw new IllegalArgumentException(
           "a batch has at most " + MAX_ITEMS + " records, not " + items.size());
+    revisions = List.copyOf(revisions);
+    if (!revisions.isEmpty()) requireConditional(items, revisions);
   }
 
-  /** The encoded batch: format number, number of records, and the records. */
+  /** Records that replicas merge. */
+  public RecordBatch(List<Item> items) {
+    this(items, List.of());
+  }
+
+  private static void requireConditional(List<Item> items, List<Long> revisions) {
+    if (revisions.size() != items.size() || revisions.stream().anyMatch(each -> each < 0))
+      throw new IllegalArgumentException("each conditional record needs one revision");
+    if (!items.stream().allMatch(item -> item.siblings().size() == 1))
+      throw new IllegalArgumentException("a conditional record has one version");
+  }
+
+  /** Whether consensus rounds write the records. */
+  public boolean isConditional() {
+    return !revisions.isEmpty();
+  }
+
+  /** The encoded batch: format number, number of records, the records, and their revisions. */
   public byte[] toBytes() {
     ByteWriter out = ByteWriter.growing(4096);
-    out.writeByte(FORMAT).writeVarLong(items.size());
+    out.writeByte(isConditional() ? CONDITIONAL_FORMAT : FORMAT).writeVarLong(items.size());
     items.forEach(item -> item.writeTo(out));
+    revisions.forEach(out::writeVarLong);
     return out.toByteArray();
   }
 
@@ -96,15 +119,21 @@ public record RecordBatch(List<Item> items) {
   public static RecordBatch fromBytes(Blob bytes) {
     ByteReader in = ByteReader.of(bytes.bytes());
     int format = in.readByte();
-    if (format != FORMAT)
+    if (format != FORMAT && format != CONDITIONAL_FORMAT)
       throw new MalformedBytesException(
-          "records of format " + format + "; this version reads format " + FORMAT);
+          "records of format "
+              + format
+              + "; this version reads formats 1 and "
+              + CONDITIONAL_FORMAT);
     try {
       int count = in.readCount(MIN_ITEM_BYTES);
       List<Item> items = new ArrayList<>();
       for (int i = 0; i < count; i++) items.add(Item.readFrom(in));
+      List<Long> revisions = new ArrayList<>();
+      for (int i = 0; format == CONDITIONAL_FORMAT && i < count; i++)
+        revisions.add(in.readVarLong());
       in.expectEnd();
-      return new RecordBatch(items);
+      return new RecordBatch(items, revisions);
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException(e.getMessage());
     }

@@ -6,6 +6,7 @@ import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.ReplicationPolicy;
+import io.gramme.coordination.Refusal;
 import io.gramme.coordination.ReplicaSet;
 import io.gramme.documents.ImportedRecords;
 import io.gramme.hints.HintProtocol;
@@ -13,7 +14,6 @@ import io.gramme.hints.HintProtocol.RequireRepair;
 import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
 import io.gramme.model.Bucket;
-import io.gramme.model.DataType;
 import io.gramme.model.Durability;
 import io.gramme.model.Excerpt;
 import io.gramme.model.NodeId;
@@ -35,6 +35,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -44,13 +46,15 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 /**
  * Imports the records of a backup into the ring. All reachable replicas merge each record, and a
  * quorum must store it. A range repair is recorded for each other replica. The import creates no
- * versions, and discards no siblings that it receives.
+ * versions, and discards no siblings that it receives. A conditional batch goes to consensus
+ * rounds.
  *
  * @param view holds the ring, the buckets and the peers
  * @param vnodes the vnodes of all nodes
  * @param hints ref of this node's hints, which record range repairs
  * @param admission grants slices for background work
  * @param counters decides whether the ring may store old counters
+ * @param rounds implements {@link ConditionalWrites#write}
  * @param system the actor system
  */
 public record RecordImport(
@@ -59,6 +63,7 @@ public record RecordImport(
     ActorRef<HintProtocol.Command> hints,
     ActorRef<Admission.Command> admission,
     OldCounters counters,
+    Function<RecordBatch, CompletionStage<List<Optional<Refusal>>>> rounds,
     ActorSystem<?> system) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -80,26 +85,19 @@ public record RecordImport(
                 "there is no bucket type "
                     + item.key().bucket().type()
                     + " in this ring: create it with its old properties, then continue"));
-      Optional<DataType> stored = item.siblings().dataType();
-      if (stored.isPresent() && !isOldCounter(item) && !stored.equals(bucket.get().dataType()))
-        return CompletableFuture.completedStage(
-            AdminResult.refused(
-                "the bucket type "
-                    + item.key().bucket().type()
-                    + " of this ring does not have the datatype of the backup: "
-                    + stored.get().text()));
+      Optional<String> problem = new BucketFit(item, bucket.get(), batch.isConditional()).problem();
+      if (problem.isPresent())
+        return CompletableFuture.completedStage(AdminResult.refused(problem.get()));
       records.add(new PendingRecord(item, ring.get(), bucket.get()));
     }
-    if (batch.items().stream().noneMatch(RecordImport::isOldCounter)) return whenAdmitted(records);
+    if (batch.isConditional())
+      return whenAdmitted(() -> rounds.apply(batch).thenApply(this::conditionalResult));
+    Supplier<CompletionStage<AdminResult>> merges = () -> all(records);
+    if (batch.items().stream().noneMatch(BucketFit::isOldCounter)) return whenAdmitted(merges);
     return counters
         .obstacle()
         .thenCompose(
-            obstacle -> obstacle.map(RecordImport::refused).orElseGet(() -> whenAdmitted(records)));
-  }
-
-  private static boolean isOldCounter(RecordBatch.Item item) {
-    return OldCounters.canBeIn(item.key().bucket())
-        && item.siblings().dataType().equals(Optional.of(DataType.COUNTER));
+            obstacle -> obstacle.map(RecordImport::refused).orElseGet(() -> whenAdmitted(merges)));
   }
 
   private static CompletionStage<AdminResult> refused(OldCounters.Obstacle obstacle) {
@@ -108,11 +106,10 @@ public record RecordImport(
         : CompletableFuture.completedStage(AdminResult.refused(obstacle.sentence()));
   }
 
-  private CompletionStage<AdminResult> whenAdmitted(List<PendingRecord> records) {
+  private CompletionStage<AdminResult> whenAdmitted(Supplier<CompletionStage<AdminResult>> work) {
     return admitted()
         .thenCompose(
-            isAdmitted ->
-                isAdmitted ? all(records) : noAnswer("the admission control of this node"));
+            isAdmitted -> isAdmitted ? work.get() : noAnswer("the admission control of this node"));
   }
 
   private CompletionStage<Boolean> admitted() {
@@ -139,11 +136,25 @@ public record RecordImport(
     repairs.forEach(hints::tell);
     Optional<Outcome> failed = outcomes.stream().filter(each -> !each.hasQuorum()).findFirst();
     if (failed.isPresent()) return failed.get().failure();
+    return imported(
+        outcomes.size(),
+        repairs.stream().map(each -> each.target().value()).distinct().sorted().toList());
+  }
+
+  /** An unknown outcome is no success. */
+  private AdminResult conditionalResult(List<Optional<Refusal>> outcomes) {
+    List<Refusal> refusals = outcomes.stream().flatMap(Optional::stream).toList();
+    return refusals.stream().allMatch(Refusal.ConditionFailed.class::isInstance)
+        ? imported(outcomes.size() - refusals.size(), List.of())
+        : new AdminResult.NoAnswer("a majority of the replicas of a consistent key");
+  }
+
+  private AdminResult imported(int records, List<String> pendingRepair) {
     return new AdminResult.Done(
         new ImportedRecords(
-            "Imported " + outcomes.size() + " records.",
-            outcomes.size(),
-            repairs.stream().map(each -> each.target().value()).distinct().sorted().toList(),
+            "Imported " + records + " records.",
+            records,
+            pendingRepair,
             view.self().map(self -> self.directoryId() + "." + self.startCount())));
   }
 
@@ -205,15 +216,17 @@ public record RecordImport(
       this.item = item;
       this.partition = ring.partitionOf(item.key());
       this.replicas = ReplicaSet.of(ring, partition, bucket.replicas());
-      // A bucket can have siblings from a time when it kept them. Its next write resolves them.
-      this.policy =
-          new ReplicationPolicy(
-              bucket.replicas(),
-              bucket.keepsSiblings() || item.siblings().size() > 1
-                  ? Reconciliation.KEEP_SIBLINGS
-                  : Reconciliation.LAST_WRITE_WINS);
+      this.policy = new ReplicationPolicy(bucket.replicas(), reconciliation(bucket));
       this.durability =
           bucket.durability() == Durability.BUFFERED ? Durability.OS : bucket.durability();
+    }
+
+    /** A bucket can have siblings from a time when it kept them. Its next write resolves them. */
+    private Reconciliation reconciliation(BucketProperties bucket) {
+      if (bucket.isConsistent()) return Reconciliation.HIGHEST_BALLOT;
+      return bucket.keepsSiblings() || item.siblings().size() > 1
+          ? Reconciliation.KEEP_SIBLINGS
+          : Reconciliation.LAST_WRITE_WINS;
     }
 
     /** Stores the record. During a transfer, both the old and the new replicas need a quorum. */

@@ -3,6 +3,7 @@ package io.gramme.storage.backup;
 import io.gramme.buckets.FilledReplicas;
 import io.gramme.buckets.ReplicaLines;
 import io.gramme.codec.MalformedBytesException;
+import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
 import io.gramme.model.Partitions;
 import io.gramme.storage.engine.DirectoryRefusedException;
@@ -27,6 +28,7 @@ import java.util.regex.Pattern;
  * The list of files in one backup of a node. It is written last, so a backup with a manifest is
  * complete.
  *
+ * @param format {@link #FORMAT}, or the disk format of a node with consistent types
  * @param origin the source of the data
  * @param ringInfo the ring at the time of the backup
  * @param takenMillis the start of the backup, in milliseconds since 1970
@@ -35,9 +37,18 @@ import java.util.regex.Pattern;
  * @param files the files in the order of their copies; no name contains a line break
  */
 public record BackupManifest(
-    Origin origin, RingInfo ringInfo, long takenMillis, Optional<Instant> run, List<Entry> files) {
+    int format,
+    Origin origin,
+    RingInfo ringInfo,
+    long takenMillis,
+    Optional<Instant> run,
+    List<Entry> files) {
 
+  /** The format that every version reads. */
   public static final int FORMAT = 1;
+
+  /** Earlier versions would restore a consistent type as an ordinary one. */
+  private static final int CONSISTENT_FORMAT = Feature.CONSISTENT_TYPES.format();
 
   /** The suffix of a manifest file, after its {@link #name}. */
   public static final String SUFFIX = ".backup";
@@ -125,6 +136,26 @@ public record BackupManifest(
     files = List.copyOf(files);
   }
 
+  /** A backup without consistent types. */
+  public BackupManifest(
+      Origin origin,
+      RingInfo ringInfo,
+      long takenMillis,
+      Optional<Instant> run,
+      List<Entry> files) {
+    this(FORMAT, origin, ringInfo, takenMillis, run, files);
+  }
+
+  /** The format for a directory. Released versions write the first one also for data types. */
+  static int formatOf(int diskFormat) {
+    return diskFormat < CONSISTENT_FORMAT ? FORMAT : diskFormat;
+  }
+
+  /** Whether the ring had a consistent type. */
+  public boolean hasConsistentTypes() {
+    return format >= CONSISTENT_FORMAT;
+  }
+
   /** The name of the backup: its start time. Names sort by time. */
   public String name() {
     return NAMES.format(Instant.ofEpochMilli(takenMillis));
@@ -155,7 +186,7 @@ public record BackupManifest(
 
   String text() {
     StringBuilder body = new StringBuilder();
-    body.append("format=").append(FORMAT);
+    body.append("format=").append(format);
     body.append("\nnode=").append(origin.node());
     body.append("\ndirectory=").append(origin.directory());
     body.append("\nincarnation=").append(HexFormat.of().toHexDigits(origin.incarnation()));
@@ -204,9 +235,15 @@ public record BackupManifest(
     int end = text.lastIndexOf(SUM);
     if (!text.startsWith("format=")) throw new MalformedBytesException("it has no format");
     String format = text.substring("format=".length(), text.indexOf('\n')).strip();
-    if (!format.equals(Integer.toString(FORMAT)))
+    if (!format.equals(Integer.toString(FORMAT))
+        && !format.equals(Integer.toString(CONSISTENT_FORMAT)))
       throw new MalformedBytesException(
-          "it has the format " + format + ", and this version reads " + FORMAT);
+          "it has the format "
+              + format
+              + ", and this version reads "
+              + FORMAT
+              + " and "
+              + CONSISTENT_FORMAT);
     if (end < 0) throw new MalformedBytesException("it is cut short");
     String body = text.substring(0, end);
     if (!text.equals(body + SUM + Checksum.of(body) + "\n"))
@@ -223,6 +260,7 @@ public record BackupManifest(
       if (files.size() > MAX_FILES) throw new MalformedBytesException("too many files");
     }
     return new BackupManifest(
+        Integer.parseInt(field(fields, "format")),
         new Origin(
             new NodeId(field(fields, "node")),
             field(fields, "directory"),

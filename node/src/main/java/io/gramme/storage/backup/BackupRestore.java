@@ -153,7 +153,7 @@ public record BackupRestore(Path manifest, Path root) {
     OwnerOnly.createDirectory(directory);
     new DurableFolder(directory).sync();
     new Identity(
-            Identity.FIRST_FORMAT,
+            backup.format(),
             backup.origin().node(),
             newId(randomness),
             startCount,

@@ -2,10 +2,12 @@ package io.gramme.storage.backup;
 
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.DirectoryLock;
+import io.gramme.storage.Identity;
 import io.gramme.storage.backup.BackupManifest.Entry;
 import io.gramme.storage.backup.BackupManifest.Origin;
 import io.gramme.storage.backup.BackupManifest.RingInfo;
 import io.gramme.storage.engine.DirectoryRefusedException;
+import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.FileOwner;
 import io.gramme.storage.files.FileThrottle;
@@ -169,8 +171,12 @@ public record NodeBackup(
       Files.copy(root.resolve(FAILED_WRITES), staging.resolve(FAILED_WRITES));
     RepositoryCopy shelving = new RepositoryCopy(staging, listener);
     List<Entry> files = shelving.all(options.bytesPerSecond(), stopped);
+    // The format never falls, so after the copies it covers all that they contain.
+    int format =
+        BackupManifest.formatOf(
+            Identity.readFrom(new DurableFile(root.resolve("identity"))).format());
     BackupManifest manifest =
-        new BackupManifest(origin, options.ringInfo(), takenMillis, options.run(), files);
+        new BackupManifest(format, origin, options.ringInfo(), takenMillis, options.run(), files);
     repository.publish(manifest);
     int pruned = repository.prune(manifest, options.backups());
     return new Result(

@@ -8,12 +8,15 @@ import io.gramme.admission.Admission.Granted;
 import io.gramme.admission.WorkKind;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketKeeper;
+import io.gramme.buckets.BucketProperties;
+import io.gramme.causality.Ballots;
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
+import io.gramme.coordination.Refusal;
 import io.gramme.hints.HintProtocol;
 import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.ProbeAnswer;
@@ -37,6 +40,7 @@ import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.Merge;
 import io.gramme.vnode.Vnodes;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -53,6 +57,8 @@ class RecordImportTest {
           new Version(
               new Dot(9, 4), HybridTime.ofMillis(6), VersionVector.EMPTY, Value.text("apples")));
   private static final Key CART = Key.of("shop", "cart");
+  private static final Key NAME =
+      new Key(new Bucket("names", Blob.utf8("users")), Blob.utf8("ann"));
 
   @AutoClose("shutdownTestKit")
   private static ActorTestKit kit;
@@ -62,6 +68,7 @@ class RecordImportTest {
   private final TestProbe<HintProtocol.Command> hints = kit.createTestProbe();
   private final TestProbe<Admission.Command> admission = kit.createTestProbe();
   private final TestProbe<BucketKeeper.Command> keeper = kit.createTestProbe();
+  private final CompletableFuture<List<Optional<Refusal>>> rounds = new CompletableFuture<>();
   private final RecordImport recordImport =
       new RecordImport(
           view,
@@ -69,6 +76,7 @@ class RecordImportTest {
           hints.ref(),
           admission.ref(),
           new OldCounters(new GossipedBuckets(view, keeper.ref(), kit.scheduler())),
+          batch -> rounds,
           kit.system());
 
   @BeforeAll
@@ -198,6 +206,47 @@ class RecordImportTest {
   @Test
   void refusesImportWhenNodeDoesNotServe() {
     assertThat(take(CART).join()).isInstanceOf(AdminResult.Refused.class);
+  }
+
+  @Test
+  void keepsProposalsAndOrdinaryVersionsInTheirKindsOfTypes() {
+    ringWithConsistentType();
+    Siblings proposal =
+        Siblings.of(Ballots.proposal(7, 5, HybridTime.ofMillis(6), Value.text("17")));
+    List<RecordBatch> wrong =
+        List.of(
+            new RecordBatch(List.of(new RecordBatch.Item(NAME, APPLES))),
+            new RecordBatch(List.of(new RecordBatch.Item(NAME, APPLES.merge(proposal)))),
+            new RecordBatch(List.of(new RecordBatch.Item(CART, proposal))),
+            new RecordBatch(List.of(new RecordBatch.Item(CART, APPLES)), List.of(0L)));
+    for (RecordBatch batch : wrong)
+      assertThat(recordImport.take(batch).toCompletableFuture())
+          .isCompletedWithValueMatching(AdminResult.Refused.class::isInstance);
+
+    recordImport.take(new RecordBatch(List.of(new RecordBatch.Item(NAME, proposal))));
+    grant();
+    assertThat(vnodes.expectMessageClass(Merge.class).policy().reconciliation())
+        .isEqualTo(Reconciliation.HIGHEST_BALLOT);
+  }
+
+  @Test
+  void reportsNoAnswerWhenTheOutcomeOfARoundIsUnknown() {
+    ringWithConsistentType();
+    rounds.complete(List.of(Optional.of(new Refusal.OutcomeUnknown())));
+    var taken =
+        recordImport.take(
+            new RecordBatch(List.of(new RecordBatch.Item(NAME, APPLES)), List.of(0L)));
+    grant();
+    assertThat(taken.toCompletableFuture().join()).isInstanceOf(AdminResult.NoAnswer.class);
+  }
+
+  private void ringWithConsistentType() {
+    ringOf(ANN);
+    view.publishCatalog(
+        BucketCatalog.EMPTY.with(
+            BucketCatalog.Scope.ofType("names"),
+            new BucketCatalog.Entry(
+                new HybridTime(1), "ann", BucketProperties.ownOfConsistent(3))));
   }
 
   private void ringOf(NodeId... members) {

@@ -1,0 +1,65 @@
+package io.gramme.cli.importing;
+
+import io.gramme.causality.Ballots;
+import io.gramme.causality.Siblings;
+import io.gramme.causality.Version;
+import io.gramme.cli.importing.Outcome.Kind;
+import io.gramme.cli.records.Content;
+import io.gramme.cli.records.StoppedException;
+import io.gramme.model.Value;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * What a run does with one key of a consistent type.
+ *
+ * @param versions one version with the payload to write; none if the key stays
+ * @param revision the revision that the key must still have; 0 for no value
+ */
+record ConditionalChange(Kind kind, Siblings versions, long revision) {
+
+  /**
+   * Decides. The result replaces only a value of this import, or no value.
+   *
+   * @param source the content in the source, with at most one value
+   * @param here the version in the ring
+   * @param claimedMillis the ring's clock when the import began to fill the empty bucket
+   * @throws RejectedKeyException if a copy can undo a client's write
+   * @throws StoppedException if a later run has written the key
+   */
+  static ConditionalChange of(Content source, Siblings here, long claimedMillis, KeyVersions run) {
+    ImportMark mark = new ImportMark(run.writer());
+    Optional<Version> current = Ballots.current(here);
+    Optional<Value> stored = current.flatMap(ConditionalChange::valueOf);
+    OptionalLong author = stored.map(mark::runOf).orElse(OptionalLong.empty());
+    if (author.orElse(0) > run.writer().run()) throw KeyChange.overtaken();
+    long revision = stored.isPresent() ? Ballots.revisionOf(current.get()) : 0;
+    Content wanted = run.asRead(run.of(source, Siblings.NONE, false));
+    if (wanted.equals(Content.ABSENT)) {
+      if (stored.isEmpty()) return unchanged(Kind.ABSENT);
+      return author.isPresent()
+          ? new ConditionalChange(Kind.DELETED, run.tombstone(Siblings.NONE), revision)
+          : unchanged(Kind.KEPT);
+    }
+    if (ContentDifference.isEqual(wanted, stored.map(Content::of).orElse(Content.ABSENT)))
+      return unchanged(Kind.EQUAL);
+    if (stored.isPresent() && author.isEmpty())
+      throw new RejectedKeyException(
+          "a client has changed the key in this ring, and the bucket keeps only one version");
+    if (stored.isEmpty() && current.filter(it -> it.time().millis() > claimedMillis).isPresent())
+      throw new RejectedKeyException(
+          "the key was deleted or has expired in this ring since the first import, and a copy can"
+              + " undo the delete of a client");
+    Value value = mark.on((Value) wanted.siblings().get(0).payload());
+    return new ConditionalChange(
+        Kind.COPIED, run.of(Content.of(value), Siblings.NONE, false), revision);
+  }
+
+  private static Optional<Value> valueOf(Version version) {
+    return version.payload() instanceof Value value ? Optional.of(value) : Optional.empty();
+  }
+
+  private static ConditionalChange unchanged(Kind kind) {
+    return new ConditionalChange(kind, Siblings.NONE, 0);
+  }
+}

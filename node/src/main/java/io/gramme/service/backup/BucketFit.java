@@ -1,0 +1,50 @@
+package io.gramme.service.backup;
+
+import io.gramme.buckets.BucketProperties;
+import io.gramme.causality.Ballots;
+import io.gramme.causality.Version;
+import io.gramme.model.DataType;
+import io.gramme.service.data.OldCounters;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides whether a bucket of this ring may receive an imported record.
+ *
+ * <p>A consistent type stores only proposals, because its rounds order versions by their ballots.
+ * No other type stores any: concurrent writes there would lose against them or share their dots.
+ *
+ * @param isConditional whether a consensus round writes the record
+ */
+record BucketFit(RecordBatch.Item item, BucketProperties bucket, boolean isConditional) {
+
+  /** Whether an item is a counter under an ordinary key. */
+  static boolean isOldCounter(RecordBatch.Item item) {
+    return OldCounters.canBeIn(item.key().bucket())
+        && item.siblings().dataType().equals(Optional.of(DataType.COUNTER));
+  }
+
+  /** The reason to reject the record; empty if it fits. */
+  Optional<String> problem() {
+    Optional<DataType> stored = item.siblings().dataType();
+    if (stored.isPresent() && !isOldCounter(item) && !stored.equals(bucket.dataType()))
+      return theType("does not have the datatype of the backup: " + stored.get().text());
+    List<Version> versions = item.siblings().versions();
+    if (!bucket.isConsistent())
+      return isConditional || versions.stream().anyMatch(BucketFit::hasBallot)
+          ? theType("is not consistent, but that of the records is")
+          : Optional.empty();
+    return isConditional || versions.stream().allMatch(each -> Ballots.ballotOf(each) > 0)
+        ? Optional.empty()
+        : theType("is consistent, but that of the records is not");
+  }
+
+  private static boolean hasBallot(Version version) {
+    return Ballots.ballotOf(version) > 0 || Ballots.revisionOf(version) > 0;
+  }
+
+  private Optional<String> theType(String predicate) {
+    return Optional.of(
+        "the bucket type " + item.key().bucket().type() + " of this ring " + predicate);
+  }
+}

@@ -1,0 +1,50 @@
+package io.gramme.service.backup;
+
+import io.gramme.consensus.Condition;
+import io.gramme.coordination.Refusal;
+import io.gramme.coordination.WriteOptions;
+import io.gramme.coordination.WriteOutcome;
+import io.gramme.model.Lifetime;
+import io.gramme.model.Value;
+import io.gramme.service.data.KeyValue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+
+/** Writes the keys of a conditional {@link RecordBatch}, each with a consensus round. */
+public record ConditionalWrites(KeyValue store) {
+
+  /** An imported value keeps the expiry of its source, or has none. */
+  private static final WriteOptions OPTIONS =
+      WriteOptions.defaults(Duration.ofSeconds(10)).lasting(Lifetime.ENDLESS);
+
+  /** Returns for each item the reason why it is not known to be written; empty if it is. */
+  public CompletionStage<List<Optional<Refusal>>> write(RecordBatch batch) {
+    List<CompletableFuture<WriteOutcome>> outcomes =
+        IntStream.range(0, batch.items().size())
+            .mapToObj(i -> write(batch.items().get(i), batch.revisions().get(i)))
+            .toList();
+    return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))
+        .thenApply(done -> outcomes.stream().map(each -> refusalOf(each.join())).toList());
+  }
+
+  private CompletableFuture<WriteOutcome> write(RecordBatch.Item item, long revision) {
+    Condition condition =
+        revision == Condition.NO_VALUE
+            ? Condition.HAS_NO_VALUE
+            : Condition.revisionIn(List.of(revision));
+    return (item.siblings().versions().get(0).payload() instanceof Value value
+            ? store.putIf(item.key(), condition, value, OPTIONS)
+            : store.deleteIf(item.key(), condition, OPTIONS))
+        .toCompletableFuture();
+  }
+
+  private static Optional<Refusal> refusalOf(WriteOutcome outcome) {
+    return outcome instanceof WriteOutcome.Refused refused
+        ? Optional.of(refused.why())
+        : Optional.empty();
+  }
+}
