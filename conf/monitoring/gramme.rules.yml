@@ -159,6 +159,16 @@ groups:
           description: '{{ $labels.instance }} has {{ $value }} partitions that were not compared with all other replicas since it lost data. Reads of missing keys can fail with 503. Find unreachable members, and start them: scripts/gramme members'
           runbook_url: docs/ALERTS.md#grammepartitionsunverified
 
+      - alert: GrammePartitionsWithoutVote
+        expr: gramme_partitions_without_vote > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A Gramme node does not vote on some consistent keys.'
+          description: '{{ $labels.instance }} does not vote on the consistent keys of {{ $value }} partitions. With three replicas, these keys tolerate no further failure. Show the member for which its enrolment waits: scripts/gramme status --cluster'
+          runbook_url: docs/ALERTS.md#grammepartitionswithoutvote
+
       - alert: GrammeClocksDiffer
         expr: abs(gramme_clock_skew_seconds) - gramme_clock_uncertainty_seconds > 1
         for: 5m

@@ -84,6 +84,22 @@ tests:
               description: 'In at least one bucket, write requests fail in 16 partitions. Show the buckets, the cause and the repair: scripts/gramme status --cluster'
               runbook_url: docs/ALERTS.md#grammebucketrequestsfail
 
+  - name: one node enrols within minutes, and another does not
+    interval: 1m
+    input_series:
+      - {series: 'gramme_partitions_without_vote{job="gramme",instance="n1"}', values: '64x5 0x15'}
+      - {series: 'gramme_partitions_without_vote{job="gramme",instance="n2"}', values: '48x20'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: GrammePartitionsWithoutVote, exp_alerts: []}
+      - eval_time: 16m
+        alertname: GrammePartitionsWithoutVote
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gramme, instance: n2}
+            exp_annotations:
+              summary: 'A Gramme node does not vote on some consistent keys.'
+              description: 'n2 does not vote on the consistent keys of 48 partitions. With three replicas, these keys tolerate no further failure. Show the member for which its enrolment waits: scripts/gramme status --cluster'
+              runbook_url: docs/ALERTS.md#grammepartitionswithoutvote
+
   - name: hints near the limit, as a sum over their targets
     interval: 1m
     input_series:

@@ -13,6 +13,7 @@ import io.gramme.transfer.TransfersView.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Measures the background work of a node.
@@ -63,6 +64,8 @@ record BackgroundMetrics(NodeView view, long nowMillis, Duration uptime) {
     all.add(MetricSample.of(Metric.ANTI_ENTROPY_RUNNING, now.running()));
     addPairs(all, now.pairs());
     all.add(MetricSample.of(Metric.PARTITIONS_UNVERIFIED, now.unverified().size()));
+    int withoutVote = view.withoutVote().map(Set::size).orElse(0);
+    all.add(MetricSample.of(Metric.PARTITIONS_WITHOUT_VOTE, withoutVote));
     all.add(MetricSample.of(Metric.FULL_REPAIRS_PENDING, now.pendingRepairs().size()));
     TombstonesView tombstones = view.tombstones();
     double age = tombstones.count() == 0 ? 0 : secondsSince(tombstones.oldestMillis());

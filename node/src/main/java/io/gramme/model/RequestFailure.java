@@ -4,7 +4,9 @@ package io.gramme.model;
 public enum RequestFailure {
   /** Reads fail, although every available replica stores the key. */
   READS,
-  /** Reads fail if the unverified replicas lack the key. */
+  /**
+   * Reads fail if the unverified replicas lack the key, or if a consistent key needs a new vote.
+   */
   READS_OF_LOST_KEYS,
   /** Reads of keys that do not exist fail, instead of returning "not found". */
   READS_OF_MISSING_KEYS,

@@ -21,6 +21,9 @@ public record FailingRequests(int partitions, List<Affected> affected, boolean i
   /** The name of all buckets for which neither they nor their type set quorums. */
   public static final String DEFAULT_BUCKETS = "buckets with default quorums";
 
+  /** The end of the name of a consistent type, which has no quorums to name. */
+  public static final String CONSISTENT = " (consistent)";
+
   /** Every request succeeds. */
   public static final FailingRequests NONE = new FailingRequests(0, List.of(), false);
 
@@ -39,6 +42,10 @@ public record FailingRequests(int partitions, List<Affected> affected, boolean i
 
     public Affected {
       failures = Map.copyOf(failures);
+    }
+
+    boolean isConsistent() {
+      return name.endsWith(CONSISTENT);
     }
 
     /** Of the failures of reads, only the worst is stated. */
@@ -62,6 +69,13 @@ public record FailingRequests(int partitions, List<Affected> affected, boolean i
   /** Whether requests fail in the {@link #DEFAULT_BUCKETS}. */
   boolean hasDefaultBuckets() {
     return !isEmpty() && affected.get(0).name().equals(DEFAULT_BUCKETS);
+  }
+
+  /** Whether reads or writes fail in a consistent type. */
+  boolean hasConsistentTypes() {
+    return affected.stream()
+        .anyMatch(
+            each -> each.isConsistent() && each.failures().containsKey(RequestFailure.WRITES));
   }
 
   /** The first affected buckets. */

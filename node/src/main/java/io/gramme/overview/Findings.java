@@ -28,6 +28,7 @@ public record Findings(ClusterState cluster) {
     for (MemberState member : cluster.members())
       found.addAll(new MemberFindings(cluster, ring, member).problems());
     found.addAll(new QuorumFindings(cluster, ring).problems());
+    found.addAll(new VoteFindings(cluster, ring).problems());
     found.addAll(new ExperienceFindings(cluster).problems());
     new BlockedTransfers(cluster, ring).problem().ifPresent(found::add);
     addFailingTransfers(found);
@@ -87,14 +88,22 @@ public record Findings(ClusterState cluster) {
                   List.of(to),
                   moves.stream().mapToLong(Move::failingSinceMillis).min().orElse(0),
                   transfers + " to " + to + transfers.verb(" fails.", " fail."),
-                  NO_EFFECT
-                      + ": the previous replicas still serve these partitions. "
+                  effectOfWaitingTransfers("these")
+                      + " "
                       + to
                       + " retries automatically. Last error: "
                       + moves.get(0).lastError(),
                   "If the source is unreachable, bring it back. Show all members:",
                   cluster.commandLine().command("members")));
         });
+  }
+
+  /** In the joint stage, consistent keys also need a majority of the new replicas. */
+  private String effectOfWaitingTransfers(String which) {
+    RingHealth ring = cluster.ring().orElseThrow();
+    return ring.failing().hasConsistentTypes()
+        ? "New replicas vote on consistent keys only at the end of their transfer."
+        : NO_EFFECT + ": the previous replicas still serve " + which + " partitions.";
   }
 
   private void addBackups(List<Problem> found) {
@@ -136,7 +145,7 @@ public record Findings(ClusterState cluster) {
             paused,
             0,
             "Transfers are paused.",
-            NO_EFFECT + ": the previous replicas still serve all partitions.",
+            effectOfWaitingTransfers("all"),
             "Resume the transfers:",
             cluster.commandLine().command("resume")));
   }

@@ -10,6 +10,7 @@ import java.util.Set;
  * @param availability the available replicas of keys with the ring's number of replicas
  * @param failing the requests that fail now
  * @param buckets the facts that do not depend on the members
+ * @param votes the replicas that do not vote on consistent keys
  * @param awaited the ids of the members without which some transfer cannot end
  */
 public record RingHealth(
@@ -17,6 +18,7 @@ public record RingHealth(
     ReplicaAvailability availability,
     FailingRequests failing,
     BucketFacts buckets,
+    VoteFacts votes,
     Set<String> awaited) {
 
   public RingHealth {

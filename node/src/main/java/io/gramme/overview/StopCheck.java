@@ -2,13 +2,14 @@ package io.gramme.overview;
 
 import io.gramme.documents.overview.Problem;
 import io.gramme.documents.overview.StopVerdict;
+import io.gramme.overview.FailingRequests.Affected;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Decides whether an operator can stop one member now, for example for an upgrade. Every bucket
- * must keep its quorums, and neither transfers nor hints may be in progress.
+ * must keep its quorums or its majority, and no transfers, hints or enrolments may be in progress.
  *
  * @param node the id of the member
  * @param isSettled whether no partition moves
@@ -36,6 +37,12 @@ public record StopCheck(
     if (cluster.isStarting()) reasons.add(node + " is starting. Repeat this check.");
     if (!isSettled) reasons.add("Transfers are in progress.");
     for (MemberState member : cluster.members()) addReasons(reasons, member);
+    // An enrolment needs all other replicas, and the stopped one may not return.
+    cluster
+        .ring()
+        .map(RingHealth::votes)
+        .filter(votes -> !List.of(node).containsAll(votes.enrolling()))
+        .ifPresent(votes -> reasons.add(votes.sentence()));
     // A restart can be the repair of a problem that only this member has.
     for (Problem problem : new ExperienceFindings(cluster).problems())
       if (!problem.members().equals(List.of(node))) reasons.add(problem.text());
@@ -64,7 +71,17 @@ public record StopCheck(
             + node
             + " in "
             + unavoidable.names()
-            + ". Change their properties, or accept it with upgrade-check --accept-failures.");
+            + ". "
+            + remedy()
+            + ", or accept it with upgrade-check --accept-failures.");
+  }
+
+  private String remedy() {
+    if (!unavoidable.hasConsistentTypes()) return "Change their properties";
+    boolean hasOthers = !unavoidable.affected().stream().allMatch(Affected::isConsistent);
+    return "A consistent key needs three replicas to tolerate a stop. Add members if the ring has"
+        + " fewer"
+        + (hasOthers ? ", and change the properties of the other buckets" : "");
   }
 
   /** The result of the check. */

@@ -83,6 +83,7 @@ public enum Metric {
   ANTI_ENTROPY_PAIRS(Kind.GAUGE, "state", "Pairs of a replica on this node and one on a peer."),
   ANTI_ENTROPY_AGREEMENT_AGE_SECONDS(Kind.GAUGE, "rank", "Time since pairs were equal."),
   PARTITIONS_UNVERIFIED(Kind.GAUGE, "Unverified partitions of this node."),
+  PARTITIONS_WITHOUT_VOTE(Kind.GAUGE, "Partitions in which this node does not vote yet."),
   FULL_REPAIRS_PENDING(Kind.GAUGE, "Starts of this node that require a full repair."),
   INDEX_PARTITIONS_INCOMPLETE(Kind.GAUGE, "Partitions whose secondary indexes need a build."),
   TOMBSTONES(Kind.GAUGE, "Tombstones in the partitions of this node."),

@@ -37,12 +37,14 @@ final class Clusters {
         withoutQuorum == 0 ? FailingRequests.NONE : new FailingRequests(64, List.of(all), true),
         new BucketFacts(
             List.of(), List.of(), List.of(), FailingRequests.NONE, new WithoutEffect(0, List.of())),
+        VoteFacts.NONE,
         Set.of());
   }
 
   /** A ring whose transfers need these members. */
   static RingHealth awaiting(RingHealth ring, String... members) {
-    return new RingHealth(3, ring.availability(), ring.failing(), ring.buckets(), Set.of(members));
+    return new RingHealth(
+        3, ring.availability(), ring.failing(), ring.buckets(), ring.votes(), Set.of(members));
   }
 
   /** A member whose leave is committed. */

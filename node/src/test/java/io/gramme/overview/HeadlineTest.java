@@ -37,7 +37,12 @@ class HeadlineTest {
   void namesTheReplicasOfOnlyMember() {
     RingHealth alone =
         new RingHealth(
-            1, new ReplicaAvailability(1, 0, 0), FailingRequests.NONE, WHOLE.buckets(), Set.of());
+            1,
+            new ReplicaAvailability(1, 0, 0),
+            FailingRequests.NONE,
+            WHOLE.buckets(),
+            VoteFacts.NONE,
+            Set.of());
     expect("The only member is up. Every key has 1 replica.", cluster(alone, ANN));
   }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param unreachable the ids of the peers that it does not reach
  * @param disk empty until the member has read its free space
  * @param partitionBytes the sizes of its moving partitions, by their numbers
+ * @param missingVotes empty while the member has no consistent type
  * @param damageMillis the time at which it last found damaged or lost data
  * @param certificateFault the reason why others reject its certificate; empty if there is none
  * @param failures empty if no request failed in the last minute
@@ -35,6 +36,7 @@ public record MemberReport(
     LastBackup backup,
     @JsonProperty("import") CurrentImport currentImport,
     UnverifiedPartitions unverified,
+    Optional<MissingVotes> missingVotes,
     List<RaisedBucket> raisedBuckets,
     long damageMillis,
     long damagedTableSinceMillis,
@@ -63,6 +65,7 @@ public record MemberReport(
           LastBackup.NONE,
           CurrentImport.NONE,
           new UnverifiedPartitions(0, List.of(), 0),
+          Optional.empty(),
           List.of(),
           0,
           0,
@@ -97,6 +100,7 @@ public record MemberReport(
         backup,
         currentImport,
         unverified,
+        missingVotes,
         raisedBuckets,
         damageMillis,
         damagedTableSinceMillis,

@@ -4,6 +4,7 @@ import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.buckets.RaisedReplicas;
+import io.gramme.consensus.ConsensusForecast;
 import io.gramme.coordination.Forecast;
 import io.gramme.coordination.NodeConditions;
 import io.gramme.documents.overview.RaisedBucket;
@@ -21,7 +22,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -56,9 +59,15 @@ public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
    * @param subject for example {@code bucket carts}
    * @param name for example {@code bucket carts (w 3)}
    * @param replicas the property {@code n_val}
-   * @param differences the decisive properties that do not have their default
+   * @param differences the decisive properties that do not have their default; of a consistent
+   *     type, only {@code n_val}
    */
-  record Entry(String subject, String name, int replicas, Map<String, Object> differences) {}
+  record Entry(
+      String subject,
+      String name,
+      int replicas,
+      boolean isConsistent,
+      Map<String, Object> differences) {}
 
   public static BucketQuorums in(BucketCatalog catalog) {
     Map<String, Entry> types = new HashMap<>();
@@ -92,6 +101,11 @@ public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
   }
 
   private static Entry entry(Scope scope, BucketProperties properties) {
+    if (properties.isConsistent()) {
+      int replicas = properties.replicas();
+      String name = name(scope) + FailingRequests.CONSISTENT;
+      return new Entry(name(scope), name, replicas, true, Map.of("n_val", replicas));
+    }
     Map<String, Object> values = properties.asMap();
     Map<String, Object> differences = new LinkedHashMap<>();
     for (String name : DECISIVE)
@@ -104,6 +118,7 @@ public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
         differences.isEmpty() ? FailingRequests.DEFAULT_BUCKETS : name(scope),
         differences.isEmpty() ? FailingRequests.DEFAULT_BUCKETS : text,
         properties.replicas(),
+        false,
         differences);
   }
 
@@ -131,12 +146,22 @@ public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
    * @param views the conditions of the nodes, as different members see them; the worst counts
    */
   FailingRequests failing(Ring ring, Collection<NodeConditions> views) {
+    return failing(ring, views, entry -> true);
+  }
+
+  /** The same, for some of the entries. */
+  FailingRequests failing(Ring ring, Collection<NodeConditions> views, Predicate<Entry> among) {
     List<Forecast> forecasts = views.stream().map(view -> new Forecast(ring, view)).toList();
     Map<Map<String, Object>, Map<RequestFailure, Integer>> known = new HashMap<>();
     List<Affected> affected = new ArrayList<>();
-    for (Entry entry : entries) {
-      Map<RequestFailure, Integer> failures =
+    Map<Integer, Map<RequestFailure, Integer>> consistent = new HashMap<>();
+    for (Entry entry : entries.stream().filter(among).toList()) {
+      Map<RequestFailure, Integer> ordinary =
           known.computeIfAbsent(entry.differences(), own -> worst(forecasts, own));
+      Map<RequestFailure, Integer> failures =
+          entry.isConsistent()
+              ? consistent.computeIfAbsent(entry.replicas(), n -> worst(ring, views, n, ordinary))
+              : ordinary;
       if (!failures.isEmpty()) affected.add(new Affected(entry.subject(), entry.name(), failures));
     }
     boolean isEveryBucket = affected.size() == entries.size();
@@ -169,6 +194,21 @@ public record BucketQuorums(List<Entry> entries, List<RaisedBucket> raised) {
     Map<RequestFailure, Integer> worst = new EnumMap<>(RequestFailure.class);
     for (Forecast forecast : forecasts)
       forecast.of(bucket).forEach((failure, count) -> worst.merge(failure, count, Math::max));
+    return worst;
+  }
+
+  /** Consistent keys are listed like those of an ordinary bucket with as many replicas. */
+  private static Map<RequestFailure, Integer> worst(
+      Ring ring,
+      Collection<NodeConditions> views,
+      int replicas,
+      Map<RequestFailure, Integer> ordinary) {
+    Map<RequestFailure, Integer> worst = new HashMap<>(ordinary);
+    worst.keySet().retainAll(Set.of(RequestFailure.LISTINGS));
+    for (NodeConditions view : views)
+      new ConsensusForecast(ring, view)
+          .of(replicas)
+          .forEach((failure, count) -> worst.merge(failure, count, Math::max));
     return worst;
   }
 }

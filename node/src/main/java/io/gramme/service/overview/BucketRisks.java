@@ -7,6 +7,7 @@ import io.gramme.overview.Names;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
 import io.gramme.ring.plan.PlanProblem;
+import io.gramme.service.overview.BucketQuorums.Entry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ public record BucketRisks(Ring now, RingVersion target, BucketQuorums quorums) {
     if (target.id().equals(now.id())) return problems;
     addLostKeys(problems);
     addHighQuorums(problems);
+    addDisjointMajorities(problems);
     return problems;
   }
 
@@ -69,6 +71,24 @@ public record BucketRisks(Ring now, RingVersion target, BucketQuorums quorums) {
               PlanProblem.Kind.QUORUM,
               "after this change, " + clause + ": lower the quorums first",
               "these requests fail until the quorums are lower or the ring has more members"));
+  }
+
+  /**
+   * In a ring with fewer members than replicas, only the first node collects the keys and promises
+   * of the others. Of three or more, a majority can lack that node, and must then overlap every
+   * earlier majority. With at most four replicas, it always does.
+   */
+  private void addDisjointMajorities(List<PlanProblem> problems) {
+    int after = target.members().size();
+    boolean isAtRisk =
+        after >= 3 && after <= target.replicas() - 2 && after < now.version().members().size();
+    if (!isAtRisk || quorums.entries().stream().noneMatch(Entry::isConsistent)) return;
+    problems.add(
+        new PlanProblem(
+            PlanProblem.Kind.QUORUM,
+            "consistent keys have %d replicas, and need at least %d members to keep every write: add a member first"
+                .formatted(target.replicas(), target.replicas() - 1),
+            "consistent keys can return to older values"));
   }
 
   private FailingRequests failingWhenSettled(RingVersion version) {

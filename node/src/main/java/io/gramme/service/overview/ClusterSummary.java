@@ -56,7 +56,7 @@ record ClusterSummary(
         new ClusterState(
             nowMillis,
             states,
-            summary.map(known -> known.health(views(known, states))),
+            summary.map(known -> known.health(known.views(states))),
             moves,
             stagedChanges(),
             commandLine);
@@ -67,7 +67,7 @@ record ClusterSummary(
         new Headline(cluster).toString(),
         new Findings(cluster).problems(),
         stopCheck(cluster).verdict(),
-        summary.map(known -> known.overview(cluster.ring().orElseThrow().availability())),
+        summary.map(known -> known.overview(cluster.ring().orElseThrow().availability(), states)),
         IntStream.range(0, states.size())
             .mapToObj(i -> member(members.get(i), states.get(i)))
             .toList(),
@@ -127,18 +127,13 @@ record ClusterSummary(
         staged.changes().values().stream().mapToLong(each -> each.time().time()).min().orElse(0));
   }
 
-  private static MemberViews views(RingSummary known, List<MemberState> states) {
-    return MemberViews.of(states, known.ring().partitions());
-  }
-
   private StopCheck stopCheck(ClusterState cluster) {
     return new StopCheck(
         cluster,
         asked.value(),
         ring().map(Ring::isSettled).orElse(true),
         summary
-            .map(
-                known -> known.failing(views(known, cluster.members()).without(asked).conditions()))
+            .map(known -> known.failing(known.views(cluster.members()).without(asked).conditions()))
             .orElse(FailingRequests.NONE),
         summary.map(known -> known.failingWithout(asked)).orElse(FailingRequests.NONE));
   }

@@ -16,7 +16,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The forecast of the overview for metrics. It asks no other member: it uses the peers that this
- * node reaches, its own disk and its own unverified partitions. Thread-safe.
+ * node reaches, its own disk, and its own partitions that are unverified or have no vote.
+ * Thread-safe.
  */
 public final class FailingPartitions {
 
@@ -72,7 +73,8 @@ public final class FailingPartitions {
     return new NodeConditions(
         reachable,
         rejectsWrites.getAsBoolean() ? Set.of(self) : Set.of(),
-        Map.of(self, view.antiEntropy().unverified()));
+        Map.of(self, view.antiEntropy().unverified()),
+        Map.of(self, view.withoutVote().orElse(Set.of())));
   }
 
   private static Map<RequestFailure, Integer> forecast(Situation now) {

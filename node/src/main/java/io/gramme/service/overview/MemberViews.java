@@ -17,20 +17,20 @@ import java.util.stream.Stream;
  *
  * @param serving the members whose replicas are available
  * @param partitions the number of partitions of the ring
+ * @param withoutVote for some members, the partitions in which they have not enrolled
  */
-record MemberViews(List<MemberState> serving, int partitions) {
+record MemberViews(
+    List<MemberState> serving, int partitions, Map<NodeId, Set<Integer>> withoutVote) {
 
   /** Each view needs a forecast. Those with the fewest reachable nodes count. */
   private static final int MAX_VIEWS = 16;
 
-  static MemberViews of(List<MemberState> members, int partitions) {
-    return new MemberViews(members.stream().filter(MemberState::isServing).toList(), partitions);
-  }
-
   /** The views after a member has stopped. */
   MemberViews without(NodeId node) {
     return new MemberViews(
-        serving.stream().filter(each -> !each.id().equals(node.value())).toList(), partitions);
+        serving.stream().filter(each -> !each.id().equals(node.value())).toList(),
+        partitions,
+        withoutVote);
   }
 
   /** The ids of the serving members. */
@@ -49,7 +49,7 @@ record MemberViews(List<MemberState> serving, int partitions) {
         .distinct()
         .sorted(Comparator.comparing(Set::size))
         .limit(MAX_VIEWS)
-        .map(reachable -> new NodeConditions(reachable, rejecting, unverified))
+        .map(reachable -> new NodeConditions(reachable, rejecting, unverified, withoutVote))
         .collect(Collectors.toSet());
   }
 

@@ -8,6 +8,7 @@ import io.gramme.documents.overview.Installation;
 import io.gramme.documents.overview.LastBackup;
 import io.gramme.documents.overview.MemberFigures;
 import io.gramme.documents.overview.MemberReport;
+import io.gramme.documents.overview.MissingVotes;
 import io.gramme.documents.overview.Move;
 import io.gramme.documents.overview.StoredHints;
 import io.gramme.documents.overview.UnverifiedPartitions;
@@ -49,6 +50,7 @@ public final class NodeReport {
   private static final String NOT_READY = "not ready";
   private static final String DAMAGED_TABLE = "damaged_table";
   private static final String UNVERIFIED = "unverified";
+  private static final String WITHOUT_VOTE = "without vote";
   private static final String WRITE_FAULT = "write_fault";
   private static final String HINT_FAULT = "hint_write_fault";
   private static final String FAILING = "failing ";
@@ -112,6 +114,7 @@ public final class NodeReport {
     Set<String> current = new HashSet<>();
     if (!sources.admin().readiness().isReady()) current.add(NOT_READY);
     if (!sources.view().antiEntropy().unverified().isEmpty()) current.add(UNVERIFIED);
+    if (!sources.view().withoutVote().orElse(Set.of()).isEmpty()) current.add(WITHOUT_VOTE);
     for (Incoming each : sources.view().transfers().incoming())
       if (!each.lastError().isEmpty()) current.add(FAILING + each.partition());
     for (String peer : unreachable()) current.add(UNREACHABLE + peer);
@@ -210,6 +213,7 @@ public final class NodeReport {
         backup(now),
         sources.backups().currentImport(),
         unverified(),
+        view.withoutVote().map(this::missingVotes),
         BucketQuorums.raisedBuckets(view.antiEntropy().raised()),
         damageMillis,
         conditions.since(DAMAGED_TABLE),
@@ -234,6 +238,10 @@ public final class NodeReport {
   private UnverifiedPartitions unverified() {
     List<Integer> numbers = List.copyOf(sources.view().antiEntropy().unverified());
     return new UnverifiedPartitions(numbers.size(), numbers, conditions.since(UNVERIFIED));
+  }
+
+  private MissingVotes missingVotes(Set<Integer> partitions) {
+    return new MissingVotes(partitions.stream().sorted().toList(), conditions.since(WITHOUT_VOTE));
   }
 
   private Optional<WriteFault> writeFault(DataDirectory directory, String condition) {

@@ -10,17 +10,21 @@ import io.gramme.model.NodeId;
 import io.gramme.overview.BucketFacts;
 import io.gramme.overview.BucketFacts.WithoutEffect;
 import io.gramme.overview.FailingRequests;
+import io.gramme.overview.MemberState;
 import io.gramme.overview.Names;
 import io.gramme.overview.RingHealth;
+import io.gramme.overview.VoteFacts;
 import io.gramme.ring.ReplicaAvailability;
 import io.gramme.ring.Ring;
 import io.gramme.ring.RingVersion;
+import io.gramme.service.overview.BucketQuorums.Entry;
 import io.gramme.service.status.RingReport;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -43,6 +47,7 @@ final class RingSummary {
   private final BucketQuorums quorums;
   private final int defaultReplicas;
   private final BucketFacts buckets;
+  private final Optional<RingVotes> votes;
   private final Map<Set<NodeConditions>, FailingRequests> forecasts = new HashMap<>();
   private final Map<NodeId, FailingRequests> unavoidable = new HashMap<>();
   private final Map<Set<NodeId>, ReplicaAvailability> availabilities = new HashMap<>();
@@ -54,20 +59,27 @@ final class RingSummary {
     ideal = version.claim().ideal();
     owners = version.owners().stream().map(NodeId::value).toList();
     violations = RingReport.avoidable(version.violations());
-    awaited =
-        ring.awaited(Math.max(version.replicas(), catalog.maxReplicas())).stream()
-            .map(NodeId::value)
-            .collect(Collectors.toSet());
+    int maxReplicas = Math.max(version.replicas(), catalog.maxReplicas());
+    awaited = ring.awaited(maxReplicas).stream().map(NodeId::value).collect(Collectors.toSet());
     quorums = BucketQuorums.in(catalog).whileFilling(raised);
     int members = version.members().size();
     defaultReplicas = Math.min(BucketProperties.DEFAULT_TYPE.replicas(), members);
+    Set<NodeConditions> healthy = Set.of(NodeConditions.healthy(ring.participants()));
     buckets =
         new BucketFacts(
             quorums.withReplicas(own -> own < defaultReplicas),
             quorums.withReplicas(own -> Math.min(own, members) == 1),
             raised.stream().map(String::valueOf).toList(),
-            quorums.failing(ring, Set.of(NodeConditions.healthy(ring.participants()))),
+            quorums.failing(ring, healthy, entry -> !entry.isConsistent()),
             withoutEffect(catalog));
+    votes =
+        catalog.hasConsistentTypes()
+            ? Optional.of(
+                new RingVotes(
+                    ring,
+                    maxReplicas,
+                    quorums.whileFilling(List.of()).failing(ring, healthy, Entry::isConsistent)))
+            : Optional.empty();
   }
 
   private static WithoutEffect withoutEffect(BucketCatalog catalog) {
@@ -96,6 +108,13 @@ final class RingSummary {
     return RingReport.rounded(ideal.getOrDefault(new NodeId(member), 0.0));
   }
 
+  /** The conditions of the nodes, as the serving ones among these members see them. */
+  MemberViews views(List<MemberState> members) {
+    List<MemberState> serving = members.stream().filter(MemberState::isServing).toList();
+    return new MemberViews(
+        serving, ring.partitions(), votes.map(all -> all.withoutVote(serving)).orElse(Map.of()));
+  }
+
   /** The availability of the replicas, and its effect on requests. */
   synchronized RingHealth health(MemberViews views) {
     Set<NodeId> serving = views.ids();
@@ -109,6 +128,7 @@ final class RingSummary {
         availabilities.get(serving),
         failing(views.conditions()),
         buckets,
+        votes.map(all -> all.facts(views)).orElse(VoteFacts.NONE),
         awaited);
   }
 
@@ -130,7 +150,7 @@ final class RingSummary {
   }
 
   /** The ring in an overview. */
-  RingOverview overview(ReplicaAvailability availability) {
+  RingOverview overview(ReplicaAvailability availability, List<MemberState> members) {
     RingVersion version = ring.version();
     return new RingOverview(
         version.epoch(),
@@ -141,6 +161,7 @@ final class RingSummary {
         availability.lowest(),
         availability.incomplete(),
         availability.withoutQuorum(),
+        votes.map(all -> all.missing(members)),
         violations);
   }
 }

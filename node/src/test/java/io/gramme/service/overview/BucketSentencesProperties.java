@@ -62,6 +62,7 @@ class BucketSentencesProperties {
   private static final Bucket OWN = Bucket.of("own");
   private static final Bucket INHERITING = new Bucket("typed", Blob.utf8("inheriting"));
   private static final Bucket OVERRIDING = new Bucket("typed", Blob.utf8("overriding"));
+  private static final Bucket CONSISTENT = new Bucket("names", Blob.utf8("users"));
 
   /** Some requests fail only in a few orders of the responses. The sentences name these too. */
   private static final int MANY_ORDERS = 1_000;
@@ -70,6 +71,7 @@ class BucketSentencesProperties {
   private final Set<NodeId> full = new HashSet<>();
   private final Set<NodeId> failing = new HashSet<>();
   private final Map<NodeId, List<Integer>> unverified = new HashMap<>();
+  private final Map<NodeId, List<Integer>> withoutVote = new HashMap<>();
   private Overviews overviews;
   private RoundsInRandomOrder rounds;
 
@@ -89,10 +91,12 @@ class BucketSentencesProperties {
     overviews.with(Scope.ofType("typed"), typed);
     overviews.with(Scope.of(OVERRIDING), properties(random));
     addFaults(random);
+    List<Bucket> buckets = new ArrayList<>(List.of(PLAIN, OWN, INHERITING, OVERRIDING));
+    if (random.nextBoolean()) buckets.add(addConsistentType(random));
     rounds = new RoundsInRandomOrder(running, full, failing, random);
     ClusterOverview document = overviews.document();
     boolean isAnyFailing = false;
-    for (Bucket bucket : List.of(PLAIN, OWN, INHERITING, OVERRIDING)) {
+    for (Bucket bucket : buckets) {
       Set<String> failures = failures(bucket, 1);
       if (!failures.equals(stated(document, bucket))) failures = failures(bucket, MANY_ORDERS);
       isAnyFailing |= !failures.isEmpty();
@@ -168,6 +172,42 @@ class BucketSentencesProperties {
     }
   }
 
+  /** The type and the bucket have quorums, which must have no effect. */
+  private Bucket addConsistentType(Random random) {
+    Map<String, Object> own = properties(random);
+    own.putAll(BucketProperties.ownOfConsistent(3));
+    overviews.with(Scope.ofType(CONSISTENT.type()), own);
+    overviews.with(Scope.of(CONSISTENT), Map.of("w", "all", "r", "one"));
+    for (NodeId node : running) {
+      int percent = List.of(0, 0, 30, 100).get(random.nextInt(4));
+      IntStream all = IntStream.range(0, Overviews.PARTITIONS);
+      withoutVote.put(node, all.filter(p -> random.nextInt(100) < percent).boxed().toList());
+      overviews.withoutVote(node.value(), withoutVote.get(node));
+    }
+    return CONSISTENT;
+  }
+
+  /** The status runs the round, so this counts the majorities by their definition. */
+  private Set<String> failuresOfConsistentKeys() {
+    Sample keys = new Sample(keys(CONSISTENT), 1);
+    Predicate<Key> cannotWrite =
+        key -> lacksMajority(key, node -> !full.contains(node) && !failing.contains(node));
+    Set<String> failures = new TreeSet<>();
+    if (!add(failures, "Reads fail", keys, key -> lacksMajority(key, node -> true)))
+      add(failures, "Reads can fail", keys, cannotWrite);
+    add(failures, "Writes fail", keys, cannotWrite);
+    if (!isListingComplete(CONSISTENT)) failures.add("Listings are incomplete");
+    return failures;
+  }
+
+  private boolean lacksMajority(Key key, Predicate<NodeId> counts) {
+    int partition = overviews.ring.partitionOf(key);
+    Predicate<NodeId> votes =
+        node -> running.contains(node) && !withoutVote.get(node).contains(partition);
+    return overviews.ring.groups(partition, 3).stream()
+        .anyMatch(group -> 2 * group.stream().filter(votes.and(counts)).count() <= group.size());
+  }
+
   /** The failures that the problems state for a bucket, under the name that applies to it. */
   private Set<String> stated(ClusterOverview document, Bucket bucket) {
     Set<String> stated = new TreeSet<>();
@@ -188,6 +228,7 @@ class BucketSentencesProperties {
   }
 
   private String name(Bucket bucket) {
+    if (bucket == CONSISTENT) return "bucket type names (consistent)";
     Map<String, Object> own = quorums(overviews.catalog.of(bucket).orElseThrow());
     if (own.equals(quorums(BucketProperties.DEFAULT_TYPE))) return "buckets with default quorums";
     boolean isInherited =
@@ -204,6 +245,7 @@ class BucketSentencesProperties {
 
   /** Sends requests for one key of each partition, each in a number of random orders. */
   private Set<String> failures(Bucket bucket, int orders) {
+    if (bucket == CONSISTENT) return failuresOfConsistentKeys();
     RequestPlanner planner =
         new RequestPlanner(overviews.ring, overviews.catalog.of(bucket).orElseThrow());
     Sample keys = new Sample(keys(bucket), orders);

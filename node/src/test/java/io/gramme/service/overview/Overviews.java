@@ -84,6 +84,11 @@ final class Overviews {
         node, "unverified", Map.of("partitions", partitions.size(), "numbers", partitions));
   }
 
+  /** A member without this call reports that it has no consistent type. */
+  Overviews withoutVote(String node, List<Integer> partitions) {
+    return reporting(node, "missing_votes", Map.of("partitions", partitions));
+  }
+
   /** The document of the first running member. */
   ClusterOverview document() {
     List<MemberReply> members = new ArrayList<>();
