@@ -119,13 +119,11 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
   public void ask(long number, Side side, Question question, Duration validFor) {
     long deadline = request.wallMillis().getAsLong() + validFor.toMillis();
     (side == Side.HERE ? request.here() : request.there())
-        .tell(command(number, question, deadline));
+        .tell(command(question, request.firstRequest() + number, request.partition(), deadline, request.replies()));
   }
 
-  private VnodeProtocol.Command command(long number, Question question, long deadline) {
-    long requestNumber = request.firstRequest() + number;
-    int partition = request.partition();
-    var replies = request.replies();
+  /** The message that asks a vnode a question. */
+  static VnodeProtocol.Command command(Question question, long requestNumber, int partition, long deadline, ActorRef<VnodeProtocol.Reply> replies) {
     if (question instanceof OfBranches ask)
       return new TreeProtocol.GetBranches(
           requestNumber, partition, ask.replicas(), ask.nodes(), deadline, replies);

@@ -88,14 +88,6 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     RingId of() {
       return ring.id();
     }
-
-    /** The old replicas that still participate in the ring. */
-    List<NodeId> holders() {
-      List<NodeId> origin = ring.originList(partition);
-      return origin.subList(0, Math.min(ring.version().replicas(), origin.size())).stream()
-          .filter(ring.participants()::contains)
-          .toList();
-    }
   }
 
   /** Receives the requests and the progress of a transfer. */
@@ -147,7 +139,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   private Behavior<Command> begin() {
     Checkpoint checkpoint =
         request.dependencies().checkpoints().read(request.partition(), request.of());
-    Plan plan = new Plan(node.id(), request.holders(), request.dependencies().settings());
+    Plan plan = Plan.of(node.id(), ring, request.partition(), request.dependencies().settings());
     return apply(TransferRound.begin(plan, checkpoint, view(request.ring()), peers.reachable()));
   }
 
@@ -174,11 +166,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   }
 
   private RingView view(Ring ring) {
-    Optional<TransferMark> mark = Optional.empty();
-    for (TransferMark each : TransferMark.values()) {
-      if (ring.marks().has(request.partition(), node.id(), each)) mark = Optional.of(each);
-    }
-    return new RingView(ring.stage(request.partition()), mark);
+    return RingView.of(node.id(), ring, request.partition());
   }
 
   private Behavior<Command> onPeersChanged(PeersChanged message) {
@@ -344,7 +332,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     long rate = isFetching ? (checkpoint.bytes() - bytesAtStart) * 1_000 / millis : 0;
     return new Incoming(
         request.partition(),
-        source.map(List::of).orElseGet(request::holders),
+        source.map(List::of).orElse(round.progress().plan().holders()),
         node.id(),
         phase(),
         checkpoint.keys(),

@@ -3,6 +3,7 @@ package io.gramme.transfer;
 import io.gramme.config.NodeSettings.TransferSettings;
 import io.gramme.machine.Step;
 import io.gramme.model.NodeId;
+import io.gramme.ring.Ring;
 import io.gramme.ring.Stage;
 import io.gramme.ring.TransferMark;
 import io.gramme.transfer.TransferEffect.Compare;
@@ -119,6 +120,16 @@ sealed interface TransferRound {
       holders = List.copyOf(holders);
     }
 
+    /** The plan of a node that gains a partition in this ring. */
+    static Plan of(NodeId self, Ring ring, int partition, TransferSettings settings) {
+      List<NodeId> holders =
+          ring.originList(partition).stream()
+              .limit(ring.version().replicas())
+              .filter(ring.participants()::contains)
+              .toList();
+      return new Plan(self, holders, settings);
+    }
+
     /** The nodes from which the partition can be fetched. */
     List<NodeId> sources() {
       return holders.stream().filter(node -> !node.equals(self)).toList();
@@ -131,6 +142,13 @@ sealed interface TransferRound {
    * @param mark the transfer mark of this node; empty before the first
    */
   record RingView(Stage stage, Optional<TransferMark> mark) {
+
+    static RingView of(NodeId self, Ring ring, int partition) {
+      Optional<TransferMark> mark = Optional.empty();
+      for (TransferMark each : TransferMark.values())
+        if (ring.marks().has(partition, self, each)) mark = Optional.of(each);
+      return new RingView(ring.stage(partition), mark);
+    }
 
     boolean has(TransferMark other) {
       return mark.filter(known -> known.compareTo(other) >= 0).isPresent();
