@@ -119,11 +119,22 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
   public void ask(long number, Side side, Question question, Duration validFor) {
     long deadline = request.wallMillis().getAsLong() + validFor.toMillis();
     (side == Side.HERE ? request.here() : request.there())
-        .tell(command(question, request.firstRequest() + number, request.partition(), deadline, request.replies()));
+        .tell(
+            command(
+                question,
+                request.firstRequest() + number,
+                request.partition(),
+                deadline,
+                request.replies()));
   }
 
   /** The message that asks a vnode a question. */
-  static VnodeProtocol.Command command(Question question, long requestNumber, int partition, long deadline, ActorRef<VnodeProtocol.Reply> replies) {
+  static VnodeProtocol.Command command(
+      Question question,
+      long requestNumber,
+      int partition,
+      long deadline,
+      ActorRef<VnodeProtocol.Reply> replies) {
     if (question instanceof OfBranches ask)
       return new TreeProtocol.GetBranches(
           requestNumber, partition, ask.replicas(), ask.nodes(), deadline, replies);

@@ -2,6 +2,7 @@ package io.gramme.simulation;
 
 import io.gramme.simulation.ClusterSimulation.Verdict;
 import io.gramme.simulation.Scenario.Options;
+import io.gramme.simulation.consensus.ConsensusCommand;
 import io.gramme.simulation.scale.ScaleCommand;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,7 @@ final class Simulate {
       Usage: scripts/simulate [--seed S] [--ops K] [--nodes n] [--seeds count] [--fault NAME]
                               [--stop] [--trace]
              scripts/simulate scale [--nodes n] [--seed S]
+             scripts/simulate consensus [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
 
         --seed S       the history, or the first of several; default 1
         --ops K        how many requests the clients make; default 200
@@ -33,6 +35,9 @@ final class Simulate {
       prints their messages and bytes, and how long they need to notice changes. 1,000 nodes
       take about two minutes.
       Exits with 1 if the traffic of a steady ring grows faster than the logarithm of n.
+
+      "consensus" simulates the keys of a consistent type, from seed S on (default 1), and counts
+      the events of all histories. Exits with 1 if one is not linearizable, or does not recover.
       """;
 
   private final List<String> arguments;
@@ -60,6 +65,7 @@ final class Simulate {
     }
     if (arguments.contains("scale"))
       return new ScaleCommand(number("--nodes", 100), number("--seed", 1)).run();
+    if (arguments.contains("consensus")) return consensus().run();
     long first = number("--seed", 1);
     long count = number("--seeds", 1);
     boolean printsTrace = arguments.contains("--trace");
@@ -75,6 +81,16 @@ final class Simulate {
     }
     if (count > 1) System.out.println(count + " histories, " + broken + " failed");
     return broken == 0 ? 0 : 1;
+  }
+
+  private ConsensusCommand consensus() {
+    int fault = arguments.indexOf("--fault");
+    return new ConsensusCommand(
+        number("--from", number("--seed", 1)),
+        number("--seeds", 1),
+        fault < 0 ? "none" : after(fault),
+        arguments.contains("--stop"),
+        arguments.contains("--trace"));
   }
 
   private Options options(long seed) {

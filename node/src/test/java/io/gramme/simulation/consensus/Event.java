@@ -1,0 +1,45 @@
+package io.gramme.simulation.consensus;
+
+import java.util.Locale;
+
+/** What the simulation counts, to show that its histories contain it. */
+enum Event {
+  READS,
+  WRITES,
+  FAILED_CONDITIONS,
+  REFUSED_REQUESTS,
+  UNKNOWN_WRITES,
+  REPEATED_WRITES,
+  FORWARDED_REQUESTS,
+  OUTBID_BALLOTS,
+  FENCED_BALLOTS,
+  REPORTED_COPIES,
+  KILLS,
+  POWER_LOSSES,
+  LOST_BATCHES,
+  PAUSES,
+  SPLITS,
+  FALSE_SUSPICIONS,
+  AMBUSHES,
+  WIPED_DISKS,
+  DAMAGED_DISKS,
+  RESTORED_DISKS,
+  ENROLMENTS,
+  JOINS,
+  LEAVES,
+  REPLACEMENTS,
+  REMOVALS_BY_FORCE,
+  JOINT_PROPOSALS,
+  LATE_GOSSIP,
+  CLEANED_UP_RECORDS,
+  CLOCK_JUMPS,
+  READS_OF_EXPIRED_LEASES,
+  LEASES_EXPIRED_BY_SCAN,
+  REAPED_TOMBSTONES,
+  WRITES_AFTER_REAPING,
+  REPAIRED_RECORDS;
+
+  String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+}

@@ -1,0 +1,36 @@
+package io.gramme.transfer;
+
+import io.gramme.model.NodeId;
+import io.gramme.ring.RingId;
+import io.gramme.ring.TransferMark;
+import io.gramme.vnode.VnodeProtocol.Command;
+import io.gramme.vnode.VnodeProtocol.Reply;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The simulated node of a {@link HostedTransfer} or a {@link HostedCleanup}. Its ring has one
+ * partition. Each response follows after the call has returned, or never.
+ */
+public interface SimulatedHost {
+
+  int PARTITION = 0;
+
+  NodeId id();
+
+  /** The deadline of a command that is valid for this time. */
+  long deadline(Duration validFor);
+
+  void startTimer(Duration delay, Runnable event);
+
+  void send(NodeId to, Command command);
+
+  ActorRef<Reply> replyTo(Consumer<Reply> receiver);
+
+  void compare(RingId of, Object requester, long number, Runnable reply);
+
+  void enrol(RingId of, Runnable reply);
+
+  void publish(RingId of, TransferMark mark);
+}
