@@ -127,7 +127,7 @@ class ConsensusRequestsTest {
     promise(first, Siblings.of(RoundFixture.version(1, 1, Value.text("milk"))));
     vote();
     Prepare rival = prepared();
-    assertThat(stats.total(ConsensusOutcome.WRITTEN)).isZero();
+    client.expectNoMessage(Duration.ofMillis(200));
     promise(rival, Siblings.of(RoundFixture.version(2, 2, Value.text("eggs"))));
     assertThat(client.receiveSeveralMessages(2))
         .hasAtLeastOneElementOfType(Decision.Chosen.class)
