@@ -19,8 +19,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Records the state of keys on a healed ring. It reads a key only after its primaries store the
- * same record, because read repair would hide replicas that do not converge by themselves.
+ * Records the state of ordinary keys on a healed ring. It reads a key only after its primaries
+ * store the same record, because read repair would hide replicas that do not converge by
+ * themselves.
  *
  * @param mayBeReaped whether the keys are old enough for the reaping of their tombstones. A replica
  *     that received a tombstone meanwhile keeps it until its next comparison, so such an audit
@@ -48,7 +49,7 @@ record Auditor(Nodes nodes, List<Integer> members, HistoryFile history, boolean 
   /** Appends a successful query of each bucket with entries, for the keys with a prefix. */
   void query(String prefix) throws InterruptedException {
     int turn = 0;
-    for (Key.Kind kind : Key.Kind.values()) {
+    for (Key.Kind kind : Key.Kind.ORDINARY) {
       if (Buckets.isDataType(kind)) continue;
       for (int replicas : List.of(1, Buckets.REPLICAS)) {
         var client = new RecordingClient(nodes, members.get(turn++ % members.size()), history);

@@ -4,7 +4,10 @@ import io.gramme.bench.soak.history.Key;
 import java.util.List;
 import java.util.Optional;
 
-/** The buckets of a run: for each kind of key, one with three replicas and one with one. */
+/**
+ * The buckets of a run: for each ordinary kind of key, one with three replicas and one with one;
+ * and one consistent bucket.
+ */
 record Buckets(Nodes nodes) {
 
   static final int REPLICAS = 3;
@@ -16,11 +19,12 @@ record Buckets(Nodes nodes) {
       case COUNTER -> "counter";
       case SET -> "set";
       case MAP -> "map";
+      case CONSISTENT -> "consistent";
     };
   }
 
   static boolean isDataType(Key.Kind kind) {
-    return kind != Key.Kind.LAST_WRITE_WINS && kind != Key.Kind.SIBLINGS;
+    return kind == Key.Kind.COUNTER || kind == Key.Kind.SET || kind == Key.Kind.MAP;
   }
 
   static String name(int replicas) {
@@ -34,8 +38,10 @@ record Buckets(Nodes nodes) {
   /** Creates the types and properties, and waits until all members have them. */
   void create(List<Integer> members) throws InterruptedException {
     int first = members.get(0);
-    for (Key.Kind kind : Key.Kind.values()) {
-      if (isDataType(kind)) Deadline.await("a type was not created", () -> createType(first, kind));
+    // First, because its replicas need some seconds to enrol.
+    createType(members, Key.Kind.CONSISTENT, "\"gramme_consistent\":true");
+    for (Key.Kind kind : Key.Kind.ORDINARY) {
+      if (isDataType(kind)) createType(members, kind, "\"datatype\":\"" + type(kind) + "\"");
       String props = path(kind, 1) + "/props";
       var change = Nodes.withJson(nodes.request(first, props), "PUT", "{\"props\":{\"n_val\":1}}");
       Deadline.await("n_val was not set", () -> nodes.send(change).obstacle());
@@ -44,10 +50,18 @@ record Buckets(Nodes nodes) {
     }
   }
 
-  private Optional<String> createType(int node, Key.Kind kind) throws InterruptedException {
+  private void createType(List<Integer> members, Key.Kind kind, String property)
+      throws InterruptedException {
+    int first = members.get(0);
     String path = "/types/" + type(kind);
-    if (nodes.get(node, path).isSuccess()) return Optional.empty();
-    return nodes.post(node, path, "{\"props\":{\"datatype\":\"" + type(kind) + "\"}}").obstacle();
+    Deadline.await(
+        "a type was not created",
+        () ->
+            nodes.get(first, path).isSuccess()
+                ? Optional.empty()
+                : nodes.post(first, path, "{\"props\":{" + property + "}}").obstacle());
+    for (int member : members)
+      Deadline.await("a type did not spread", () -> nodes.get(member, path).obstacle());
   }
 
   private Optional<String> otherReplicas(int node, String props) throws InterruptedException {

@@ -22,8 +22,9 @@ import java.util.stream.IntStream;
 
 /**
  * The faults of a seed, in rounds. A round begins on a healed ring with one lost disk, leave or
- * join. Every acknowledged write with two replicas therefore survives. Pauses, a kill and a
- * partition follow while the ring repairs or moves its partitions.
+ * join. Every acknowledged write with two replicas therefore survives, and all replicas vote before
+ * the next disk is lost. Pauses, a kill and a partition follow while the ring repairs or moves its
+ * partitions.
  */
 final class FaultPlan {
 

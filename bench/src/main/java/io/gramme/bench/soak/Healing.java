@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** The wait until all members report that no repair or transfer is left. */
+/**
+ * The wait until all members report that no repair or transfer is left, and that all replicas vote.
+ * Only then may the next disk be lost.
+ */
 record Healing(Nodes nodes, List<Integer> members) {
 
   /** A statement about the response to {@code path} that holds on a healed ring. */
@@ -23,7 +26,8 @@ record Healing(Nodes nodes, List<Integer> members) {
         new Condition("/admin/members", "does not reach exactly the members", this::reachesAll),
         new Condition("/admin/anti-entropy", "has unverified replicas", Healing::isVerified),
         new Condition("/admin/hints", "has hints or range repairs", Healing::isDelivered),
-        new Condition("/health/ready", "is not ready", any -> true));
+        new Condition("/health/ready", "is not ready", any -> true),
+        new Condition("/admin/overview", "has replicas that do not vote", Healing::isEnrolled));
   }
 
   private Optional<String> obstacle() throws InterruptedException {
@@ -48,6 +52,10 @@ record Healing(Nodes nodes, List<Integer> members) {
   private static boolean isVerified(JsonNode antiEntropy) {
     return antiEntropy.required("partitions_unverified").isEmpty()
         && antiEntropy.required("pending_repair_starts").isEmpty();
+  }
+
+  private static boolean isEnrolled(JsonNode overview) {
+    return overview.at("/ring/missing_votes").asInt(-1) == 0;
   }
 
   private static boolean isDelivered(JsonNode hints) {

@@ -6,14 +6,19 @@ import io.gramme.bench.soak.history.Key;
 import io.gramme.bench.soak.history.Match;
 import java.net.http.HttpRequest;
 
-/** The HTTP requests for one key at one node. */
+/** The HTTP requests for one ordinary key at one node. */
 record KeyRequests(Nodes nodes, int node, Key key) {
 
   /** The prefix of values that a map stores as a register of their own, and not in its set. */
   static final String REGISTER = "r";
 
   HttpRequest.Builder read() {
-    return nodes.request(node, path(Buckets.isDataType(key.kind())) + "?pr=" + primaries());
+    return nodes.request(node, path(Buckets.isDataType(key.kind())) + quorum("r"));
+  }
+
+  /** The request for a read that must reflect the response with a token. */
+  HttpRequest.Builder readAfter(Token token) {
+    return read().header("X-Gramme-After", token.text());
   }
 
   /** The request for the record that the node itself stores. */
@@ -32,7 +37,7 @@ record KeyRequests(Nodes nodes, int node, Key key) {
   HttpRequest.Builder write(Change change, String context, int timeoutMillis) {
     boolean isUpdate = change.action() != Action.PUT && change.action() != Action.DELETE;
     HttpRequest.Builder request =
-        nodes.request(node, path(isUpdate) + "?pw=" + primaries() + "&timeout=" + timeoutMillis);
+        nodes.request(node, path(isUpdate) + quorum("w") + "&timeout=" + timeoutMillis);
     if (!isUpdate && !context.isEmpty()) request.header(Reading.CONTEXT_HEADER, context);
     return switch (change.action()) {
       case PUT -> put(request, change.value());
@@ -78,8 +83,13 @@ record KeyRequests(Nodes nodes, int node, Key key) {
     return Buckets.path(key.kind(), key.replicas()) + resource + key.name();
   }
 
-  private int primaries() {
-    return key.quorum() == Key.Quorum.STRICT ? key.replicas() / 2 + 1 : 0;
+  /** The query with the quorum of reads ({@code r}) or writes ({@code w}). */
+  private String quorum(String name) {
+    return switch (key.quorum()) {
+      case SLOPPY -> "?p" + name + "=0";
+      case STRICT -> "?p" + name + "=" + (key.replicas() / 2 + 1);
+      case ONE -> "?" + name + "=1&token=true";
+    };
   }
 
   private static HttpRequest.Builder update(HttpRequest.Builder request, String members) {

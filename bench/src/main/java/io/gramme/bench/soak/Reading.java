@@ -22,21 +22,17 @@ record Reading(Content content, String context) {
 
   /** The reading in a response; empty if the read failed. */
   static Optional<Reading> of(Key.Kind kind, Response response) {
-    String context = response.headers().firstValue(CONTEXT_HEADER).orElse("");
+    String context = response.header(CONTEXT_HEADER).orElse("");
     return switch (response.status()) {
       case 200 ->
           Optional.of(
               Buckets.isDataType(kind)
                   ? ofDataType(kind, response.json())
-                  : new Reading(new Content(List.of(unquoted(response)), 0), context));
+                  : new Reading(new Content(List.of(response.text()), 0), context));
       case 300 -> Optional.of(new Reading(siblings(response.json()), context));
       case 404 -> Optional.of(new Reading(Content.NONE, context));
       default -> Optional.empty();
     };
-  }
-
-  private static String unquoted(Response response) {
-    return response.json().isTextual() ? response.json().asText() : response.body();
   }
 
   private static Content siblings(JsonNode document) {

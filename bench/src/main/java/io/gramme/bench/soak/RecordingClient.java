@@ -1,8 +1,8 @@
 package io.gramme.bench.soak;
 
 import io.gramme.bench.soak.history.Change;
+import io.gramme.bench.soak.history.Content;
 import io.gramme.bench.soak.history.Entry;
-import io.gramme.bench.soak.history.Exchange;
 import io.gramme.bench.soak.history.HistoryFile;
 import io.gramme.bench.soak.history.Key;
 import io.gramme.bench.soak.history.KeyRange;
@@ -10,8 +10,14 @@ import io.gramme.bench.soak.history.Outcome;
 import io.gramme.bench.soak.history.Span;
 import java.util.Optional;
 
-/** A client of one node. It sends each request once, and appends it to the history. */
+/**
+ * A client of one node for ordinary keys. It sends each request once, and appends it to the
+ * history.
+ */
 record RecordingClient(Nodes nodes, int node, HistoryFile history) {
+
+  /** The result of a request, with the token of its response. */
+  record Result<T>(T value, Optional<Token> token) {}
 
   /** Reads a key; empty if the read fails. */
   Optional<Reading> read(Key key) throws InterruptedException {
@@ -19,22 +25,37 @@ record RecordingClient(Nodes nodes, int node, HistoryFile history) {
     Response response = nodes.send(new KeyRequests(nodes, node, key).read());
     Span span = history.since(beginMicros);
     Optional<Reading> reading = Reading.of(key.kind(), response);
-    Outcome outcome = reading.isPresent() ? Outcome.SUCCEEDED : failure(response);
+    Outcome outcome = reading.isPresent() ? Outcome.SUCCEEDED : response.failure();
     history.append(
         new Entry.Read(
-            key, exchange(span, outcome, response), reading.orElse(Reading.NONE).content()));
+            key, response.exchange(node, span, outcome), reading.orElse(Reading.NONE).content()));
     return reading;
   }
 
-  Outcome write(Key key, Change change, String context, int timeoutMillis)
+  /** Reads a key with a token; empty if the read fails. */
+  Optional<Result<Reading>> readAfter(Key key, Token token) throws InterruptedException {
+    long beginMicros = history.nowMicros();
+    Response response = nodes.send(new KeyRequests(nodes, node, key).readAfter(token));
+    Span span = history.since(beginMicros);
+    Optional<Reading> reading = Reading.of(key.kind(), response);
+    Outcome outcome = reading.isPresent() ? Outcome.SUCCEEDED : response.failure();
+    Content content = reading.orElse(Reading.NONE).content();
+    history.append(
+        new Entry.TokenRead(key, response.exchange(node, span, outcome), content, token.origin()));
+    return reading.map(it -> new Result<>(it, Token.in(response, span)));
+  }
+
+  Result<Outcome> write(Key key, Change change, String context, int timeoutMillis)
       throws InterruptedException {
     long beginMicros = history.nowMicros();
     Response response =
         nodes.send(new KeyRequests(nodes, node, key).write(change, context, timeoutMillis));
     Span span = history.since(beginMicros);
-    Outcome outcome = outcome(change, response);
-    history.append(new Entry.Write(key, exchange(span, outcome, response), change));
-    return outcome;
+    Optional<Token> token = response.isSuccess() ? Token.in(response, span) : Optional.empty();
+    boolean lacksToken = response.isSuccess() && key.quorum() == Key.Quorum.ONE && token.isEmpty();
+    Outcome outcome = lacksToken ? Outcome.INVALID : outcome(change, response);
+    history.append(new Entry.Write(key, response.exchange(node, span, outcome), change));
+    return new Result<>(outcome, token);
   }
 
   /** Queries the entries of some keys, and returns the response for the last page. */
@@ -42,33 +63,19 @@ record RecordingClient(Nodes nodes, int node, HistoryFile history) {
     long beginMicros = history.nowMicros();
     IndexPages.Result result = new IndexPages(nodes, node, range).fetch();
     Span span = history.since(beginMicros);
-    Outcome outcome = result.last().isSuccess() ? Outcome.SUCCEEDED : failure(result.last());
+    Outcome outcome = result.last().isSuccess() ? Outcome.SUCCEEDED : result.last().failure();
     history.append(
-        new Entry.Query(range, exchange(span, outcome, result.last()), result.matches()));
+        new Entry.Query(range, result.last().exchange(node, span, outcome), result.matches()));
     return result.last();
   }
 
   private static Outcome outcome(Change change, Response response) {
     if (response.isSuccess()) return Outcome.SUCCEEDED;
     // A client may repeat such an increment, so it must not count.
-    if (change.action() == Change.Action.INCREMENT
-        && response.headers().firstValue("Retry-After").isPresent()) return Outcome.REJECTED;
+    if (change.action() == Change.Action.INCREMENT && response.asksForRetry())
+      return Outcome.REJECTED;
     // The delete of a key that reads as absent returns 404.
     if (change.action() == Change.Action.DELETE && response.status() == 404) return Outcome.FAILED;
-    return failure(response);
-  }
-
-  private static Outcome failure(Response response) {
-    return switch (response.status()) {
-      case Response.NOT_CONNECTED -> Outcome.REJECTED;
-      case Response.MISSING -> Outcome.UNKNOWN;
-      case 408, 503 -> Outcome.FAILED;
-      default -> Outcome.INVALID;
-    };
-  }
-
-  private Exchange exchange(Span span, Outcome outcome, Response response) {
-    String error = outcome == Outcome.SUCCEEDED ? "" : response.toString();
-    return new Exchange(node, span, outcome, error);
+    return response.failure();
   }
 }

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.gramme.bench.soak.history.Exchange;
+import io.gramme.bench.soak.history.Outcome;
+import io.gramme.bench.soak.history.Span;
 import java.net.http.HttpHeaders;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +34,34 @@ record Response(int status, HttpHeaders headers, String body) {
 
   boolean isSuccess() {
     return status == 200 || status == 204;
+  }
+
+  Optional<String> header(String name) {
+    return headers.firstValue(name);
+  }
+
+  boolean asksForRetry() {
+    return header("Retry-After").isPresent();
+  }
+
+  /** The outcome of a request for which this response is no result. */
+  Outcome failure() {
+    return switch (status) {
+      case NOT_CONNECTED -> Outcome.REJECTED;
+      case MISSING -> Outcome.UNKNOWN;
+      case 408, 503 -> Outcome.FAILED;
+      default -> Outcome.INVALID;
+    };
+  }
+
+  /** The exchange that this response ends. */
+  Exchange exchange(int node, Span span, Outcome outcome) {
+    return new Exchange(node, span, outcome, outcome == Outcome.SUCCEEDED ? "" : toString());
+  }
+
+  /** The body without the quotes of a JSON string. */
+  String text() {
+    return json().isTextual() ? json().asText() : body;
   }
 
   /** This response as the obstacle of an attempt; empty for a success. */

@@ -1,18 +1,26 @@
 package io.gramme.bench.soak;
 
+import io.gramme.bench.soak.RecordingClient.Result;
 import io.gramme.bench.soak.history.Change;
 import io.gramme.bench.soak.history.Key;
 import io.gramme.bench.soak.history.Outcome;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 
 /**
  * A client that reads one key and writes what it has read, a few times in a row and at one node.
  * Some writes use an earlier reading or none, so that they are concurrent.
+ *
+ * @param others the clients of the other nodes, for reads with a token
  */
-record Session(RecordingClient client, ActiveKey target, SplittableRandom random) {
+record Session(
+    RecordingClient client,
+    List<RecordingClient> others,
+    ActiveKey target,
+    SplittableRandom random) {
 
   private static final int DEFAULT_TIMEOUT_MILLIS = 60_000;
 
@@ -27,13 +35,28 @@ record Session(RecordingClient client, ActiveKey target, SplittableRandom random
       OptionalInt number = target.nextWrite();
       if (number.isEmpty()) return;
       Reading basis = percent(10) ? Reading.NONE : target.latest();
-      if (write(number.getAsInt(), basis) == Outcome.REJECTED) return;
-      if (percent(85)) client.read(target.key()).ifPresent(target::setLatest);
+      Result<Outcome> written = write(number.getAsInt(), basis);
+      if (written.value() == Outcome.REJECTED) return;
+      if (written.token().isPresent()) readElsewhere(written.token().get());
+      else if (percent(85)) client.read(target.key()).ifPresent(target::setLatest);
       if (percent(30)) Thread.sleep(random.nextInt(MAX_THINK_MILLIS));
     }
   }
 
-  private Outcome write(int number, Reading basis) throws InterruptedException {
+  /** Sometimes a further read follows, with the token of the first. */
+  private void readElsewhere(Token written) throws InterruptedException {
+    Optional<Token> read = readAfter(written);
+    if (read.isPresent() && percent(30)) readAfter(read.get());
+  }
+
+  private Optional<Token> readAfter(Token token) throws InterruptedException {
+    Optional<Result<Reading>> read =
+        others.get(random.nextInt(others.size())).readAfter(target.key(), token);
+    read.map(Result::value).ifPresent(target::setLatest);
+    return read.flatMap(Result::token);
+  }
+
+  private Result<Outcome> write(int number, Reading basis) throws InterruptedException {
     int timeoutMillis = percent(15) ? SHORT_TIMEOUT_MILLIS : DEFAULT_TIMEOUT_MILLIS;
     return client.write(target.key(), change(number, basis), basis.context(), timeoutMillis);
   }
@@ -46,6 +69,7 @@ record Session(RecordingClient client, ActiveKey target, SplittableRandom random
       case COUNTER -> increment(number);
       case SET -> !seen.isEmpty() && percent(15) ? Change.delete(seen) : addOrRemove(number, seen);
       case MAP -> percent(25) ? increment(number) : addOrRemove(number, seen);
+      case CONSISTENT -> throw new IllegalArgumentException("not ordinary: " + target.key());
     };
   }
 

@@ -45,8 +45,8 @@ record SoakRun(
     String problem = "";
     try {
       cluster.run("start", Nodes.COUNT);
-      new Healing(nodes, FaultPlan.allNodes()).await();
       new Buckets(nodes).create(FaultPlan.allNodes());
+      new Healing(nodes, FaultPlan.allNodes()).await();
       runRounds();
     } catch (RunFailedException | UncheckedIOException e) {
       problem = e.getMessage();
@@ -60,11 +60,16 @@ record SoakRun(
     FaultPlan plan = new FaultPlan(options.seed());
     SplittableRandom random = new SplittableRandom(options.seed());
     List<Key> earlier = new ArrayList<>();
+    ConsistentKeys consistentKeys = new ConsistentKeys();
     for (int number = 1; ; number++) {
       Round round = plan.nextRound();
-      Workload workload = new Workload(KEY_PREFIX + number + "-", earlier, random.split());
+      Workload workload =
+          new Workload(KEY_PREFIX + number + "-", earlier, consistentKeys, random.split());
       List<Key> keys = runRound(number, round, workload);
-      if (number >= minRounds && lastBegin.hasPassed()) {
+      boolean isLast = number >= minRounds && lastBegin.hasPassed();
+      new ConsistentAuditor(nodes, round.members(), history)
+          .audit(isLast ? consistentKeys.all() : consistentKeys.takeRecent());
+      if (isLast) {
         Auditor auditor = new Auditor(nodes, round.members(), history, true);
         auditor.audit(earlier, 1);
         auditor.query(KEY_PREFIX);

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /**
  * The sessions of one round, which begin at a fixed rate. Most have a key of their own, so that no
  * later write covers a loss. The others contend for one key of each kind. Queries ask for the
- * entries of recent keys, and for those of earlier rounds, which no fault may hide.
+ * entries of recent keys, and for those of earlier rounds, which no fault may hide. In a race,
+ * sessions at different nodes begin at once on one consistent key.
  */
 final class Workload {
 
@@ -29,6 +30,15 @@ final class Workload {
   private static final int MAX_WRITES = 4;
   private static final int REQUESTS_PER_WRITE = 2;
 
+  /** Races have places of their own, so that a key without a majority stops no other session. */
+  private static final int RACERS_PER_NODE = 4;
+
+  /** A race costs as much as all its sessions, so races are about a quarter of the requests. */
+  private static final int ARRIVALS_PER_RACE = 8;
+
+  private static final int MIN_RACERS = 2;
+  private static final int MAX_RACERS = 3;
+
   /** A query costs as much as several sessions. */
   private static final int SESSIONS_PER_QUERY = 16;
 
@@ -38,13 +48,15 @@ final class Workload {
   /** Values are more frequent than data types, because their keys have more kinds of results. */
   private static final List<Key.Kind> KINDS =
       Stream.concat(
-              Stream.of(Key.Kind.values()), Stream.of(Key.Kind.LAST_WRITE_WINS, Key.Kind.SIBLINGS))
+              Key.Kind.ORDINARY.stream(), Stream.of(Key.Kind.LAST_WRITE_WINS, Key.Kind.SIBLINGS))
           .toList();
 
-  private record Target(RecordingClient client, Semaphore sessions) {}
+  private record Target(
+      RecordingClient client, Semaphore sessions, ConsistentClient racer, Semaphore racers) {}
 
   private final String keyPrefix;
   private final List<Key> earlier;
+  private final ConsistentKeys consistentKeys;
   private final SplittableRandom random;
   private final List<Target> targets = new ArrayList<>();
   private final List<Key> keys = new ArrayList<>();
@@ -64,9 +76,11 @@ final class Workload {
    *
    * @param earlier the keys of earlier rounds
    */
-  Workload(String keyPrefix, List<Key> earlier, SplittableRandom random) {
+  Workload(
+      String keyPrefix, List<Key> earlier, ConsistentKeys consistentKeys, SplittableRandom random) {
     this.keyPrefix = keyPrefix;
     this.earlier = List.copyOf(earlier);
+    this.consistentKeys = consistentKeys;
     this.random = random;
   }
 
@@ -78,11 +92,15 @@ final class Workload {
   void start(Nodes nodes, List<Integer> numbers, HistoryFile history, int rate) {
     for (int node : numbers)
       targets.add(
-          new Target(new RecordingClient(nodes, node, history), new Semaphore(SESSIONS_PER_NODE)));
+          new Target(
+              new RecordingClient(nodes, node, history),
+              new Semaphore(SESSIONS_PER_NODE),
+              new ConsistentClient(nodes, node, history),
+              new Semaphore(RACERS_PER_NODE)));
     arrivals = inThread(() -> beginSessions(rate));
   }
 
-  /** Waits until all sessions have ended, and returns their keys. */
+  /** Waits until all sessions have ended, and returns their ordinary keys. */
   List<Key> stop() {
     isStopped = true;
     try {
@@ -97,20 +115,41 @@ final class Workload {
   private void beginSessions(int rate) throws InterruptedException {
     while (!isStopped) {
       int writes = random.nextInt(MIN_WRITES, MAX_WRITES + 1);
-      Target target = targets.get(random.nextInt(targets.size()));
-      if (target.sessions().tryAcquire()) begin(target, writes);
-      TimeUnit.MICROSECONDS.sleep(1_000_000L * writes * REQUESTS_PER_WRITE / rate);
+      int count = random.nextInt(ARRIVALS_PER_RACE) == 0 ? beginRace(writes) : beginOne(writes);
+      TimeUnit.MICROSECONDS.sleep(1_000_000L * count * writes * REQUESTS_PER_WRITE / rate);
     }
   }
 
-  private void begin(Target target, int writes) {
-    boolean isQuery = !keys.isEmpty() && random.nextInt(SESSIONS_PER_QUERY) == 0;
-    Task task = isQuery ? query(target.client()) : session(target.client(), writes);
-    sessions.add(inThread(task).whenComplete((done, e) -> target.sessions().release()));
+  /** Returns the number of sessions that were due. */
+  private int beginOne(int writes) {
+    Target target = targets.get(random.nextInt(targets.size()));
+    if (target.sessions().tryAcquire()) {
+      boolean isQuery = !keys.isEmpty() && random.nextInt(SESSIONS_PER_QUERY) == 0;
+      begin(isQuery ? query(target.client()) : session(target.client(), writes), target.sessions());
+    }
+    return 1;
+  }
+
+  /** Returns the number of sessions that were due. */
+  private int beginRace(int writes) {
+    ConsistentKey key = consistentKeys.next(random);
+    int count = random.nextInt(MIN_RACERS, MAX_RACERS + 1);
+    for (int index : random.ints(0, targets.size()).distinct().limit(count).toArray()) {
+      Target target = targets.get(index);
+      ConsistentSession session = new ConsistentSession(target.racer(), key, random.split());
+      if (target.racers().tryAcquire()) begin(() -> session.run(writes), target.racers());
+    }
+    return count;
+  }
+
+  private void begin(Task task, Semaphore acquired) {
+    sessions.add(inThread(task).whenComplete((done, e) -> acquired.release()));
   }
 
   private Task session(RecordingClient client, int writes) {
-    Session session = new Session(client, nextKey(), random.split());
+    List<RecordingClient> others =
+        targets.stream().map(Target::client).filter(other -> !other.equals(client)).toList();
+    Session session = new Session(client, others, nextKey(), random.split());
     return () -> session.run(writes);
   }
 
@@ -133,11 +172,16 @@ final class Workload {
   }
 
   private ActiveKey newKey(Key.Kind kind) {
-    int replicas = random.nextInt(6) == 0 ? 1 : Buckets.REPLICAS;
-    Key.Quorum quorum = random.nextInt(4) == 0 ? Key.Quorum.STRICT : Key.Quorum.SLOPPY;
+    Key.Quorum quorum = quorum(kind);
+    int replicas = random.nextInt(quorum == Key.Quorum.ONE ? 3 : 6) == 0 ? 1 : Buckets.REPLICAS;
     Key key = new Key(kind, replicas, quorum, keyPrefix + keys.size());
     keys.add(key);
     return new ActiveKey(key);
+  }
+
+  private Key.Quorum quorum(Key.Kind kind) {
+    if (!Buckets.isDataType(kind) && random.nextInt(3) == 0) return Key.Quorum.ONE;
+    return random.nextInt(4) == 0 ? Key.Quorum.STRICT : Key.Quorum.SLOPPY;
   }
 
   private CompletableFuture<Void> inThread(Task task) {

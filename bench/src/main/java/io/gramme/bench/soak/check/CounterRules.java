@@ -1,7 +1,5 @@
 package io.gramme.bench.soak.check;
 
-import static io.gramme.bench.soak.check.Observation.described;
-
 import io.gramme.bench.soak.check.Violation.Type;
 import io.gramme.bench.soak.history.Change;
 import io.gramme.bench.soak.history.Entry.Write;
@@ -24,9 +22,9 @@ record CounterRules(Observation read) {
       int times = Math.floorMod(rest / amount, Change.RADIX);
       rest -= times * amount;
       if (times > 1)
-        found.add(read.violation(Type.TWICE, described(write) + " counts " + times + " times"));
+        found.add(read.violation(Type.TWICE, Evidence.of(write) + " counts " + times + " times"));
       if (times == 0 && read.required().contains(write))
-        found.add(read.violation(Type.LOST, described(write) + " does not count"));
+        found.add(read.violation(Type.LOST, Evidence.of(write) + " does not count"));
     }
     if (rest == 0) return found.stream();
     String reason = "no increments explain the count " + read.content().count();

@@ -6,21 +6,20 @@ import io.gramme.bench.soak.history.Entry;
 import io.gramme.bench.soak.history.Entry.Audit;
 import io.gramme.bench.soak.history.Entry.Read;
 import io.gramme.bench.soak.history.Entry.Request;
+import io.gramme.bench.soak.history.Entry.TokenRead;
 import io.gramme.bench.soak.history.Entry.Write;
 import io.gramme.bench.soak.history.Exchange;
 import io.gramme.bench.soak.history.Key;
-import io.gramme.bench.soak.history.Outcome;
 import io.gramme.bench.soak.history.Span;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * All entries of one key. It decides which reads must be current, and applies the rules to them.
+ * All entries of one ordinary key. It decides which reads must be current, and applies the rules to
+ * them.
  *
  * @param lostDisks the times at which any node lost its disk
  */
@@ -28,14 +27,13 @@ record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
 
   /** The first violation of each type. */
   List<Violation> violations() {
-    Map<Type, Violation> first = new EnumMap<>(Type.class);
-    Stream.of(
-            all(Request.class).flatMap(this::ofResponse),
-            all(Read.class).filter(Read::hasSucceeded).flatMap(this::ofRead),
-            all(Audit.class).flatMap(this::ofAudit))
-        .flatMap(Function.identity())
-        .forEach(violation -> first.putIfAbsent(violation.type(), violation));
-    return List.copyOf(first.values());
+    return Violation.firstOfEachType(
+        Stream.of(
+                all(Request.class).flatMap(Violation::ofResponse),
+                all(Read.class).filter(Read::hasSucceeded).flatMap(this::ofRead),
+                all(TokenRead.class).filter(TokenRead::hasSucceeded).flatMap(this::ofTokenRead),
+                all(Audit.class).flatMap(this::ofAudit))
+            .flatMap(Function.identity()));
   }
 
   boolean isAudited() {
@@ -51,7 +49,7 @@ record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
     Observation seen = observation(query.node(), query.span(), content);
     boolean isAudited = all(Audit.class).anyMatch(audit -> audit.span().precedes(query.span()));
     boolean isIntact = !followsLostDisk(query.span());
-    if (isAudited && (key.replicas() > 1 || isIntact)) return ofObservation(seen.current());
+    if (isAudited && (survivesLostDisk() || isIntact)) return ofObservation(seen.current());
     if (key.quorum() != Key.Quorum.STRICT || !isIntact) return new ValueRules(seen).invented();
     Observation current = seen.current();
     return current.isAtRest() ? ofObservation(current) : ofEachValue(current);
@@ -66,11 +64,6 @@ record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
     return hasSiblings ? Stream.concat(shown, new ValueRules(query).neverReplaced()) : shown;
   }
 
-  private Stream<Violation> ofResponse(Request request) {
-    if (request.exchange().outcome() != Outcome.INVALID) return Stream.empty();
-    return Stream.of(new Violation(Type.INVALID_RESPONSE, key, request.toString()));
-  }
-
   /** After a lost disk, two primaries can both lack a write until the third has repaired them. */
   private Stream<Violation> ofRead(Read read) {
     Observation seen = observation(read.exchange().node(), read.span(), read.content());
@@ -78,7 +71,27 @@ record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
     return ofObservation(isCurrent ? seen.current() : seen);
   }
 
-  /** A key with one replica does not survive a lost disk. */
+  /** No fault excuses a read with a token: if the write is lost, the read must fail. */
+  private Stream<Violation> ofTokenRead(TokenRead read) {
+    Observation seen = observation(read.exchange().node(), read.span(), read.content());
+    List<Violation> ofAnyRead = ofObservation(seen).toList();
+    if (!ofAnyRead.isEmpty()) return ofAnyRead.stream();
+    return ofObservation(seen.reflecting(writesOfToken(read.origin())))
+        .map(violation -> new Violation(Type.OLDER_THAN_TOKEN, key, violation.evidence()));
+  }
+
+  /** The write that returned a token, or the writes of the values that a read returned with it. */
+  private List<Write> writesOfToken(Span origin) {
+    List<String> shown =
+        all(TokenRead.class)
+            .filter(read -> read.span().equals(origin))
+            .flatMap(read -> read.content().values().stream())
+            .toList();
+    return all(Write.class)
+        .filter(write -> write.span().equals(origin) || shown.contains(write.change().value()))
+        .toList();
+  }
+
   private Stream<Violation> ofAudit(Audit audit) {
     if (Set.copyOf(audit.digests().values()).size() > 1)
       return Stream.of(new Violation(Type.DIVERGED, key, "replicas store " + audit.digests()));
@@ -88,7 +101,7 @@ record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
       return Stream.of(new Violation(Type.DIVERGED, key, "nodes return " + audit.contents()));
     int node = Collections.min(audit.contents().keySet());
     Observation seen = observation(node, audit.span(), audit.contents().get(node));
-    boolean isCurrent = key.replicas() > 1 || !followsLostDisk(audit.span());
+    boolean isCurrent = survivesLostDisk() || !followsLostDisk(audit.span());
     return ofObservation(isCurrent ? seen.current() : seen);
   }
 
@@ -105,6 +118,11 @@ record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
 
   private Observation observation(int node, Span span, Content content) {
     return Observation.stale(key, node, span, content, all(Write.class).toList());
+  }
+
+  /** Whether each acknowledged write is on two disks. */
+  private boolean survivesLostDisk() {
+    return key.replicas() > 1 && key.quorum() != Key.Quorum.ONE;
   }
 
   /** Whether a disk was possibly lost between a write of this key and the end of a read. */

@@ -1,7 +1,5 @@
 package io.gramme.bench.soak.check;
 
-import static io.gramme.bench.soak.check.Observation.described;
-
 import io.gramme.bench.soak.check.Violation.Type;
 import io.gramme.bench.soak.history.Entry.Write;
 import java.util.List;
@@ -27,7 +25,7 @@ record LastWriteRules(Observation read) {
 
   private Optional<Violation> olderWinner(Write winner) {
     return laterThan(winner)
-        .map(later -> described(later) + " began after " + described(winner))
+        .map(later -> Evidence.of(later) + " began after " + Evidence.of(winner))
         .map(reason -> read.violation(Type.OLDER_WRITE_WINS, reason));
   }
 
@@ -38,7 +36,7 @@ record LastWriteRules(Observation read) {
     return read.required().stream()
         .filter(write -> write.change().hasValue())
         .reduce((first, second) -> second)
-        .map(write -> read.violation(Type.LOST, "no delete can follow " + described(write)));
+        .map(write -> read.violation(Type.LOST, "no delete can follow " + Evidence.of(write)));
   }
 
   private Optional<Write> laterThan(Write write) {
@@ -51,7 +49,7 @@ record LastWriteRules(Observation read) {
     return switch (write.exchange().outcome()) {
       case SUCCEEDED -> gapMicros > SKEW_MICROS;
       case FAILED -> gapMicros > (isSameNode ? 0 : CLOCK_TOLERANCE_MICROS);
-      case UNKNOWN, INVALID, REJECTED -> false;
+      case UNKNOWN, INVALID, REJECTED, CONFLICT, NOT_FOUND -> false;
     };
   }
 }

@@ -3,10 +3,8 @@ package io.gramme.bench.soak.check;
 import io.gramme.bench.soak.history.Content;
 import io.gramme.bench.soak.history.Entry.Write;
 import io.gramme.bench.soak.history.Key;
-import io.gramme.bench.soak.history.Outcome;
 import io.gramme.bench.soak.history.Span;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -22,7 +20,7 @@ record Observation(
   static Observation stale(Key key, int node, Span span, Content content, List<Write> writes) {
     List<Write> possible =
         writes.stream()
-            .filter(write -> write.exchange().outcome() != Outcome.REJECTED)
+            .filter(write -> write.exchange().outcome().mayHaveEffect())
             .filter(write -> !span.precedes(write.span()))
             .toList();
     return new Observation(key, node, span, content, possible, List.of());
@@ -32,7 +30,12 @@ record Observation(
   Observation current() {
     List<Write> acknowledged =
         possible.stream().filter(it -> it.hasSucceeded() && it.span().precedes(span)).toList();
-    return new Observation(key, node, span, content, possible, acknowledged);
+    return reflecting(acknowledged);
+  }
+
+  /** The same read if it must reflect some writes. */
+  Observation reflecting(List<Write> writes) {
+    return new Observation(key, node, span, content, possible, writes);
   }
 
   /** Whether no write can take effect during the read. */
@@ -59,21 +62,6 @@ record Observation(
   Violation violation(Violation.Type type, String reason) {
     Object shown = key.kind() == Key.Kind.COUNTER ? content.count() : content.values();
     return new Violation(
-        type, key, "n%d returns %s at %s; %s".formatted(node, shown, time(span), reason));
-  }
-
-  /** A write in the words of a violation. */
-  static String described(Write write) {
-    return "%s (n%d, %s, %s)"
-        .formatted(
-            write.change(),
-            write.exchange().node(),
-            time(write.span()),
-            write.exchange().outcome());
-  }
-
-  private static String time(Span span) {
-    return String.format(
-        Locale.ROOT, "%.3f-%.3f s", span.beginMicros() / 1e6, span.endMicros() / 1e6);
+        type, key, "n%d returns %s at %s; %s".formatted(node, shown, Evidence.of(span), reason));
   }
 }

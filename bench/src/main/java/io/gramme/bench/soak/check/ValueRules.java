@@ -1,7 +1,5 @@
 package io.gramme.bench.soak.check;
 
-import static io.gramme.bench.soak.check.Observation.described;
-
 import io.gramme.bench.soak.check.Violation.Type;
 import io.gramme.bench.soak.history.Entry.Write;
 import java.util.ArrayDeque;
@@ -44,7 +42,7 @@ record ValueRules(Observation read) {
         if (!replaced.add(value)) continue;
         read.writeOf(value).ifPresent(effective::add);
         if (read.shows(value))
-          found.add(read.violation(Type.RETURNED, described(write) + " had read " + value));
+          found.add(read.violation(Type.RETURNED, Evidence.of(write) + " had read " + value));
       }
     }
     return found.stream();
@@ -65,7 +63,7 @@ record ValueRules(Observation read) {
   private Stream<Violation> lostExcept(Set<String> explained) {
     return read.required().stream()
         .filter(write -> write.change().hasValue() && !explained.contains(write.change().value()))
-        .map(write -> read.violation(Type.LOST, "nothing replaces " + described(write)));
+        .map(write -> read.violation(Type.LOST, "nothing replaces " + Evidence.of(write)));
   }
 
   /** The values that exist or were possibly deleted, and all that their writes have replaced. */

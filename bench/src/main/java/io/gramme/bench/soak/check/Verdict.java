@@ -6,10 +6,15 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import io.gramme.bench.soak.history.Entry;
+import io.gramme.bench.soak.history.Entry.ConsistentAudit;
+import io.gramme.bench.soak.history.Entry.ConsistentRead;
+import io.gramme.bench.soak.history.Entry.ConsistentWrite;
 import io.gramme.bench.soak.history.Entry.End;
 import io.gramme.bench.soak.history.Entry.Fault;
 import io.gramme.bench.soak.history.Entry.Query;
+import io.gramme.bench.soak.history.Entry.Read;
 import io.gramme.bench.soak.history.Entry.Request;
+import io.gramme.bench.soak.history.Entry.TokenRead;
 import io.gramme.bench.soak.history.Entry.Write;
 import io.gramme.bench.soak.history.FaultKind;
 import io.gramme.bench.soak.history.Key;
@@ -28,10 +33,14 @@ public final class Verdict {
   /** The number of acknowledged writes that each kind of key needs. */
   static final int MIN_WRITES = 20;
 
+  /** The number of successful reads with a token that a history needs. */
+  static final int MIN_TOKEN_READS = 20;
+
   private static final int SHOWN_PER_TYPE = 3;
 
   private final List<Entry> history;
-  private final List<KeyHistory> keys;
+  private final List<KeyHistory> keys = new ArrayList<>();
+  private final List<ConsistentHistory> consistentKeys = new ArrayList<>();
   private final List<Violation> violations;
 
   /** Judges a history. */
@@ -39,17 +48,20 @@ public final class Verdict {
     this.history = List.copyOf(history);
     List<Span> lostDisks =
         all(Fault.class).filter(it -> it.kind() == FaultKind.LOST_DISK).map(Fault::span).toList();
-    keys =
-        all(Entry.OfKey.class)
-            .collect(groupingBy(Entry.OfKey::key, LinkedHashMap::new, toList()))
-            .entrySet()
-            .stream()
-            .map(key -> new KeyHistory(key.getKey(), key.getValue(), lostDisks))
-            .toList();
+    all(Entry.OfKey.class)
+        .collect(groupingBy(Entry.OfKey::key, LinkedHashMap::new, toList()))
+        .forEach(
+            (key, entries) -> {
+              if (key.kind() == Key.Kind.CONSISTENT)
+                consistentKeys.add(new ConsistentHistory(key, entries));
+              else keys.add(new KeyHistory(key, entries, lostDisks));
+            });
     violations =
-        Stream.concat(
+        Stream.of(
                 keys.stream().flatMap(key -> key.violations().stream()),
+                consistentKeys.stream().flatMap(key -> key.violations().stream()),
                 all(Query.class).flatMap(query -> QueryRules.of(query, keys).violations()))
+            .flatMap(Function.identity())
             .toList();
   }
 
@@ -66,14 +78,22 @@ public final class Verdict {
     List<String> gaps = new ArrayList<>();
     if (all(End.class).findAny().isEmpty()) gaps.add("the history has no end");
     all(End.class).map(End::problem).filter(it -> !it.isEmpty()).forEach(gaps::add);
-    long unaudited = keys.stream().filter(key -> !key.isAudited()).count();
+    long unaudited =
+        keys.stream().filter(key -> !key.isAudited()).count()
+            + consistentKeys.stream().filter(key -> !key.isAudited()).count();
     if (unaudited > 0) gaps.add(unaudited + " keys have no audit");
-    if (2 * all(Request.class).filter(Request::hasSucceeded).count() < all(Request.class).count())
+    long undecided = consistentKeys.stream().filter(ConsistentHistory::isUndecided).count();
+    if (undecided > 0) gaps.add(undecided + " consistent keys have too many orders to judge them");
+    if (2 * plainRequests().filter(Request::hasSucceeded).count() < plainRequests().count())
       gaps.add("fewer than half of the requests succeeded");
-    for (Key.Kind kind : Key.Kind.values()) {
+    for (Key.Kind kind : Key.Kind.ORDINARY) {
       if (acknowledged().filter(write -> write.key().kind() == kind).count() < MIN_WRITES)
         gaps.add("fewer than " + MIN_WRITES + " writes were acknowledged for: " + words(kind));
     }
+    if (racingWrites().filter(Request::hasSucceeded).count() < MIN_WRITES)
+      gaps.add("fewer than " + MIN_WRITES + " consistent writes were acknowledged during faults");
+    if (all(TokenRead.class).filter(Request::hasSucceeded).count() < MIN_TOKEN_READS)
+      gaps.add("fewer than " + MIN_TOKEN_READS + " reads with a token succeeded");
     if (all(Query.class).allMatch(query -> query.matches().isEmpty()))
       gaps.add("no query returned a result");
     return gaps;
@@ -84,10 +104,14 @@ public final class Verdict {
     List<String> lines = new ArrayList<>();
     all(Entry.Start.class).forEach(start -> lines.add("seed          " + start.seed()));
     all(End.class).forEach(end -> lines.add("duration      " + end.micros() / 1_000_000 + " s"));
-    lines.add("requests      " + counts(all(Request.class), it -> it.exchange().outcome()));
+    lines.add("requests      " + outcomes(plainRequests()));
     lines.add("acknowledged  " + counts(acknowledged(), write -> write.key().kind()));
+    lines.add("token reads   " + outcomes(all(TokenRead.class)));
+    lines.add("consistent    reads: " + outcomes(all(ConsistentRead.class)));
+    lines.add("consistent    writes: " + outcomes(all(ConsistentWrite.class)));
     lines.add("queries       " + counts(all(Query.class), it -> it.exchange().outcome()));
-    lines.add("keys          " + keys.size());
+    lines.add(
+        "keys          " + keys.size() + " ordinary, " + consistentKeys.size() + " consistent");
     lines.add("faults        " + counts(all(Fault.class), Fault::kind));
     lines.add("violations    " + counts(violations.stream(), Violation::type));
     for (Violation.Type type : Violation.Type.values())
@@ -100,12 +124,28 @@ public final class Verdict {
     return lines;
   }
 
+  /** The requests that must succeed on both sides of a partition, if they reach enough nodes. */
+  private Stream<Request> plainRequests() {
+    return Stream.concat(all(Read.class), all(Write.class));
+  }
+
+  /** The consistent writes outside the audits, which show nothing about faults. */
+  private Stream<ConsistentWrite> racingWrites() {
+    List<Span> audits = all(ConsistentAudit.class).map(ConsistentAudit::span).toList();
+    return all(ConsistentWrite.class)
+        .filter(write -> audits.stream().noneMatch(audit -> audit.contains(write.span())));
+  }
+
   private Stream<Write> acknowledged() {
     return all(Write.class).filter(Write::hasSucceeded);
   }
 
   private <T> Stream<T> all(Class<T> type) {
     return history.stream().filter(type::isInstance).map(type::cast);
+  }
+
+  private static String outcomes(Stream<? extends Request> requests) {
+    return counts(requests, request -> request.exchange().outcome());
   }
 
   private static <T, E extends Enum<E>> String counts(Stream<T> items, Function<T, E> group) {

@@ -1,6 +1,12 @@
 package io.gramme.bench.soak.check;
 
+import io.gramme.bench.soak.history.Entry.Request;
 import io.gramme.bench.soak.history.Key;
+import io.gramme.bench.soak.history.Outcome;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** A result for one key that no correct store returns. */
 public record Violation(Type type, Key key, String evidence) {
@@ -21,12 +27,36 @@ public record Violation(Type type, Key key, String evidence) {
     NEVER_WRITTEN,
     /** The results of a query are out of order, or one occurs twice. */
     UNORDERED,
+    /** A read with a token returns less than the response that returned the token. */
+    OLDER_THAN_TOKEN,
+    /** No order of the requests of a consistent key explains their results. */
+    NOT_LINEARIZABLE,
+    /** A consistent key shows the value of a write that was to change nothing. */
+    REJECTED_BUT_STORED,
+    /** A value has two revisions, a revision has two values, or a later write has a lower one. */
+    WRONG_REVISION,
+    /** An order of the requests exists only if a lease ends too early or too late. */
+    WRONG_EXPIRY,
     /** Replicas or nodes differ on a healed ring. */
     DIVERGED,
     /** A healed ring does not return a key. */
     UNREADABLE,
+    /** A healed ring accepts no write of a consistent key. */
+    UNWRITEABLE,
     /** A valid request received a response that the API does not permit. */
     INVALID_RESPONSE
+  }
+
+  /** The violation of a response that the API does not permit. */
+  static Stream<Violation> ofResponse(Request request) {
+    if (request.exchange().outcome() != Outcome.INVALID) return Stream.empty();
+    return Stream.of(new Violation(Type.INVALID_RESPONSE, request.key(), request.toString()));
+  }
+
+  static List<Violation> firstOfEachType(Stream<Violation> violations) {
+    Map<Type, Violation> first = new EnumMap<>(Type.class);
+    violations.forEach(violation -> first.putIfAbsent(violation.type(), violation));
+    return List.copyOf(first.values());
   }
 
   @Override

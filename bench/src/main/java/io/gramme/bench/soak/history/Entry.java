@@ -12,6 +12,10 @@ import java.util.Map;
   @Type(value = Entry.Start.class, name = "start"),
   @Type(value = Entry.Read.class, name = "read"),
   @Type(value = Entry.Write.class, name = "write"),
+  @Type(value = Entry.TokenRead.class, name = "token-read"),
+  @Type(value = Entry.ConsistentRead.class, name = "consistent-read"),
+  @Type(value = Entry.ConsistentWrite.class, name = "consistent-write"),
+  @Type(value = Entry.ConsistentAudit.class, name = "consistent-audit"),
   @Type(value = Entry.Query.class, name = "query"),
   @Type(value = Entry.Fault.class, name = "fault"),
   @Type(value = Entry.Audit.class, name = "audit"),
@@ -49,6 +53,36 @@ public sealed interface Entry {
 
   /** A write, which the client sends once. */
   record Write(Key key, Exchange exchange, Change change) implements Request {}
+
+  /**
+   * A read with a token. Its content is {@link Content#NONE} unless it succeeded.
+   *
+   * @param origin the span of the write, or of the read with a token, that returned this token
+   */
+  record TokenRead(Key key, Exchange exchange, Content content, Span origin) implements Request {}
+
+  /** A read of a consistent key. Its version is {@link Version#NONE} unless it succeeded. */
+  record ConsistentRead(Key key, Exchange exchange, Version version) implements Request {}
+
+  /**
+   * A write of a consistent key, which the client sends once.
+   *
+   * @param revision the revision of an acknowledged put; else 0
+   */
+  record ConsistentWrite(Key key, Exchange exchange, Proposal proposal, long revision)
+      implements Request {
+
+    /** The state of the key after this write, if it was acknowledged. */
+    public Version version() {
+      return new Version(proposal.value(), revision);
+    }
+  }
+
+  /**
+   * The time in which a healed ring had to serve a consistent key: a read at each member, and a
+   * write. These requests have entries of their own.
+   */
+  record ConsistentAudit(Key key, Span span, List<Integer> members) implements OfKey {}
 
   /**
    * A query for the entries of some keys, with all its pages.

@@ -1,5 +1,7 @@
 package io.gramme.bench.soak.history;
 
+import java.util.List;
+
 /**
  * A key of a soak run, with the options of all its requests.
  *
@@ -13,7 +15,12 @@ public record Key(Kind kind, int replicas, Quorum quorum, String name) {
     SIBLINGS,
     COUNTER,
     SET,
-    MAP
+    MAP,
+    /** A key of a consistent type, whose writes do not merge. */
+    CONSISTENT;
+
+    /** The kinds that are always writeable. */
+    public static final List<Kind> ORDINARY = List.of(LAST_WRITE_WINS, SIBLINGS, COUNTER, SET, MAP);
   }
 
   /** The nodes that count for a request. */
@@ -21,6 +28,8 @@ public record Key(Kind kind, int replicas, Quorum quorum, String name) {
     /** Fallbacks count, so a read can be stale during a fault. */
     SLOPPY,
     /** Only primaries count, so a read meets each acknowledged write. */
-    STRICT
+    STRICT,
+    /** One node suffices, so only a token makes a read meet a write. */
+    ONE
   }
 }

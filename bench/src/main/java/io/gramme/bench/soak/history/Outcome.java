@@ -4,12 +4,27 @@ package io.gramme.bench.soak.history;
 public enum Outcome {
   /** The node returned the result of a read, or acknowledged a write. */
   SUCCEEDED,
-  /** The request has no effect: the port was closed, or the node asked to repeat an increment. */
+  /** The condition of a consistent write does not hold: 412. */
+  CONFLICT,
+  /** The delete of a consistent key finds no value: 404. */
+  NOT_FOUND,
+  /**
+   * The request has no effect: the port was closed, or the node asked to repeat an increment or a
+   * consistent write.
+   */
   REJECTED,
   /** The node returned an error. A write can have taken effect. */
   FAILED,
   /** No response arrived. A write can take effect at any later time. */
   UNKNOWN,
   /** The response is not one that the API permits for a valid request, such as 400 or 500. */
-  INVALID
+  INVALID;
+
+  /** Whether a write with this outcome can take effect. */
+  public boolean mayHaveEffect() {
+    return switch (this) {
+      case SUCCEEDED, FAILED, UNKNOWN, INVALID -> true;
+      case CONFLICT, NOT_FOUND, REJECTED -> false;
+    };
+  }
 }

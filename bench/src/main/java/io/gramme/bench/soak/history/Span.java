@@ -7,4 +7,8 @@ public record Span(long beginMicros, long endMicros) {
   public boolean precedes(Span other) {
     return endMicros < other.beginMicros;
   }
+
+  public boolean contains(Span other) {
+    return beginMicros <= other.beginMicros && other.endMicros <= endMicros;
+  }
 }

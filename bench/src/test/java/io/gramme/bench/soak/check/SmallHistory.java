@@ -9,10 +9,13 @@ import io.gramme.bench.soak.history.Key;
 import io.gramme.bench.soak.history.KeyRange;
 import io.gramme.bench.soak.history.Match;
 import io.gramme.bench.soak.history.Outcome;
+import io.gramme.bench.soak.history.Proposal;
 import io.gramme.bench.soak.history.Span;
+import io.gramme.bench.soak.history.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A history of one key, in which each entry takes a millisecond and follows the one before. */
@@ -24,6 +27,7 @@ final class SmallHistory {
   private final List<Entry> entries = new ArrayList<>();
   private long nowMicros;
   private int node = 1;
+  private Span token = new Span(0, 0);
 
   SmallHistory(Key.Kind kind, int replicas, Key.Quorum quorum) {
     key = new Key(kind, replicas, quorum, "cart");
@@ -67,11 +71,47 @@ final class SmallHistory {
   }
 
   SmallHistory write(Outcome outcome, Change change) {
-    return with(new Entry.Write(key, new Exchange(node, next(), outcome, ""), change));
+    return with(new Entry.Write(key, exchange(outcome), change));
   }
 
   SmallHistory read(Content content) {
-    return with(new Entry.Read(key, new Exchange(node, next(), Outcome.SUCCEEDED, ""), content));
+    return with(new Entry.Read(key, exchange(Outcome.SUCCEEDED), content));
+  }
+
+  /** Keeps the token of the last request for the next reads with a token. */
+  SmallHistory keepToken() {
+    token = ((Entry.Request) entries.get(entries.size() - 1)).span();
+    return this;
+  }
+
+  SmallHistory readAfter(Content content) {
+    return with(new Entry.TokenRead(key, exchange(Outcome.SUCCEEDED), content, token));
+  }
+
+  /** An acknowledged put of a consistent key. */
+  SmallHistory stored(Proposal put, long revision) {
+    return with(new Entry.ConsistentWrite(key, exchange(Outcome.SUCCEEDED), put, revision));
+  }
+
+  /** A write of a consistent key whose response has no revision. */
+  SmallHistory write(Outcome outcome, Proposal proposal) {
+    return with(new Entry.ConsistentWrite(key, exchange(outcome), proposal, 0));
+  }
+
+  SmallHistory found(String value, long revision) {
+    Version version = new Version(value, revision);
+    return with(new Entry.ConsistentRead(key, exchange(Outcome.SUCCEEDED), version));
+  }
+
+  SmallHistory foundNothing() {
+    return found("", 0);
+  }
+
+  /** The audit of a consistent key, with its requests. */
+  SmallHistory audit(List<Integer> members, Consumer<SmallHistory> requests) {
+    long beginMicros = nowMicros;
+    requests.accept(this);
+    return with(new Entry.ConsistentAudit(key, new Span(beginMicros, nowMicros), members));
   }
 
   /** A successful query that returns the entries of these values, in this order. */
@@ -81,7 +121,7 @@ final class SmallHistory {
 
   SmallHistory query(Outcome outcome, List<Match> matches) {
     KeyRange range = new KeyRange(key.kind(), key.replicas(), "ca");
-    return with(new Entry.Query(range, new Exchange(node, next(), outcome, ""), matches));
+    return with(new Entry.Query(range, exchange(outcome), matches));
   }
 
   SmallHistory lostDisk() {
@@ -107,6 +147,10 @@ final class SmallHistory {
   private SmallHistory with(Entry entry) {
     entries.add(entry);
     return this;
+  }
+
+  private Exchange exchange(Outcome outcome) {
+    return new Exchange(node, next(), outcome, "");
   }
 
   private Span next() {

@@ -6,10 +6,12 @@ import static io.gramme.bench.soak.check.SmallHistory.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.gramme.bench.soak.history.Condition;
 import io.gramme.bench.soak.history.Entry;
 import io.gramme.bench.soak.history.HistoryFile;
 import io.gramme.bench.soak.history.Key;
 import io.gramme.bench.soak.history.Outcome;
+import io.gramme.bench.soak.history.Proposal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +28,13 @@ class VerdictTest {
   void passesCompleteHistoryWithoutViolation() {
     assertThat(new Verdict(history).hasPassed()).isTrue();
     assertThat(new Verdict(history).summary())
-        .contains("requests      101 succeeded", "queries       1 succeeded", "violations    none")
+        .contains(
+            "requests      102 succeeded",
+            "token reads   20 succeeded",
+            "consistent    reads: 1 succeeded",
+            "consistent    writes: 21 succeeded, 1 conflict",
+            "queries       1 succeeded",
+            "violations    none")
         .endsWith("verdict       passed");
   }
 
@@ -55,13 +63,13 @@ class VerdictTest {
   @Test
   void failsWhenKeysHaveNoAudit() {
     history.removeIf(Entry.Audit.class::isInstance);
-    assertFailsOnlyFor("6 keys have no audit");
+    assertFailsOnlyFor("7 keys have no audit");
   }
 
   @Test
   void failsWhenMostRequestsFailed() {
     SmallHistory failures = other();
-    for (int i = 0; i < 102; i++) failures.write(Outcome.FAILED, put("v" + i));
+    for (int i = 0; i < 103; i++) failures.write(Outcome.FAILED, put("v" + i));
     history.addAll(failures.audit(values()).entries());
     assertFailsOnlyFor("fewer than half of the requests succeeded");
   }
@@ -76,6 +84,36 @@ class VerdictTest {
   void failsWhenNoQueryHasResults() {
     history.removeIf(Entry.Query.class::isInstance);
     assertFailsOnlyFor("no query returned a result");
+  }
+
+  @Test
+  void failsWhenConsistentKeysHaveNoAudit() {
+    history.removeIf(Entry.ConsistentAudit.class::isInstance);
+    assertFailsOnlyFor("1 keys have no audit");
+  }
+
+  @Test
+  void failsWhenTooFewConsistentWritesSucceededOutsideTheAudits() {
+    history.removeIf(it -> it instanceof Entry.ConsistentWrite write && write.revision() == 2);
+    assertFailsOnlyFor("fewer than 20 consistent writes were acknowledged during faults");
+  }
+
+  @Test
+  void failsWhenNoReadHasAToken() {
+    history.removeIf(Entry.TokenRead.class::isInstance);
+    assertFailsOnlyFor("fewer than 20 reads with a token succeeded");
+  }
+
+  @Test
+  void fileReturnsEntryOfAnEarlierVersion(@TempDir Path folder) throws IOException {
+    String line =
+        """
+        {"entry":"write","key":{"kind":"SIBLINGS","replicas":1,"quorum":"SLOPPY","name":"cart"},\
+        "exchange":{"node":1,"span":{"beginMicros":1,"endMicros":1000},"outcome":"SUCCEEDED",\
+        "error":""},"change":{"action":"PUT","value":"a","amount":0,"replaced":[]}}
+        """;
+    assertThat(HistoryFile.read(Files.writeString(folder.resolve("history"), line)))
+        .isEqualTo(other().acknowledged(put("a")).entries());
   }
 
   @Test
@@ -108,14 +146,28 @@ class VerdictTest {
 
   private static List<Entry> complete() {
     List<Entry> entries = new ArrayList<>(List.of(new Entry.Start(1, "noon")));
-    for (Key.Kind kind : Key.Kind.values()) {
+    for (Key.Kind kind : Key.Kind.ORDINARY) {
       SmallHistory key = SmallHistory.of(kind);
       for (int i = 0; i < Verdict.MIN_WRITES; i++) key.acknowledged(delete());
       entries.addAll(key.audit(values()).entries());
     }
     SmallHistory queried = new SmallHistory(Key.Kind.LAST_WRITE_WINS, 1, Key.Quorum.STRICT);
     entries.addAll(queried.acknowledged(put("a")).query("a").audit(values("a")).entries());
+    SmallHistory followed = new SmallHistory(Key.Kind.SIBLINGS, 3, Key.Quorum.ONE);
+    followed.acknowledged(put("a")).keepToken();
+    for (int i = 0; i < Verdict.MIN_TOKEN_READS; i++) followed.readAfter(values("a"));
+    entries.addAll(followed.audit(values("a")).entries());
+    entries.addAll(consistent().entries());
     entries.add(new Entry.End(0, ""));
     return entries;
+  }
+
+  private static SmallHistory consistent() {
+    SmallHistory key = SmallHistory.of(Key.Kind.CONSISTENT);
+    for (int i = 1; i <= Verdict.MIN_WRITES; i++)
+      key.stored(Proposal.put("v" + i, Condition.NONE), i);
+    key.write(Outcome.CONFLICT, Proposal.delete(new Condition(Condition.Header.CONTEXT, 1)));
+    return key.audit(
+        List.of(1), it -> it.found("v20", 20).stored(Proposal.put("last", Condition.NONE), 21));
   }
 }
