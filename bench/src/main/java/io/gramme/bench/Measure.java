@@ -4,6 +4,7 @@ import io.gramme.bench.fuzz.Fuzz;
 import io.gramme.bench.load.Bench;
 import io.gramme.bench.load.Beside;
 import io.gramme.bench.load.ClientBench;
+import io.gramme.bench.load.ContentionBench;
 import io.gramme.bench.load.PortBench;
 import io.gramme.bench.load.VersusBench;
 import io.gramme.bench.options.CannotStartException;
@@ -25,6 +26,7 @@ public final class Measure {
           Map.entry("bench", Bench::new),
           Map.entry("beside", Beside::new),
           Map.entry("client-bench", ClientBench::new),
+          Map.entry("contention-bench", ContentionBench::new),
           Map.entry("fuzz", Fuzz::new),
           Map.entry("load-orders", LoadOrders::new),
           Map.entry("measure-coordination", MeasureCoordination::new),

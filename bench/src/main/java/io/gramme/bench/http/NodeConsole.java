@@ -18,6 +18,7 @@ import javax.net.ssl.SSLContext;
 public final class NodeConsole {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration ENROLMENT_TIMEOUT = Duration.ofMinutes(4);
   private static final int MAX_ATTEMPTS = 40;
   private static final long PAUSE_MILLIS = 250;
 
@@ -101,10 +102,28 @@ public final class NodeConsole {
    */
   public void createType(String name, String dataType)
       throws OperationFailedException, InterruptedException {
+    create(name, "\"datatype\":\"" + dataType + "\"");
+  }
+
+  /** Creates a consistent type in the same way, and waits until all replicas of the ring vote. */
+  public void createConsistentType(String name)
+      throws OperationFailedException, InterruptedException {
+    create(name, "\"gramme_consistent\":true");
+    long endNanos = System.nanoTime() + ENROLMENT_TIMEOUT.toNanos();
+    while (document("/admin/overview").at("/ring/missing_votes").asInt(-1) != 0) {
+      if (System.nanoTime() - endNanos > 0)
+        throw new OperationFailedException(
+            "replicas do not vote; see scripts/gramme status --cluster");
+      Thread.sleep(PAUSE_MILLIS);
+    }
+  }
+
+  private void create(String name, String property)
+      throws OperationFailedException, InterruptedException {
     HttpRequest create =
         request("/types/" + name)
             .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString("{\"props\":{\"datatype\":\"" + dataType + "\"}}"))
+            .POST(BodyPublishers.ofString("{\"props\":{" + property + "}}"))
             .build();
     for (int attempt = 1; ; attempt++) {
       HttpResponse<byte[]> answer = answer(create);

@@ -62,6 +62,9 @@ public final class ClientBench extends ScenarioCommand {
 
     int run(Scenarios scenarios) throws IOException, InterruptedException {
       List<Scenario> measured = measured(scenarios);
+      if (measured.stream().anyMatch(scenario -> scenario.type().isPresent()))
+        throw new IllegalArgumentException(
+            "--client needs scenarios without elements and consistent");
       warmUp(
           scenarios,
           scenario -> {

@@ -14,9 +14,9 @@ final class KeyLines {
   private final SplittableRandom random = new SplittableRandom();
 
   KeyLines(Scenario scenario) {
-    if (scenario.hasSets() || !scenario.properties().isEmpty())
+    if (scenario.type().isPresent() || !scenario.properties().isEmpty())
       throw new IllegalArgumentException(
-          "--lines needs a scenario without elements and properties");
+          "--lines needs a scenario without elements, consistent and properties");
     this.scenario = scenario;
     this.bucket = scenario.bucket();
     this.bodies = scenario.bodies();

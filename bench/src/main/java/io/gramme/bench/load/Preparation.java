@@ -3,6 +3,7 @@ package io.gramme.bench.load;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.bench.http.NodeConsole;
 import io.gramme.bench.http.OperationFailedException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -15,9 +16,6 @@ import java.util.Map;
 
 /** Creates the buckets and keys of scenarios, each once. */
 final class Preparation {
-
-  /** The bucket type whose keys are sets. */
-  static final String SETS = "bench-sets";
 
   private static final int CONNECTIONS = 32;
   // Nodes reject bodies that together exceed a part of their heap.
@@ -43,7 +41,7 @@ final class Preparation {
   /** The number of keys that {@link #prepare} has to store. */
   int missing(Scenario scenario) {
     if (hasAllKeys) return 0;
-    return Math.max(0, scenario.keys() - stored.getOrDefault(scenario.bucket(), 0));
+    return Math.max(0, scenario.keys() - stored.getOrDefault(scenario.bucketPath(), 0));
   }
 
   /**
@@ -54,7 +52,7 @@ final class Preparation {
   void prepare(Scenario scenario) throws IOException {
     if (missing(scenario) == 0) return;
     int from = scenario.keys() - missing(scenario);
-    if (scenario.hasSets()) createSets();
+    if (scenario.type().isPresent()) createType(scenario);
     if (from == 0 && !scenario.properties().isEmpty()) setProperties(scenario);
     RequestSequence.Preload preload = new RequestSequence.Preload(from, scenario.keys());
     Outcomes outcomes = new Outcomes();
@@ -72,12 +70,15 @@ final class Preparation {
     }
     if (!preload.isComplete())
       throw new IOException("cannot store the keys: " + outcomes.take().errors());
-    stored.put(scenario.bucket(), scenario.keys());
+    stored.put(scenario.bucketPath(), scenario.keys());
   }
 
-  private void createSets() throws IOException {
+  private void createType(Scenario scenario) throws IOException {
     try {
-      targets.get(0).console().createType(SETS, "set");
+      NodeConsole console = targets.get(0).console();
+      String type = scenario.type().orElseThrow();
+      if (scenario.isConsistent()) console.createConsistentType(type);
+      else console.createType(type, "set");
     } catch (OperationFailedException e) {
       throw new IOException(e.getMessage(), e);
     } catch (InterruptedException e) {

@@ -18,7 +18,6 @@ import java.util.function.Function;
 /** Creates the frames that ask for the same work as the requests of {@link RequestWriter}. */
 final class RequestFrames {
 
-  private static final ByteString SETS = ByteString.copyFromUtf8(Preparation.SETS);
   private static final ByteString OCTETS = ByteString.copyFromUtf8("application/octet-stream");
 
   private final Scenario scenario;
@@ -44,11 +43,13 @@ final class RequestFrames {
 
   private Function<ByteString, Message> valueReads() {
     var request = with(scenario.readQuery(), GetRequest.newBuilder()).setBucket(bucket());
+    if (scenario.type().isPresent()) request.setType(type());
     return key -> request.setKey(key).build();
   }
 
   private Function<ByteString, Message> valueWrites(Bodies bodies) {
     var request = with(scenario.writeQuery(), PutRequest.newBuilder()).setBucket(bucket());
+    if (scenario.type().isPresent()) request.setType(type());
     var content = Content.newBuilder().setContentType(OCTETS);
     return key -> {
       content.setValue(UnsafeByteOperations.unsafeWrap(bodies.next()));
@@ -58,7 +59,7 @@ final class RequestFrames {
 
   private Function<ByteString, Message> setReads() {
     var request = with(scenario.readQuery(), GetDataTypeRequest.newBuilder());
-    request.setType(SETS).setBucket(bucket());
+    request.setType(type()).setBucket(bucket());
     return key -> request.setKey(key).build();
   }
 
@@ -66,8 +67,12 @@ final class RequestFrames {
     var adds = SetOp.newBuilder();
     scenario.addedElements().forEach(element -> adds.addAdds(ByteString.copyFromUtf8(element)));
     var request = with(scenario.writeQuery(), UpdateDataTypeRequest.newBuilder());
-    request.setType(SETS).setBucket(bucket()).setOp(Op.newBuilder().setSet(adds));
+    request.setType(type()).setBucket(bucket()).setOp(Op.newBuilder().setSet(adds));
     return key -> request.setKey(key).build();
+  }
+
+  private ByteString type() {
+    return ByteString.copyFromUtf8(scenario.type().orElseThrow());
   }
 
   private ByteString bucket() {

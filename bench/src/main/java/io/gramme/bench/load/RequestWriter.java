@@ -14,9 +14,6 @@ final class RequestWriter {
 
   private static final int MAX_PART_BYTES = MAX_HEAD_BYTES / 3;
 
-  /** The path of the bucket type whose keys are sets. */
-  private static final String SETS = "/types/" + Preparation.SETS;
-
   private static final byte[] LINE_END = bytes("\r\n");
 
   private final IndexUse indexes;
@@ -35,9 +32,8 @@ final class RequestWriter {
    * @param access for a node with https and users
    */
   RequestWriter(Scenario scenario, int bodyBytes, Optional<SecureAccess> access) {
-    String bucket = "/buckets/" + scenario.bucket();
-    String path =
-        scenario.hasSets() ? " " + SETS + bucket + "/datatypes/" : " " + bucket + "/keys/";
+    String bucket = scenario.bucketPath();
+    String path = " " + bucket + (scenario.hasSets() ? "/datatypes/" : "/keys/");
     indexes = scenario.indexes();
     indexHeaders =
         IntStream.range(0, indexes.entries())

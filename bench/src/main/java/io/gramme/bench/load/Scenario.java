@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
  * @param valueBytes the length of each value, 1 to 1 MiB
  * @param elements the number of elements of each key, which is then a set; 0 for ordinary values
  * @param added the number of elements that a write adds to a set
+ * @param isConsistent whether the keys have a consistent type
  * @param reads the share of reads, 0 to 1
  * @param absent the share of reads whose key does not exist, 0 to 1
  * @param indexes the entries of writes, and the queries
@@ -45,6 +47,7 @@ record Scenario(
     int valueBytes,
     int elements,
     int added,
+    boolean isConsistent,
     double reads,
     double absent,
     IndexUse indexes,
@@ -72,6 +75,8 @@ record Scenario(
     require(absent >= 0 && absent <= 1, "absent", absent);
     if (indexes.entries() > 0 && (protocol != Protocol.HTTP || elements > 0))
       throw new IllegalArgumentException("entries needs the protocol http, and no elements");
+    if (isConsistent && (elements > 0 || !properties.isEmpty()))
+      throw new IllegalArgumentException("consistent needs no elements and no properties");
     if (indexes.results() > 0 && keys % indexes.results() != 0)
       throw new IllegalArgumentException("keys must be a multiple of results");
   }
@@ -105,6 +110,7 @@ record Scenario(
         valueBytes,
         elements,
         Math.max(1, elements),
+        isConsistent,
         0,
         0,
         indexes,
@@ -128,6 +134,7 @@ record Scenario(
         valueBytes,
         elements,
         added,
+        isConsistent,
         reads,
         absent,
         indexes,
@@ -166,6 +173,17 @@ record Scenario(
       bucket.append('-').append(property.getKey()).append('-').append(property.getValue());
     }
     return bucket.toString().replaceAll("[^A-Za-z0-9_-]", "_");
+  }
+
+  /** The bucket type; empty for the type {@code default}. */
+  Optional<String> type() {
+    if (isConsistent) return Optional.of("bench-consistent");
+    return hasSets() ? Optional.of("bench-sets") : Optional.empty();
+  }
+
+  /** The HTTP path of the bucket. */
+  String bucketPath() {
+    return type().map(type -> "/types/" + type).orElse("") + "/buckets/" + bucket();
   }
 
   static void require(boolean isValid, String field, Object value) {

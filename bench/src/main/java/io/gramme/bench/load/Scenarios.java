@@ -117,6 +117,7 @@ final class Scenarios {
         Math.toIntExact(all.getBytes("value-bytes")),
         all.getInt("elements"),
         all.getInt("added"),
+        all.getBoolean("consistent"),
         all.getDouble("reads"),
         all.getDouble("absent"),
         new IndexUse(all.getInt("entries"), all.getInt("results"), all.getDouble("queries")),

@@ -52,6 +52,14 @@ class ScenariosTest {
     assertThat(scenarios).extracting(Scenario::bucket).contains("bench-100", "bench-10240");
   }
 
+  @Test
+  void consistentKeysHaveATypeOfTheirOwn() {
+    assertThat(shipped.one("get-plain").bucketPath()).isEqualTo("/buckets/bench-1024");
+    assertThat(shipped.one("get-consistent").loading(7).bucketPath())
+        .isEqualTo("/types/bench-consistent/buckets/bench-1024");
+    refused(() -> shipped.with(Map.of("consistent", "true")).one("set-add"), "no elements");
+  }
+
   /** The first writes create the sets. Later ones add one element. */
   @Test
   void storesAllElementsBeforeUpdates() {
