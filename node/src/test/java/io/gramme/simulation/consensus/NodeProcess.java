@@ -80,7 +80,7 @@ final class NodeProcess implements SimulatedHost {
 
   /** After a pause, responses may come before the timers that would have ended their phase. */
   void pause(long millis) {
-    if (isPaused) return;
+    if (isPaused || !world.hasFaults) return;
     world.count(Event.PAUSES, id());
     isPaused = true;
     world.timeline.after(millis, this::resume);
