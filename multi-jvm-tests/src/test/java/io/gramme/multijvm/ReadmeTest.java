@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
@@ -39,6 +41,9 @@ class ReadmeTest {
       Set.of("docs/BENCH.md", "docs/PERFORMANCE.md", "docs/RING-LAB.md");
   private static final Pattern MEASURING_SCRIPT =
       Pattern.compile("scripts/(bench|compare|fuzz|measure-.*|ring-lab|ycsb)");
+
+  private static final String JAVA =
+      "java -XX:TieredStopAtLevel=1 -cp 'api-http/target/gramme-0.2.0/lib/*'";
 
   private static DocumentationRun run;
 
@@ -216,10 +221,7 @@ class ReadmeTest {
     int types = cart.indexOf("/**");
     String source = cart.substring(0, types) + program + cart.substring(types);
     Files.writeString(ROOT.resolve("target/Examples.java"), source);
-    Outcome outcomes =
-        run.type(
-            "java -XX:TieredStopAtLevel=1 -cp 'api-http/target/gramme-0.2.0/lib/*'"
-                + " target/Examples.java 127.0.0.1:8098");
+    Outcome outcomes = run.type(JAVA + " target/Examples.java 127.0.0.1:8098");
     assertThat(outcomes).matches(Outcome::isDone);
     assertThat(outcomes.text())
         .contains(
@@ -228,6 +230,47 @@ class ReadmeTest {
             "true Optional[Welcome back]",
             "Optional[bread, milk]",
             "Optional[ShoppingCart[pieces={bread=1}]]");
+  }
+
+  @Test
+  @Order(6)
+  void consistentTypeKeepsNameUniqueCountsStockAndFencesLease() throws IOException {
+    Document page = Document.read(ROOT, "docs/CONCEPTS.md");
+    run.typed(page.block("scripts/gramme types create"));
+    List<Block> examples =
+        Stream.of("Bucket<String> users", "Bucket<Integer> stock", "class Printer")
+            .map(page::block)
+            .toList();
+    examples.forEach(run::markAsTyped);
+    String program =
+        """
+        import io.gramme.client.*;
+        import java.time.Duration;
+        import java.util.Optional;
+        class Consistent {
+          public static void main(String[] nodes) {
+            try (GrammeClient client = GrammeClient.connect(nodes)) {
+        %s
+              System.out.println("name " + isMine + " " + isYours + ", stock " + left);
+              long next = locks.createAtomically("printer", "host 2").get().revision();
+              System.out.println("next holder " + printer.print("second", next));
+              System.out.println("first holder " + printer.print("late", lease.get().revision()));
+            }
+          }
+        }
+        """
+            .formatted(examples.stream().map(Block::text).collect(Collectors.joining()));
+    Files.writeString(ROOT.resolve("target/Consistent.java"), program);
+
+    Outcome outcome = run.type(JAVA + " target/Consistent.java 127.0.0.1:8098");
+
+    assertThat(outcome).matches(Outcome::isDone);
+    assertThat(outcome.text())
+        .contains(
+            "the daily report",
+            "name true false, stock 2",
+            "next holder true",
+            "first holder false");
   }
 
   @Test
