@@ -69,6 +69,11 @@ final class Jvms
     return new Jvms(name, 5, 5, List.of(settings), false);
   }
 
+  /** The same, and a test can start a sixth node. */
+  static Jvms fiveAndSpare(String name, String... settings) {
+    return new Jvms(name, 5, 6, List.of(settings), false);
+  }
+
   /**
    * A cluster for one class that begins with three nodes. Tests can start more.
    *

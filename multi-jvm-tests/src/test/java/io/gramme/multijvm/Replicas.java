@@ -44,6 +44,13 @@ record Replicas(List<NodeProcess> nodes) {
     }
   }
 
+  /** Waits until no node stores a key. */
+  void awaitReaped(ObjectPath path) {
+    for (NodeProcess node : nodes)
+      Waiting.that(node + " has reaped the tombstone of " + path)
+          .until(() -> Boolean.FALSE.equals(of(node, path).get("held")));
+  }
+
   /** Waits until only primaries store these keys. */
   void awaitOnlyOnPrimaries(Collection<ObjectPath> paths) {
     Set<ObjectPath> scattered = new HashSet<>(paths);

@@ -99,10 +99,7 @@ final class SampleData {
 
   /** Waits until no replica stores a tombstone of the deleted keys. */
   void awaitReaped(Replicas replicas) {
-    for (ObjectPath path : deleted)
-      for (NodeProcess node : replicas.nodes())
-        Waiting.that(node + " has reaped the tombstone of " + path)
-            .until(() -> Boolean.FALSE.equals(replicas.of(node, path).get("held")));
+    deleted.forEach(replicas::awaitReaped);
   }
 
   private String path(String rest) {

@@ -73,6 +73,7 @@ class UpgradeTest {
       upgrade.assertReadEverywhere();
       indexed.assertFoundBy(first.client(), "1");
       indexed.assertRefusedBy(first.client(), "quorum", second, third);
+      assertRefusesConsistentType();
 
       program.acceptResetsBy(second);
       upgrade.replace(second, thisVersion, registers, program);
@@ -97,6 +98,14 @@ class UpgradeTest {
     goBackWithHints();
     goBackWhileGrantsAreEnforced();
     for (NodeProcess node : JVMS.all()) node.assertReadsAllMessages();
+  }
+
+  /** The release does not know the property, and this version names the nodes that lack it. */
+  private void assertRefusesConsistentType() {
+    NodeResponse refused = ConditionalClient.requestType(first, "names");
+    assertThat(refused.status()).as("%s", refused).isEqualTo(409);
+    assertThat(refused.body()).contains("n2, n3");
+    assertThat(ConditionalClient.requestType(second, "names").status()).isEqualTo(400);
   }
 
   /** Creates objects, data types and users through one node. */
