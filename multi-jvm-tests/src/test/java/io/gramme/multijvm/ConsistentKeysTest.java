@@ -38,9 +38,10 @@ class ConsistentKeysTest {
 
   private static final String TYPE = "names";
   private static final int RACERS = 16;
-  private static final int NAMES = 1_000;
+  private static final boolean IS_LONG = "long".equals(System.getProperty("gramme.multijvm"));
+  private static final int NAMES = IS_LONG ? 1_000 : 50;
   private static final int PHASES = 5;
-  private static final int ADDITIONS_PER_PHASE = 100;
+  private static final int ADDITIONS_PER_PHASE = IS_LONG ? 100 : 10;
 
   private final ConditionalClient first = new ConditionalClient(JVMS.node(1).client());
 
@@ -67,6 +68,7 @@ class ConsistentKeysTest {
 
   @Test
   @Order(2)
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void eachNameHasOneWinner() throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(RACERS);
     CyclicBarrier start = new CyclicBarrier(RACERS);
