@@ -10,8 +10,10 @@ import java.util.function.Supplier;
 /** Sends the conditional writes of a consistent type to one node. */
 record ConditionalClient(StoreClient node) {
 
-  /** Creates a consistent type, as soon as the ring allows that. */
+  /** Creates a consistent type as soon as the ring allows that, unless the type exists. */
   static void createType(NodeProcess node, String name) {
+    if (node.client().send(node.client().request("/types/" + name + "/props")).status() == 200)
+      return;
     Waiting.that("the ring creates the consistent type " + name)
         .untilAsserted(() -> assertThat(requestType(node, name).status()).isEqualTo(204));
   }
