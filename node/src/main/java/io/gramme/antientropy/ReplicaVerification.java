@@ -70,6 +70,8 @@ final class ReplicaVerification {
     if (!scheduler.onUnverified(partition, count)) return isNew;
     verified.markVerified(partition, count);
     if (verified.isVerified(partition)) unverified.remove(partition);
+    // A further loss in a partition that was unverified already may have recorded a repair.
+    if (unverified.isEmpty()) readPendingRepairs();
     return true;
   }
 
