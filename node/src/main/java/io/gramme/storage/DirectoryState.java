@@ -119,6 +119,8 @@ final class DirectoryState implements DamageReporter {
         new VoterPermit(permitFile.read(validity.firstValidStart()), permitFile, randomness);
     // A conversion marks damage that the checks of this start may take for the end of a crash.
     if (past == Database.Past.SUSPECT) voterPermit.revoke();
+    boolean hasVotes = voterPermit.id() != VoterPermit.NONE;
+    if (past == Database.Past.CRASHED && hasVotes && !permitFile.secureLogs()) voterPermit.revoke();
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.gramme.storage;
 
+import io.gramme.storage.engine.FolderInspection;
+import io.gramme.storage.engine.LogInspection;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.records.VoterPermit;
@@ -37,10 +39,24 @@ record VoterPermitFile(Path root, Path database, int startCount) implements Vote
     return isValid ? HexFormat.fromHexDigitsToLong(text.group(1)) : VoterPermit.NONE;
   }
 
+  /**
+   * Prepares the logs that a crash has left for further votes, before the database opens. It syncs
+   * them, because the engine restores a vote whose sync had not ended.
+   *
+   * @return false if the start is going to cut off a record that may be a synced vote
+   */
+  boolean secureLogs() throws IOException {
+    if (!Files.isDirectory(database)) return false;
+    for (Path log : new DurableFolder(database).files(FolderInspection.LOGS))
+      if (LogInspection.endsAtChangedFragment(log)) return false;
+    syncDatabase();
+    return true;
+  }
+
   /** A synced write of LevelDB syncs only the newest log, and an older one can still be in use. */
   @Override
   public void syncDatabase() throws IOException {
-    new DurableFolder(database).syncFiles("\\d+\\.log");
+    new DurableFolder(database).syncFiles(FolderInspection.LOGS);
   }
 
   @Override

@@ -30,6 +30,7 @@ import io.gramme.vnode.VoteProtocol.Promised;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -131,6 +132,30 @@ class VoterLossTest extends VoterFixture {
     Scratch.flip(log, (int) Files.size(log) - 3);
     open(root, ENGINE, "monday");
     assertMustEnrol();
+  }
+
+  @Test
+  void changedLastRecordEndsVotesAfterKill() throws IOException {
+    Path log = crash();
+    Scratch.flip(log, (int) Files.size(log) - 3);
+    open(root, ENGINE, "monday");
+    assertMustEnrol();
+  }
+
+  @Test
+  void incompleteLastRecordKeepsVotesAfterKill() throws IOException {
+    byte[] beginning = {1, 2, 3, 4, 100, 0, 1, 5, 6};
+    Files.write(crash(), beginning, StandardOpenOption.APPEND);
+    open(root, ENGINE, "monday");
+    assertThat(read()).isEqualTo(VOTE);
+  }
+
+  /** Closes the directory without its clean mark, and returns the newest log. */
+  private Path crash() throws IOException {
+    byte[] running = Files.readAllBytes(root.resolve("identity"));
+    directory.close();
+    Files.write(root.resolve("identity"), running);
+    return Scratch.newest(root.resolve("db"), FolderInspection.LOGS);
   }
 
   @Test

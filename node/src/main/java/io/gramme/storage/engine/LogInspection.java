@@ -42,6 +42,17 @@ public record LogInspection(long wholeBytes, State state) {
     }
   }
 
+  /**
+   * Whether the valid part of a log ends at a fragment that has its whole length and other bytes
+   * than zeros. A loss of power can leave one, but so can damage to a record that was synced.
+   */
+  public static boolean endsAtChangedFragment(Path log) throws IOException {
+    try (FileChannel file = FileChannel.open(log, StandardOpenOption.READ)) {
+      Walk walk = new Walk(file);
+      return walk.inspect().state() != State.WHOLE && walk.endsAtChangedFragment;
+    }
+  }
+
   /** One pass over a file. A fragment never crosses a block. */
   private static final class Walk {
 
@@ -49,6 +60,7 @@ public record LogInspection(long wholeBytes, State state) {
     private final byte[] block = new byte[BLOCK_BYTES];
     private long whole;
     private boolean inRecord;
+    private boolean endsAtChangedFragment;
 
     Walk(FileChannel file) {
       this.file = file;
@@ -59,7 +71,10 @@ public record LogInspection(long wholeBytes, State state) {
         int length = read(start);
         int at = 0;
         while (length - at >= HEADER_BYTES) {
-          if (!isFragment(at, length) || !continues(block[at + 6])) return ending(start, at);
+          if (!isFragment(at, length) || !continues(block[at + 6])) {
+            endsAtChangedFragment = fragmentEnd(at) <= length && !isZeroFrom(start + at);
+            return ending(start, at);
+          }
           at = fragmentEnd(at);
           if (!inRecord) whole = start + at;
         }
