@@ -5,7 +5,6 @@ import io.gramme.buckets.BucketProperties;
 import io.gramme.causality.Reconciliation;
 import io.gramme.causality.Token;
 import io.gramme.codec.MalformedBytesException;
-import io.gramme.coordination.ReadOptions.Flag;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
@@ -28,7 +27,12 @@ public record TokenHeaders(Request request, BucketProperties properties) {
 
   /** Whether a request sends a token or has the parameter. */
   public static boolean areIn(Request request) {
-    return request.header(AFTER).isPresent() || request.query().first(PARAMETER).isPresent();
+    return request.header(AFTER).isPresent() || asksForToken(request);
+  }
+
+  /** Other values are ignored: released programs may use the parameter, as for a proxy. */
+  private static boolean asksForToken(Request request) {
+    return request.query().first(PARAMETER).filter("true"::equals).isPresent();
   }
 
   /**
@@ -39,8 +43,6 @@ public record TokenHeaders(Request request, BucketProperties properties) {
    */
   public DeferredResponse serve(
       Optional<Key> key, KeyValue store, Function<KeyValue, DeferredResponse> resource) {
-    Optional<Flag> isWanted = Flag.parse(request.query().first(PARAMETER).orElse("false"));
-    if (isWanted.isEmpty()) return invalid(PARAMETER + " query parameter must be true or false");
     Token after;
     try {
       after = after(key);
@@ -52,7 +54,7 @@ public record TokenHeaders(Request request, BucketProperties properties) {
         properties.keepsSiblings() ? Reconciliation.KEEP_SIBLINGS : Reconciliation.LAST_WRITE_WINS;
     TokenSession session = new TokenSession(store, reconciliation, after);
     DeferredResponse deferred = resource.apply(session);
-    return isWanted.get().or(false) && deferred instanceof DeferredResponse.Later<?> later
+    return asksForToken(request) && deferred instanceof DeferredResponse.Later<?> later
         ? withToken(later, session)
         : deferred;
   }

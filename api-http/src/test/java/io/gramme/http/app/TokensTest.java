@@ -41,10 +41,10 @@ class TokensTest {
 
   @Test
   void returnsTokenOnlyOnRequest() throws Exception {
-    for (String query : List.of("", "?token=false"))
+    for (String query : List.of("", "?token=false", "?token=secret"))
       assertThat(node.put(KEYS + "plain" + query, "milk").headers().map())
           .doesNotContainKey("x-gramme-token");
-    assertThat(node.get(KEYS + "plain?token=yes").statusCode()).isEqualTo(400);
+    assertThat(node.get(KEYS + "plain?token=secret").body()).isEqualTo("milk");
   }
 
   @Test
