@@ -116,6 +116,7 @@ class ConsistentKeysTest {
     writes.assertNotOlderDuringSplit();
     writes.assertReadEverywhere();
     writes.assertAbsentAfterReaping();
+    writes.end();
 
     replicas().awaitReaped(lock);
     assertThat(revision(untilDecided(() -> first.create(lock, "bob")))).isGreaterThan(before);

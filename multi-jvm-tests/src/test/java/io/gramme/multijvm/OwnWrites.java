@@ -97,6 +97,12 @@ final class OwnWrites {
     }
   }
 
+  /** A ring refuses to replace a dead member while some keys have only one replica. */
+  void end() {
+    StoreClient writer = jvms.node(WRITER).client();
+    assertThat(writer.putProperties("single", "{\"n_val\":3}").status()).isEqualTo(204);
+  }
+
   private static Written write(StoreClient node, Planned plan) {
     HttpRequest.Builder request =
         node.request(plan.path().with("w", 1).with("token", true).path())
