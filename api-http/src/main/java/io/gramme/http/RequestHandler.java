@@ -6,8 +6,10 @@ import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.limits.MemoryBudget;
 import io.gramme.api.limits.RequestsInFlight;
+import io.gramme.api.waiting.WaitingRequests;
 import io.gramme.http.access.RequestAudit;
 import io.gramme.http.access.RequestCheck;
+import io.gramme.http.access.WaitingClient;
 import io.gramme.http.connection.Responder;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
@@ -53,6 +55,7 @@ final class RequestHandler implements Responder {
   private final ResponseWriter responses;
   private final Materializer materializer;
   private final RequestsInFlight inFlight;
+  private final WaitingRequests waiting;
   private final LongAdder rejectedConnections;
 
   RequestHandler(
@@ -69,6 +72,7 @@ final class RequestHandler implements Responder {
     this.responses = responses;
     this.materializer = SystemMaterializer.get(system).materializer();
     this.inFlight = shared.inFlight();
+    this.waiting = shared.waiting();
     this.rejectedConnections = new LongAdder();
   }
 
@@ -81,6 +85,7 @@ final class RequestHandler implements Responder {
     this.responses = other.responses;
     this.materializer = other.materializer;
     this.inFlight = other.inFlight;
+    this.waiting = other.waiting;
     this.rejectedConnections = other.rejectedConnections;
   }
 
@@ -275,7 +280,13 @@ final class RequestHandler implements Responder {
     if (deferred instanceof DeferredResponse.Chunked chunked)
       return done(responses.streamed(chunked));
     if (deferred instanceof DeferredResponse.LaterAny later) return laterAny(request, later);
+    if (deferred instanceof DeferredResponse.Waiting wait) return afterWait(request, wait);
     return later(request, (DeferredResponse.Later<?>) deferred);
+  }
+
+  private CompletionStage<HttpResponse> afterWait(Request request, DeferredResponse.Waiting wait) {
+    var last = waiting.await(wait.poll(), wait.time(), new WaitingClient(request, access));
+    return complete(request, DeferredResponse.later(request.client().untimed(last), Supplier::get));
   }
 
   private <T> CompletionStage<HttpResponse> later(

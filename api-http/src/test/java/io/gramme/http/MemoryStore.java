@@ -97,6 +97,21 @@ final class MemoryStore implements KeyValue {
     return get(key, options);
   }
 
+  @Override
+  public KeyValue unmeasured() {
+    return this;
+  }
+
+  @Override
+  public boolean hasReplicaOf(Key key) {
+    return false;
+  }
+
+  @Override
+  public Runnable whenStored(Key key, Runnable listener) {
+    return () -> {};
+  }
+
   private ReadOutcome read(Key key) {
     if (refused.containsKey(key)) return new ReadOutcome.Refused(refused.get(key));
     Siblings siblings = siblings(key);

@@ -68,8 +68,13 @@ public final class RawConnection implements AutoCloseable {
    * @param request the head, an empty line, and the body
    */
   public RawResponse send(String request) {
-    write(completed(request));
+    begin(request);
     return read(request.startsWith("HEAD "));
+  }
+
+  /** Sends a request as {@link #send} does, and leaves its response for {@link #read}. */
+  void begin(String request) {
+    write(completed(request));
   }
 
   private static String completed(String request) {

@@ -8,6 +8,7 @@ import io.gramme.api.limits.RequestsInFlight;
 import io.gramme.api.metrics.Metrics;
 import io.gramme.api.socket.OpenFiles;
 import io.gramme.api.socket.ServerTls;
+import io.gramme.api.waiting.WaitingRequests;
 import io.gramme.metrics.MetricSample;
 import io.gramme.metrics.MetricSource;
 import io.gramme.node.NodeServices;
@@ -36,6 +37,7 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 public record SharedByPorts(
     MemoryBudget memory,
     RequestsInFlight inFlight,
+    WaitingRequests waiting,
     AccessCheck access,
     AuditLog audit,
     PlainRequests plain,
@@ -84,6 +86,7 @@ public record SharedByPorts(
         new SharedByPorts(
             MemoryBudget.of(bytesInFlightLimit),
             new RequestsInFlight(),
+            new WaitingRequests(new SystemTimer(system)),
             new AccessCheck(node.access(), node.nodes()::level, node::isMember, audit),
             audit,
             new PlainRequests(System.nanoTime()),
@@ -92,20 +95,35 @@ public record SharedByPorts(
             files);
     shared.reportTo(node.admin());
     shared.writeAuditLog(system);
+    shared.endWaitsAtShutdown(system);
     return shared;
   }
 
   private void reportTo(Admin admin) {
     admin.failedRequests().include(Cause.OVERLOAD, memory::rejected);
+    admin.failedRequests().include(Cause.OVERLOAD, waiting::rejected);
     admin.failedRequests().include(Cause.INTERNAL, inFlight::internalErrors);
     metrics.add(
         () ->
             List.of(
                 MetricSample.of(Metric.HTTP_REQUESTS_IN_FLIGHT, inFlight.count()),
+                MetricSample.of(Metric.HTTP_REQUESTS_WAITING, waiting.count()),
                 MetricSample.of(Metric.HTTP_BODIES_IN_FLIGHT_BYTES, memory.taken()),
                 MetricSample.of(Metric.HTTP_BODIES_REFUSED, memory.rejected()),
                 MetricSample.of(Metric.HTTP_INTERNAL_ERRORS, inFlight.internalErrors()),
                 MetricSample.of(Metric.READY, admin.readiness().isReady() ? 1 : 0)));
+  }
+
+  /** Ends the waiting requests before the ports wait for their requests in flight. */
+  private void endWaitsAtShutdown(ActorSystem<?> system) {
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseServiceUnbind(),
+            "waiting-requests",
+            () -> {
+              waiting.stop();
+              return CompletableFuture.completedFuture(Done.getInstance());
+            });
   }
 
   /** Writes the audit log now and then, and at shutdown after the last request. */

@@ -36,6 +36,7 @@ public final class NodeView {
   private final SteadyClock time;
   private final HybridClock clock;
   private final Optional<NodeTls> tls;
+  private final WatchedKeys watchedKeys = new WatchedKeys();
   private volatile Ring ring;
   private volatile RingState state;
   private volatile MembershipStatus membershipStatus = MembershipStatus.UNKNOWN;
@@ -289,6 +290,11 @@ public final class NodeView {
   /** TLS between nodes; empty without a certificate. */
   public Optional<NodeTls> tls() {
     return tls;
+  }
+
+  /** The keys that clients of this node watch. */
+  public WatchedKeys watchedKeys() {
+    return watchedKeys;
   }
 
   /** The clock of this node. */

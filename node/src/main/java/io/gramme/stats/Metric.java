@@ -54,6 +54,7 @@ public enum Metric {
 
   REQUESTS_IN_FLIGHT(Kind.GAUGE, "operation", "Reads and writes that this node coordinates."),
   HTTP_REQUESTS_IN_FLIGHT(Kind.GAUGE, "Requests without a response, at all ports."),
+  HTTP_REQUESTS_WAITING(Kind.GAUGE, "Watches and requests for changes that wait."),
   HTTP_BODIES_IN_FLIGHT_BYTES(Kind.GAUGE, "Bytes of large requests and responses."),
   HTTP_BODIES_REFUSED(Kind.TOTAL, "Large requests and responses rejected for lack of memory."),
   HTTP_INTERNAL_ERRORS(Kind.TOTAL, "Responses that report an internal error."),

@@ -287,6 +287,7 @@ class NodeMetricsTest {
     expected.removeAll(
         EnumSet.of(
             Metric.HTTP_REQUESTS_IN_FLIGHT,
+            Metric.HTTP_REQUESTS_WAITING,
             Metric.HTTP_BODIES_IN_FLIGHT_BYTES,
             Metric.HTTP_BODIES_REFUSED,
             Metric.HTTP_INTERNAL_ERRORS,

@@ -20,6 +20,11 @@ record CheckedClient(Client client, Decision.Allowed decision) implements Client
   }
 
   @Override
+  public <T> CompletionStage<T> untimed(CompletionStage<T> wait) {
+    return client.untimed(wait);
+  }
+
+  @Override
   public boolean isHttps() {
     return client.isHttps();
   }

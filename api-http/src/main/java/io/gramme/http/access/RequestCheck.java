@@ -43,6 +43,14 @@ public record RequestCheck(AccessCheck access) {
         .thenApply(decision -> result(head, decision, entry.isPresent()));
   }
 
+  /** Checks a waiting request again. Empty if it may continue. */
+  CompletionStage<Optional<Response>> checkAgain(Request request) {
+    Requirement needs = RouteTable.needs(request).orElseThrow();
+    return access
+        .checkAgain(new RequestHead(request).attempt(needs))
+        .thenApply(decision -> result(request, decision, true).refusal());
+  }
+
   /** While permissions are enforced, no path without a requirement reaches a resource. */
   private static Result result(Request head, Decision decision, boolean hasRequirement) {
     if (!(decision instanceof Decision.Allowed allowed))

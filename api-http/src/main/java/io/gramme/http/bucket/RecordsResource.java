@@ -38,7 +38,7 @@ public final class RecordsResource {
   private final ReadOptions options;
 
   public RecordsResource(KeyValue store, Admin admin, Limits limits) {
-    this.store = store;
+    this.store = store.unmeasured();
     this.admin = admin;
     this.limits = limits;
     this.options =
@@ -82,7 +82,7 @@ public final class RecordsResource {
       List<CompletableFuture<ReadOutcome>> reads =
           keys.subList(records.size(), keys.size()).stream()
               .limit(READS_IN_FLIGHT)
-              .map(key -> store.getInBulk(key, options).toCompletableFuture())
+              .map(key -> store.getState(key, options).toCompletableFuture())
               .toList();
       return CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new))
           .thenCompose(done -> onRead(reads.stream().map(CompletableFuture::join).toList()));

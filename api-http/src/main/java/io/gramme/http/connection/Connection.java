@@ -14,7 +14,7 @@ import org.apache.pekko.stream.stage.AsyncCallback;
 
 /**
  * The state of one connection. Only the thread of its stream changes the state. Other threads read
- * it and send {@link Order}s.
+ * it and send {@link Order}s; they also begin and end the wait of a request.
  */
 final class Connection implements Client, Order.Receiver {
 
@@ -57,7 +57,8 @@ final class Connection implements Client, Order.Receiver {
   private volatile boolean isSending;
   private volatile boolean hasRequest;
   private volatile long sinceNanos = System.nanoTime();
-  private long requestStartNanos = sinceNanos;
+  private volatile long requestStartNanos = sinceNanos;
+  private volatile boolean isWaiting;
 
   /** Guarded by this. Completed when the client disconnects, replaced when a request ends. */
   private CompletableFuture<Void> disconnected = new CompletableFuture<>();
@@ -110,6 +111,22 @@ final class Connection implements Client, Order.Receiver {
     synchronized (this) {
       return disconnected;
     }
+  }
+
+  @Override
+  public <T> CompletionStage<T> untimed(CompletionStage<T> wait) {
+    isWaiting = true;
+    return wait.whenComplete(
+        (result, failure) -> {
+          sinceNanos = System.nanoTime();
+          requestStartNanos = sinceNanos;
+          isWaiting = false;
+        });
+  }
+
+  /** Whether the request waits for a change, and no response is being sent. */
+  boolean isWaiting() {
+    return isWaiting && !isSending;
   }
 
   @Override

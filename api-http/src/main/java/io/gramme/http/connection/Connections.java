@@ -62,7 +62,8 @@ final class Connections {
     // A connection that was busy at the last order may be idle now.
     if (successor.isPresent()) orderAll(Order.LEAVE);
     for (Connection connection : open)
-      if (nowNanos - connection.sinceNanos() > limit(connection).toNanos())
+      if (!connection.isWaiting()
+          && nowNanos - connection.sinceNanos() > limit(connection).toNanos())
         connection.order(overdue(connection.phase()));
   }
 

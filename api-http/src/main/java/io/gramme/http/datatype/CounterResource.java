@@ -17,6 +17,7 @@ import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Segment;
 import io.gramme.http.object.Parameters;
 import io.gramme.http.object.RefusalResponse;
+import io.gramme.http.object.StateTag;
 import io.gramme.model.Blob;
 import io.gramme.model.Key;
 import io.gramme.service.data.Buckets;
@@ -39,16 +40,17 @@ public record CounterResource(KeyValue store, Buckets buckets, Limits limits) {
     var key = new DataTypeKey(store, buckets, new Key(path.toBucket(), name.bytes()), properties);
     Parameters parameters = new Parameters(request, properties.replicas(), limits);
     return switch (request.method()) {
-      case "GET", "HEAD" -> read(key, parameters);
+      case "GET", "HEAD" -> read(request, key, parameters);
       case "POST" -> increment(request, key, parameters);
       default -> DeferredResponse.now(Response.notAllowed(request, DataTypeResource.METHODS));
     };
   }
 
-  private static DeferredResponse read(DataTypeKey key, Parameters parameters) {
+  private static DeferredResponse read(Request request, DataTypeKey key, Parameters parameters) {
     ReadOptions options = parameters.reading();
     if (parameters.problem().isPresent()) return DeferredResponse.now(parameters.problem().get());
-    return DeferredResponse.later(key.read(options), CounterResource::shown);
+    return DeferredResponse.later(
+        key.read(options), read -> new StateTag(request, read).applyTo(shown(read)));
   }
 
   private static DeferredResponse increment(

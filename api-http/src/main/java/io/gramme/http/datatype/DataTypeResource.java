@@ -17,6 +17,7 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Segment;
 import io.gramme.http.object.Parameters;
+import io.gramme.http.object.StateTag;
 import io.gramme.http.object.WriteHeader;
 import io.gramme.model.Blob;
 import io.gramme.model.DataType;
@@ -111,7 +112,11 @@ public final class DataTypeResource {
     if (parameters.problem().isPresent()) return now(parameters.problem().get());
     return DeferredResponse.later(
         key.read(options),
-        read -> hasContextHeader ? withContext(response.of(read), read) : response.of(read));
+        read -> {
+          Response shown = response.of(read);
+          return new StateTag(request, read)
+              .applyTo(hasContextHeader ? withContext(shown, read) : shown);
+        });
   }
 
   private static Response withContext(Response shown, DataTypeRead read) {

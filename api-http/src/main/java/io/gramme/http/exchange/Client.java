@@ -19,6 +19,16 @@ public interface Client {
   CompletionStage<?> whenDisconnected();
 
   /**
+   * Excludes a wait that the client has asked for from the timeouts of the connection, and from the
+   * duration of a slow request. The wait must have a limit of its own.
+   *
+   * @return completes as {@code wait} does
+   */
+  default <T> CompletionStage<T> untimed(CompletionStage<T> wait) {
+    return wait;
+  }
+
+  /**
    * Whether the connection uses https. Behind a proxy that terminates TLS it does not, although the
    * {@link #peer} can count as encrypted.
    */

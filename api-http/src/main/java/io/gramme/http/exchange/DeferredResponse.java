@@ -1,8 +1,11 @@
 package io.gramme.http.exchange;
 
+import io.gramme.api.waiting.Poll;
 import io.gramme.model.Blob;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A response, or the future result from which it is created. The server adds its own step to the
@@ -24,6 +27,14 @@ public sealed interface DeferredResponse {
 
   /** A response whose kind depends on the result of a service. */
   record LaterAny(CompletionStage<DeferredResponse> stage) implements DeferredResponse {}
+
+  /**
+   * A response that waits for a change.
+   *
+   * @param poll its attempts; the server calls only the supplier of the response that it sends
+   * @param time the time after which the client receives a result that is not final
+   */
+  record Waiting(Poll<Supplier<Response>> poll, Duration time) implements DeferredResponse {}
 
   /**
    * A response with status 200 whose length is unknown.

@@ -8,6 +8,7 @@ public final class Status {
 
   public static final int OK = 200;
   public static final int PARTIAL_CONTENT = 206;
+  public static final int NOT_MODIFIED = 304;
   public static final int UNAUTHORIZED = 401;
   public static final int FORBIDDEN = 403;
   public static final int NOT_FOUND = 404;

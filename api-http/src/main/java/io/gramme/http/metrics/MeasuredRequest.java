@@ -36,14 +36,19 @@ public record MeasuredRequest(RequestMetrics metrics, Measurement measurement) {
     return deferred;
   }
 
+  /** Returns the same response, and records the request. */
+  public Response endingWith(Response response) {
+    measurement.end(outcomeOf(response.status()));
+    return response;
+  }
+
   private <T> DeferredResponse later(DeferredResponse.Later<T> later) {
     return DeferredResponse.later(
         later.stage(),
         outcome -> {
           Response response = later.then().apply(outcome);
           if (outcome instanceof ReadOutcome read) metrics.countSiblings(read);
-          measurement.end(outcomeOf(response.status()));
-          return response;
+          return endingWith(response);
         });
   }
 

@@ -2,6 +2,7 @@ package io.gramme.http.object;
 
 import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.Limits;
+import io.gramme.api.waiting.WaitingRequests;
 import io.gramme.causality.WriteIdentity;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOptions.Flag;
@@ -24,6 +25,9 @@ import java.util.Optional;
  * the caller must check afterwards.
  */
 public final class Parameters {
+
+  /** The parameter with which a read waits for a change. */
+  public static final String WAIT = "wait";
 
   private static final String NOT_A_QUORUM =
       " query parameter must be an integer or one of the following words:"
@@ -211,6 +215,22 @@ public final class Parameters {
       return limits.defaultTimeout();
     }
     return text.length() > 15 ? limits.maxTimeout() : limits.timeout(Long.parseLong(text));
+  }
+
+  /** The time for which the client waits for a change; zero without the parameter. */
+  public Duration waitingTime() {
+    return Duration.ofMillis(number(WAIT, 0, (int) WaitingRequests.LONGEST_WAIT.toMillis(), 0));
+  }
+
+  /** A parameter that is an integer within limits, which are inclusive and not negative. */
+  public int number(String name, int min, int max, int byDefault) {
+    Optional<String> parameter = query.first(name);
+    if (parameter.isEmpty()) return byDefault;
+    int number = parameter.get().matches("[0-9]{1,9}") ? Integer.parseInt(parameter.get()) : -1;
+    if (number >= min && number <= max) return number;
+    String range = " query parameter must be an integer from " + min + " to " + max + "\n";
+    malformed(Response.text(400, name + range));
+    return byDefault;
   }
 
   private void malformed(Response response) {

@@ -27,12 +27,15 @@ record ReadConditions(Request request, Conditions conditions) {
         && !isUnmodifiedSince(Field.IF_UNMODIFIED_SINCE, modified)) {
       return failed(Field.IF_UNMODIFIED_SINCE);
     }
-    Optional<String> known =
-        conditions.has(Field.IF_NONE_MATCH)
-            ? conditions.tags(Field.IF_NONE_MATCH).findWeakly(tags)
-            : tags.stream()
-                .findFirst()
-                .filter(tag -> isUnmodifiedSince(Field.IF_MODIFIED_SINCE, modified));
+    if (conditions.has(Field.IF_NONE_MATCH)) return unlessMatching(full);
+    return isUnmodifiedSince(Field.IF_MODIFIED_SINCE, modified)
+        ? unchanged(full, tags.get(0))
+        : full;
+  }
+
+  /** The response {@code full}, or 304 if {@code If-None-Match} has its tag. */
+  Response unlessMatching(Response full) {
+    Optional<String> known = conditions.tags(Field.IF_NONE_MATCH).findWeakly(tags(full));
     return known.map(tag -> unchanged(full, tag)).orElse(full);
   }
 

@@ -2,7 +2,6 @@ package io.gramme.http.route;
 
 import io.gramme.api.keys.KeyRules;
 import io.gramme.api.metrics.Operation;
-import io.gramme.api.metrics.RequestMetrics;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.http.bucket.PropertiesResource;
 import io.gramme.http.bucket.TypesResource;
@@ -14,11 +13,13 @@ import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Route;
 import io.gramme.http.exchange.Segment;
 import io.gramme.http.metrics.MeasuredRequest;
+import io.gramme.http.object.Parameters;
 import io.gramme.http.object.TokenHeaders;
-import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import io.gramme.model.Key;
+import io.gramme.service.data.KeyValue;
 import io.gramme.service.listing.Listing;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -56,35 +57,52 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
   private DeferredResponse ofKey(Route.OfKey route, BucketProperties props) {
     BucketPath path = route.bucket();
     if (route.key().isEmpty()) return notFound();
-    return measuredByMethod(
-        path,
-        () ->
-            TokenHeaders.areIn(request)
-                ? withTokens(route, props)
-                : content(route, props, to.keys()));
+    if (request.isRead() && request.query().bytes(Parameters.WAIT).isPresent() && isValid(route))
+      return watch(route, props);
+    return measuredByMethod(path, () -> ofKey(route, props, to.keys()));
+  }
+
+  private DeferredResponse ofKey(Route.OfKey route, BucketProperties props, KeyResources keys) {
+    return TokenHeaders.areIn(request) && isValid(route)
+        ? withTokens(Optional.of(keyOf(route)), props, keys, on -> content(route, props, on))
+        : content(route, props, keys);
+  }
+
+  private DeferredResponse watch(Route.OfKey route, BucketProperties props) {
+    Parameters parameters = new Parameters(request, props.replicas(), to.keys().limits());
+    Duration time = parameters.waitingTime();
+    Supplier<MeasuredRequest> measurements =
+        () -> measurement(Operation.GET, route.bucket().type());
+    if (parameters.problem().isPresent())
+      return DeferredResponse.now(measurements.get().endingWith(parameters.problem().get()));
+    Function<KeyValue, DeferredResponse> read = store -> ofKey(route, props, to.keys().on(store));
+    return new DeferredResponse.Waiting(
+        new Watch(request, keyOf(route), to.keys().store(), read, measurements), time);
   }
 
   /** The resource rejects an invalid key. */
-  private DeferredResponse withTokens(Route.OfKey route, BucketProperties props) {
-    Blob name = route.key().bytes();
-    if (KeyRules.keyProblem(name).isPresent()) return content(route, props, to.keys());
-    Key key = new Key(route.bucket().toBucket(), name);
-    return withTokens(Optional.of(key), props, keys -> content(route, props, keys));
+  private static boolean isValid(Route.OfKey route) {
+    return KeyRules.keyProblem(route.key().bytes()).isEmpty();
+  }
+
+  private static Key keyOf(Route.OfKey route) {
+    return new Key(route.bucket().toBucket(), route.key().bytes());
   }
 
   private DeferredResponse ofNewKey(
       BucketProperties props, Function<KeyResources, DeferredResponse> resource) {
     return TokenHeaders.areIn(request)
-        ? withTokens(Optional.empty(), props, resource)
+        ? withTokens(Optional.empty(), props, to.keys(), resource)
         : resource.apply(to.keys());
   }
 
   private DeferredResponse withTokens(
       Optional<Key> key,
       BucketProperties props,
+      KeyResources keys,
       Function<KeyResources, DeferredResponse> resource) {
     return new TokenHeaders(request, props)
-        .serve(key, to.services().store(), store -> resource.apply(to.keys().on(store)));
+        .serve(key, keys.store(), store -> resource.apply(keys.on(store)));
   }
 
   private DeferredResponse content(Route.OfKey route, BucketProperties props, KeyResources keys) {
@@ -192,8 +210,11 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
 
   private DeferredResponse measured(
       Operation operation, String type, Supplier<DeferredResponse> response) {
-    RequestMetrics metrics = to.services().metrics().requests();
-    return MeasuredRequest.begin(metrics, operation, type).endingWith(response.get());
+    return measurement(operation, type).endingWith(response.get());
+  }
+
+  private MeasuredRequest measurement(Operation operation, String type) {
+    return MeasuredRequest.begin(to.services().metrics().requests(), operation, type);
   }
 
   private static DeferredResponse valuesRefused(BucketProperties props) {

@@ -20,6 +20,14 @@ public record KeyResources(
 
   /** The same resources on another store. */
   KeyResources on(KeyValue store) {
-    return of(store, counters.buckets(), counters.limits());
+    return of(store, counters.buckets(), limits());
+  }
+
+  KeyValue store() {
+    return counters.store();
+  }
+
+  Limits limits() {
+    return counters.limits();
   }
 }

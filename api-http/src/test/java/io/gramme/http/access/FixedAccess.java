@@ -70,6 +70,13 @@ public final class FixedAccess implements Access {
     catalog = new AccessCatalog(catalog.levels(), users);
   }
 
+  /** Removes a user. */
+  public void remove(String name) {
+    Map<String, User> users = new HashMap<>(catalog.users());
+    users.remove(name);
+    catalog = new AccessCatalog(catalog.levels(), users);
+  }
+
   static String secretOf(String name) {
     return new StringBuilder(name).reverse().toString();
   }

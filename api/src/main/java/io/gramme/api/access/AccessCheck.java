@@ -80,6 +80,18 @@ public final class AccessCheck {
    * password that the node has not seen lately.
    */
   public CompletionStage<Decision> check(Attempt attempt) {
+    return check(attempt, true);
+  }
+
+  /**
+   * Checks a request again while it waits. The audit log receives only a refusal that ends it, so
+   * that one request is one entry.
+   */
+  public CompletionStage<Decision> checkAgain(Attempt attempt) {
+    return check(attempt, false);
+  }
+
+  private CompletionStage<Decision> check(Attempt attempt, boolean isFirst) {
     // The status is read first: the levels are published before it.
     Access.Status status = access.status();
     AccessCatalog catalog = access.catalog();
@@ -93,7 +105,8 @@ public final class AccessCheck {
       return decided(NOT_ENCRYPTED);
     }
     boolean isBinding = isEnforced || nodes.get() == NodeLevel.REQUIRE && needs.isOnlyForNodes();
-    if (!isBinding && levels.access() == AccessLevel.OFF) return decided(Decision.UNCHECKED);
+    boolean isAudited = isFirst && levels.access() != AccessLevel.OFF;
+    if (!isBinding && !isAudited) return decided(Decision.UNCHECKED);
     return callerOf(attempt).thenApply(caller -> decide(catalog, caller, attempt, isBinding));
   }
 

@@ -53,6 +53,22 @@ public final class TokenSession implements KeyValue {
     return store.targets(key);
   }
 
+  /** A session of its own, which begins with the current token. */
+  @Override
+  public KeyValue unmeasured() {
+    return new TokenSession(store.unmeasured(), reconciliation, token);
+  }
+
+  @Override
+  public boolean hasReplicaOf(Key key) {
+    return store.hasReplicaOf(key);
+  }
+
+  @Override
+  public Runnable whenStored(Key key, Runnable listener) {
+    return store.whenStored(key, listener);
+  }
+
   @Override
   public CompletionStage<ReadOutcome> get(Key key, ReadOptions options) {
     return read(key, store.get(key, options.satisfying(token)));

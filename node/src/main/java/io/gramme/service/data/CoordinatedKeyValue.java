@@ -38,6 +38,7 @@ import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +61,7 @@ public final class CoordinatedKeyValue implements KeyValue {
   private final RequestFigures figures;
   private final NodeStats stats;
   private final LongSupplier wallMillis;
+  private final boolean isMeasured;
 
   /**
    * @param wallMillis the wall clock, for the expiry of values
@@ -78,6 +80,34 @@ public final class CoordinatedKeyValue implements KeyValue {
     this.awaited = new AwaitedRequests(system);
     this.stats = stats;
     this.wallMillis = wallMillis;
+    this.isMeasured = true;
+  }
+
+  private CoordinatedKeyValue(CoordinatedKeyValue measured) {
+    this.view = measured.view;
+    this.coordinators = measured.coordinators;
+    this.consensus = measured.consensus;
+    this.figures = measured.figures;
+    this.awaited = measured.awaited;
+    this.stats = measured.stats;
+    this.wallMillis = measured.wallMillis;
+    this.isMeasured = false;
+  }
+
+  @Override
+  public KeyValue unmeasured() {
+    return new CoordinatedKeyValue(this);
+  }
+
+  @Override
+  public boolean hasReplicaOf(Key key) {
+    List<NodeId> primaries = targets(key).map(ReadTargets::primaries).orElse(List.of());
+    return view.self().filter(self -> primaries.contains(self.id())).isPresent();
+  }
+
+  @Override
+  public Runnable whenStored(Key key, Runnable listener) {
+    return view.watchedKeys().add(key, listener);
   }
 
   @Override
@@ -108,15 +138,6 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public CompletionStage<ReadOutcome> getState(Key key, ReadOptions options) {
-    return read(key, options, true);
-  }
-
-  @Override
-  public CompletionStage<ReadOutcome> getInBulk(Key key, ReadOptions options) {
-    return read(key, options, false);
-  }
-
-  private CompletionStage<ReadOutcome> read(Key key, ReadOptions options, boolean isMeasured) {
     long startNanos = System.nanoTime();
     Optional<RequestPlanner> planner = planner(key);
     if (planner.isEmpty()) return readRefused(figures.failed(key, notReady()));

@@ -36,12 +36,21 @@ public interface KeyValue {
   CompletionStage<ReadOutcome> getState(Key key, ReadOptions options);
 
   /**
-   * The same for bulk work. Its latency is not that of a client's request: admission would slow an
-   * import down because of the import's own reads.
+   * The same store, whose reads count in no latency figure. Admission would otherwise slow an
+   * import down because of the import's own reads, and follow the repeated reads of watches.
    */
-  default CompletionStage<ReadOutcome> getInBulk(Key key, ReadOptions options) {
-    return getState(key, options);
-  }
+  KeyValue unmeasured();
+
+  /** Whether this node is a primary of a key. */
+  boolean hasReplicaOf(Key key);
+
+  /**
+   * Calls a listener whenever a replica of this node has stored a write of a key. The thread that
+   * writes calls it, so it must not wait.
+   *
+   * @return removes the listener
+   */
+  Runnable whenStored(Key key, Runnable listener);
 
   /** The nodes that a read of a key would ask now; empty if this node does not serve yet. */
   Optional<ReadTargets> targets(Key key);

@@ -93,7 +93,7 @@ class ConsistentKeyValueTest {
   void readsReturnWhatRoundHasChosen() {
     var found = new ReadOutcome.Found(HELD, context(1));
     assertThat(afterPromise(values.get(LOCK, READING))).isEqualTo(found);
-    assertThat(afterPromise(values.getInBulk(LOCK, READING))).isEqualTo(found);
+    assertThat(afterPromise(values.unmeasured().getState(LOCK, READING))).isEqualTo(found);
   }
 
   @Test

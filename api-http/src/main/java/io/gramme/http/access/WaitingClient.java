@@ -1,0 +1,28 @@
+package io.gramme.http.access;
+
+import io.gramme.api.waiting.Waiter;
+import io.gramme.http.exchange.Request;
+import io.gramme.http.exchange.Response;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** The client of a request that has passed its first check, and waits for a change. */
+public record WaitingClient(Request request, RequestCheck access)
+    implements Waiter<Supplier<Response>> {
+
+  @Override
+  public CompletionStage<Optional<Supplier<Response>>> refusal() {
+    return access.checkAgain(request).thenApply(refusal -> refusal.map(it -> () -> it));
+  }
+
+  @Override
+  public CompletionStage<?> whenDisconnected() {
+    return request.client().whenDisconnected();
+  }
+
+  @Override
+  public Supplier<Response> response(Interruption why) {
+    return () -> Response.overloaded(why.sentence());
+  }
+}

@@ -1,0 +1,92 @@
+package io.gramme.http.route;
+
+import io.gramme.api.waiting.Poll;
+import io.gramme.api.waiting.WatchPause;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.http.exchange.DeferredResponse;
+import io.gramme.http.exchange.Request;
+import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Status;
+import io.gramme.http.metrics.MeasuredRequest;
+import io.gramme.model.Key;
+import io.gramme.service.data.KeyValue;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A read of a key with the parameter {@code wait}. Each attempt is the ordinary read with the same
+ * parameters and headers, so a watch has its guarantees.
+ */
+final class Watch implements Poll<Supplier<Response>> {
+
+  private final Key key;
+  private final KeyValue store;
+  private final boolean awaitsValue;
+  private final Function<KeyValue, DeferredResponse> read;
+  private final Supplier<MeasuredRequest> measurements;
+  private volatile boolean isRepeated;
+  private volatile OptionalLong expiresMillis = OptionalLong.empty();
+
+  /**
+   * @param read the ordinary read, from a store
+   * @param measurements begins the measurement of an attempt
+   */
+  Watch(
+      Request request,
+      Key key,
+      KeyValue store,
+      Function<KeyValue, DeferredResponse> read,
+      Supplier<MeasuredRequest> measurements) {
+    this.key = key;
+    this.store = store;
+    this.awaitsValue = request.header("If-None-Match").isEmpty();
+    this.read = read;
+    this.measurements = measurements;
+  }
+
+  /** Repeated reads would hide the slow requests of clients from admission control. */
+  @Override
+  public CompletionStage<Result<Supplier<Response>>> attempt() {
+    MeasuredRequest measured = measurements.get();
+    DeferredResponse deferred = read.apply(isRepeated ? store.unmeasured() : store);
+    isRepeated = true;
+    CompletionStage<Response> response =
+        deferred instanceof DeferredResponse.Now now
+            ? CompletableFuture.completedStage(now.response())
+            : response((DeferredResponse.Later<?>) deferred);
+    return response.thenApply(it -> new Result<>(() -> measured.endingWith(it), isFinal(it)));
+  }
+
+  private <T> CompletionStage<Response> response(DeferredResponse.Later<T> later) {
+    return later
+        .stage()
+        .thenApply(
+            outcome -> {
+              expiresMillis =
+                  outcome instanceof ReadOutcome.Found found
+                      ? found.siblings().firstExpiryMillis()
+                      : OptionalLong.empty();
+              return later.then().apply(outcome);
+            });
+  }
+
+  private boolean isFinal(Response response) {
+    return response.status() != Status.NOT_MODIFIED
+        && !(awaitsValue && response.status() == Status.NOT_FOUND);
+  }
+
+  @Override
+  public Duration longestPause(int waiting) {
+    OptionalLong left = expiresMillis.stream().map(at -> at - store.nowMillis()).findFirst();
+    return new WatchPause(store.hasReplicaOf(key), left).longest(waiting);
+  }
+
+  @Override
+  public Runnable listen(Runnable listener) {
+    return store.whenStored(key, listener);
+  }
+}

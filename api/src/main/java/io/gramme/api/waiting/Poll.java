@@ -1,0 +1,46 @@
+package io.gramme.api.waiting;
+
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * What a waiting request repeats. Its attempts follow each other, on any thread.
+ *
+ * @param <T> the response
+ */
+public interface Poll<T> {
+
+  /** The pause between attempts doubles up to this time, unless a poll has another limit. */
+  Duration LONGEST_PAUSE = Duration.ofMillis(250);
+
+  /**
+   * The result of one attempt.
+   *
+   * @param isFinal whether the client receives it before the end of its wait
+   */
+  record Result<T>(T response, boolean isFinal) {}
+
+  /** Makes an attempt, which ends within the timeout of the request. */
+  CompletionStage<Result<T>> attempt();
+
+  /** Stops an attempt in flight, if it can be stopped. Its result is no longer needed. */
+  default void cancel() {}
+
+  /**
+   * The limit of the next pause.
+   *
+   * @param waiting the number of requests that wait at this node
+   */
+  default Duration longestPause(int waiting) {
+    return LONGEST_PAUSE;
+  }
+
+  /**
+   * Adds a listener for signs of a change, which end a pause.
+   *
+   * @return removes the listener
+   */
+  default Runnable listen(Runnable listener) {
+    return () -> {};
+  }
+}

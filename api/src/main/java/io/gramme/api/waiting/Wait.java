@@ -1,0 +1,137 @@
+package io.gramme.api.waiting;
+
+import io.gramme.api.waiting.Poll.Result;
+import io.gramme.api.waiting.Waiter.Interruption;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * One waiting request. Attempts and pauses alternate, so at most one attempt is in flight. The
+ * permissions are checked after each later attempt, so no result outlives its grant. Thread-safe.
+ */
+final class Wait<T> {
+
+  private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(20).toNanos();
+
+  private final WaitingRequests all;
+  private final WaitingRequests.Timer timer;
+  private final Poll<T> poll;
+  private final Waiter<T> waiter;
+  private final long endNanos;
+  private final CompletableFuture<T> response = new CompletableFuture<>();
+
+  private long pauseNanos = FIRST_PAUSE_NANOS;
+  private boolean isPausing;
+
+  /** The number of the last timer. Earlier ones have no effect. */
+  private long timers;
+
+  Wait(
+      WaitingRequests all,
+      WaitingRequests.Timer timer,
+      Poll<T> poll,
+      Waiter<T> waiter,
+      Duration time) {
+    this.all = all;
+    this.timer = timer;
+    this.poll = poll;
+    this.waiter = waiter;
+    this.endNanos = timer.nanos() + time.toNanos();
+  }
+
+  CompletionStage<T> begin() {
+    run(poll::attempt, this::onFirstResult);
+    return response;
+  }
+
+  /** Ends the request without a result. */
+  void interrupt(Interruption why) {
+    end(waiter.response(why));
+    poll.cancel();
+  }
+
+  private void onFirstResult(Result<T> result) {
+    if (isLast(result)) {
+      end(result.response());
+      return;
+    }
+    Optional<Interruption> obstacle = all.add(this);
+    if (obstacle.isPresent()) {
+      interrupt(obstacle.get());
+      return;
+    }
+    // A change between the first attempt and this call is found after the first, short pause.
+    Runnable removeListener = poll.listen(this::onChange);
+    response.whenComplete((done, failure) -> removeListener.run());
+    waiter.whenDisconnected().thenRun(() -> interrupt(Interruption.DISCONNECTED));
+    pause();
+  }
+
+  private void onResult(Result<T> result) {
+    run(
+        waiter::refusal,
+        refusal -> {
+          if (refusal.isPresent()) end(refusal.get());
+          else if (isLast(result)) end(result.response());
+          else pause();
+        });
+  }
+
+  private boolean isLast(Result<T> result) {
+    return result.isFinal() || timer.nanos() - endNanos >= 0;
+  }
+
+  /** An attempt may miss the change, so the pauses also begin again with the shortest one. */
+  private synchronized void onChange() {
+    pauseNanos = FIRST_PAUSE_NANOS;
+    if (isPausing) attemptAfter(0);
+  }
+
+  private void pause() {
+    long longestNanos = poll.longestPause(all.count()).toNanos();
+    synchronized (this) {
+      long nanos = Math.min(pauseNanos, longestNanos);
+      pauseNanos = Math.max(FIRST_PAUSE_NANOS, 2 * nanos);
+      isPausing = true;
+      attemptAfter(Math.max(0, Math.min(nanos, endNanos - timer.nanos())));
+    }
+  }
+
+  private void attemptAfter(long nanos) {
+    if (response.isDone()) return;
+    long number = ++timers;
+    timer.after(Duration.ofNanos(nanos), () -> onTimer(number));
+  }
+
+  private void onTimer(long number) {
+    synchronized (this) {
+      if (number != timers) return;
+      isPausing = false;
+    }
+    run(poll::attempt, this::onResult);
+  }
+
+  /** Runs a step unless the request has ended. An exception is a bug, and fails the request. */
+  private <R> void run(Supplier<CompletionStage<R>> step, Consumer<R> then) {
+    if (response.isDone()) return;
+    CompletableFuture.completedStage(step)
+        .thenCompose(Supplier::get)
+        .thenAccept(then)
+        .whenComplete(
+            (done, failure) -> {
+              if (failure == null) return;
+              all.remove(this);
+              response.completeExceptionally(failure);
+            });
+  }
+
+  /** Frees the place first, so that the client's next request finds it. */
+  private void end(T last) {
+    all.remove(this);
+    response.complete(last);
+  }
+}

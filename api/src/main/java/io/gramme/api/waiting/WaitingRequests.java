@@ -1,0 +1,80 @@
+package io.gramme.api.waiting;
+
+import io.gramme.api.waiting.Waiter.Interruption;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/** The requests that wait at the ports of a node. They hold no thread. Thread-safe. */
+public final class WaitingRequests {
+
+  /** The maximum number of waiting requests. */
+  public static final int LIMIT = 256;
+
+  /** The maximum time for which a request waits. */
+  public static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
+
+  /** A monotonic clock with timers. */
+  public interface Timer {
+
+    long nanos();
+
+    /** Runs a task after a delay, on another thread. */
+    void after(Duration delay, Runnable task);
+  }
+
+  private final Timer timer;
+  private final Set<Wait<?>> waits = new HashSet<>();
+  private long rejected;
+  private boolean isStopped;
+
+  public WaitingRequests(Timer timer) {
+    this.timer = timer;
+  }
+
+  /**
+   * Repeats a poll until its result is final, or until an attempt has ended after {@code time}. A
+   * request whose first result is final does not count toward the limit.
+   */
+  public <T> CompletionStage<T> await(Poll<T> poll, Duration time, Waiter<T> waiter) {
+    return new Wait<>(this, timer, poll, waiter, time).begin();
+  }
+
+  /** Ends all waiting requests, and lets no further one wait. */
+  public void stop() {
+    List<Wait<?>> all;
+    synchronized (this) {
+      isStopped = true;
+      all = List.copyOf(waits);
+    }
+    all.forEach(wait -> wait.interrupt(Interruption.STOP));
+  }
+
+  /** The number of waiting requests. */
+  public synchronized int count() {
+    return waits.size();
+  }
+
+  /** The number of requests that were rejected at the limit. */
+  public synchronized long rejected() {
+    return rejected;
+  }
+
+  /** Counts a request as waiting, or returns why it may not wait. */
+  synchronized Optional<Interruption> add(Wait<?> wait) {
+    if (isStopped) return Optional.of(Interruption.STOP);
+    if (waits.size() >= LIMIT) {
+      rejected++;
+      return Optional.of(Interruption.LIMIT);
+    }
+    waits.add(wait);
+    return Optional.empty();
+  }
+
+  synchronized void remove(Wait<?> wait) {
+    waits.remove(wait);
+  }
+}
