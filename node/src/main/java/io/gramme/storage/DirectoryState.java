@@ -2,8 +2,10 @@ package io.gramme.storage;
 
 import io.gramme.model.ReapMark;
 import io.gramme.storage.engine.DirectoryRefusedException;
+import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;
+import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.DamageReporter;
 import io.gramme.storage.records.IndexSeries;
@@ -108,19 +110,36 @@ final class DirectoryState implements DamageReporter {
             start.boot());
     Optional<String> repairReason = aside.or(() -> repairReason(before, start));
     if (repairReason.isPresent()) repairs.add(identity.startCount(), repairReason.get());
-    identity.writeTo(file);
-    if (aside.isPresent()) outdated.finish();
-    this.isEmptied = areEmptied(repairs);
     this.validity =
         TreeValidity.read(new DurableFile(root.resolve("failed-writes")), identity.startCount());
-    this.indexSeries = recordIndexSeries(before, start);
     var permitFile = new VoterPermitFile(root, database, identity.startCount());
     this.voterPermit =
         new VoterPermit(permitFile.read(validity.firstValidStart()), permitFile, randomness);
+    if (before.isPresent() && isRestarted(before.get(), start) && hasSeveralLogs(database))
+      discardTrees(permitFile);
+    identity.writeTo(file);
+    if (aside.isPresent()) outdated.finish();
+    this.isEmptied = areEmptied(repairs);
+    this.indexSeries = recordIndexSeries(before, start);
     // A conversion marks damage that the checks of this start may take for the end of a crash.
     if (past == Database.Past.SUSPECT) voterPermit.revoke();
     boolean hasVotes = voterPermit.id() != VoterPermit.NONE;
     if (past == Database.Past.CRASHED && hasVotes && !permitFile.secureLogs()) voterPermit.revoke();
+  }
+
+  private static boolean hasSeveralLogs(Path database) throws IOException {
+    return Files.isDirectory(database)
+        && new DurableFolder(database).files(FolderInspection.LOGS).size() > 1;
+  }
+
+  /**
+   * A machine that stops can lose the end of one log and keep the next log. A leaf of a hash tree
+   * then covers a lost record, and no comparison would fetch that. No synced write is lost, so the
+   * votes remain valid.
+   */
+  private void discardTrees(VoterPermitFile permitFile) throws IOException {
+    validity.discardEarlier();
+    if (voterPermit.id() != VoterPermit.NONE) permitFile.store(voterPermit.id());
   }
 
   /**

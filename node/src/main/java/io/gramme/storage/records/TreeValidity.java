@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last start in which a write failed or a table was lost, in a small file. A partition records
- * the start in which its hash trees were last rebuilt. Trees from before the failure are invalid.
+ * The last start in which a write failed, or of which a table or the middle of the logs may be
+ * lost, in a small file. A partition records the start in which its hash trees were last rebuilt.
+ * Trees from before the failure are invalid.
  *
  * <p>An engine can restore a failed batch from its log at the next start, although later writes
  * changed the leaves without it. The engine therefore accepts no write after a failed one until
