@@ -19,9 +19,7 @@ import io.gramme.transfer.TransfersView.Incoming;
 import io.gramme.transfer.TransfersView.Phase;
 import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.TransferProtocol;
-import io.gramme.vnode.TransferProtocol.Fenced;
 import io.gramme.vnode.VnodeProtocol;
-import io.gramme.vnode.VnodeProtocol.Refused;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -200,11 +198,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   }
 
   private Behavior<Command> onReplicaReplied(ReplicaReplied message) {
-    VnodeProtocol.Reply reply = message.reply();
-    if (reply instanceof Fenced) return apply(round.onFenced(reply.from()));
-    if (reply instanceof Refused refused)
-      return apply(round.onNotFenced(refused.from(), refused.why().name()));
-    return this;
+    return apply(round.onFenceReply(message.reply()));
   }
 
   private Behavior<Command> onTimerDue(TimerDue message) {

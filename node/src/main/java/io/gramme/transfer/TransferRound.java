@@ -14,6 +14,10 @@ import io.gramme.transfer.TransferEffect.Publish;
 import io.gramme.transfer.TransferEffect.ReleaseFetch;
 import io.gramme.transfer.TransferEffect.Save;
 import io.gramme.transfer.TransferEffect.StopFetching;
+import io.gramme.vnode.TransferProtocol.Fenced;
+import io.gramme.vnode.VnodeProtocol.Refused;
+import io.gramme.vnode.VnodeProtocol.Reply;
+import io.gramme.vnode.VoteProtocol.HighestPromise;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -63,6 +67,17 @@ sealed interface TransferRound {
   /** This replica was compared with all others since the request, and is equal. */
   default Step<TransferRound, TransferEffect> onCompared(long number) {
     return Step.to(this);
+  }
+
+  /**
+   * An old replica has responded to the fence. Its promises prove that a consistent type exists,
+   * even if this node does not know the type yet.
+   */
+  default Step<TransferRound, TransferEffect> onFenceReply(Reply reply) {
+    if (reply instanceof Refused refused) return onNotFenced(reply.from(), refused.why().name());
+    if (reply instanceof HighestPromise)
+      return onConsistentType().and(round -> round.onFenced(reply.from()));
+    return reply instanceof Fenced ? onFenced(reply.from()) : Step.to(this);
   }
 
   /**

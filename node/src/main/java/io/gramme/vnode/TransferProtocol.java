@@ -24,7 +24,8 @@ public interface TransferProtocol {
 
   /**
    * Makes the replica reject lower ring stamps. The response is {@link Fenced}, or {@link Refused}
-   * with {@link Reason#RING_BEHIND} if the replica's own ring has not reached the stamp.
+   * with {@link Reason#RING_BEHIND} if the replica's own ring has not reached the stamp. A replica
+   * with promises confirms with {@link VoteProtocol.HighestPromise} instead.
    *
    * @param minStamp lowest stamp that the replica accepts afterwards
    */

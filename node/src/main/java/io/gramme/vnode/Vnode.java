@@ -30,7 +30,6 @@ import io.gramme.vnode.RecordRules.Change;
 import io.gramme.vnode.RecordRules.VersionSource;
 import io.gramme.vnode.TransferProtocol.CleanUpRecords;
 import io.gramme.vnode.TransferProtocol.Fence;
-import io.gramme.vnode.TransferProtocol.Fenced;
 import io.gramme.vnode.TransferProtocol.FetchRecords;
 import io.gramme.vnode.TransferProtocol.FindMatching;
 import io.gramme.vnode.TransferProtocol.RecordsCleanedUp;
@@ -333,7 +332,7 @@ public final class Vnode extends AbstractBehavior<Command> {
         fence,
         () ->
             dependencies.fences().raise(fence.partition(), fence.minStamp())
-                ? new Fenced(fence.request(), node.id())
+                ? voter(fence).confirm(fence)
                 : new Refused(fence.request(), node.id(), Reason.RING_BEHIND));
   }
 

@@ -11,6 +11,8 @@ import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.Store;
 import io.gramme.storage.records.VoterEntry;
 import io.gramme.storage.records.VoterPermit;
+import io.gramme.vnode.TransferProtocol.Fence;
+import io.gramme.vnode.TransferProtocol.Fenced;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import io.gramme.vnode.VnodeProtocol.Refused;
 import io.gramme.vnode.VnodeProtocol.Reply;
@@ -96,6 +98,15 @@ public final class Voter {
     WriteListener both = WriteResult.ofBoth(listener);
     if (registration.resign(both)) store.delete(key, record, Durability.OS, both);
     else both.failed(WriteFailure.FAILED);
+  }
+
+  /** The response to a fence that is set. It tells the new replica if there are promises. */
+  Reply confirm(Fence fence) {
+    readEntry();
+    long highest = promises.highest();
+    return highest == 0
+        ? new Fenced(fence.request(), self)
+        : new HighestPromise(fence.request(), self, highest);
   }
 
   Voters.Standing standing() {

@@ -112,10 +112,7 @@ public final class HostedTransfer implements TransferEffect.Shell {
             PARTITION,
             ring.stamp(PARTITION),
             host.deadline(SETTINGS.timeout()),
-            host.replyTo(
-                reply -> {
-                  if (reply instanceof TransferProtocol.Fenced) tell(it -> it.onFenced(holder));
-                })));
+            host.replyTo(reply -> tell(it -> it.onFenceReply(reply)))));
   }
 
   @Override

@@ -21,6 +21,8 @@ import io.gramme.transfer.TransferEffect.Save;
 import io.gramme.transfer.TransferEffect.StopFetching;
 import io.gramme.transfer.TransferRound.Plan;
 import io.gramme.transfer.TransferRound.RingView;
+import io.gramme.vnode.TransferProtocol.Fenced;
+import io.gramme.vnode.VoteProtocol.HighestPromise;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -201,6 +203,16 @@ class TransferRoundTest {
     assertThat(step.effects())
         .containsExactly(new Publish(TransferMark.COMPLETE), new Await(BACK_OFF));
     assertThat(step.next().onEnrolled().effects()).isEmpty();
+  }
+
+  /** Otherwise the partition could settle, and the promises would leave with the old replicas. */
+  @Test
+  void enrolsWhenOldReplicaHasPromisesOfTypeThatThisNodeDoesNotKnow() {
+    fencing();
+    step = step.next().onFenceReply(new HighestPromise(0, ANN, 17));
+    assertThat(step.effects()).isEmpty();
+    step = step.next().onFenceReply(new Fenced(0, BOB));
+    assertThat(step.effects()).containsExactly(new Enrol(), new Await(TIMEOUT));
   }
 
   @Test

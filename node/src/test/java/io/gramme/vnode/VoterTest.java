@@ -30,11 +30,14 @@ import io.gramme.vnode.MaintenanceProtocol.MatchingSynced;
 import io.gramme.vnode.MaintenanceProtocol.ReapTombstones;
 import io.gramme.vnode.MaintenanceProtocol.SyncMatching;
 import io.gramme.vnode.TransferProtocol.CleanUpRecords;
+import io.gramme.vnode.TransferProtocol.Fence;
+import io.gramme.vnode.TransferProtocol.Fenced;
 import io.gramme.vnode.VnodeProtocol.CreateVersion;
 import io.gramme.vnode.VnodeProtocol.Merge;
 import io.gramme.vnode.VnodeProtocol.MergeCause;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import io.gramme.vnode.VoteProtocol.GetPromise;
+import io.gramme.vnode.VoteProtocol.HighestPromise;
 import io.gramme.vnode.VoteProtocol.Outbid;
 import io.gramme.vnode.VoteProtocol.Prepare;
 import io.gramme.vnode.VoteProtocol.Promised;
@@ -96,6 +99,17 @@ class VoterTest extends VoterFixture {
     forgetPromises();
     assertThat(voters.standing(PARTITION)).isEqualTo(Voters.Standing.UNKNOWN);
     assertThat(answerTo(accept(proposal(3 * STEP - 1)))).isEqualTo(outbid(4 * STEP));
+  }
+
+  @Test
+  void confirmsFenceWithItsPromisesAlsoAfterRestart() {
+    var fence = new Fence(1, PARTITION, STAMP, NOW, replyTo);
+    assertThat(answerTo(fence)).isEqualTo(new Fenced(1, ANN));
+    enrol();
+    assertThat(answerTo(prepare(NAME, 5))).isEqualTo(ABSENT);
+    assertThat(answerTo(fence)).isEqualTo(new HighestPromise(1, ANN, 5));
+    forgetPromises();
+    assertThat(answerTo(fence)).isEqualTo(new HighestPromise(1, ANN, STEP));
   }
 
   @Test
