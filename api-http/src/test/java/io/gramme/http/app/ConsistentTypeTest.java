@@ -173,6 +173,15 @@ class ConsistentTypeTest {
   }
 
   @Test
+  void acceptsAndReturnsTokens() throws Exception {
+    String token = header(put("token?token=true", "a"), "X-Gramme-Token");
+    assertThat(get("token", "X-Gramme-After", token).body()).isEqualTo("a");
+    assertThat(put("token", "b", "X-Gramme-After", token).statusCode()).isEqualTo(204);
+    assertThat(get("token", "X-Gramme-After", token).body()).isEqualTo("b");
+    assertThat(get("other", "X-Gramme-After", token).statusCode()).isEqualTo(400);
+  }
+
+  @Test
   void returnsRiaksErrorsAndRevisionAsVtag() throws Exception {
     PutResponse first = keys.send(keys.toPut("pb", "a").setIfNoneMatch(true).setReturnHead(true));
     assertThat(first.getContent(0).getVtag().toStringUtf8()).isEqualTo(header(get("pb"), REVISION));

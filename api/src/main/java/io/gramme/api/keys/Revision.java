@@ -5,7 +5,6 @@ import io.gramme.causality.Ballots;
 import io.gramme.causality.Context;
 import io.gramme.causality.Siblings;
 import io.gramme.consensus.Condition;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -35,9 +34,7 @@ public record Revision(long number) {
    * found none. The context of an ordinary bucket matches nothing.
    */
   public static Condition requiredBy(Context context) {
-    return context.seen().isEmpty()
-        ? Condition.HAS_NO_VALUE
-        : Condition.revisionIn(List.of(Ballots.revisionOf(context.seen())));
+    return context.seen().isEmpty() ? Condition.HAS_NO_VALUE : Condition.of(context);
   }
 
   /** The entity tag of the value. */
