@@ -31,6 +31,7 @@ import java.util.List;
  * @param hints the settings of hint storage and delivery
  * @param admission the limits of background work
  * @param transfers the settings of partition transfers
+ * @param changesRetention the time for which a change log keeps an entry
  * @param faults whether tests can cut the node off and read its replicas
  */
 public record NodeSettings(
@@ -51,6 +52,7 @@ public record NodeSettings(
     HintSettings hints,
     Admission admission,
     TransferSettings transfers,
+    Duration changesRetention,
     boolean faults) {
 
   /** The number of ports that a node uses in turn, one per start. */
@@ -250,6 +252,7 @@ public record NodeSettings(
         hints(reader),
         admission(reader),
         transfers(reader),
+        reader.positiveDuration("changes.retention"),
         reader.flag("dev.faults"));
   }
 

@@ -1,5 +1,6 @@
 package io.gramme.storage;
 
+import io.gramme.model.LogPosition;
 import io.gramme.model.NodeId;
 import io.gramme.model.Partitions;
 import io.gramme.model.ReapMark;
@@ -15,6 +16,7 @@ import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.records.ChangeLogs;
 import io.gramme.storage.records.Compactions;
 import io.gramme.storage.records.DatabaseSnapshot;
 import io.gramme.storage.records.FailureMarkingEngine;
@@ -82,6 +84,7 @@ public final class DataDirectory implements AutoCloseable {
   private final boolean damageSetAside;
   private final ConcurrentMap<Integer, Store> stores = new ConcurrentHashMap<>();
   private final HintStore hints;
+  private final ChangeLogs changeLogs;
   private final TableWatch tables;
   private final WriteWatch writes;
   private final Compactions compactions;
@@ -121,6 +124,9 @@ public final class DataDirectory implements AutoCloseable {
             dependencies.nanos());
     this.writer = new GroupCommit(engine, settings, space, state::onWriteFailed);
     this.hints = new HintStore(writer, state);
+    var first = new LogPosition(startCount(), dependencies.randomness().getAsLong() >>> 2);
+    this.changeLogs =
+        new ChangeLogs(writer, state, state.voterPermit(), first, dependencies.randomness());
     this.tables = new TableWatch(databaseFolder(), kind, state);
     this.writes =
         new WriteWatch(
@@ -343,7 +349,13 @@ public final class DataDirectory implements AutoCloseable {
   public Store store(int partition) {
     Objects.checkIndex(partition, Partitions.MAX_COUNT);
     return stores.computeIfAbsent(
-        partition, p -> new Store(p, writer, state, state.validity(), state.indexSeries()));
+        partition,
+        p -> new Store(p, writer, state, state.validity(), state.indexSeries(), changeLogs));
+  }
+
+  /** The change logs of all stores in this directory. */
+  public ChangeLogs changeLogs() {
+    return changeLogs;
   }
 
   /** The number of partitions whose secondary indexes are known to need a build. It never waits. */

@@ -13,6 +13,7 @@ import io.gramme.causality.Siblings;
 import io.gramme.causality.Version;
 import io.gramme.causality.VersionVector;
 import io.gramme.causality.WriteIdentity;
+import io.gramme.changes.ChangeProtocol;
 import io.gramme.codec.ByteWriter;
 import io.gramme.coordination.CoordinationProtocol.ForwardedWrite;
 import io.gramme.coordination.CoordinationProtocol.WriteAnswered;
@@ -43,6 +44,8 @@ import io.gramme.model.DataTypeUpdate;
 import io.gramme.model.Durability;
 import io.gramme.model.Expiry;
 import io.gramme.model.Key;
+import io.gramme.model.LogPage;
+import io.gramme.model.LogPosition;
 import io.gramme.model.NodeId;
 import io.gramme.model.Tombstone;
 import io.gramme.model.Value;
@@ -173,6 +176,7 @@ class WireProtocolTest {
       List.of(
           new RecordCopy(CART, TWO, new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS)),
           new RecordCopy(Key.of("b", "k"), Siblings.NONE, ReplicationPolicy.NONE));
+  private static final LogPosition LOGGED = new LogPosition(5, 1L << 61);
   private static final TermEntry TAGGED = new TermEntry(new Term(Blob.utf8("t")), CART.name());
   private static final TermSearch SEARCH =
       new TermSearch(
@@ -216,6 +220,21 @@ class WireProtocolTest {
                 new TermsFound(1, ANN, new IndexPage(List.of(TAGGED), TAGGED, false)),
                 new TermsFound(1, ANN, new IndexPage(List.of(), TAGGED, true)),
                 new Fenced(1, ANN),
+                new ChangeProtocol.ReadChanges(
+                    1, CART.bucket(), -7, LOGGED, 300, 2, refOfPeer("replies#7")),
+                new ChangeProtocol.ChangesRead(
+                    1,
+                    ANN,
+                    3,
+                    new LogPage(
+                        -7,
+                        true,
+                        LogPosition.BEGINNING,
+                        List.of(new LogPage.Entry(LOGGED, 9, Blob.utf8("k"))),
+                        LOGGED,
+                        false)),
+                new ChangeProtocol.ChangesRefused(1, ANN, ChangeProtocol.Reason.NOT_LOGGED),
+                new ChangeProtocol.ChangesRefused(1, ANN, ChangeProtocol.Reason.STORE_FAILED),
                 new VoteProtocol.Prepare(1, 63, 5, CART, 300, 1 << 14, 2, REPLIES),
                 new VoteProtocol.Accept(
                     1,

@@ -7,6 +7,7 @@ import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -126,8 +127,9 @@ public final class DeadRanges {
     byte[] key = ByteWriter.growing(8).writeRaw(FIRST).writeRaw(section.bytes()).toByteArray();
     if (!ranges.containsKey(section)) return List.of(new EntryChange.Delete(key));
     EntryChange count = new ChecksummedValue(160, ranges.get(section)::writeTo).under(key);
-    boolean isOfPartition = section.bytes()[0] == 0;
-    if (storedBytes.containsKey(section) || !isOfPartition) return List.of(count);
+    boolean needsStops =
+        section.bytes()[0] == 0 || ByteBuffer.wrap(section.bytes()).getInt() == EntryKind.LOGS;
+    if (storedBytes.containsKey(section) || !needsStops) return List.of(count);
     byte[] stop = section.bytes().clone();
     stop[stop.length - 1]--;
     return List.of(

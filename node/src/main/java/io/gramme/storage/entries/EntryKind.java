@@ -20,6 +20,11 @@ import io.gramme.storage.records.StoredKey;
  *   term                partition 'x' type bucket index term name              expiry
  *   built               partition 'z'                                          start
  *   stop                partition, the letter before a kind, nothing or 0      nothing
+ *   change              LOGS 'C' id start counter                              millis name
+ *   end of a log        LOGS 'C' id 255, nothing or 0                          nothing
+ *   log head            LOGS 'H' type bucket                                   id permit trimmed refill
+ *   log label           LOGS 'L' id                                            type bucket
+ *   log starts          LOGS 'S'                                               positions
  * database of hints
  *   hint                'h' target 0 partition key                             millis record
  *   pending repair      'o' target 0 partition                                 nothing
@@ -28,9 +33,9 @@ import io.gramme.storage.records.StoredKey;
  * </pre>
  *
  * <p>Partition, leaf and start have four bytes, the number of replicas has one. Hash, digest,
- * milliseconds, ceiling and permit have eight. All are big-endian, so the entries sort by number.
- * The target is ASCII. {@link StoredKey} describes the key, {@link io.gramme.causality.LocalRecord}
- * the record. Each value has a {@link ChecksummedValue checksum}.
+ * milliseconds, ceiling, permit, id and counter have eight. All are big-endian, so the entries sort
+ * by number. The target is ASCII. {@link StoredKey} describes the key, {@link
+ * io.gramme.causality.LocalRecord} the record. Each value has a {@link ChecksummedValue checksum}.
  *
  * <p>The letter before a kind of a partition belongs to its {@linkplain DeadRanges stops}, so no
  * two kinds are neighbors. A stop among the records would be read as a damaged record.
@@ -54,12 +59,23 @@ public enum EntryKind {
   TERM('x'),
   /** The start in which the terms of the partition became complete. */
   BUILT('z'),
+  /** An entry of a change log: the record of a key has changed. */
+  CHANGE('C'),
+  /** The current change log of a bucket. */
+  LOG_HEAD('H'),
+  /** An entry for each change log, also for one that has ended: its bucket. */
+  LOG_LABEL('L'),
+  /** The latest starts that have used the change logs. */
+  LOG_STARTS('S'),
   /** A hint. */
   HINT('h'),
   /** A partition in which another node missed a write without a hint. */
   PENDING_REPAIR('o'),
   /** The deleted entries of a section that no compaction has removed; see {@link DeadRanges}. */
   DEAD('d');
+
+  /** The number that the change logs have in place of a partition. They follow all partitions. */
+  public static final int LOGS = Integer.MAX_VALUE;
 
   private static final int PARTITION_BYTES = Integer.BYTES;
 

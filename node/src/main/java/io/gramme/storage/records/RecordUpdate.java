@@ -2,6 +2,7 @@ package io.gramme.storage.records;
 
 import io.gramme.causality.Ballots;
 import io.gramme.causality.LocalRecord;
+import io.gramme.causality.Siblings;
 import io.gramme.codec.ByteWriter;
 import io.gramme.merkle.EntryDigest;
 import io.gramme.merkle.TreeShape;
@@ -96,6 +97,19 @@ record RecordUpdate(
         || after.siblings().isEmpty()
         || after.siblings().isDeleted()
         || after.dots().isVote() && hasSameRevision(before, after);
+  }
+
+  /**
+   * Whether a change log names the key: the record gains or loses a dot, or a value becomes a
+   * tombstone. Reaping and cleanup remove a record without a change that a client could see.
+   */
+  static boolean isLogged(Siblings before, Siblings after) {
+    if (after.isEmpty() || before == after) return false;
+    if (!before.hasSameVersionsAs(after)) return true;
+    for (int i = 0; i < after.size(); i++)
+      if (before.versions().get(i).isTombstone() != after.versions().get(i).isTombstone())
+        return true;
+    return false;
   }
 
   private static boolean hasSameRevision(LocalRecord before, LocalRecord after) {

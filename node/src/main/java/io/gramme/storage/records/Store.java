@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -37,10 +38,11 @@ import java.util.function.Supplier;
  * write fails, reads return the previous record, and the incarnation of the {@link DataDirectory}
  * has changed by then.
  *
- * <p>A record, its index entry, the hash of its leaf, its entries by time and its terms change in
- * one batch. There is one hash tree of {@link TreeShape#DEFAULT} per number of replicas in use. The
- * first use loads the trees from their stored leaves. After a failed write they may differ from the
- * records. The store then rebuilds them before it returns any hash, also after a restart.
+ * <p>A record, its index entry, the hash of its leaf, its entries by time, its terms and its entry
+ * in the {@link ChangeLogs} change in one batch. There is one hash tree of {@link
+ * TreeShape#DEFAULT} per number of replicas in use. The first use loads the trees from their stored
+ * leaves. After a failed write they may differ from the records. The store then rebuilds them
+ * before it returns any hash, also after a restart.
  *
  * <p>Each entry has a checksum of its key and value, so damage causes an exception and never
  * another record.
@@ -87,15 +89,28 @@ public final class Store {
   private final PartitionTrees trees;
   private final TimeIndexes times;
   private final PartitionIndexes indexes;
+  private final ChangeLogs logs;
   private boolean tombstonesCounted;
   private long tombstones;
 
+  /** A store whose buckets have no feeds. */
   public Store(
       int partition,
       GroupCommit writer,
       DamageReporter damage,
       TreeValidity validity,
       IndexSeries series) {
+    this(partition, writer, damage, validity, series, ChangeLogs.unused(writer, damage));
+  }
+
+  public Store(
+      int partition,
+      GroupCommit writer,
+      DamageReporter damage,
+      TreeValidity validity,
+      IndexSeries series,
+      ChangeLogs logs) {
+    this.logs = logs;
     this.partition = partition;
     this.writer = writer;
     this.damage = damage;
@@ -147,11 +162,16 @@ public final class Store {
     List<EntryChange> changes = new ArrayList<>(update.changes());
     if (areTreesValid) changes.addAll(trees.changes(update.leafChanges()));
     if (update.lacksTerms()) changes.add(indexes.revocation());
+    BooleanSupplier submit =
+        () ->
+            RecordUpdate.isShrinking(before, after)
+                ? writer.submitShrinking(
+                    changes, RecordUpdate.storedBytes(before), durability, listener)
+                : writer.submit(changes, durability, listener);
     boolean isAccepted =
-        RecordUpdate.isShrinking(before, after)
-            ? writer.submitShrinking(
-                changes, RecordUpdate.storedBytes(before), durability, listener)
-            : writer.submit(changes, durability, listener);
+        RecordUpdate.isLogged(before.siblings(), after.siblings())
+            ? logs.submit(key, changes, submit, listener)
+            : submit.getAsBoolean();
     if (!isAccepted) return;
     if (areTreesValid) trees.flip(update.leafChanges());
     if (update.lacksTerms()) indexes.restartBuild();

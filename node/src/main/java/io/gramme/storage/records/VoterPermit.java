@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.util.function.LongSupplier;
 
 /**
- * The statement that a database has lost no synced record since an enrolment. Each {@link
- * VoterEntry} and each vote names the random id of a permit, and counts only while that permit is
- * the current one.
+ * The statement that a database has lost no synced record since its grant. Each {@link VoterEntry}
+ * and each vote names the random id of a permit, and counts only while that permit is the current
+ * one. So does each of the {@link ChangeLogs}, which need the same statement.
  *
  * <p>The permit is stored beside the database. Its deletion voids the entries of all partitions at
  * once, needs no free space, and works while the database accepts no writes. A backup does not
@@ -76,7 +76,8 @@ public final class VoterPermit {
   }
 
   /**
-   * Voids all voter entries and votes, because the database may lose or has lost a synced record.
+   * Voids all voter entries, votes and change logs, because the database may lose or has lost a
+   * synced record.
    *
    * @throws StorageFailedException if the disk fails; they are void in this process even then
    */
