@@ -18,10 +18,11 @@ final class MemoryBuckets implements Buckets {
   private final Map<Bucket, Map<String, Object>> changes = new ConcurrentHashMap<>();
   private final Map<String, Map<String, Object>> types = new ConcurrentHashMap<>();
 
-  /** The members without consistent types. */
+  /** The members without consistent types and change feeds. */
   volatile List<String> earlierMembers = List.of();
 
   volatile boolean hasMovingPartitions;
+  volatile int members = 3;
 
   @Override
   public Optional<BucketProperties> of(Bucket bucket) {
@@ -87,6 +88,16 @@ final class MemoryBuckets implements Buckets {
   @Override
   public List<String> membersWithoutConsistentTypes() {
     return earlierMembers;
+  }
+
+  @Override
+  public List<String> membersWithoutFeeds() {
+    return earlierMembers;
+  }
+
+  @Override
+  public int members() {
+    return members;
   }
 
   @Override

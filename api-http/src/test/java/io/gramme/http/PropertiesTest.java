@@ -60,6 +60,42 @@ class PropertiesTest {
   }
 
   @Test
+  void rejectsOnlyNewFeedWhileMemberLacksFeedsOrRingIsTooLarge() {
+    String on = "{\"props\":{\"gramme_changes\":true}}";
+    assertThat(change("/buckets/running/props", on).status()).isEqualTo(204);
+    try {
+      server.buckets.earlierMembers = List.of("n2", "n3");
+      for (String path : List.of("/buckets/new/props", "/types/siblings/props")) {
+        RawResponse refused = change(path, on);
+        assertThat(refused.status()).isEqualTo(409);
+        assertThat(refused.body()).contains("without change feeds", "n2, n3");
+      }
+      server.buckets.earlierMembers = List.of();
+      server.buckets.members = 257;
+      RawResponse refused = change("/buckets/new/props", on);
+      assertThat(refused.status()).isEqualTo(409);
+      assertThat(refused.body()).contains("at most 256 members");
+      assertThat(props("/buckets/new/props")).doesNotContain("gramme_changes");
+      assertThat(change("/buckets/running/props", on).status()).isEqualTo(204);
+    } finally {
+      server.buckets.earlierMembers = List.of();
+      server.buckets.members = 3;
+    }
+  }
+
+  @Test
+  void warnsWhenChangeOrResetEndsFeed() {
+    String path = "/buckets/followed/props";
+    String on = "{\"props\":{\"gramme_changes\":true}}";
+    change(path, on);
+    assertThat(change(path, on.replace("true", "false")).header(WARNING)).contains("feed ends");
+    change(path, on);
+    assertThat(server.send("DELETE " + path + " HTTP/1.1").header(WARNING)).contains("feed ends");
+    assertThat(change(path, on.replace("true", "1")).status()).isEqualTo(400);
+    assertThat(change(path, on.replace("changes", "feed")).status()).isEqualTo(400);
+  }
+
+  @Test
   void returnsChangedPropertiesAsSent() {
     RawResponse changed =
         change(

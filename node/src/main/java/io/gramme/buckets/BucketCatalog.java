@@ -12,9 +12,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -71,7 +73,8 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
    *
    * @param time of the change, by the clock of its author
    * @param author the node that received the change; breaks ties
-   * @param values the differences from the type or from the defaults; empty after a reset
+   * @param values the differences from the type or from the defaults. A reset leaves at most the
+   *     mark of {@link ChangeFeeds}
    * @param bytes the memory that the values take, about
    */
   public record Entry(HybridTime time, String author, Map<String, Object> values, int bytes) {
@@ -98,11 +101,13 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   private final Map<Scope, BucketProperties> effective = new ConcurrentHashMap<>();
 
   private final boolean hasConsistentTypes;
+  private final ChangeFeeds feeds;
 
   private BucketCatalog(Map<Scope, Entry> entries) {
     this.entries = Map.copyOf(entries);
     hasConsistentTypes =
         entries.keySet().stream().anyMatch(scope -> scope.isType() && isConsistent(scope.type()));
+    feeds = new ChangeFeeds(entries);
   }
 
   /** The entries by the bucket or type that they apply to. */
@@ -125,7 +130,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     if (own.isEmpty()) return defaults;
     BucketProperties known = effective.get(scope);
     if (known != null) return known;
-    BucketProperties properties = defaults.with(own);
+    BucketProperties properties = defaults.with(ChangeFeeds.inEffect(own));
     if (effective.size() < MAX_KEPT) effective.put(scope, properties);
     return properties;
   }
@@ -151,6 +156,33 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   /** The names of the consistent types, sorted. */
   public List<String> consistentTypes() {
     return types().stream().filter(this::isConsistent).toList();
+  }
+
+  /** Whether any type or bucket has a change feed. It takes constant time. */
+  public boolean hasFeeds() {
+    return feeds.hasAny();
+  }
+
+  /** Whether any type or bucket has a change feed, or has had one. */
+  public boolean hasHadFeeds() {
+    return feeds.hasMarks();
+  }
+
+  /** Whether the replicas of a bucket log its changes. */
+  public boolean hasFeed(Bucket bucket) {
+    return hasFeeds() && feedOf(bucket).isPresent();
+  }
+
+  /** The id of a bucket's feed, which is new each time the feed begins; empty without a feed. */
+  public OptionalLong feedOf(Bucket bucket) {
+    return feeds.idOf(Scope.of(bucket));
+  }
+
+  /** The types and buckets with a feed and an entry of their own, each with its replicas. */
+  public Map<Scope, Integer> replicasOfFeeds() {
+    return entries.keySet().stream()
+        .filter(scope -> feeds.idOf(scope).isPresent())
+        .collect(Collectors.toMap(scope -> scope, this::replicas));
   }
 
   /** The number of replicas of a bucket's keys, or 1 if its type does not exist. */
@@ -199,7 +231,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
 
   private boolean isSetSince(Scope scope, long sinceMillis) {
     Map<String, Object> values = valuesAt(scope);
-    boolean isReset = entries.containsKey(scope) && values.isEmpty();
+    boolean isReset = entries.containsKey(scope) && ChangeFeeds.isReset(values);
     return (isReset || values.containsKey(REPLICAS)) && timeAt(scope).millis() >= sinceMillis;
   }
 
@@ -228,12 +260,15 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   public Entry changed(Scope scope, Map<String, Object> change, HybridTime now, String author) {
     Map<String, Object> values = new HashMap<>(valuesAt(scope));
     values.putAll(isConsistent(scope.type()) ? ConsistentRules.changeable(change) : change);
-    return new Entry(HybridTime.latest(now, timeAt(scope).next()), author, values);
+    HybridTime time = HybridTime.latest(now, timeAt(scope).next());
+    values.putAll(feeds.markOfChange(scope, change, time, author));
+    return new Entry(time, author, values);
   }
 
   /** The entry that removes all values of a scope. */
   public Entry reset(Scope scope, HybridTime now, String author) {
-    return new Entry(HybridTime.latest(now, timeAt(scope).next()), author, Map.of());
+    HybridTime time = HybridTime.latest(now, timeAt(scope).next());
+    return new Entry(time, author, feeds.markOfReset(scope, time, author));
   }
 
   @Override
@@ -289,7 +324,7 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
    */
   private static long inUse(Map<Scope, Entry> some) {
     return some.entrySet().stream()
-        .filter(each -> each.getKey().isType() || !each.getValue().values().isEmpty())
+        .filter(each -> each.getKey().isType() || !ChangeFeeds.isReset(each.getValue().values()))
         .count();
   }
 

@@ -77,23 +77,30 @@ public final class BucketKeeper
 
   private final String self;
   private final HybridClock clock;
+  private final Consumer<BucketCatalog> stored;
 
-  private BucketKeeper(NodeId self, HybridClock clock) {
-    this.self = self.value();
-    this.clock = clock;
+  private BucketKeeper(Dependencies dependencies) {
+    this.self = dependencies.self().value();
+    this.clock = dependencies.clock();
+    this.stored = dependencies.stored();
   }
 
-  /** The dependencies of {@link CatalogKeeper}, and the clock of this node. */
+  /**
+   * The dependencies of {@link CatalogKeeper}, and the clock of this node.
+   *
+   * @param stored see {@link CatalogRules#onStored}
+   */
   public record Dependencies(
       NodeId self,
       HybridClock clock,
       BooleanSupplier isDiskFull,
       boolean isJournalWhole,
+      Consumer<BucketCatalog> stored,
       Consumer<BucketCatalog> published) {}
 
   public static Behavior<CatalogKeeper.Command> create(Dependencies dependencies) {
     return CatalogKeeper.create(
-        new BucketKeeper(dependencies.self(), dependencies.clock()),
+        new BucketKeeper(dependencies),
         new CatalogKeeper.Dependencies<>(
             dependencies.self(),
             dependencies.isDiskFull(),
@@ -139,6 +146,11 @@ public final class BucketKeeper
     return catalog.isFullFor(scope, entry)
         ? new Reject<>(new CatalogFull())
         : new Write<>(PlacedEntry.of(scope, entry));
+  }
+
+  @Override
+  public void onStored(BucketCatalog catalog) {
+    stored.accept(catalog);
   }
 
   @Override

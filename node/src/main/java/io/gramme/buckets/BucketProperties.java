@@ -32,6 +32,12 @@ public final class BucketProperties {
   /** The number of seconds until values expire; 0 means never. Riak has no such property. */
   public static final String EXPIRES_IN = "gramme_expires_in";
 
+  /**
+   * Whether a bucket has a change feed. Riak has no such property. It has no default, so that
+   * earlier versions accept the document of a bucket that does not set it.
+   */
+  public static final String CHANGES = "gramme_changes";
+
   /** The convergent data type that a client requests for a new type, as in Riak. */
   public static final String DATA_TYPE = "datatype";
 
@@ -64,11 +70,13 @@ public final class BucketProperties {
 
   static final int DEFAULT_PRECISION = 14;
 
-  static final List<String> OWN = List.of(CONSISTENT, DURABILITY, EXPIRES_IN, STRICT_QUORUM);
+  static final List<String> OWN =
+      List.of(CHANGES, CONSISTENT, DURABILITY, EXPIRES_IN, STRICT_QUORUM);
 
   static final List<String> QUORUMS = List.of("r", "w", "rw", "dw", "pr", "pw", "node_confirms");
   static final List<String> FLAGS =
-      List.of("allow_mult", "last_write_wins", "basic_quorum", "notfound_ok", STRICT_QUORUM);
+      List.of(
+          "allow_mult", "last_write_wins", "basic_quorum", "notfound_ok", STRICT_QUORUM, CHANGES);
 
   /** The properties of a bucket of type {@code default}, if none are set. */
   public static final BucketProperties DEFAULT_TYPE = new BucketProperties(defaults(false));
@@ -217,6 +225,11 @@ public final class BucketProperties {
   /** Whether the keys are linearizable: each request for one is a consensus round. */
   public boolean isConsistent() {
     return isConsistent;
+  }
+
+  /** Whether consumers can follow the changes of the keys. */
+  public boolean hasFeed() {
+    return Boolean.TRUE.equals(values.get(CHANGES));
   }
 
   /** The binary logarithm of the number of registers of a HyperLogLog. */

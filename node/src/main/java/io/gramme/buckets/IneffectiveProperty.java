@@ -51,6 +51,9 @@ public record IneffectiveProperty(String name, boolean isOverruled) {
           Map.entry("active", "a bucket type is always active"),
           Map.entry(BucketProperties.RIAK_CONSISTENT, NOT_CONSISTENT),
           Map.entry(BucketProperties.CONSISTENT, NOT_CONSISTENT),
+          Map.entry(
+              BucketProperties.CHANGES,
+              "a version without change feeds has stored it; set it again"),
           Map.entry("rw", "deletes use the properties r and w, or the parameter rw"),
           Map.entry(ALLOW_MULT, "last_write_wins is true"),
           Map.entry(BucketProperties.PRECISION, "the datatype is not hll"),
@@ -149,6 +152,7 @@ public record IneffectiveProperty(String name, boolean isOverruled) {
     return switch (name) {
       case BucketProperties.CONSISTENT, BucketProperties.RIAK_CONSISTENT ->
           effective.isConsistent();
+      case BucketProperties.CHANGES -> Boolean.FALSE.equals(value) || effective.hasFeed();
       case ALLOW_MULT -> !Boolean.TRUE.equals(value) || effective.keepsSiblings();
       case BucketProperties.DATA_TYPE -> effective.dataType().isPresent();
       case BucketProperties.PRECISION -> effective.dataType().equals(Optional.of(DataType.HLL));

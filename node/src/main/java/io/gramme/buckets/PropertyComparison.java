@@ -174,6 +174,9 @@ public record PropertyComparison(Side backup, Side ring) {
     differences.keySet().removeAll(OF_CREATION);
     // A consistent type has the N of its ring.
     if (ring.effective().isConsistent()) differences.remove("n_val");
+    // This property has no default, so "false" and "not set" are equal.
+    if (backup.effective().hasFeed() == ring.effective().hasFeed())
+      differences.remove(BucketProperties.CHANGES);
     for (String name : BucketProperties.QUORUMS)
       if (isEquivalentQuorum(name)) differences.remove(name);
     return differences;

@@ -36,6 +36,7 @@ final class PropertyNames {
           Map.entry("w", List.of("w_val", "write_quorum")),
           Map.entry(BucketProperties.DATA_TYPE, List.of("type", "crdt")),
           Map.entry(BucketProperties.CONSISTENT, List.of("consistency", "linearizable")),
+          Map.entry(BucketProperties.CHANGES, List.of("feed", "change_feed")),
           Map.entry(BucketProperties.PRECISION, List.of("precision")),
           Map.entry(BucketProperties.EXPIRES_IN, List.of("ttl", "expiry", "expiry_secs")));
 
@@ -50,7 +51,8 @@ final class PropertyNames {
   static boolean isReal(String name) {
     return REAL.contains(name)
         || name.equals(BucketProperties.EFFECTIVE_DATA_TYPE)
-        || name.equals(BucketProperties.CONSENSUS);
+        || name.equals(BucketProperties.CONSENSUS)
+        || name.equals(ChangeFeeds.MARK);
   }
 
   /** The real name that a client probably meant; empty if none is similar. */

@@ -271,6 +271,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   }
 
   private void publish(S catalog) {
+    if (completeness.hasRing() && !completeness.isPartial()) rules.onStored(catalog);
     if (completeness.isComplete()) dependencies.published().accept(catalog);
   }
 

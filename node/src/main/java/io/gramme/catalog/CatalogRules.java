@@ -48,6 +48,12 @@ public interface CatalogRules<C extends CatalogKeeper.Change, S extends Catalog<
   /** Runs after each read of the journal. */
   default void onRecovered() {}
 
+  /**
+   * Receives the catalog of the journal whenever it may have changed, before it is published. It
+   * can lack the changes since the node stopped, but no earlier ones.
+   */
+  default void onStored(S catalog) {}
+
   /** The reachable peers that store this catalog. Only they receive messages. */
   default Set<NodeId> readers(Peers peers) {
     return peers.reachable();

@@ -19,6 +19,8 @@ public enum Feature {
   OLD_COUNTERS("counters", 1, "counters under ordinary keys"),
   /** Earlier versions would serve such keys without a consensus round. */
   CONSISTENT_TYPES("consistent", 3, "consistent bucket types"),
+  /** Earlier versions would store records without logging them. */
+  CHANGE_FEEDS("changes", 4, "change feeds"),
   /** The only feature that depends on the settings of a node: it needs a certificate. */
   TLS("tls", 1, "encrypted connections");
 

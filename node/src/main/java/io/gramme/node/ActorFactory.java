@@ -9,6 +9,7 @@ import io.gramme.antientropy.Compactor;
 import io.gramme.antientropy.Enroller;
 import io.gramme.antientropy.FilledReplicasFile;
 import io.gramme.antientropy.LateRecords;
+import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
 import io.gramme.causality.SteadyClock;
@@ -232,7 +233,7 @@ final class ActorFactory {
     return new ConsensusRequests(node.id(), ConsensusLimits.DEFAULT, host, node.stats());
   }
 
-  Behavior<CatalogKeeper.Command> bucketKeeper(CatalogProgress progress) {
+  Behavior<CatalogKeeper.Command> bucketKeeper(CatalogProgress progress, Fences fences) {
     return BucketKeeper.create(
         new BucketKeeper.Dependencies(
             node.id(),
@@ -240,12 +241,21 @@ final class ActorFactory {
             this::isJournalFull,
             dependencies.isJournalWhole(),
             catalog -> {
+              onBucketsStored(catalog);
+              fences.acceptRecords();
+            },
+            catalog -> {
               if (catalog.hasDataTypes()) use(Feature.DATA_TYPES);
               if (catalog.hasConsistentTypes()) use(Feature.CONSISTENT_TYPES);
               dependencies.view().publishCatalog(catalog);
               progress.onPublished();
               guardian.tell(new NodeGuardian.BucketsPublished(catalog));
             }));
+  }
+
+  /** The vnodes store records before a member has confirmed the catalog of a whole journal. */
+  private void onBucketsStored(BucketCatalog catalog) {
+    if (catalog.hasHadFeeds()) use(Feature.CHANGE_FEEDS);
   }
 
   /** Earlier versions must not read the disk or the messages of this node any more. */

@@ -129,7 +129,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private final Dependencies dependencies;
   private final NetworkFaults faults;
   private final CatalogProgress catalogs;
-  private final Fences fences = new Fences();
+  private final Fences fences = Fences.rejectingRecords();
   private final ActorRef<Coordinators.Command> coordinators;
   private final ActorRef<CatalogKeeper.Command> buckets;
   private final ActorRef<CatalogKeeper.Command> access;
@@ -180,7 +180,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     var queries =
         start(actors.queries(context.getSystem(), vnodes, coordinators), QueryCoordinator.PATH);
     start(OversizedMessages.create(dependencies.stats()), "oversized-messages");
-    buckets = start(actors.bucketKeeper(catalogs), BucketKeeper.PATH);
+    buckets = start(actors.bucketKeeper(catalogs, fences), BucketKeeper.PATH);
     access = start(actors.accessKeeper(catalogs), AccessKeeper.PATH);
     ring = start(actors.ringKeeper(), RingKeeper.PATH);
     ComparedDisk disk =

@@ -34,6 +34,27 @@ public final class Fences {
   }
 
   private final ConcurrentMap<Integer, Fence> fences = new ConcurrentHashMap<>();
+  private volatile boolean acceptsRecords = true;
+
+  /**
+   * The fences of a node that does not know yet which buckets have a change feed. Its replicas
+   * store no record until {@link #acceptRecords}, because they would not log it.
+   */
+  public static Fences rejectingRecords() {
+    Fences fences = new Fences();
+    fences.acceptsRecords = false;
+    return fences;
+  }
+
+  /** The node has its bucket properties. */
+  public void acceptRecords() {
+    acceptsRecords = true;
+  }
+
+  /** Whether the replicas may change the versions of a key. */
+  public boolean acceptsRecords() {
+    return acceptsRecords;
+  }
 
   /**
    * Records that this node's ring has reached a stamp and that its disk stores it. A lower stamp

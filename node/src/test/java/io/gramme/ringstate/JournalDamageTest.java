@@ -193,6 +193,7 @@ class JournalDamageTest {
                       new HybridClock(System::currentTimeMillis, 1_000),
                       () -> false,
                       true,
+                      stored -> {},
                       now -> catalog = Optional.of(now))));
       buckets.tell(new CatalogKeeper.RingKnown(Set.of()));
       ring =

@@ -184,7 +184,8 @@ class JournalErrorsTest {
     ActorRef<CatalogKeeper.Command> keeper =
         kit.spawn(
             BucketKeeper.create(
-                new BucketKeeper.Dependencies(ANN, clock, isDiskFull::get, true, catalogs::add)));
+                new BucketKeeper.Dependencies(
+                    ANN, clock, isDiskFull::get, true, stored -> {}, catalogs::add)));
     keeper.tell(new CatalogKeeper.RingKnown(Set.of()));
     return keeper;
   }

@@ -55,6 +55,7 @@ class KeepersTest {
   private final ActorTestKit kit = ActorTestKit.create("keepers", CONFIG);
 
   private final BlockingQueue<BucketCatalog> catalogs = new LinkedBlockingQueue<>();
+  private final BlockingQueue<BucketCatalog> stored = new LinkedBlockingQueue<>();
   private final TestProbe<CatalogKeeper.Outcome> client = kit.createTestProbe();
   private final TestProbe<Entries> peer = kit.createTestProbe();
 
@@ -152,9 +153,21 @@ class KeepersTest {
     keeper.tell(new Compare(1, peer.getRef()));
     Entries mine = peer.receiveMessage();
     assertThat(catalogs).isEmpty();
+    assertThat(stored).isEmpty();
     BucketCatalog same = BucketCatalog.EMPTY.with(mine.entries());
     keeper.tell(new Compare(same.digest(), peer.getRef()));
     assertThat(next(catalogs)).isEqualTo(same);
+    assertThat(stored).containsOnly(same);
+  }
+
+  @Test
+  void reportsNoStoredCatalogOfJournalWithoutRing() {
+    ActorRef<CatalogKeeper.Command> keeper = startBuckets(kit, true);
+    keeper.tell(new CatalogKeeper.RingMissing());
+    keeper.tell(new CatalogKeeper.RingKnown(Set.of(BOB)));
+    keeper.tell(new Compare(1, peer.getRef()));
+    peer.receiveMessage();
+    assertThat(stored).isEmpty();
   }
 
   @Test
@@ -172,6 +185,7 @@ class KeepersTest {
       keeper.tell(new Compare(1, asker.getRef()));
       asker.receiveMessage();
       assertThat(catalogs).isEmpty();
+      assertThat(stored.isEmpty()).as("waits for a member").isNotEqualTo(isJournalWhole);
       ManualTime.get(withoutTimers.system()).timePasses(Duration.ofMinutes(1));
       keeper.tell(new Compare(2, asker.getRef()));
       asker.receiveMessage();
@@ -242,7 +256,8 @@ class KeepersTest {
     HybridClock clock = new HybridClock(() -> 1_000, 1_000);
     return kit.spawn(
         BucketKeeper.create(
-            new BucketKeeper.Dependencies(ANN, clock, () -> false, isJournalWhole, catalogs::add)));
+            new BucketKeeper.Dependencies(
+                ANN, clock, () -> false, isJournalWhole, stored::add, catalogs::add)));
   }
 
   private static <T> T next(BlockingQueue<T> published) {

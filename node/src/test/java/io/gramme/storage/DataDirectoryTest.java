@@ -308,11 +308,11 @@ class DataDirectoryTest {
   void refusesOtherDiskFormat() throws IOException {
     open(data, SETTINGS).close();
     Path identity = data.resolve("identity");
-    Files.writeString(identity, Files.readString(identity).replace("format=1", "format=4"));
+    Files.writeString(identity, Files.readString(identity).replace("format=1", "format=5"));
     assertThatThrownBy(() -> open(data, SETTINGS))
         .isInstanceOf(DirectoryRefusedException.class)
-        .hasMessageContaining("format 4")
-        .hasMessageContaining("supports only formats 1 to 3");
+        .hasMessageContaining("format 5")
+        .hasMessageContaining("supports only formats 1 to 4");
   }
 
   /** Released versions support only format 1. */

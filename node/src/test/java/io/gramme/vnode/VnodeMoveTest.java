@@ -67,6 +67,10 @@ class VnodeMoveTest {
   @BeforeEach
   void open() {
     directory = MemoryVnodes.open(root, ANN);
+    start(fences);
+  }
+
+  private void start(Fences fences) {
     vnode =
         BehaviorTestKit.create(
             Vnode.create(
@@ -85,6 +89,18 @@ class VnodeMoveTest {
       assertThat(answerTo(old)).isEqualTo(new Refused(1, ANN, Reason.RING_CHANGED));
     assertThat(answerTo(get(JOINT))).isInstanceOf(KeyRead.class);
     assertThat(answerTo(merge(VnodeProtocol.UNFENCED, CART, 1))).isEqualTo(new Stored(1, ANN));
+  }
+
+  @Test
+  void storesNoRecordBeforeNodeHasBucketProperties() {
+    Fences atStart = Fences.rejectingRecords();
+    start(atStart);
+    Command repair = merge(VnodeProtocol.UNFENCED, CART, 1);
+    for (Command write : List.of(create(PENDING), merge(PENDING, CART, 1), repair))
+      assertThat(answerTo(write)).isEqualTo(new Refused(1, ANN, Reason.RING_BEHIND));
+    assertThat(answerTo(get(PENDING))).isInstanceOf(KeyRead.class);
+    atStart.acceptRecords();
+    assertThat(answerTo(repair)).isEqualTo(new Stored(1, ANN));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.gramme.api.buckets.PropertyOutcome.Stored;
 import io.gramme.api.limits.Limits;
 import io.gramme.api.text.WarningText;
 import io.gramme.buckets.BucketProperties;
+import io.gramme.buckets.ChangeFeeds;
 import io.gramme.buckets.IneffectiveProperty;
 import io.gramme.buckets.PropertyRules;
 import io.gramme.buckets.PropertyRules.Problem;
@@ -17,6 +18,7 @@ import io.gramme.model.DataType;
 import io.gramme.model.Excerpt;
 import io.gramme.service.data.Buckets;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,9 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
   private static final Logger LOG = LoggerFactory.getLogger(PropertyChanges.class);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int MAX_LOG_CHARACTERS = 20_000;
+  private static final String FEED_ENDS =
+      "the change feed ends, and the nodes delete its logs; if it begins again, its consumers"
+          + " receive 410";
 
   /**
    * Changes some properties of a bucket.
@@ -45,13 +49,17 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
    */
   public CompletionStage<PropertyOutcome> change(
       Bucket bucket, BucketProperties before, PropertyChange change) {
-    String subject = "the bucket " + bucket.type() + "/" + new Excerpt(bucket.name().text());
-    return checked(subject, before, change, values -> stored(buckets.change(bucket, values)));
+    return checked(
+        subject(bucket), before, change, values -> stored(buckets.change(bucket, values)));
   }
 
   /** Resets a bucket to the properties of its type. */
   public CompletionStage<PropertyOutcome> reset(Bucket bucket) {
-    return stored(buckets.reset(bucket));
+    boolean endsFeed =
+        buckets.of(bucket).filter(BucketProperties::hasFeed).isPresent()
+            && buckets.ofType(bucket.type()).filter(BucketProperties::hasFeed).isEmpty();
+    return warned(
+        stored(buckets.reset(bucket)), subject(bucket), endsFeed ? List.of(FEED_ENDS) : List.of());
   }
 
   /**
@@ -135,6 +143,10 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
     return CompletableFuture.completedStage(new NotStored(Reason.CONFLICT, sentence));
   }
 
+  private static String subject(Bucket bucket) {
+    return "the bucket " + bucket.type() + "/" + new Excerpt(bucket.name().text());
+  }
+
   private static String subject(String type) {
     return "the bucket type " + type;
   }
@@ -159,17 +171,31 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
     Optional<String> excess = excess(before, after);
     if (excess.isPresent())
       return CompletableFuture.completedStage(new NotStored(Reason.TOO_LARGE, excess.get()));
-    List<String> warnings = warnings(change, after);
-    return store
-        .apply(values)
-        .thenApply(outcome -> outcome instanceof Stored ? logged(subject, warnings) : outcome);
+    if (after.hasFeed() && !before.hasFeed()) {
+      List<String> others = buckets.membersWithoutFeeds();
+      if (!others.isEmpty()) return lacking("change feeds", others);
+      if (buckets.members() > ChangeFeeds.MAX_MEMBERS)
+        return conflict(
+            "a change feed needs a ring of at most %d members, and this one has %d"
+                .formatted(ChangeFeeds.MAX_MEMBERS, buckets.members()));
+    }
+    return warned(store.apply(values), subject, warnings(change, before, after));
   }
 
-  private static List<String> warnings(PropertyChange change, BucketProperties after) {
-    Stream<String> ineffective =
-        IneffectiveProperty.among(change.values(), after).stream()
-            .map(IneffectiveProperty::sentence);
-    return Stream.concat(ineffective, change.warnings().stream()).toList();
+  private static List<String> warnings(
+      PropertyChange change, BucketProperties before, BucketProperties after) {
+    List<String> warnings = new ArrayList<>();
+    if (before.hasFeed() && !after.hasFeed()) warnings.add(FEED_ENDS);
+    for (IneffectiveProperty each : IneffectiveProperty.among(change.values(), after))
+      warnings.add(each.sentence());
+    warnings.addAll(change.warnings());
+    return List.copyOf(warnings);
+  }
+
+  private static CompletionStage<PropertyOutcome> warned(
+      CompletionStage<PropertyOutcome> change, String subject, List<String> warnings) {
+    return change.thenApply(
+        outcome -> outcome instanceof Stored ? logged(subject, warnings) : outcome);
   }
 
   private static Stored logged(String subject, List<String> warnings) {

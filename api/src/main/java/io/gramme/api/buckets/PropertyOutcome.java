@@ -11,7 +11,7 @@ public sealed interface PropertyOutcome {
   /**
    * The change is stored.
    *
-   * @param warnings a sentence for each part that has no effect
+   * @param warnings a sentence for each part that has no effect, and for the end of a change feed
    */
   record Stored(List<String> warnings) implements PropertyOutcome {}
 
@@ -45,7 +45,7 @@ public sealed interface PropertyOutcome {
 
   /** Why valid values are not stored. */
   enum Reason {
-    /** The state of the ring prevents the creation of the type. */
+    /** The state of the ring prevents the creation of the type, or a change feed. */
     CONFLICT,
     /** The properties of the bucket, or of all buckets, would exceed a limit. */
     TOO_LARGE,

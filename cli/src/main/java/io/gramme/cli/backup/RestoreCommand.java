@@ -84,6 +84,15 @@ public final class RestoreCommand {
       "the keys of consistent types (%s) arrive as copies, without conditions. They keep their"
           + " guarantee only if no client uses these types in this ring before the restore has"
           + " ended. Revisions that clients received after the backup can repeat.";
+  private static final String FEEDS_OF_CLUSTER =
+      "all change logs are lost in this restore. Consumers of change feeds receive 410, and begin"
+          + " again.";
+  private static final String FEEDS_OF_NODE =
+      "this node loses its change logs. Consumers of change feeds receive 410 if a bucket has one"
+          + " replica, or if a second node loses its logs before they have read a complete page.";
+  private static final String FEEDS_INTO =
+      "cursors of change feeds are valid only in their own ring. Consumers that move to this ring"
+          + " begin again, without a cursor.";
 
   /** The result of {@code --into}, with its document if that is printed. */
   private record Upload(UploadReport report, Optional<ObjectNode> document) {}
@@ -169,6 +178,7 @@ public final class RestoreCommand {
               + " Or use --whole-cluster if no member runs, or --force if deleted keys can return.");
     if (backup.hasConsistentTypes() && has(WHOLE_CLUSTER)) warn(WHOLE_CLUSTER_RISK);
     else if (backup.hasConsistentTypes() && objection.isPresent()) warn(FORCE_RISK);
+    if (backup.hasHadFeeds()) warn(has(WHOLE_CLUSTER) ? FEEDS_OF_CLUSTER : FEEDS_OF_NODE);
     BackupRestore restore = new BackupRestore(manifests.get(0), directory);
     restore.restore(new SecureRandom()::nextLong, Instant.now(), progressOf(backup));
     if (has(WHOLE_CLUSTER)) restore.trustJournal();
@@ -256,6 +266,7 @@ public final class RestoreCommand {
     try (BackupSet backups = open(selection)) {
       List<String> consistent = backups.catalog().consistentTypes();
       if (!consistent.isEmpty()) warn(INTO_RISK.formatted(Names.first(consistent)));
+      if (backups.catalog().hasFeeds()) warn(FEEDS_INTO);
       PropertyRestore properties =
           new PropertyRestore(backups.catalog(), ring, has(KEEP_PROPERTIES));
       UploadReport report = new BackupUpload(backups, properties, sender, meter).run();

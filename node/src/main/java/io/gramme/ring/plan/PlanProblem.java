@@ -38,7 +38,9 @@ public record PlanProblem(Kind kind, String message, String risk) {
     /** The remaining members would be too few for the quorums of a bucket. */
     QUORUM(true),
     /** A node would receive more data than its disk can store. */
-    DISK(true);
+    DISK(true),
+    /** The ring would have too many members for its change feeds. */
+    FEEDS(true);
 
     private final boolean canBeForced;
 

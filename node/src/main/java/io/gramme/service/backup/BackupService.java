@@ -236,7 +236,9 @@ public final class BackupService implements Backups {
         ring.map(known -> known.version().epoch()).orElse(0L),
         ring.map(Ring::partitions).orElse(0),
         settings.grace().toMillis(),
-        filled);
+        filled,
+        // A needless warning of the restore is better than a missing one.
+        view.catalog().map(BucketCatalog::hasConsistentTypes).orElse(true));
   }
 
   private void failed(RuntimeException why) {

@@ -82,6 +82,12 @@ public interface Buckets {
   /** The other members that prevent the creation of a consistent type. */
   List<String> membersWithoutConsistentTypes();
 
+  /** The other members that prevent a new change feed. */
+  List<String> membersWithoutFeeds();
+
+  /** The number of members of the ring. */
+  int members();
+
   /** Whether partitions move to new replicas. That prevents the creation of a consistent type. */
   boolean hasMovingPartitions();
 

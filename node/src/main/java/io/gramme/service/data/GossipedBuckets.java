@@ -95,6 +95,16 @@ public final class GossipedBuckets implements Buckets {
   }
 
   @Override
+  public List<String> membersWithoutFeeds() {
+    return membersLacking(Feature.CHANGE_FEEDS, catalog().hasHadFeeds());
+  }
+
+  @Override
+  public int members() {
+    return view.ring().orElseThrow().version().members().size();
+  }
+
+  @Override
   public boolean hasMovingPartitions() {
     return !view.ring().orElseThrow().isSettled();
   }

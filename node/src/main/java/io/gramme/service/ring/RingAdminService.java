@@ -223,11 +223,13 @@ public final class RingAdminService implements RingAdmin {
             reply -> withRisk(change, reply.result(staged -> staged("staged: " + change))));
   }
 
-  /** A removal that ends the guarantee of consistent types says so before its confirmation. */
+  /** A removal that harms consistent types or change feeds says so before its confirmation. */
   private CompletionStage<AdminResult> withRisk(Change change, AdminResult result) {
     boolean canLoseNode = change instanceof Change.ForceRemove || change instanceof Change.Replace;
-    if (!(result instanceof AdminResult.Done) || !canLoseNode || !catalog().hasConsistentTypes())
-      return done(result);
+    boolean hasRisk =
+        canLoseNode && catalog().hasConsistentTypes()
+            || (canLoseNode || change instanceof Change.Leave) && catalog().hasFeeds();
+    if (!(result instanceof AdminResult.Done) || !hasRisk) return done(result);
     return keeper
         .ask(RingProtocol.GetPlan::new)
         .thenApplyAsync(
@@ -235,13 +237,16 @@ public final class RingAdminService implements RingAdmin {
                 reply
                     .outcome()
                     .filter(RingProtocol.Planned.class::isInstance)
-                    .flatMap(
-                        outcome -> risksOf(((RingProtocol.Planned) outcome).plan()).lostMajority())
+                    .flatMap(outcome -> riskOfRemoval(((RingProtocol.Planned) outcome).plan()))
                     .<AdminResult>map(
-                        problem ->
+                        risk ->
                             new AdminResult.Done(
-                                staged("warning: " + problem.message() + "; staged: " + change)))
+                                staged("warning: " + risk + "; staged: " + change)))
                     .orElse(result));
+  }
+
+  private Optional<String> riskOfRemoval(MembershipPlan plan) {
+    return risksOf(plan).lostMajority().map(PlanProblem::message).or(feedRisksOf(plan)::ofLeaving);
   }
 
   private static Confirmation staged(String what) {
@@ -273,7 +278,8 @@ public final class RingAdminService implements RingAdmin {
 
   /** The ring keeper has no bucket properties, so this service adds their problems. */
   private MembershipPlan checked(RingProtocol.Outcome planned) {
-    MembershipPlan plan = risksOf(((RingProtocol.Planned) planned).plan()).checked();
+    MembershipPlan withFeeds = feedRisksOf(((RingProtocol.Planned) planned).plan()).checked();
+    MembershipPlan plan = risksOf(withFeeds).checked();
     List<RaisedBucket> raised =
         BucketQuorums.raisedBuckets(dependencies.view().antiEntropy().raised());
     BucketQuorums quorums = BucketQuorums.in(catalog()).whileFilling(raised);
@@ -282,6 +288,10 @@ public final class RingAdminService implements RingAdmin {
 
   private ConsistentRisks risksOf(MembershipPlan plan) {
     return new ConsistentRisks(ringOf(plan), plan, catalog().consistentTypes());
+  }
+
+  private FeedRisks feedRisksOf(MembershipPlan plan) {
+    return new FeedRisks(plan, catalog().replicasOfFeeds());
   }
 
   private Ring ringOf(MembershipPlan plan) {

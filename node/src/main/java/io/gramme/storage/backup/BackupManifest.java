@@ -23,12 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The list of files in one backup of a node. It is written last, so a backup with a manifest is
  * complete.
  *
- * @param format {@link #FORMAT}, or the disk format of a node with consistent types
+ * @param format {@link #FORMAT}, or the disk format of a node with consistent types or change feeds
  * @param origin the source of the data
  * @param ringInfo the ring at the time of the backup
  * @param takenMillis the start of the backup, in milliseconds since 1970
@@ -50,6 +51,13 @@ public record BackupManifest(
   /** Earlier versions would restore a consistent type as an ordinary one. */
   private static final int CONSISTENT_FORMAT = Feature.CONSISTENT_TYPES.format();
 
+  private static final List<String> FORMATS =
+      IntStream.rangeClosed(FORMAT, Feature.LATEST_FORMAT)
+          .map(BackupManifest::formatOf)
+          .distinct()
+          .mapToObj(Integer::toString)
+          .toList();
+
   /** The suffix of a manifest file, after its {@link #name}. */
   public static final String SUFFIX = ".backup";
 
@@ -68,6 +76,7 @@ public record BackupManifest(
 
   // Earlier versions ignore unknown fields, but reject unknown files.
   private static final String RUN = "run";
+  private static final String CONSISTENT = "consistent";
   private static final ReplicaLines FILLED = new ReplicaLines("filled=");
 
   /**
@@ -98,8 +107,14 @@ public record BackupManifest(
    * @param partitions the number of partitions, 0 if there was no ring
    * @param graceMillis the minimum age of reaped tombstones
    * @param filled what the node knew about the replicas before it copied its records
+   * @param hasConsistentTypes whether the ring had one; only formats above theirs store it
    */
-  public record RingInfo(long epoch, int partitions, long graceMillis, FilledReplicas filled) {
+  public record RingInfo(
+      long epoch,
+      int partitions,
+      long graceMillis,
+      FilledReplicas filled,
+      boolean hasConsistentTypes) {
 
     public RingInfo {
       if (epoch < 0 || graceMillis < 0 || partitions < 0)
@@ -108,9 +123,9 @@ public record BackupManifest(
         throw new IllegalArgumentException(partitions + " partitions");
     }
 
-    /** A ring without knowledge about its replicas. */
+    /** A ring without consistent types, and without knowledge about its replicas. */
     public RingInfo(long epoch, int partitions, long graceMillis) {
-      this(epoch, partitions, graceMillis, FilledReplicas.UNKNOWN);
+      this(epoch, partitions, graceMillis, FilledReplicas.UNKNOWN, false);
     }
   }
 
@@ -136,7 +151,7 @@ public record BackupManifest(
     files = List.copyOf(files);
   }
 
-  /** A backup without consistent types. */
+  /** A backup that every version reads. */
   public BackupManifest(
       Origin origin,
       RingInfo ringInfo,
@@ -153,7 +168,12 @@ public record BackupManifest(
 
   /** Whether the ring had a consistent type. */
   public boolean hasConsistentTypes() {
-    return format >= CONSISTENT_FORMAT;
+    return format == CONSISTENT_FORMAT || ringInfo.hasConsistentTypes();
+  }
+
+  /** Whether the ring had a change feed, at the time of the backup or earlier. */
+  public boolean hasHadFeeds() {
+    return format >= Feature.CHANGE_FEEDS.format();
   }
 
   /** The name of the backup: its start time. Names sort by time. */
@@ -197,6 +217,8 @@ public record BackupManifest(
     body.append("\npartitions=").append(ringInfo.partitions());
     body.append("\ngrace=").append(ringInfo.graceMillis()).append('\n');
     run.ifPresent(start -> body.append(RUN + "=").append(start.toEpochMilli()).append('\n'));
+    if (format > CONSISTENT_FORMAT)
+      body.append(CONSISTENT + "=").append(ringInfo.hasConsistentTypes()).append('\n');
     body.append(FILLED.text(ringInfo.filled().counts()));
     for (Entry file : files)
       body.append(FILE)
@@ -235,15 +257,9 @@ public record BackupManifest(
     int end = text.lastIndexOf(SUM);
     if (!text.startsWith("format=")) throw new MalformedBytesException("it has no format");
     String format = text.substring("format=".length(), text.indexOf('\n')).strip();
-    if (!format.equals(Integer.toString(FORMAT))
-        && !format.equals(Integer.toString(CONSISTENT_FORMAT)))
+    if (!FORMATS.contains(format))
       throw new MalformedBytesException(
-          "it has the format "
-              + format
-              + ", and this version reads "
-              + FORMAT
-              + " and "
-              + CONSISTENT_FORMAT);
+          "it has the format " + format + ", and this version reads " + String.join(", ", FORMATS));
     if (end < 0) throw new MalformedBytesException("it is cut short");
     String body = text.substring(0, end);
     if (!text.equals(body + SUM + Checksum.of(body) + "\n"))
@@ -271,7 +287,8 @@ public record BackupManifest(
             Long.parseLong(field(fields, "epoch")),
             Integer.parseInt(field(fields, "partitions")),
             Long.parseLong(field(fields, "grace")),
-            new FilledReplicas(FILLED.parse(body))),
+            new FilledReplicas(FILLED.parse(body)),
+            Boolean.parseBoolean(fields.get(CONSISTENT))),
         Long.parseLong(field(fields, "taken")),
         Optional.ofNullable(fields.get(RUN)).map(Long::parseLong).map(Instant::ofEpochMilli),
         files);

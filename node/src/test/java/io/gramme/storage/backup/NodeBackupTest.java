@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gramme.buckets.FilledReplicas;
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
 import io.gramme.causality.LocalRecord;
 import io.gramme.causality.VersionVector;
 import io.gramme.model.Durability;
+import io.gramme.model.Feature;
+import io.gramme.model.NodeId;
 import io.gramme.model.Value;
 import io.gramme.storage.Answer;
 import io.gramme.storage.Cart;
@@ -43,6 +46,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -270,6 +274,22 @@ class NodeBackupTest {
     assertThat(scratch.at("restored"))
         .satisfiesAnyOf(
             root -> assertThat(root).doesNotExist(), root -> assertThat(root).isEmptyDirectory());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void manifestWithFeedsStatesWhetherRingHasConsistentTypes(boolean isConsistent)
+      throws IOException {
+    BackupManifest backup =
+        new BackupManifest(
+            Feature.CHANGE_FEEDS.format(),
+            new BackupManifest.Origin(new NodeId("ann"), "0".repeat(16), 1, 1, false),
+            new RingInfo(3, 64, 0, FilledReplicas.UNKNOWN, isConsistent),
+            1,
+            Optional.empty(),
+            List.of());
+    Path file = Files.writeString(scratch.at("feeds.backup"), backup.text());
+    assertThat(BackupManifest.read(file).hasConsistentTypes()).isEqualTo(isConsistent);
   }
 
   @Test
