@@ -1,5 +1,6 @@
 package io.gramme.client;
 
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +32,18 @@ public final class AsyncBucket<T> {
   /** Like {@link Bucket#get(Name)}. */
   public CompletableFuture<Found<T>> get(Name key) {
     return runner.later(() -> operations.get(key));
+  }
+
+  /** Like {@link Bucket#watch(Name, Found, Duration)}. It occupies a thread while it waits. */
+  public CompletableFuture<Found<T>> watch(Name key, Found<T> known, Duration wait) {
+    WaitingOperations.check(wait);
+    return runner.later(() -> operations.waiting().watch(key, known, wait));
+  }
+
+  /** Like {@link Bucket#changes}. It occupies a thread while it waits. */
+  public CompletableFuture<Changes<T>> changes(String cursor, int max, Duration wait) {
+    WaitingOperations.check(max, wait);
+    return runner.later(() -> operations.waiting().changes(cursor, max, wait));
   }
 
   /** Like {@link Bucket#put(Name, Object, Context)}. */

@@ -1,5 +1,6 @@
 package io.gramme.client;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -102,6 +103,30 @@ public final class Bucket<T> {
   /** {@link #get(Name)} with a text key. */
   public Found<T> get(String key) {
     return get(Name.of(key));
+  }
+
+  /**
+   * Waits until a key differs from an earlier read. A watch sees states, not each write, and has
+   * the guarantees of {@link #get(Name)}. The bucket needs no change feed.
+   *
+   * <pre>{@code
+   * Found<Limits> next = config.watch("limits", found, Duration.ofSeconds(30));
+   * }</pre>
+   *
+   * @param known the result of a read or a watch of this key; if it is empty, the watch waits for a
+   *     value
+   * @param wait any time; the {@link Timeouts} apply in addition
+   * @return the new state, which is empty after a delete or an expiry; {@code known} itself if the
+   *     key has not changed in that time
+   */
+  public Found<T> watch(Name key, Found<T> known, Duration wait) {
+    WaitingOperations.check(wait);
+    return runner.now(() -> operations.waiting().watch(key, known, wait));
+  }
+
+  /** {@link #watch(Name, Found, Duration)} with a text key. */
+  public Found<T> watch(String key, Found<T> known, Duration wait) {
+    return watch(Name.of(key), known, wait);
   }
 
   /**
@@ -393,5 +418,39 @@ public final class Bucket<T> {
       page.keys().forEach(consumer);
     }
     return isComplete;
+  }
+
+  /**
+   * Reads one page of the bucket's change feed. Of the {@link Options}, the timeout applies.
+   *
+   * @param cursor of the previous page; empty for a page without changes, whose cursor is "now"
+   * @param max the number of keys, 1 to {@link Changes#MAX_CHANGES}; the server may return fewer
+   * @param wait the time after which a page without changes returns; the {@link Timeouts} apply in
+   *     addition
+   * @throws MissingChangesException if changes after the cursor may be missing
+   * @throws RefusedRequestException with 409 if the bucket has no feed; with 400 if the cursor is
+   *     damaged, or belongs to another bucket or ring
+   * @throws UnsupportedRequestException if the server has no change feeds
+   */
+  public Changes<T> changes(String cursor, int max, Duration wait) {
+    WaitingOperations.check(max, wait);
+    return runner.now(() -> operations.waiting().changes(cursor, max, wait));
+  }
+
+  /**
+   * Keeps a mirror of the bucket current, on the calling thread. Without a cursor, and if changes
+   * may be missing, it calls {@link Follower#beginAgain} and passes on all keys, which needs the
+   * permission {@code index}. While the ring is unavailable, it retries without an end.
+   *
+   * <p>It returns when the follower {@linkplain Follower#isStopped is stopped}, which an idle feed
+   * notices within ten seconds, or at once when the thread is interrupted. The thread then stays
+   * interrupted.
+   *
+   * @param cursor of the last {@link Follower#commit}; empty if there is none
+   * @throws RefusedRequestException as {@link #changes} does, or for a missing permission
+   * @throws ClosedClientException when the client is closed
+   */
+  public void follow(String cursor, Follower<T> follower) {
+    new Following<>(runner, operations.waiting(), follower).run(cursor);
   }
 }

@@ -89,7 +89,10 @@ final class BucketOperations<T> {
 
   /** Decodes the response to a read. */
   Found<T> found(Response read) {
-    EncodedValues stored = EncodedValues.of(read);
+    return found(EncodedValues.of(read), read.revision());
+  }
+
+  Found<T> found(EncodedValues stored, long revision) {
     List<T> values;
     if (stored.values().size() == 1) {
       values = List.of(decoded(stored.values().get(0)));
@@ -97,12 +100,16 @@ final class BucketOperations<T> {
       values = new ArrayList<>(stored.values().size());
       for (byte[] each : stored.values()) values.add(decoded(each));
     }
-    return new Found<>(values, stored.context(), stored.secondsLeft(), resolver, read.revision());
+    return new Found<>(values, stored.context(), stored.secondsLeft(), resolver, revision);
   }
 
   Response read(Name key) {
-    return send(
-        key, PreparedRequest.get(path(key, readQuery), SIBLINGS_AS_PARTS, limits.answerBytes()));
+    return send(key, reading(key));
+  }
+
+  /** The request of a read. */
+  PreparedRequest reading(Name key) {
+    return PreparedRequest.get(path(key, readQuery), SIBLINGS_AS_PARTS, limits.answerBytes());
   }
 
   void put(Name key, EncodedWrite value, Context seen) {
@@ -203,6 +210,10 @@ final class BucketOperations<T> {
     return new BucketListings(requests, limits, name, options);
   }
 
+  WaitingOperations<T> waiting() {
+    return new WaitingOperations<>(this, requests, limits, options);
+  }
+
   /** A conditional write first reads, so it uses the parameters of both. */
   private String readingAndWriting() {
     SortedMap<String, String> both = new TreeMap<>(options.reading());
@@ -223,7 +234,7 @@ final class BucketOperations<T> {
             method, path(key, query), headers, body, limits.answerBytes(), isRepeatable));
   }
 
-  private Response send(Name key, PreparedRequest request) {
+  Response send(Name key, PreparedRequest request) {
     return hasTokens
         ? requests.sendWithTokens(name.at(key), request)
         : requests.send(name.at(key), request);

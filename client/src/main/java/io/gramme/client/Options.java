@@ -130,6 +130,12 @@ public record Options(
         repeatsBlindWrites);
   }
 
+  /** Reads and queries use a majority of the primaries, as the change feed does. */
+  Options readingMajorities() {
+    SortedMap<String, String> majorities = plus(plus(reading, "r", "quorum"), "pr", "quorum");
+    return new Options(majorities, writing, saying, repeatsBlindWrites);
+  }
+
   private Options read(String name, int replicas) {
     return new Options(plus(reading, name, text(replicas)), writing, saying, repeatsBlindWrites);
   }

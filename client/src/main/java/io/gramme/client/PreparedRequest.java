@@ -1,5 +1,6 @@
 package io.gramme.client;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.apache.hc.core5.http.Header;
  * @param maxAnswerBytes the highest accepted size of a response
  * @param isRepeatable whether the request may be performed twice
  * @param identity time and name of a write; empty for a read, and before the first attempt
+ * @param waitNanos the time for which a node may wait for news; it extends all timeouts
  */
 record PreparedRequest(
     String method,
@@ -23,7 +25,8 @@ record PreparedRequest(
     byte[] body,
     int maxAnswerBytes,
     boolean isRepeatable,
-    Optional<WriteIdentity> identity) {
+    Optional<WriteIdentity> identity,
+    long waitNanos) {
 
   static final byte[] NO_BODY = {};
 
@@ -35,7 +38,7 @@ record PreparedRequest(
       byte[] body,
       int maxAnswerBytes,
       boolean isRepeatable) {
-    this(method, path, headers, body, maxAnswerBytes, isRepeatable, Optional.empty());
+    this(method, path, headers, body, maxAnswerBytes, isRepeatable, Optional.empty(), 0);
   }
 
   /** A GET request. */
@@ -45,13 +48,32 @@ record PreparedRequest(
 
   PreparedRequest with(WriteIdentity other) {
     return new PreparedRequest(
-        method, path, headers, body, maxAnswerBytes, isRepeatable, Optional.of(other));
+        method, path, headers, body, maxAnswerBytes, isRepeatable, Optional.of(other), waitNanos);
   }
 
   PreparedRequest with(Header header) {
     List<Header> more = new ArrayList<>(headers);
     more.add(header);
-    return new PreparedRequest(method, path, more, body, maxAnswerBytes, isRepeatable, identity);
+    return new PreparedRequest(method, path, more, body, maxAnswerBytes, isRepeatable, identity, waitNanos);
+  }
+
+  /** A read that waits at the node for up to this time. */
+  PreparedRequest waiting(Duration wait) {
+    return new PreparedRequest(
+        method, path, headers, body, maxAnswerBytes, isRepeatable, identity, wait.toNanos());
+  }
+
+  /** The rest of the wait, some time after the first attempt has begun. */
+  long waitNanosAfter(long nanos) {
+    return Math.max(0, waitNanos - nanos);
+  }
+
+  /** The request with the rest of its wait as a parameter, in whole milliseconds, rounded up. */
+  PreparedRequest after(long nanos) {
+    long millis = Duration.ofNanos(waitNanosAfter(nanos)).plusMillis(1).minusNanos(1).toMillis();
+    if (millis == 0) return this;
+    String waiting = path + (path.contains("?") ? "&wait=" : "?wait=") + millis;
+    return new PreparedRequest(method, waiting, headers, body, maxAnswerBytes, isRepeatable);
   }
 
   /** The request for an attempt after one that may have an effect. */

@@ -7,7 +7,7 @@ import org.apache.hc.core5.http.HttpStatus;
  * nothing.
  */
 public sealed class RefusedRequestException extends GrammeException
-    permits InvalidCredentialsException, MissingPermissionException {
+    permits InvalidCredentialsException, MissingChangesException, MissingPermissionException {
 
   private static final long serialVersionUID = 1;
 

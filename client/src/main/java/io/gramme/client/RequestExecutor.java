@@ -2,6 +2,7 @@ package io.gramme.client;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -68,7 +69,7 @@ final class RequestExecutor {
     boolean isClientDriven = settings.coordination() == Coordination.CLIENT_DRIVEN;
     Route route =
         route(isClientDriven ? view.membersFor(location) : List.of(), view.replicas(), prepared);
-    return new Operation(prepared, route, prepared.isRead()).run();
+    return new Operation(prepared, route, prepared.isRead() && prepared.waitNanos() == 0).run();
   }
 
   /** Sends a request with the tokens of its key, and keeps the token of the response. */
@@ -76,9 +77,20 @@ final class RequestExecutor {
     return ownWrites.send(this, location, prepared);
   }
 
-  /** Sends a request that reads all partitions. A hedge would double the work of every node. */
+  /**
+   * Sends a request that concerns all partitions to a seed, or if these fail, to another member. A
+   * hedge would double the work of every node.
+   */
   Response sendAnywhere(PreparedRequest prepared) {
-    return new Operation(prepared, route(List.of(), 1, prepared), false).run();
+    List<Endpoint> nodes = new ArrayList<>(settings.seeds());
+    RingView view = ring.view();
+    if (settings.coordination() == Coordination.CLIENT_DRIVEN && !view.isUnknown())
+      nodes.addAll(view.preference().get(0));
+    return new Operation(prepared, route(nodes, settings.seeds().size(), prepared), false).run();
+  }
+
+  Timeouts timeouts() {
+    return settings.timeouts();
   }
 
   /** The pauses of an atomic update. */
@@ -89,6 +101,16 @@ final class RequestExecutor {
   /** Blocks between two requests of an operation that has had no effect so far. */
   void pause(Duration time) {
     counters.retries.increment();
+    sleep(time);
+  }
+
+  /** Blocks before the repeat of an operation that has failed, and had earlier failures. */
+  void backOff(int earlierFailures) {
+    pause(settings.backoff().pause(earlierFailures, ThreadLocalRandom.current().nextDouble()));
+  }
+
+  /** Blocks between two reads, of which the second is no retry. */
+  void sleep(Duration time) {
     try {
       threads.pause(time);
     } catch (InterruptedException e) {
@@ -243,7 +265,10 @@ final class RequestExecutor {
      */
     private Response exchange(Endpoint node, Deadline deadline) throws IOException {
       long sentNanos = System.nanoTime();
-      Response response = transport.send(node, prepared, deadline);
+      boolean isWaiting = prepared.waitNanos() > 0;
+      Response response =
+          transport.send(node, isWaiting ? prepared.after(sentNanos - begun) : prepared, deadline);
+      if (isWaiting) return response;
       Optional<String> date = response.header("date");
       if (date.isPresent()) clock.onResponse(date.get(), System.nanoTime() - sentNanos);
       if (prepared.isRead()) return response;
@@ -285,12 +310,14 @@ final class RequestExecutor {
      * remaining time.
      */
     private long timeout() {
-      return prepared.isRepeatable() ? Math.min(left(), attemptNanos) : left();
+      if (!prepared.isRepeatable()) return left();
+      return Math.min(left(), attemptNanos + prepared.waitNanosAfter(System.nanoTime() - begun));
     }
 
     /** The remaining time of the operation in nanoseconds, at least 1 ms. */
     private long left() {
-      return Math.max(MIN_TIMEOUT_NANOS, operationNanos - (System.nanoTime() - begun));
+      long elapsed = System.nanoTime() - begun;
+      return Math.max(MIN_TIMEOUT_NANOS, operationNanos + prepared.waitNanos() - elapsed);
     }
   }
 }

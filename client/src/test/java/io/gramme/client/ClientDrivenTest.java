@@ -153,7 +153,7 @@ class ClientDrivenTest {
   }
 
   /** The JSON of a ring. Its members are the owners. */
-  private static String ring(long epoch, int replicas, FakeNode... owners) {
+  static String ring(long epoch, int replicas, FakeNode... owners) {
     StringBuilder nodes = new StringBuilder();
     StringBuilder list = new StringBuilder();
     for (FakeNode each : owners) {
