@@ -5,6 +5,7 @@ import io.gramme.cli.backup.BackupCommand;
 import io.gramme.cli.backup.ConvertCommand;
 import io.gramme.cli.backup.RestoreCommand;
 import io.gramme.cli.doctor.DoctorCommand;
+import io.gramme.cli.feed.FeedCommand;
 import io.gramme.cli.files.FileCommands;
 import io.gramme.cli.keys.DataTypeCommands;
 import io.gramme.cli.keys.KeyCommands;
@@ -195,7 +196,7 @@ public record Gramme(
     return Stream.<Supplier<List<Action>>>of(
             KeyCommands::all,
             DataTypeCommands::all,
-            () -> List.of(ListCommand.list(), QueryCommand.action()),
+            () -> List.of(ListCommand.list(), QueryCommand.action(), FeedCommand.action()),
             TypeCommands::all,
             FileCommands::all,
             RingCommands::all,

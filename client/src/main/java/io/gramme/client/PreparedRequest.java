@@ -54,7 +54,8 @@ record PreparedRequest(
   PreparedRequest with(Header header) {
     List<Header> more = new ArrayList<>(headers);
     more.add(header);
-    return new PreparedRequest(method, path, more, body, maxAnswerBytes, isRepeatable, identity, waitNanos);
+    return new PreparedRequest(
+        method, path, more, body, maxAnswerBytes, isRepeatable, identity, waitNanos);
   }
 
   /** A read that waits at the node for up to this time. */

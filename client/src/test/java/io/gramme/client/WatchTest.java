@@ -98,7 +98,8 @@ class WatchTest {
 
   @Test
   void repeatsOnlyRestOfWait() {
-    PreparedRequest read = PreparedRequest.get("/k?r=1", List.of(), 1).waiting(Duration.ofSeconds(3));
+    PreparedRequest read =
+        PreparedRequest.get("/k?r=1", List.of(), 1).waiting(Duration.ofSeconds(3));
     assertThat(read.after(1).path()).isEqualTo("/k?r=1&wait=3000");
     assertThat(read.after(2_000_000_000L).path()).isEqualTo("/k?r=1&wait=1000");
     assertThat(read.after(4_000_000_000L).path()).isEqualTo("/k?r=1");

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  *
  * @param terms by the name of their index
  */
-record IndexEntries(SortedMap<String, List<String>> terms) {
+public record IndexEntries(SortedMap<String, List<String>> terms) {
 
   private static final Pattern NAME = Pattern.compile("[a-z0-9!#$%&'*+.^_`|~-]*_(bin|int)");
 
@@ -54,7 +54,7 @@ record IndexEntries(SortedMap<String, List<String>> terms) {
   }
 
   /** The entries of a value or a sibling. Its headers have one char per byte. */
-  static IndexEntries of(ObjectResponse value) {
+  public static IndexEntries of(ObjectResponse value) {
     SortedMap<String, List<String>> terms = new TreeMap<>();
     value
         .headers()
@@ -77,7 +77,7 @@ record IndexEntries(SortedMap<String, List<String>> terms) {
   }
 
   /** A list of terms for each name. */
-  ObjectNode tree() {
+  public ObjectNode tree() {
     ObjectNode tree = NodeSession.document();
     terms.forEach(
         (name, texts) -> {

@@ -24,8 +24,10 @@ import org.apache.hc.core5.http.HttpStatus;
 /** The commands that read, write and delete single keys. */
 public final class KeyCommands {
 
-  static final Option TYPE = new Option("--type", "TYPE", "Type of the bucket (default: default).");
-  static final Option ENCODED = Option.flag("--encoded", "Names are percent-encoded: a%20b, %FF.");
+  public static final Option TYPE =
+      new Option("--type", "TYPE", "Type of the bucket (default: default).");
+  public static final Option ENCODED =
+      Option.flag("--encoded", "Names are percent-encoded: a%20b, %FF.");
   static final Option READ_QUORUM = new Option("--r", "N", "Number of replicas that must respond.");
   static final Option TIMEOUT = new Option("--timeout", "MILLIS", "Timeout of the request.");
 
@@ -39,6 +41,8 @@ public final class KeyCommands {
   private static final Option SIBLINGS =
       Option.flag("--siblings", "Show all siblings with their tags.");
   private static final Option TAG = new Option("--tag", "TAG", "Read the sibling with this tag.");
+  private static final Option WATCH =
+      Option.flag("--watch", "Print the value again after each change, until interrupted.");
   private static final Option CONTENT_TYPE =
       new Option("--content-type", "TYPE", "Content type of the value (default: by file name).");
   private static final Option EXPIRES_IN =
@@ -76,8 +80,10 @@ public final class KeyCommands {
             new ValueFormatter())
         .withExample("get --type siblings --siblings --context seen carts/ann")
         .withExample("get --type names --revision -o value.txt users/ann")
+        .withExample("get --watch config/limits")
         .with(
             TYPE,
+            WATCH,
             SIBLINGS,
             TAG,
             OUTPUT_FILE,
@@ -131,12 +137,11 @@ public final class KeyCommands {
       throws NodeUnreachableException {
     ObjectPath objectPath = objectPath(parsed);
     String tag = parsed.option(TAG.name()).map(each -> "vtag=" + each).orElse("");
-    ObjectResponse response =
-        exchange(
-            session,
-            parsed,
-            ObjectRequest.of("GET", objectPath.keyPath() + query(parsed, tag))
-                .with("Accept", "multipart/mixed, */*;q=0.9"));
+    ObjectRequest request =
+        ObjectRequest.of("GET", objectPath.keyPath() + query(parsed, tag))
+            .with("Accept", "multipart/mixed, */*;q=0.9");
+    if (parsed.has(WATCH.name())) return watch(session, parsed, request);
+    ObjectResponse response = exchange(session, parsed, request);
     if (parsed.has(Revisions.PRINT.name())) Revisions.requireConsistent(response);
     Optional<String> file = parsed.option(CONTEXT);
     if (file.isPresent() && (response.isDone() || !response.context().isEmpty()))
@@ -168,6 +173,17 @@ public final class KeyCommands {
     target.write(single.get());
     String size = new Quantity(single.get().length).bytes();
     return NodeResponse.of(NodeSession.document("done", "Wrote " + size + " to " + target + "."));
+  }
+
+  private static NodeResponse watch(
+      NodeSession session, ParsedArguments parsed, ObjectRequest request) {
+    for (String option :
+        List.of(TAG.name(), OUTPUT_FILE.name(), CONTEXT, Revisions.PRINT.name(), EXPLAIN.name()))
+      if (parsed.has(option))
+        throw new IllegalArgumentException("--watch and " + option + " exclude each other");
+    boolean isJson = parsed.has("--json");
+    return new KeyWatch(session, request, objectPath(parsed), isJson, parsed.has(SIBLINGS.name()))
+        .run();
   }
 
   /** The file of a context does not contain the entries, so a write has to repeat them. */
@@ -279,7 +295,7 @@ public final class KeyCommands {
     return ObjectPath.ofKey(parsed.first(), typeOf(parsed), parsed.has(ENCODED.name()));
   }
 
-  static String typeOf(ParsedArguments parsed) {
+  public static String typeOf(ParsedArguments parsed) {
     return parsed.option(TYPE.name()).orElse(ObjectPath.DEFAULT_TYPE);
   }
 

@@ -8,6 +8,7 @@ import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.terminal.Console;
+import io.gramme.cli.terminal.StandardOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -33,8 +34,6 @@ final class Listing {
   private static final String INCOMPLETE =
       "The list is not complete: some partitions could not be read.";
   private static final String REPLACEMENT = "\uFFFD";
-  private static final int FILE_TYPE_BITS = 0xF000;
-  private static final int PIPE = 0x1000;
 
   /**
    * The request for a list.
@@ -103,20 +102,10 @@ final class Listing {
     return NodeResponse.printed();
   }
 
-  /** A reader that closes its pipe, as head does, has received all that it needs. */
   private NodeResponse unwritten() {
     console.endProgress();
-    if (isOutputPipe()) return NodeResponse.printed();
+    if (StandardOutput.isPipe()) return NodeResponse.printed();
     return NodeResponse.printed(HttpStatus.SC_CONFLICT, "The list cannot be written completely.");
-  }
-
-  private static boolean isOutputPipe() {
-    try {
-      int mode = (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode");
-      return (mode & FILE_TYPE_BITS) == PIPE;
-    } catch (IOException | UnsupportedOperationException e) {
-      return false;
-    }
   }
 
   /** Reads a page, and a smaller one if long terms and keys exceed the limit of a response. */

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 public record ObjectPath(String type, String bucket, String key) {
 
   /** The bucket type without {@code --type}. */
-  static final String DEFAULT_TYPE = "default";
+  public static final String DEFAULT_TYPE = "default";
 
   /**
    * Parses an argument.
@@ -22,7 +22,7 @@ public record ObjectPath(String type, String bucket, String key) {
    * @param isEncoded whether the text is percent-encoded
    * @throws IllegalArgumentException if {@code isEncoded} is true and the text is not encoded
    */
-  static ObjectPath parse(String text, String type, boolean isEncoded) {
+  public static ObjectPath parse(String text, String type, boolean isEncoded) {
     int slash = text.indexOf('/');
     String bucket = slash < 0 ? text : text.substring(0, slash);
     String key = slash < 0 ? "" : text.substring(slash + 1);
@@ -43,12 +43,12 @@ public record ObjectPath(String type, String bucket, String key) {
   }
 
   /** Returns the path of the key. */
-  String keyPath() {
+  public String keyPath() {
     return keysPath() + "/" + key;
   }
 
   /** Returns the path for operations on a key with a data type. */
-  String dataTypePath() {
+  public String dataTypePath() {
     return bucketsPath() + "/" + bucket + "/datatypes/" + key;
   }
 
@@ -58,8 +58,13 @@ public record ObjectPath(String type, String bucket, String key) {
   }
 
   /** Returns the path below which the bucket's indexes are. */
-  String indexesPath() {
+  public String indexesPath() {
     return bucketsPath() + "/" + bucket + "/index";
+  }
+
+  /** Returns the path of the bucket's change feed. */
+  public String changesPath() {
+    return bucketsPath() + "/" + bucket + "/changes";
   }
 
   /** Returns the path of the type's buckets. */

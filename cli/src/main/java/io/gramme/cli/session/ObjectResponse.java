@@ -39,6 +39,11 @@ public record ObjectResponse(int status, Map<String, String> headers, byte[] bod
     return status >= HttpStatus.SC_SUCCESS && status < HttpStatus.SC_REDIRECTION;
   }
 
+  /** Whether the path names nothing. An unknown bucket type has the same status. */
+  public boolean isNotFound() {
+    return status == HttpStatus.SC_NOT_FOUND && text().strip().equals("not found");
+  }
+
   /** Returns the causal context; empty if the response has none. */
   public String context() {
     return header("x-riak-vclock").orElse("");
