@@ -13,7 +13,6 @@ import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -176,7 +175,7 @@ class ConsistentCopiesTest {
     String key = "/types/names/buckets/users/keys/ann";
     source.change(put(key, "17"));
     String revision = source.get(key).header(REVISION).orElseThrow();
-    source.backUp(Instant.now().minus(Duration.ofHours(1)));
+    source.backUp(Instant.now());
     assertDone(RestoreRun.verify(source.backups()));
     LocalRing ring = LocalRing.create(folder.resolve("restored"), 1, 16);
     try {
@@ -202,10 +201,6 @@ class ConsistentCopiesTest {
         run(source, "restore", "--whole-cluster", "--from", source.backups(), "--data", data);
     assertThat(whole.err()).startsWith("Warning: consistent types lose their guarantee");
     assertThat(data.resolve("identity")).content().startsWith("format=3\n");
-    Path forced = folder.resolve("forced");
-    assertThat(
-            run(source, "restore", "--force", "--from", source.backups(), "--data", forced).err())
-        .startsWith("Warning: consistent types lose their guarantee if a key was deleted");
   }
 
   @Test

@@ -99,6 +99,15 @@ class BackupCommandTest {
   }
 
   @Test
+  void warnsThatForcedRestoreEndsGuaranteeOfConsistentTypes() {
+    String folder = backUp(Duration.ofDays(2), Duration.ofDays(1), 3);
+    String data = scratch.resolve("restored").toString();
+    assertThat(run("restore", "--force", "--from", folder, "--data", data)).isZero();
+    assertThat(err.toString())
+        .startsWith("Warning: consistent types lose their guarantee if a key was deleted");
+  }
+
+  @Test
   void restoresOldBackupOnlyWithAnOptionThatAllowsIt() {
     String folder = backUp(Duration.ofDays(2), Duration.ofDays(1));
     String data = scratch.resolve("restored").toString();
@@ -186,6 +195,10 @@ class BackupCommandTest {
   }
 
   private String backUp(Duration age, Duration grace) {
+    return backUp(age, grace, 1);
+  }
+
+  private String backUp(Duration age, Duration grace, int format) {
     SecureRandom random = new SecureRandom();
     Path root = scratch.resolve("data");
     NodeId ann = new NodeId("ann");
@@ -194,6 +207,7 @@ class BackupCommandTest {
         DataDirectory hints =
             DataDirectory.open(
                 root.resolve("hints"), ann, StorageSettings.DEFAULTS, random::nextLong)) {
+      data.raiseFormat(format);
       Path folder = scratch.resolve("backups");
       new NodeBackup(root, data, hints, new BackupRepository(folder))
           .run(
