@@ -4,6 +4,7 @@ import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.buckets.RaisedReplicas;
 import io.gramme.model.Bucket;
+import io.gramme.model.Key;
 import io.gramme.vnode.RecordListener;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +38,8 @@ public final class LateRecords implements RecordListener {
   }
 
   @Override
-  public void stored(int partition, Bucket bucket, int replicas) {
+  public void stored(int partition, Key key, int replicas) {
+    Bucket bucket = key.bucket();
     Optional<BucketCatalog> known = catalog.get();
     if (known.isEmpty() || replicas >= known.get().replicasOf(bucket)) return;
     boolean hasEntry = known.get().entries().containsKey(Scope.of(bucket));

@@ -29,6 +29,7 @@ import io.gramme.liveness.PortCheck;
 import io.gramme.model.Bucket;
 import io.gramme.model.Endpoint;
 import io.gramme.model.Feature;
+import io.gramme.model.Key;
 import io.gramme.reaping.ReapMarks;
 import io.gramme.reaping.TombstoneReaper;
 import io.gramme.ring.Ring;
@@ -138,7 +139,12 @@ final class ActorFactory {
             verified,
             fences,
             voters,
-            lateRecords));
+            this::stored));
+  }
+
+  private void stored(int partition, Key key, int replicas) {
+    lateRecords.stored(partition, key, replicas);
+    dependencies.view().watchedKeys().stored(key);
   }
 
   Behavior<QueryCoordinator.Command> queries(

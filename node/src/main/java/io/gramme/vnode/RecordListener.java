@@ -1,6 +1,6 @@
 package io.gramme.vnode;
 
-import io.gramme.model.Bucket;
+import io.gramme.model.Key;
 
 /** Observes the records that vnodes store. The thread that writes calls it, so it must not wait. */
 @FunctionalInterface
@@ -11,5 +11,5 @@ public interface RecordListener {
    *
    * @param replicas the replica count in the record
    */
-  void stored(int partition, Bucket bucket, int replicas);
+  void stored(int partition, Key key, int replicas);
 }

@@ -80,7 +80,7 @@ public final class Vnode extends AbstractBehavior<Command> {
    * @param verified replicas whose "not found" is reliable
    * @param fences lowest ring stamps that the replicas accept
    * @param voters decide about the keys of consistent types
-   * @param records receives each record that a write or a merge has stored
+   * @param records receives each record that a write, a merge or a vote has stored
    */
   public record Dependencies(
       ThisNode node,
@@ -215,8 +215,14 @@ public final class Vnode extends AbstractBehavior<Command> {
       node.stats().count(Metric.VNODE_WRITES);
       node.clock().observe(accept.proposal().time());
     }
-    ifCurrent(command, () -> voter(command).serve(command, reply -> respond(command, reply)));
+    ifCurrent(command, () -> voter(command).serve(command, reply -> onVoted(command, reply)));
     return this;
+  }
+
+  private void onVoted(VoteCommand command, Reply reply) {
+    if (command instanceof Accept accept && reply instanceof Stored)
+      dependencies.records().stored(accept.partition(), accept.key(), accept.replicas());
+    respond(command, reply);
   }
 
   private Voter voter(Command command) {
@@ -457,7 +463,7 @@ public final class Vnode extends AbstractBehavior<Command> {
     public void stored() {
       delayedSince(startNanos);
       int replicas = change.record().policy().replicas();
-      dependencies.records().stored(command.partition(), key.bucket(), replicas);
+      dependencies.records().stored(command.partition(), key, replicas);
       command.replyTo().tell(done.apply(change.record()));
     }
 

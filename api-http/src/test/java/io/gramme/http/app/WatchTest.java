@@ -3,6 +3,9 @@ package io.gramme.http.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
+import io.gramme.model.Key;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -13,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -130,6 +134,25 @@ class WatchTest {
     assertThat(head.statusCode()).isEqualTo(200);
     assertThat(head.headers().firstValue("Content-Length")).contains("3");
     assertThat(head.headers().firstValue("X-Gramme-Token").orElseThrow()).isNotEqualTo(token);
+  }
+
+  @Test
+  void replicaReportsWritesAndVotesOfWatchedKey() throws Exception {
+    for (String type : new String[] {"default", "locks"}) {
+      String path = "/types/" + type + "/buckets/b/keys/signal";
+      until(() -> node.get(path).statusCode() == 404);
+      Key key = new Key(new Bucket(type, Blob.utf8("b")), Blob.utf8("signal"));
+      AtomicInteger signals = new AtomicInteger();
+      Runnable remove = node.keyValue().whenStored(key, signals::incrementAndGet);
+      node.put(path + "2", "milk");
+      assertThat(signals).hasValue(0);
+      node.put(path, "milk");
+      remove.run();
+      assertThat(signals.getAndSet(0)).isPositive();
+      node.put(path, "egg");
+      assertThat(signals).hasValue(0);
+      assertThat(node.keyValue().hasReplicaOf(key)).isTrue();
+    }
   }
 
   /** The response to a request that already waits when a change is made. */

@@ -19,6 +19,7 @@ import io.gramme.model.Host;
 import io.gramme.node.Node;
 import io.gramme.pb.PbPort;
 import io.gramme.pb.connection.ConnectionSettings;
+import io.gramme.service.data.KeyValue;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -123,6 +124,11 @@ public final class WholeNode {
   /** Opens a connection to the Protocol Buffers port. */
   public PbConnection connect() {
     return new PbConnection(pb.port());
+  }
+
+  /** The store that the ports use. */
+  KeyValue keyValue() {
+    return node.services().keyValue();
   }
 
   /** The probe with which the node reads its peers. */
