@@ -1,0 +1,62 @@
+package io.gramme.service.feed;
+
+import io.gramme.coordination.ReadOptions;
+import io.gramme.model.Key;
+import io.gramme.model.NodeId;
+import io.gramme.service.feed.Cursor.Place;
+import io.gramme.service.feed.Feeds.Outcome;
+import java.time.Duration;
+
+/** What a {@link FeedRound} asks its shell to do. */
+public sealed interface FeedEffect {
+
+  void perform(Shell shell);
+
+  /** Performs the effects. */
+  interface Shell {
+
+    /**
+     * Requests the entries after a place from the log of a member.
+     *
+     * @param max maximum number of entries; 0 requests only the end of the log
+     */
+    void readLog(NodeId member, Place after, int max);
+
+    /** Starts a read, and passes its outcome to {@link FeedRound#onRead}. */
+    void read(Key key, ReadOptions options);
+
+    /** Calls {@link FeedRound#onTick} once, after a delay. It replaces the previous timer. */
+    void tickAfter(Duration delay);
+
+    /** Returns the outcome. No effect follows. */
+    void finish(Outcome outcome);
+  }
+
+  record ReadLog(NodeId member, Place after, int max) implements FeedEffect {
+    @Override
+    public void perform(Shell shell) {
+      shell.readLog(member, after, max);
+    }
+  }
+
+  record Read(Key key, ReadOptions options) implements FeedEffect {
+    @Override
+    public void perform(Shell shell) {
+      shell.read(key, options);
+    }
+  }
+
+  record TickAfter(Duration delay) implements FeedEffect {
+    @Override
+    public void perform(Shell shell) {
+      shell.tickAfter(delay);
+    }
+  }
+
+  record Finish(Outcome outcome) implements FeedEffect {
+    @Override
+    public void perform(Shell shell) {
+      shell.finish(outcome);
+    }
+  }
+}
