@@ -188,8 +188,7 @@ public final class FeedRound {
     if (!isLastChance && !mayContinue) return List.of();
     if (isFirst() ? progress.skipTo(logs) : !logs.isEmpty())
       return isFirst() ? finishFirst() : beginReads(nowMillis);
-    if (!isLastChance) return List.of();
-    return finish(new Refused(new Refusal.NoMajority("no change log from " + missingNames())));
+    return isLastChance ? notReady("cannot read the change logs of " + missingNames()) : List.of();
   }
 
   private String missingNames() {
@@ -213,9 +212,12 @@ public final class FeedRound {
   }
 
   private List<FeedEffect> continueWithReads(long nowMillis) {
-    if (keys.isDone() || nowMillis >= deadlineMillis) return finishPage();
+    long leftMillis = deadlineMillis - nowMillis;
+    // Further reads would fail only because their timeouts are short.
+    boolean isLate = leftMillis < request.timeout().toMillis() / 8 && !keys.changes().isEmpty();
+    if (keys.isDone() || isLate || leftMillis <= 0) return finishPage();
     // A read that fails reports its reason before the page ends.
-    Duration timeout = Duration.ofMillis(Math.max(1, (deadlineMillis - nowMillis) * 3 / 4));
+    Duration timeout = Duration.ofMillis(Math.max(1, leftMillis * 3 / 4));
     // The bucket's own quorums may be weaker than the proof needs, or fail without a need.
     ReadOptions options =
         new ReadOptions(Quorum.QUORUM, Quorum.QUORUM, Quorum.of(0), Flag.FALSE, Flag.TRUE, timeout);
