@@ -15,6 +15,9 @@ public enum Metric {
   WRITES_FORWARDED(Kind.COUNTED, "Writes forwarded to another coordinator."),
   CONSENSUS_ROUNDS(Kind.TOTAL, "outcome", "Requests of this node's clients for consistent keys."),
   CONSENSUS_RETRIES(Kind.COUNTED, "Further attempts of the consensus rounds on this node."),
+  FEED_PAGES(Kind.COUNTED, "Pages of change feeds with at least one change."),
+  FEED_CHANGES(Kind.COUNTED, "Changes in these pages."),
+  FEED_CURSORS_GONE(Kind.COUNTED, "Requests for changes that returned 410."),
   FALLBACKS_ASKED(Kind.COUNTED, "Requests sent to a fallback instead of a primary."),
   SUSPECTED_PRIMARIES_ASKED(
       Kind.COUNTED, "Requests sent to a primary that seemed to be down, as the last resort."),
