@@ -159,6 +159,10 @@ final class ActorFactory {
             dependencies.settings().requests().timeout()));
   }
 
+  FeedActors feeds() {
+    return new FeedActors(dependencies, node);
+  }
+
   Behavior<Admission.Command> admission() {
     NodeSettings.Admission settings = dependencies.settings().admission();
     return Admission.create(
@@ -262,6 +266,9 @@ final class ActorFactory {
   /** The vnodes store records before a member has confirmed the catalog of a whole journal. */
   private void onBucketsStored(BucketCatalog catalog) {
     if (catalog.hasHadFeeds()) use(Feature.CHANGE_FEEDS);
+    DataDirectory directory = dependencies.directory();
+    if (directory.format() >= Feature.CHANGE_FEEDS.format())
+      directory.changeLogs().follow(catalog::hasFeed, node.wallMillis());
   }
 
   /** Earlier versions must not read the disk or the messages of this node any more. */

@@ -7,6 +7,7 @@ import io.gramme.antientropy.Enroller;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
+import io.gramme.changes.LogServer;
 import io.gramme.config.NodeSettings;
 import io.gramme.consensus.ConsensusInbox;
 import io.gramme.consensus.ConsensusRequests;
@@ -28,6 +29,7 @@ import io.gramme.ringstate.RingProtocol;
 import io.gramme.ringstate.RingState;
 import io.gramme.scanning.PartitionScanner;
 import io.gramme.service.NodeView;
+import io.gramme.service.feed.FeedCoordinator;
 import io.gramme.service.query.QueryCoordinator;
 import io.gramme.stats.NodeStats;
 import io.gramme.storage.DamageRestarts;
@@ -117,6 +119,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
       ActorRef<Coordinators.Command> coordinators,
       ConsensusRequests consensus,
       ActorRef<QueryCoordinator.Command> queries,
+      ActorRef<FeedCoordinator.Command> feeds,
       ActorRef<BucketKeeper.Command> buckets,
       ActorRef<AccessKeeper.Change> access,
       ActorRef<VnodeProtocol.Command> vnodes,
@@ -179,6 +182,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     start(ConsensusInbox.create(consensus), ConsensusInbox.PATH);
     var queries =
         start(actors.queries(context.getSystem(), vnodes, coordinators), QueryCoordinator.PATH);
+    var feeds = startFeeds(actors.feeds(), admission);
     start(OversizedMessages.create(dependencies.stats()), "oversized-messages");
     buckets = start(actors.bucketKeeper(catalogs, fences), BucketKeeper.PATH);
     access = start(actors.accessKeeper(catalogs), AccessKeeper.PATH);
@@ -213,6 +217,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 coordinators,
                 consensus,
                 queries,
+                feeds,
                 buckets.narrow(),
                 access.narrow(),
                 vnodes,
@@ -221,6 +226,13 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 ring,
                 transfers,
                 catalogs));
+  }
+
+  private ActorRef<FeedCoordinator.Command> startFeeds(
+      FeedActors actors, ActorRef<Admission.Command> admission) {
+    var logs = startBlocking(actors.logServer(), LogServer.PATH);
+    start(actors.logUpkeep(admission), "log-upkeep");
+    return start(actors.coordinator(getContext().getSystem(), logs), FeedCoordinator.PATH);
   }
 
   private static DamageWatch.Dependencies damageWatch(Dependencies node) {

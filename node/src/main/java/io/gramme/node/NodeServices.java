@@ -10,6 +10,7 @@ import io.gramme.service.backup.BackupService;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
+import io.gramme.service.feed.Feeds;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.overview.ClientReport;
 import io.gramme.service.overview.NodeReport;
@@ -47,6 +48,7 @@ public final class NodeServices {
   private final KeyValue keyValue;
   private final Listing listing;
   private final Queries queries;
+  private final Feeds feeds;
   private final Buckets buckets;
   private final Access access;
   private final Admin admin;
@@ -74,6 +76,7 @@ public final class NodeServices {
     buckets = services.buckets();
     listing = services.listing();
     queries = services.queries();
+    feeds = services.feeds(keyValue);
     access = services.access();
     nodeLevels = services.nodeLevels();
     ringAdmin = services.ringAdmin();
@@ -130,6 +133,10 @@ public final class NodeServices {
 
   public Queries queries() {
     return queries;
+  }
+
+  public Feeds feeds() {
+    return feeds;
   }
 
   public Buckets buckets() {

@@ -19,6 +19,8 @@ import io.gramme.service.data.CoordinatedKeyValue;
 import io.gramme.service.data.GossipedBuckets;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.data.OldCounters;
+import io.gramme.service.feed.CoordinatedFeeds;
+import io.gramme.service.feed.Feeds;
 import io.gramme.service.listing.CoveringListing;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.overview.ClientReport;
@@ -106,6 +108,10 @@ final class ServiceFactory {
         actors.admission(),
         scheduler,
         node.stats().failed());
+  }
+
+  Feeds feeds(KeyValue keyValue) {
+    return new CoordinatedFeeds(view, actors.feeds(), keyValue::get, scheduler, node.stats());
   }
 
   Access access() {

@@ -68,7 +68,7 @@ public final class CoordinatedFeeds implements Feeds {
       return refused(new Refusal.NotReady(view.whyNotReady()));
     OptionalLong feed = catalog.get().feedOf(request.bucket());
     if (feed.isEmpty()) return CompletableFuture.completedStage(new NoFeed());
-    int nVal = catalog.get().of(request.bucket()).orElseThrow().replicas();
+    int nVal = catalog.get().replicasOf(request.bucket());
     FeedRing ring = ringOf(state);
     if (!room.tryAcquire()) return refused(new Refusal.Overloaded("pages of changes in progress"));
     return AskPattern.<FeedCoordinator.Command, Outcome>ask(

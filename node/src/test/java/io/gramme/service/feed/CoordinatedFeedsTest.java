@@ -207,7 +207,8 @@ class CoordinatedFeedsTest {
   }
 
   private Behavior<ReadChanges> server(NodeId node) {
-    var responder = new LogResponder(TestNodes.of(node), directories.get(node).changeLogs(), b -> 3);
+    var responder =
+        new LogResponder(TestNodes.of(node), directories.get(node).changeLogs(), b -> 3);
     return Behaviors.receiveMessage(
         read -> {
           if (!paused.contains(node)) responder.respond(read, read.replyTo()::tell);
@@ -244,7 +245,8 @@ class CoordinatedFeedsTest {
       Store store = directory.store(view.state().ring().orElseThrow().partitionOf(key));
       LocalRecord before = store.get(key);
       RecordRules.Change change =
-          new RecordRules(20, 100, 8 << 20).merge(before, VALUE.siblings(), policy, MergeCause.WRITE);
+          new RecordRules(20, 100, 8 << 20)
+              .merge(before, VALUE.siblings(), policy, MergeCause.WRITE);
       CompletableFuture<Void> written = new CompletableFuture<>();
       store.put(
           key,

@@ -27,7 +27,10 @@ class CursorTest {
   /** Consumers store cursors across upgrades. */
   @Test
   void keepsItsText() {
-    assertThat(TEXT).isEqualTo("GOLDEN");
+    assertThat(TEXT)
+        .isEqualTo(
+            "ATdHCP_3cZ3VvlKNPwKeNL__________-QOA0JX_vDEDAjUQlewq9iqF__________6QTv7_________"
+                + "f2HYQHHtBQa1__________-QTv__________fwE1EJXsKvYqhUWTv4Q");
     assertThat(Cursor.parse(TEXT)).contains(CURSOR);
   }
 
@@ -44,7 +47,8 @@ class CursorTest {
     for (int at = 0; at < TEXT.length(); at++)
       for (char other : (ALPHABET + " =+%ä").toCharArray())
         if (other != TEXT.charAt(at))
-          assertThat(Cursor.parse(TEXT.substring(0, at) + other + TEXT.substring(at + 1))).isEmpty();
+          assertThat(Cursor.parse(TEXT.substring(0, at) + other + TEXT.substring(at + 1)))
+              .isEmpty();
   }
 
   @Test

@@ -8,26 +8,14 @@ import static io.gramme.service.feed.FollowedRing.EVE;
 import static io.gramme.service.feed.FollowedRing.keysOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.changes.ChangeProtocol.Reason;
-import io.gramme.coordination.Refusal;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
 import io.gramme.model.Member;
-import io.gramme.model.NodeId;
-import io.gramme.quorum.Quorum;
-import io.gramme.ring.RingId;
 import io.gramme.ring.RingVersion;
 import io.gramme.ring.TransferMarks;
-import io.gramme.service.feed.Feeds.Change;
 import io.gramme.service.feed.Feeds.Gone;
-import io.gramme.service.feed.Feeds.InvalidCursor;
 import io.gramme.service.feed.Feeds.Outcome;
 import io.gramme.service.feed.Feeds.Page;
 import io.gramme.service.feed.Feeds.Refused;
-import io.gramme.service.feed.Feeds.Unreadable;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The faults after which a feed continues, and those after which changes may be missing. */

@@ -45,7 +45,8 @@ class FeedRoundProperties {
       assertThat(outcome).isNotInstanceOf(Gone.class);
       if (outcome instanceof Page page) {
         assertThat(keysOf(page)).hasSizeLessThanOrEqualTo(max).doesNotHaveDuplicates();
-        assertThat(page.changes().isEmpty()).isEqualTo(page.cursor().places().equals(cursor.places()));
+        assertThat(page.changes().isEmpty())
+            .isEqualTo(page.cursor().places().equals(cursor.places()));
         keysOf(page).forEach(due::remove);
         if (page.isComplete()) assertThat(due).isEmpty();
         cursor = page.cursor();
