@@ -46,28 +46,10 @@ public final class ChangeLogs {
     void failed();
   }
 
-  /**
-   * The arguments of the latest {@link #follow}.
-   *
-   * @param sinceMillis the time of the first call
-   */
-  record Feeds(Predicate<Bucket> hasFeed, LongSupplier wallMillis, long sinceMillis) {}
-
-  private static final Feeds UNKNOWN = new Feeds(bucket -> false, () -> 0, 0);
-
   private final GroupCommit writer;
-  private final DamageReporter damage;
-  private final VoterPermit permit;
   private final LogCounters counters;
-  private final LogHeads heads;
+  private final CurrentLogs current;
   private final LongAdder written = new LongAdder();
-  private final LongAdder trimmed = new LongAdder();
-  private volatile Feeds feeds = UNKNOWN;
-
-  /** Whether a bucket without a feed may still have a head. */
-  private volatile boolean mayHaveStaleHeads;
-
-  private volatile long upkeepRequests;
 
   /**
    * @param first the position before the first entry of this start. Its counter is random and below
@@ -81,10 +63,9 @@ public final class ChangeLogs {
       LogPosition first,
       LongSupplier randomness) {
     this.writer = writer;
-    this.damage = damage;
-    this.permit = permit;
     this.counters = new LogCounters(first);
-    this.heads = new LogHeads(writer, damage, permit, first, randomness);
+    var heads = new LogHeads(writer, damage, permit, first, randomness);
+    this.current = new CurrentLogs(heads, counters, damage, permit);
   }
 
   /** Logs that never {@link #follow} a bucket, and therefore need no permit. */
@@ -99,19 +80,8 @@ public final class ChangeLogs {
    * @param hasFeed runs for each write; its results must not change
    * @param wallMillis the clock of the entries
    */
-  public synchronized void follow(Predicate<Bucket> hasFeed, LongSupplier wallMillis) {
-    long sinceMillis = isFollowing() ? feeds.sinceMillis() : wallMillis.getAsLong();
-    // A write reads these two fields in the other order.
-    mayHaveStaleHeads = true;
-    feeds = new Feeds(hasFeed, wallMillis, sinceMillis);
-    upkeepRequests++;
-    for (Bucket bucket : heads.inMemory(hasFeed.negate())) {
-      try {
-        heads.delete(bucket);
-      } catch (LogWrite.Rejected e) {
-        // The next write of the bucket, or the upkeep, deletes the head.
-      }
-    }
+  public void follow(Predicate<Bucket> hasFeed, LongSupplier wallMillis) {
+    current.follow(hasFeed, wallMillis);
   }
 
   /**
@@ -124,7 +94,7 @@ public final class ChangeLogs {
    */
   boolean submit(
       Key key, List<EntryChange> changes, BooleanSupplier submit, WriteListener listener) {
-    Feeds before = feeds;
+    CurrentLogs.Feeds before = current.feeds();
     Optional<LogPosition> position = Optional.empty();
     try {
       if (before.hasFeed().test(key.bucket()))
@@ -134,13 +104,13 @@ public final class ChangeLogs {
     } catch (StorageClosedException e) {
       return fail(listener, WriteFailure.CLOSED);
     } catch (StorageFailedException e) {
-      return fail(listener, WriteFailure.FAILED);
+      return fail(listener, e.isDiskFull() ? WriteFailure.DISK_FULL : WriteFailure.FAILED);
     }
     if (position.isPresent()) return submitEntries(position.get(), 1, submit);
-    if (mayHaveStaleHeads) changes.add(LogHead.deletion(key.bucket()));
+    if (current.mayHaveStaleHeads()) changes.add(LogHead.deletion(key.bucket()));
     boolean isAccepted = submit.getAsBoolean();
     // A feed that began during this call may already have a log and a reader.
-    if (isAccepted && feeds != before && hasFeed(key.bucket())) end(key.bucket());
+    if (isAccepted && current.feeds() != before && current.hasFeed(key.bucket())) current.end(key.bucket());
     return isAccepted;
   }
 
@@ -163,19 +133,13 @@ public final class ChangeLogs {
   /** Adds entries to a batch, and returns their first position; empty if the feed has ended. */
   private Optional<LogPosition> addEntries(
       Bucket bucket, List<Blob> keys, List<EntryChange> changes) {
-    LogKeys place;
-    LogPosition first;
-    synchronized (this) {
-      if (!hasFeed(bucket)) return Optional.empty();
-      LogHeads.Log log = heads.open(bucket, counters.last());
-      place = log.head.keys();
-      first = counters.take(place.id(), keys.size());
-      log.last = counters.last();
-    }
-    long millis = nowMillis();
+    Optional<CurrentLogs.Place> place = current.take(bucket, keys.size());
+    if (place.isEmpty()) return Optional.empty();
+    LogPosition first = place.get().first();
+    long millis = current.nowMillis();
     long counter = first.counter();
     for (Blob key : keys)
-      changes.add(place.put(new LogPosition(first.start(), counter++), millis, key));
+      changes.add(place.get().keys().put(new LogPosition(first.start(), counter++), millis, key));
     return Optional.of(first);
   }
 
@@ -186,24 +150,6 @@ public final class ChangeLogs {
       return isAccepted;
     } finally {
       counters.close(first);
-    }
-  }
-
-  /** Ends the log of a bucket. If the writer rejects that, all logs end. */
-  synchronized void end(Bucket bucket) {
-    upkeepRequests++;
-    try {
-      heads.delete(bucket);
-    } catch (LogWrite.Rejected e) {
-      endAll();
-    }
-  }
-
-  void endAll() {
-    try {
-      permit.revoke();
-    } catch (StorageFailedException e) {
-      damage.reportDamage(new StoreDamagedException("a change log has a gap: " + e.getMessage()));
     }
   }
 
@@ -219,91 +165,23 @@ public final class ChangeLogs {
    */
   public void read(Bucket bucket, long id, LogPosition after, int max, PageListener listener) {
     try {
-      Optional<LogRead> read = beginRead(bucket, id, after);
+      Optional<LogRead> read = current.beginRead(bucket, id, after);
       if (read.isEmpty()) listener.notLogged();
       else finishRead(bucket, read.get(), max, listener);
     } catch (StoreDamagedException e) {
-      onDamage(bucket, e);
+      current.onDamage(bucket, e);
       listener.failed();
     } catch (LogWrite.Rejected | StorageFailedException | StorageClosedException e) {
       listener.failed();
     }
   }
 
-  private synchronized Optional<LogRead> beginRead(Bucket bucket, long id, LogPosition after) {
-    if (!hasFeed(bucket)) return Optional.empty();
-    LogHeads.Log log = heads.open(bucket, counters.last());
-    boolean isOther = id != LogPage.NO_LOG && id != log.head.id();
-    if (isOther && log.head.refill() == LogHead.Refill.NOT_REQUESTED) {
-      heads.replace(bucket, log.head.withRefill(LogHead.Refill.REQUESTED), List.of(), 0);
-      upkeepRequests++;
-    }
-    LogPosition end = counters.end();
-    boolean isContinued =
-        id == log.head.id() && heads.starts().contains(after) && !end.isBefore(after);
-    return Optional.of(
-        new LogRead(
-            log,
-            log.head,
-            isContinued,
-            isContinued ? after : LogPosition.BEGINNING,
-            log.last,
-            end));
-  }
-
   private void finishRead(Bucket bucket, LogRead read, int max, PageListener listener) {
     LogRead.Found found = read.scan(writer, max);
     // The upkeep may have deleted entries during the scan.
-    Optional<LogHead> head = head(bucket, read.head().id());
+    Optional<LogHead> head = current.head(bucket, read.head().id());
     if (head.isEmpty()) listener.failed();
     else read.respond(writer, found, head.get().trimmed(), listener);
-  }
-
-  void onDamage(Bucket bucket, StoreDamagedException found) {
-    damage.reportDamage(
-        new StoreDamagedException(
-            "the change log of %s/%s: %s"
-                .formatted(bucket.type(), bucket.name().text(), found.getMessage()),
-            found));
-    end(bucket);
-  }
-
-  /** The head of a log; empty if the log has ended. */
-  synchronized Optional<LogHead> head(Bucket bucket, long id) {
-    return hasFeed(bucket)
-        ? heads.current(bucket).filter(head -> head.id() == id)
-        : Optional.empty();
-  }
-
-  /** Deletes the first entries of a log, up to a position, unless the log has ended. */
-  synchronized void trim(
-      Bucket bucket, long id, LogPosition until, List<EntryChange> deletes, long freedBytes) {
-    Optional<LogHead> head = head(bucket, id);
-    if (head.isEmpty()) return;
-    heads.replace(bucket, head.get().withTrimmed(until), deletes, freedBytes);
-    trimmed.add(deletes.size());
-  }
-
-  synchronized void onRefilled(Bucket bucket, long id) {
-    head(bucket, id)
-        .ifPresent(
-            head -> heads.replace(bucket, head.withRefill(LogHead.Refill.DONE), List.of(), 0));
-  }
-
-  /**
-   * Deletes the head of a log that has ended, so that the log cannot continue with a new feed.
-   *
-   * @return whether its entries can be deleted: the log has ended, and no write adds to it
-   */
-  synchronized boolean release(Bucket bucket, long id) {
-    if (head(bucket, id).isPresent()) return false;
-    if (heads.stored(bucket).filter(head -> head.id() == id).isPresent()) heads.delete(bucket);
-    return !counters.hasOpenWrite(id);
-  }
-
-  /** Reports that the upkeep has released each log that had ended under these feeds. */
-  synchronized void onReleasedAll(Feeds checked) {
-    if (feeds == checked) mayHaveStaleHeads = false;
   }
 
   /** The number of entries that this start has added. */
@@ -313,46 +191,21 @@ public final class ChangeLogs {
 
   /** The number of entries that this start has deleted for their age. */
   public long entriesTrimmed() {
-    return trimmed.sum();
+    return current.entriesTrimmed();
   }
 
   /** The approximate size of all logs on disk. Throws like {@link GroupCommit#approximateBytes}. */
   public long bytes() {
-    if (!isFollowing()) return 0;
+    if (!current.isFollowing()) return 0;
     return writer.approximateBytes(
         EntryKind.CHANGE.firstOf(EntryKind.LOGS), EntryKind.CHANGE.endOf(EntryKind.LOGS));
   }
 
-  boolean isFollowing() {
-    return feeds != UNKNOWN;
-  }
-
-  Feeds feeds() {
-    return feeds;
-  }
-
-  /** A number that grows with each event after which the upkeep should not wait. */
-  long upkeepRequests() {
-    return upkeepRequests;
-  }
-
-  LogPosition end() {
-    return counters.end();
-  }
-
-  long nowMillis() {
-    return feeds.wallMillis().getAsLong();
+  CurrentLogs current() {
+    return current;
   }
 
   GroupCommit writer() {
     return writer;
-  }
-
-  DamageReporter damage() {
-    return damage;
-  }
-
-  private boolean hasFeed(Bucket bucket) {
-    return feeds.hasFeed().test(bucket);
   }
 }

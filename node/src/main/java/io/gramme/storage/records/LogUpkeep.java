@@ -42,6 +42,7 @@ public final class LogUpkeep {
   }
 
   private final ChangeLogs logs;
+  private final CurrentLogs current;
   private final long retentionMillis;
   private Optional<Pass> pass = Optional.empty();
   private long servedRequests;
@@ -50,22 +51,23 @@ public final class LogUpkeep {
 
   public LogUpkeep(ChangeLogs logs, Duration retention) {
     this.logs = logs;
+    this.current = logs.current();
     this.retentionMillis = retention.toMillis();
   }
 
   /** Whether a slice has work. After a failed slice, one call returns false. */
   public synchronized boolean isDue() {
-    if (!logs.isFollowing() || pausesLeft-- > 0) return false;
+    if (!current.isFollowing() || pausesLeft-- > 0) return false;
     pausesLeft = 0;
-    long sinceLastMillis = Math.abs(logs.nowMillis() - lastPassMillis);
+    long sinceLastMillis = Math.abs(current.nowMillis() - lastPassMillis);
     return pass.isPresent()
-        || logs.upkeepRequests() != servedRequests
+        || current.upkeepRequests() != servedRequests
         || sinceLastMillis >= Math.min(PASS_EVERY_MILLIS, retentionMillis);
   }
 
   /** Continues the pass, or begins one. After a failure, a later slice repeats the work. */
   public synchronized void slice() {
-    if (!logs.isFollowing()) return;
+    if (!current.isFollowing()) return;
     if (pass.isEmpty()) pass = Optional.of(new Pass());
     try {
       for (int left = STEPS_PER_SLICE; left > 0 && pass.isPresent(); left--) pass.get().step();
@@ -77,14 +79,14 @@ public final class LogUpkeep {
 
   private final class Pass {
 
-    private final ChangeLogs.Feeds feeds = logs.feeds();
+    private final CurrentLogs.Feeds feeds = current.feeds();
     private byte[] nextLabel = LogKeys.firstLabel();
     private Optional<Visit> visit = Optional.empty();
     private boolean hasSeenAll = true;
 
     Pass() {
-      servedRequests = logs.upkeepRequests();
-      lastPassMillis = logs.nowMillis();
+      servedRequests = current.upkeepRequests();
+      lastPassMillis = current.nowMillis();
     }
 
     void step() {
@@ -92,7 +94,7 @@ public final class LogUpkeep {
         if (visit.isEmpty()) visitNextLog();
         if (visit.isPresent() && visit.get().step()) visit = Optional.empty();
       } catch (StoreDamagedException e) {
-        logs.damage().reportDamage(e);
+        current.damage().reportDamage(e);
         hasSeenAll = false;
         if (visit.isEmpty()) pass = Optional.empty();
         visit = Optional.empty();
@@ -107,7 +109,7 @@ public final class LogUpkeep {
               LogKeys.endOfLabels(),
               (key, value) -> !labels.add(new EntryChange.Put(key, value)));
       if (labels.isEmpty()) {
-        if (hasSeenAll) logs.onReleasedAll(feeds);
+        if (hasSeenAll) current.onReleasedAll(feeds);
         pass = Optional.empty();
         return;
       }
@@ -123,11 +125,11 @@ public final class LogUpkeep {
       bucket = LogKeys.bucketOf(label.key(), label.value());
     } catch (StoreDamagedException e) {
       // Any head may name this log.
-      logs.damage().reportDamage(e);
-      logs.endAll();
+      current.damage().reportDamage(e);
+      current.endAll();
       return new Deletion(keys);
     }
-    return logs.release(bucket, keys.id()) ? new Deletion(keys) : new Maintenance(bucket, keys);
+    return current.release(bucket, keys.id()) ? new Deletion(keys) : new Maintenance(bucket, keys);
   }
 
   /** Deletes a log that has ended. The label goes last, so a later start finds the rest. */
@@ -161,7 +163,7 @@ public final class LogUpkeep {
     private final LogRefill refill;
 
     /** The time of the visit, so that a stream of writes cannot keep it from ending. */
-    private final long nowMillis = logs.nowMillis();
+    private final long nowMillis = current.nowMillis();
 
     Maintenance(Bucket bucket, LogKeys keys) {
       this.bucket = bucket;
@@ -171,18 +173,18 @@ public final class LogUpkeep {
 
     @Override
     public boolean step() {
-      Optional<LogHead> head = logs.head(bucket, keys.id());
+      Optional<LogHead> head = current.head(bucket, keys.id());
       if (head.isEmpty()) return true;
       if (head.get().refill() == LogHead.Refill.REQUESTED) {
-        if (refill.step(ENTRIES_PER_STEP)) logs.onRefilled(bucket, keys.id());
+        if (refill.step(ENTRIES_PER_STEP)) current.onRefilled(bucket, keys.id());
         return false;
       }
-      long runningMillis = nowMillis - logs.feeds().sinceMillis();
+      long runningMillis = nowMillis - current.feeds().sinceMillis();
       if (runningMillis < Math.min(FIRST_HOUR_MILLIS, retentionMillis)) return true;
       try {
         return trim(head.get().trimmed());
       } catch (StoreDamagedException e) {
-        logs.onDamage(bucket, e);
+        current.onDamage(bucket, e);
         return true;
       }
     }
@@ -193,7 +195,7 @@ public final class LogUpkeep {
       logs.writer()
           .scan(
               keys.after(trimmed),
-              keys.after(logs.end()),
+              keys.after(current.lastClosed()),
               (key, value) -> {
                 LogPage.Entry entry = LogKeys.entry(key, value);
                 long ageMillis = nowMillis - entry.millis();
@@ -202,7 +204,7 @@ public final class LogUpkeep {
                 return deletes.add(key, value);
               });
       if (!deletes.changes.isEmpty())
-        logs.trim(bucket, keys.id(), until[0], deletes.changes, deletes.valueBytes);
+        current.trim(bucket, keys.id(), until[0], deletes.changes, deletes.valueBytes);
       return !deletes.isFull();
     }
   }

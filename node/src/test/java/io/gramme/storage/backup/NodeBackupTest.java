@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gramme.model.Bucket;
+import io.gramme.model.LogPage;
+import io.gramme.storage.LogReader;
+import io.gramme.storage.records.ChangeLogs;
 import io.gramme.buckets.FilledReplicas;
 import io.gramme.causality.Dot;
 import io.gramme.causality.HybridTime;
@@ -117,6 +121,27 @@ class NodeBackupTest {
     for (int i = 0; i < 50; i++) node.put(i, Durability.BUFFERED);
     assertThat(countedFromZero(restoredFrom(node.backup(ALL), "restored", EngineChoice.AUTO)))
         .isEqualTo(50);
+  }
+
+  @Test
+  void losesChangeLogsInARestoreButNotInAConversion() {
+    Bucket shop = Cart.CART.bucket();
+    Running node = running("node", EngineChoice.LEVELDB_JNI);
+    node.directory.changeLogs().follow(shop::equals, () -> nowMillis);
+    LogReader reader = LogReader.now(shop, node.directory.changeLogs());
+    node.put(0, Durability.OS);
+    BackupManifest backup = node.backup(ALL);
+    opened.forEach(DataDirectory::close);
+    Conversion.of(node.root, EngineContract.SMALL).run(progress -> {});
+
+    ChangeLogs converted = open(node.root, EngineChoice.ROCKSDB).changeLogs();
+    converted.follow(shop::equals, () -> nowMillis);
+    LogPage page = reader.page(converted, 10);
+    assertThat(page.isContinued()).isTrue();
+    assertThat(page.entries()).hasSize(1);
+    ChangeLogs restored = restoredFrom(backup, "restored", EngineChoice.AUTO).changeLogs();
+    restored.follow(shop::equals, () -> nowMillis);
+    assertThat(reader.page(restored, 10).id()).isNotEqualTo(page.id());
   }
 
   @Test

@@ -47,7 +47,7 @@ class LostLogTest extends LogFixture {
     Path synced = scratch.copyOf(root, "synced");
     write("lost", "lost too");
     reader.keys(logs);
-    open(synced, ENGINE, "another boot");
+    open(synced, ENGINE, "another");
     follow(SHOP);
     write("repaired");
     assertContinuesWith("repaired");
