@@ -1,6 +1,7 @@
 package io.gramme.metrics;
 
 import io.gramme.stats.Metric;
+import io.gramme.storage.records.ChangeLogs;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class DiskUse {
 
   private final Path root;
+  private final ChangeLogs logs;
   private final Executor blocking;
   private final AtomicReference<CompletableFuture<List<MetricSample>>> inFlight =
       new AtomicReference<>(CompletableFuture.completedFuture(List.of()));
@@ -24,8 +26,9 @@ final class DiskUse {
    * @param root the data directory
    * @param blocking the executor for disk access
    */
-  DiskUse(Path root, Executor blocking) {
+  DiskUse(Path root, ChangeLogs logs, Executor blocking) {
     this.root = root;
+    this.logs = logs;
     this.blocking = blocking;
   }
 
@@ -50,6 +53,7 @@ final class DiskUse {
           List.of(
               new MetricSample(Metric.STORAGE_BYTES, "records", bytesIn(root.resolve("db"))),
               new MetricSample(Metric.STORAGE_BYTES, "hints", bytesIn(root.resolve("hints/db"))),
+              MetricSample.of(Metric.CHANGE_LOG_BYTES, logs.bytes()),
               MetricSample.of(Metric.STORAGE_FREE_BYTES, root.toFile().getUsableSpace()),
               MetricSample.of(Metric.STORAGE_SIZE_BYTES, root.toFile().getTotalSpace())));
     } catch (IOException | RuntimeException e) {

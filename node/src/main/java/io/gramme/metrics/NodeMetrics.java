@@ -59,7 +59,7 @@ public final class NodeMetrics implements MetricSource {
     this.hints = hints;
     this.view = view;
     this.stats = stats;
-    this.disk = new DiskUse(root, blocking);
+    this.disk = new DiskUse(root, records.changeLogs(), blocking);
     this.failing =
         new FailingPartitions(records.nodeId(), view, () -> records.writes().fault().isPresent());
   }
@@ -85,6 +85,9 @@ public final class NodeMetrics implements MetricSource {
     all.addAll(writer("hints", hintsWriter));
     all.addAll(compactions("records", records.compactions()));
     all.addAll(compactions("hints", hints.compactions()));
+    all.add(MetricSample.of(Metric.CHANGE_LOG_ENTRIES, records.changeLogs().entriesWritten()));
+    all.add(
+        MetricSample.of(Metric.CHANGE_LOG_ENTRIES_TRIMMED, records.changeLogs().entriesTrimmed()));
     all.addAll(background.admission());
     all.addAll(background.hints(stats.lastMinute(Metric.HINTS_DELIVERED, nanos)));
     all.addAll(background.antiEntropy());

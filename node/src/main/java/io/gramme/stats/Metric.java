@@ -106,6 +106,9 @@ public enum Metric {
   STORAGE_DEAD_BYTES(
       Kind.GAUGE, "store", "Deleted entries that wait for a compaction, before compression."),
   STORAGE_COMPACTION_STEPS(Kind.TOTAL, "store", "Compaction steps that removed deleted entries."),
+  CHANGE_LOG_ENTRIES(Kind.TOTAL, "Entries added to the change logs of this node."),
+  CHANGE_LOG_ENTRIES_TRIMMED(Kind.TOTAL, "Entries of change logs deleted for their age."),
+  CHANGE_LOG_BYTES(Kind.GAUGE, "Approximate size of the change logs in the database files."),
   STORAGE_FREE_BYTES(Kind.GAUGE, "Free disk space."),
   STORAGE_SIZE_BYTES(Kind.GAUGE, "Size of the disk."),
   BACKUP_AGE_SECONDS(Kind.GAUGE, "Age of the newest backup of this node."),

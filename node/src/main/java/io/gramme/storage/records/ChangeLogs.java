@@ -110,7 +110,8 @@ public final class ChangeLogs {
     if (current.mayHaveStaleHeads()) changes.add(LogHead.deletion(key.bucket()));
     boolean isAccepted = submit.getAsBoolean();
     // A feed that began during this call may already have a log and a reader.
-    if (isAccepted && current.feeds() != before && current.hasFeed(key.bucket())) current.end(key.bucket());
+    if (isAccepted && current.feeds() != before && current.hasFeed(key.bucket()))
+      current.end(key.bucket());
     return isAccepted;
   }
 
@@ -194,11 +195,15 @@ public final class ChangeLogs {
     return current.entriesTrimmed();
   }
 
-  /** The approximate size of all logs on disk. Throws like {@link GroupCommit#approximateBytes}. */
+  /** The approximate size of all logs on disk; 0 while the engine has no estimate or fails. */
   public long bytes() {
     if (!current.isFollowing()) return 0;
-    return writer.approximateBytes(
-        EntryKind.CHANGE.firstOf(EntryKind.LOGS), EntryKind.CHANGE.endOf(EntryKind.LOGS));
+    try {
+      return writer.approximateBytes(
+          EntryKind.CHANGE.firstOf(EntryKind.LOGS), EntryKind.CHANGE.endOf(EntryKind.LOGS));
+    } catch (StorageFailedException | StorageClosedException | StoreDamagedException e) {
+      return 0;
+    }
   }
 
   CurrentLogs current() {

@@ -107,7 +107,8 @@ class ChangeLogsTest extends LogFixture {
       int partition = i;
       writers[i] =
           CompletableFuture.runAsync(
-              () -> IntStream.range(0, 300).forEach(n -> write(partition, SHOP, partition + "/" + n)),
+              () ->
+                  IntStream.range(0, 300).forEach(n -> write(partition, SHOP, partition + "/" + n)),
               task -> new Thread(task).start());
     }
     CompletableFuture<Void> all = CompletableFuture.allOf(writers);

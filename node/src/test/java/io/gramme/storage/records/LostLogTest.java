@@ -2,10 +2,10 @@ package io.gramme.storage.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.storage.DataDirectory;
 import io.gramme.model.LogPage;
 import io.gramme.model.LogPosition;
 import io.gramme.storage.Cart;
+import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FailingEngine;
 import io.gramme.storage.LogReader;
 import io.gramme.storage.Scratch;
@@ -91,8 +91,7 @@ class LostLogTest extends LogFixture {
     begin(ENGINE);
     directory.close();
     directory =
-        DataDirectory.open(
-            root, Optional.empty(), 100, StorageSettings.DEFAULTS, System::nanoTime);
+        DataDirectory.open(root, Optional.empty(), 100, StorageSettings.DEFAULTS, System::nanoTime);
     assertThat(directory.repairIfCopied(50)).isTrue();
     start(ENGINE);
     assertLostAndRefilledWith("old");
