@@ -300,6 +300,7 @@ class NodeMetricsTest {
             Metric.CLOCK_IN_DOUBT,
             Metric.SCRAPE_OMISSIONS,
             Metric.STORAGE_BYTES,
+            Metric.CHANGE_LOG_BYTES,
             Metric.STORAGE_FREE_BYTES,
             Metric.STORAGE_SIZE_BYTES,
             Metric.BACKUP_AGE_SECONDS,
