@@ -105,6 +105,8 @@ class PermissionsOfRoutesTest {
           Map.entry("/buckets/b/counters/k?returnvalue=true", "get put,get put,get delete"),
           Map.entry("/types/default/buckets/b/datatypes/k", KEY),
           Map.entry("/types/default/buckets/b/keys", "list_keys put"),
+          Map.entry("/buckets/b/changes", "list_keys,get"),
+          Map.entry("/types/default/buckets/b/changes", "list_keys,get"),
           Map.entry("/buckets/b/index/$bucket/_", "index"),
           Map.entry("/types/default/buckets/b/index/age_int/1/9", "index"),
           Map.entry("/buckets/b/records", "get"),

@@ -16,6 +16,7 @@ import io.gramme.http.connection.Binding;
 import io.gramme.http.route.RouteTable;
 import io.gramme.http.route.Services;
 import io.gramme.metrics.MetricSource;
+import io.gramme.service.feed.Feeds;
 import io.gramme.service.security.NodeLevels;
 import io.gramme.tls.Certificates;
 import java.util.Optional;
@@ -48,6 +49,7 @@ final class RunningServer implements AutoCloseable {
   final MemoryStore store = new MemoryStore(buckets);
   final MemoryListing listing = new MemoryListing(store);
   final MemoryQueries queries = new MemoryQueries(store);
+  volatile Feeds feeds = page -> CompletableFuture.completedStage(new Feeds.NoFeed());
   final FixedAdmin admin = new FixedAdmin();
   final FixedAccess access = new FixedAccess();
   private final SecurityServices security =
@@ -112,6 +114,7 @@ final class RunningServer implements AutoCloseable {
         store,
         listing,
         queries,
+        page -> feeds.page(page),
         buckets,
         admin,
         new FixedOverview(),

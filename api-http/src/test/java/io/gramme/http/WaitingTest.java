@@ -11,11 +11,23 @@ import io.gramme.access.Permission;
 import io.gramme.api.waiting.WaitingRequests;
 import io.gramme.coordination.Refusal;
 import io.gramme.http.access.Senders;
+import io.gramme.model.Blob;
 import io.gramme.model.Key;
+import io.gramme.service.feed.Cursor;
+import io.gramme.service.feed.Digest;
+import io.gramme.service.feed.Feeds;
+import io.gramme.service.feed.Feeds.Change;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -24,6 +36,7 @@ import org.junit.jupiter.api.Test;
 class WaitingTest {
 
   private static final String WATCH = "GET /buckets/b/keys/none?wait=60000 HTTP/1.1";
+  private static final String PAGE = "GET /buckets/b/changes?cursor=C&wait=60000 HTTP/1.1";
   private static final String AS_SHOP = "\n" + String.join(": ", Senders.as("shop"));
 
   @AutoClose
@@ -118,7 +131,71 @@ class WaitingTest {
     assertThat(SERVER.send(WATCH.replace("none", "k".repeat(5_000))).status()).isEqualTo(400);
   }
 
-  private static void enforce(Permission ofShop) {
+  @Test
+  void continuesWaitingPageFromCursorOfEmptyOne() {
+    List<String> cursors = new CopyOnWriteArrayList<>();
+    List<Change> reaped = List.of(new Change(Blob.utf8("a/b"), Optional.empty()));
+    SERVER.feeds =
+        request -> {
+          cursors.add(request.cursor().orElseThrow());
+          return page(cursors.size() < 3 ? List.of() : reaped, cursors.size());
+        };
+    assertThat(SERVER.send(PAGE.replace("?", "?encoded=true&")).body())
+        .isEqualTo(
+            "{\"changes\":[{\"key\":\"a%2Fb\",\"deleted\":true,\"siblings\":[]}],\"cursor\":\""
+                + cursor(3).text()
+                + "\",\"complete\":false}");
+    assertThat(cursors).containsExactly("C", cursor(1).text(), cursor(2).text());
+  }
+
+  @Test
+  void endsWaitingPageWhenEitherPermissionIsRevoked() {
+    SERVER.feeds = request -> page(List.of(), 1);
+    for (Permission left : List.of(Permission.GET, Permission.LIST_KEYS)) {
+      enforce(Permission.GET, Permission.LIST_KEYS);
+      RawConnection connection = waiting(SERVER, PAGE + AS_SHOP);
+      enforce(left);
+      assertThat(connection.read(false).status()).isEqualTo(403);
+    }
+  }
+
+  @Test
+  void endsWaitingPageWithStatusOfEachFailure() {
+    Map<Feeds.Outcome, Integer> statuses =
+        Map.of(
+            new Feeds.InvalidCursor("damaged"), 400,
+            new Feeds.NoFeed(), 409,
+            new Feeds.Gone(Feeds.Gone.Cause.TRIMMED, "too old"), 410,
+            new Feeds.Refused(new Refusal.TimedOut()), 503,
+            new Feeds.Unreadable(Blob.utf8("k"), new Refusal.WrongDataType()), 503);
+    statuses.forEach(
+        (outcome, status) -> {
+          SERVER.feeds = request -> page(List.of(), 1);
+          RawConnection connection = waiting(SERVER, PAGE);
+          SERVER.feeds = request -> CompletableFuture.completedStage(outcome);
+          assertThat(connection.read(false).status()).as("%s", outcome).isEqualTo(status);
+        });
+  }
+
+  @Test
+  void rejectsInvalidRequestsForPage() {
+    SERVER.feeds = request -> page(List.of(), 1);
+    for (String parameter : List.of("max=0", "max=1001", "max=x", "wait=60001", "timeout=x"))
+      assertThat(SERVER.send(PAGE.replace("?", "?" + parameter + "&")).status()).isEqualTo(400);
+    assertThat(SERVER.send(PAGE.replace("GET", "DELETE")).status()).isEqualTo(405);
+    assertThat(SERVER.send(PAGE.replace("changes", "changes/k")).status()).isEqualTo(404);
+  }
+
+  private static CompletionStage<Feeds.Outcome> page(List<Change> changes, int number) {
+    return CompletableFuture.completedStage(new Feeds.Page(changes, cursor(number), false));
+  }
+
+  private static Cursor cursor(int number) {
+    Digest any = new Digest(1);
+    return new Cursor(any, any, 1, 1, number, 1, new TreeMap<>(), new TreeSet<>());
+  }
+
+  private static void enforce(Permission... ofShop) {
     SERVER.access.add("shop", GrantScope.ANY, Set.of(ofShop));
     SERVER.access.levels(NodeLevel.OFF, ClientLevel.REQUIRE, AccessLevel.ENFORCE);
   }

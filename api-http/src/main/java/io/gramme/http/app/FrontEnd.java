@@ -149,6 +149,7 @@ record FrontEnd(
                 nodeServices.keyValue(),
                 nodeServices.listing(),
                 nodeServices.queries(),
+                nodeServices.feeds(),
                 nodeServices.buckets(),
                 nodeServices.admin(),
                 nodeServices.overview(),

@@ -61,7 +61,9 @@ public sealed interface Route {
       /** {@code .../datatypes}. */
       DATATYPES,
       /** {@code .../records}. */
-      RECORDS
+      RECORDS,
+      /** {@code .../changes}. */
+      CHANGES
     }
   }
 
@@ -144,6 +146,7 @@ public sealed interface Route {
               : new Nothing(true);
       case "props" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.PROPERTIES);
       case "records" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.RECORDS);
+      case "changes" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.CHANGES);
       default -> new Nothing(true);
     };
   }

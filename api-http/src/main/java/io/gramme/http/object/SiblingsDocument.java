@@ -23,22 +23,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All siblings of a key as one JSON document, for clients that accept only JSON.
+ * All siblings of a key as one JSON document, for change feeds and clients that accept only JSON.
  *
  * @param path the path of the request
  * @param siblings the versions, at least one
  * @param context the context that covers all versions
  * @param nowMillis the time since 1970
  */
-record SiblingsDocument(BucketPath path, Siblings siblings, Context context, long nowMillis) {
+public record SiblingsDocument(BucketPath path, Siblings siblings, Context context, long nowMillis) {
 
   private static final String CONTENT_ENCODING = "content_encoding";
 
   Body body() {
+    return new Json(tree()).body();
+  }
+
+  /** The fields {@code context} and {@code siblings}. */
+  public Map<String, Object> tree() {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("context", context.encoded());
     document.put("siblings", siblings.versions().stream().map(this::shown).toList());
-    return new Json(document).body();
+    return document;
   }
 
   private Map<String, Object> shown(Version version) {

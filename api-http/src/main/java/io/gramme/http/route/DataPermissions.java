@@ -41,6 +41,7 @@ final class DataPermissions {
       case ITSELF -> oldBucket(head, on);
       case PROPERTIES -> properties(head, on);
       case RECORDS -> Requirement.of(on, Permission.GET);
+      case CHANGES -> Requirement.of(on, Permission.LIST_KEYS, Permission.GET);
       case KEYS, DATATYPES ->
           head.isChange() ? put(head, on) : Requirement.of(on, Permission.LIST_KEYS);
     };

@@ -9,6 +9,7 @@ import io.gramme.http.admin.RingResource;
 import io.gramme.http.admin.SecurityCounts;
 import io.gramme.http.admin.SecurityResource;
 import io.gramme.http.admin.UserResource;
+import io.gramme.http.bucket.ChangesResource;
 import io.gramme.http.bucket.ListingResource;
 import io.gramme.http.bucket.PropertiesResource;
 import io.gramme.http.bucket.RecordsResource;
@@ -32,6 +33,7 @@ public record Resources(
     KeyResources keys,
     ListingResource listing,
     QueryResource queries,
+    ChangesResource feeds,
     RecordsResource records,
     PropertiesResource properties,
     TypesResource types,
@@ -66,6 +68,7 @@ public record Resources(
         KeyResources.of(services.store(), services.buckets(), limits),
         new ListingResource(services.listing(), limits, memory.responses()),
         new QueryResource(services.queries(), limits, memory.responses()),
+        new ChangesResource(services.feeds(), services.store()::nowMillis, limits),
         new RecordsResource(services.store(), services.admin(), limits),
         properties,
         types,

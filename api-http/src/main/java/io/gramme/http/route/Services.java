@@ -6,6 +6,7 @@ import io.gramme.http.admin.SettingsReload;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
+import io.gramme.service.feed.Feeds;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.overview.Overview;
 import io.gramme.service.query.Queries;
@@ -18,6 +19,7 @@ import io.gramme.service.status.Admin;
  * @param store single keys
  * @param listing lists of keys and buckets
  * @param queries index queries
+ * @param feeds change feeds
  * @param buckets bucket properties
  * @param admin the description of the node
  * @param overview the description of all members
@@ -30,6 +32,7 @@ public record Services(
     KeyValue store,
     Listing listing,
     Queries queries,
+    Feeds feeds,
     Buckets buckets,
     Admin admin,
     Overview overview,

@@ -14,6 +14,8 @@ public enum Operation {
   LIST,
   /** Queries an index. */
   INDEX,
+  /** Reads a page of a change feed. */
+  CHANGES,
   /** Reads or changes the properties of a bucket. */
   PROPERTIES;
 

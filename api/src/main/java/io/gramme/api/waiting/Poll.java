@@ -23,9 +23,6 @@ public interface Poll<T> {
   /** Makes an attempt, which ends within the timeout of the request. */
   CompletionStage<Result<T>> attempt();
 
-  /** Stops an attempt in flight, if it can be stopped. Its result is no longer needed. */
-  default void cancel() {}
-
   /**
    * The limit of the next pause.
    *

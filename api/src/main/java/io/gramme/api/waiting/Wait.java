@@ -48,10 +48,9 @@ final class Wait<T> {
     return response;
   }
 
-  /** Ends the request without a result. */
+  /** Ends the request. The result of an attempt in flight is dropped. */
   void interrupt(Interruption why) {
     end(waiter.response(why));
-    poll.cancel();
   }
 
   private void onFirstResult(Result<T> result) {

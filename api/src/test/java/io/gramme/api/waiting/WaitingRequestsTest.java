@@ -83,7 +83,6 @@ class WaitingRequestsTest {
     timer.advance(20);
     waiting.stop();
     assertThat(response).isCompletedWithValue("STOP");
-    assertThat(request.isCancelled).isTrue();
     assertThat(new Request().await(60_000)).isCompletedWithValue("STOP");
   }
 
@@ -115,7 +114,6 @@ class WaitingRequestsTest {
     CompletableFuture<Result<String>> next =
         CompletableFuture.completedFuture(new Result<>("unchanged", false));
     Optional<String> refusal = Optional.empty();
-    boolean isCancelled;
 
     CompletableFuture<String> await(long millis) {
       return waiting.await(this, Duration.ofMillis(millis), this).toCompletableFuture();
@@ -129,11 +127,6 @@ class WaitingRequestsTest {
     public CompletionStage<Result<String>> attempt() {
       attemptMillis.add(Duration.ofNanos(timer.nanos()).toMillis());
       return next;
-    }
-
-    @Override
-    public void cancel() {
-      isCancelled = true;
     }
 
     @Override

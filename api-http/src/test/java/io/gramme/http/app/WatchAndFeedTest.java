@@ -3,6 +3,8 @@ package io.gramme.http.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import io.gramme.model.Key;
@@ -22,8 +24,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Watches of all kinds of keys, on a whole node. */
-class WatchTest {
+/** Watches and change feeds of all kinds of keys, on a whole node. */
+class WatchAndFeedTest {
 
   private static final String KEYS = "/buckets/b/keys/";
   private static final String WAIT = "?wait=60000";
@@ -153,6 +155,59 @@ class WatchTest {
       assertThat(signals).hasValue(0);
       assertThat(node.keyValue().hasReplicaOf(key)).isTrue();
     }
+  }
+
+  @Test
+  void waitingPageHasSiblingsAsReadShowsThemAndThenDelete() throws Exception {
+    String bucket = bucketWithFeed("carts", "\"allow_mult\":true");
+    String key = bucket + "/keys/k";
+    String feed = bucket + "/changes" + WAIT + "&cursor=";
+    String now = firstCursor(bucket);
+    JsonNode first = json(after(() -> node.put(key, "milk"), "GET", feed + now));
+    assertThat(first.at("/changes/0/siblings/0/value").asText()).isEqualTo("milk");
+    JsonNode second = json(after(() -> node.put(key, "egg"), "GET", feed + cursor(first)));
+    JsonNode read = json(node.get(key, "Accept", "application/json"));
+    assertThat(second.at("/changes/0/siblings")).isEqualTo(read.get("siblings")).hasSize(2);
+    JsonNode deleted = json(after(() -> node.delete(key), "GET", feed + cursor(second)));
+    assertThat(deleted.at("/changes/0").toString())
+        .matches("\\{\"key\":\"k\",\"deleted\":true,\"context\":\".+\",\"siblings\":\\[]}");
+    assertThat(deleted.get("complete").asBoolean()).isTrue();
+    assertThat(node.get(KEYS.replace("keys/", "changes")).statusCode()).isEqualTo(409);
+    assertThat(node.get(feed + now.substring(1)).statusCode()).isEqualTo(400);
+  }
+
+  @Test
+  void pageHasValueOfDataTypeAndRevisionOfConsistentKey() throws Exception {
+    String counts = bucketWithFeed("counts", "\"datatype\":\"counter\"");
+    String ofCounts = counts + "/changes?cursor=" + firstCursor(counts);
+    node.post(counts + "/datatypes/k", "{\"increment\":5}");
+    assertThat(node.get(ofCounts).body()).contains("\"type\":\"counter\",\"value\":5}");
+    String names = bucketWithFeed("names", "\"gramme_consistent\":true");
+    String ofNames = names + "/changes?cursor=" + firstCursor(names);
+    until(() -> node.get(names + "/keys/k").statusCode() == 404);
+    var revision = node.put(names + "/keys/k", "ann").headers().firstValue("X-Gramme-Revision");
+    assertThat(revision).contains(json(node.get(ofNames)).at("/changes/0/revision").asText());
+  }
+
+  /** The path of a bucket in a new type. */
+  private static String bucketWithFeed(String type, String property) throws Exception {
+    String props = "{\"props\":{\"gramme_changes\":true," + property + "}}";
+    assertThat(node.post("/types/" + type, props).statusCode()).isEqualTo(204);
+    return "/types/" + type + "/buckets/b";
+  }
+
+  /** The request for it ignores {@code wait}. */
+  private static String firstCursor(String bucket) throws Exception {
+    until(() -> node.get(bucket + "/changes").statusCode() == 200);
+    return cursor(json(node.get(bucket + "/changes" + WAIT)));
+  }
+
+  private static String cursor(JsonNode page) {
+    return page.get("cursor").asText();
+  }
+
+  private static JsonNode json(HttpResponse<String> response) throws Exception {
+    return new ObjectMapper().readTree(response.body());
   }
 
   /** The response to a request that already waits when a change is made. */
