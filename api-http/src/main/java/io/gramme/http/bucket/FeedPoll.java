@@ -31,12 +31,14 @@ final class FeedPoll implements Poll<Supplier<Response>> {
   @Override
   public CompletionStage<Result<Supplier<Response>>> attempt() {
     MeasuredRequest measured = measurements.get();
-    return feeds.page(next).thenApply(
-        outcome -> {
-          Supplier<Response> response = () -> measured.endingWith(responses.of(outcome));
-          if (!(outcome instanceof Page page)) return new Result<>(response, true);
-          next = next.after(page);
-          return new Result<>(response, !page.changes().isEmpty());
-        });
+    return feeds
+        .page(next)
+        .thenApply(
+            outcome -> {
+              Supplier<Response> response = () -> measured.endingWith(responses.of(outcome));
+              if (!(outcome instanceof Page page)) return new Result<>(response, true);
+              next = next.after(page);
+              return new Result<>(response, !page.changes().isEmpty());
+            });
   }
 }

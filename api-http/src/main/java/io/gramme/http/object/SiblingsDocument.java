@@ -30,7 +30,8 @@ import java.util.Optional;
  * @param context the context that covers all versions
  * @param nowMillis the time since 1970
  */
-public record SiblingsDocument(BucketPath path, Siblings siblings, Context context, long nowMillis) {
+public record SiblingsDocument(
+    BucketPath path, Siblings siblings, Context context, long nowMillis) {
 
   private static final String CONTENT_ENCODING = "content_encoding";
 

@@ -133,7 +133,8 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
       case KEYS -> request.method().equals("POST") ? create(path, props) : keys(path, Map.of());
       case RECORDS -> to.records().deferred(request, path);
       case CHANGES ->
-          to.feeds().deferred(request, path, props, () -> measurement(Operation.CHANGES, path.type()));
+          to.feeds()
+              .deferred(request, path, props, () -> measurement(Operation.CHANGES, path.type()));
       case DATATYPES ->
           measuredByMethod(
               path, () -> ofNewKey(props, keys -> keys.dataTypes().create(request, path, props)));

@@ -12,7 +12,8 @@ import java.util.OptionalLong;
  */
 public record WatchPause(boolean hasReplica, OptionalLong expiresInMillis) {
 
-  private static final Duration LONGEST = Duration.ofSeconds(2);
+  private static final Duration WITH_REPLICA = Duration.ofSeconds(5);
+  private static final Duration WITHOUT_REPLICA = Duration.ofSeconds(2);
 
   /** The watches of keys without a replica here share about 50 reads per second. */
   private static final Duration PER_REQUEST = Duration.ofMillis(20);
@@ -23,7 +24,8 @@ public record WatchPause(boolean hasReplica, OptionalLong expiresInMillis) {
   public Duration longest(int waiting) {
     long shortest = Poll.LONGEST_PAUSE.toMillis();
     long shared = Math.max(shortest, waiting * PER_REQUEST.toMillis());
-    long millis = hasReplica ? LONGEST.toMillis() : Math.min(shared, LONGEST.toMillis());
+    long millis =
+        hasReplica ? WITH_REPLICA.toMillis() : Math.min(shared, WITHOUT_REPLICA.toMillis());
     if (expiresInMillis.isEmpty()) return Duration.ofMillis(millis);
     // A consistent key expires by a vote, and so by another clock.
     long left = expiresInMillis.getAsLong();

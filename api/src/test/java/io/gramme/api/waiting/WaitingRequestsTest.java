@@ -98,7 +98,7 @@ class WaitingRequestsTest {
   @Test
   void limitsPauseOfWatchByReplicaLoadAndExpiry() {
     OptionalLong never = OptionalLong.empty();
-    assertThat(new WatchPause(true, never).longest(1)).hasMillis(2_000);
+    assertThat(new WatchPause(true, never).longest(1)).hasMillis(5_000);
     assertThat(new WatchPause(false, never).longest(1)).hasMillis(250);
     assertThat(new WatchPause(false, never).longest(50)).hasMillis(1_000);
     assertThat(new WatchPause(false, never).longest(256)).hasMillis(2_000);
