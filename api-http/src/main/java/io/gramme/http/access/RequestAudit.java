@@ -7,14 +7,14 @@ import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Status;
-import io.gramme.http.route.ChangeLog;
+import io.gramme.http.route.AuditedRequests;
 import io.gramme.http.route.RouteTable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
 /** Adds HTTP requests to the {@link AuditLog}. Thread-safe. */
-public record RequestAudit(AuditLog log) implements ChangeLog {
+public record RequestAudit(AuditLog log) implements AuditedRequests {
 
   /** The routes whose query names the type and the bucket that they change. */
   private static final String RESTORE = "/admin/restore/";

@@ -26,7 +26,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A request for types, buckets or keys, on the way to its resource. */
-record DataRequest(Request request, Resources to, ChangeLog changes) {
+record DataRequest(Request request, Resources to, AuditedRequests audited) {
 
   private static final String OLD_BUCKET_METHODS = "HEAD, GET, POST, PUT";
 
@@ -201,7 +201,7 @@ record DataRequest(Request request, Resources to, ChangeLog changes) {
   }
 
   private DeferredResponse logged(DeferredResponse deferred) {
-    return changes.changed(request, "", deferred);
+    return audited.changed(request, "", deferred);
   }
 
   /** OPTIONS does not read a key, so it is not measured. */

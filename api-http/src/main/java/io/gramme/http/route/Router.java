@@ -18,7 +18,7 @@ public final class Router {
               + " gramme.operators.port\n");
 
   private final Supplier<Resources> current;
-  private final ChangeLog changes;
+  private final AuditedRequests audited;
   private final SameOrigin origin;
   private final boolean servesOperators;
 
@@ -27,9 +27,9 @@ public final class Router {
    * @param servesOperators whether the port has all routes; otherwise it has only those for clients
    */
   public Router(
-      Supplier<Resources> current, ChangeLog changes, HostNames hosts, boolean servesOperators) {
+      Supplier<Resources> current, AuditedRequests audited, HostNames hosts, boolean servesOperators) {
     this.current = current;
-    this.changes = changes;
+    this.audited = audited;
     this.origin = new SameOrigin(hosts);
     this.servesOperators = servesOperators;
   }
@@ -55,9 +55,9 @@ public final class Router {
             .or(() -> route.isData() ? resources.incomplete() : Optional.empty())
             .or(() -> row.flatMap(it -> it.obstacle().apply(resources)));
     if (obstacle.isPresent()) return DeferredResponse.now(obstacle.get());
-    if (route.isData()) return new DataRequest(request, resources, changes).deferred();
+    if (route.isData()) return new DataRequest(request, resources, audited).deferred();
     if (route instanceof Route.Server) return resources.system().server(request);
-    return row.map(it -> changes.changed(request, it.path(), it.deferred(request, resources)))
+    return row.map(it -> audited.changed(request, it.path(), it.deferred(request, resources)))
         .orElseGet(() -> DeferredResponse.now(Response.noSuchResource()));
   }
 

@@ -4,7 +4,7 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 
 /** Records the requests that change the ring or its settings. Thread-safe. */
-public interface ChangeLog {
+public interface AuditedRequests {
 
   /**
    * Adds a request when its response is complete. Requests that read are ignored, and those that
