@@ -59,10 +59,10 @@ class WaitingTest {
     await().until(() -> SERVER.shared.inFlight().count() == 0);
   }
 
-  /** The time for requests in flight is longer than a test may take. */
+  /** A request that the server gives up after {@code shutdown-timeout} has another text. */
   @Test
   void doesNotDelayStop() {
-    try (RunningServer stopping = RunningServer.with("gramme.http.shutdown-timeout = 10m")) {
+    try (RunningServer stopping = RunningServer.start()) {
       RawConnection connection = waiting(stopping, WATCH);
       stopping.system.terminate();
       RawResponse response = connection.read(false);

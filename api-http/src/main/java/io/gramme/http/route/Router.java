@@ -27,7 +27,10 @@ public final class Router {
    * @param servesOperators whether the port has all routes; otherwise it has only those for clients
    */
   public Router(
-      Supplier<Resources> current, AuditedRequests audited, HostNames hosts, boolean servesOperators) {
+      Supplier<Resources> current,
+      AuditedRequests audited,
+      HostNames hosts,
+      boolean servesOperators) {
     this.current = current;
     this.audited = audited;
     this.origin = new SameOrigin(hosts);
