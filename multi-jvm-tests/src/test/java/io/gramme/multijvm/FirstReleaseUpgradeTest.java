@@ -35,6 +35,8 @@ class FirstReleaseUpgradeTest {
   void losesNoWriteDuringUpgradeAndDowngradeUntilDataTypesExist() {
     upgrade.fillJournals();
     upgrade.write("released", third);
+    // This release stores any property. It must not become a feed, which would end the way back.
+    assertThat(FollowedKey.requestFeed(third.client()).status()).isEqualTo(204);
     try (Registers registers = Registers.begin("upgrade", JVMS.all());
         ClientProgram program = ClientProgram.begin("upgraded-program", JVMS.all())) {
       replace(first, thisVersion, registers, program);

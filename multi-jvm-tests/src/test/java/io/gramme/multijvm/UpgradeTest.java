@@ -16,7 +16,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Upgrades a ring of the latest release node by node under load. Then each node goes back: one
  * under load, one with hints on its disk, and one while the ring enforces grants. Each version
  * reads the data, journals, messages and HTTP responses of the other. A query in the mixed ring is
- * complete or names the nodes without indexes, and it finds what the release has written.
+ * complete or names the nodes without indexes, and it finds what the release has written. A change
+ * feed needs all nodes upgraded, and ends the way back.
  */
 class UpgradeTest {
 
@@ -74,6 +75,8 @@ class UpgradeTest {
       indexed.assertFoundBy(first.client(), "1");
       indexed.assertRefusedBy(first.client(), "quorum", second, third);
       assertRefusesConsistentType();
+      assertRefusesFeed();
+      FollowedKey.assertWatched(first.client(), second.client());
 
       program.acceptResetsBy(second);
       upgrade.replace(second, thisVersion, registers, program);
@@ -98,6 +101,7 @@ class UpgradeTest {
     goBackWithHints();
     goBackWhileGrantsAreEnforced();
     for (NodeProcess node : JVMS.all()) node.assertReadsAllMessages();
+    endWayBackWithFeed();
   }
 
   /** The release does not know the property, and this version names the nodes that lack it. */
@@ -106,6 +110,13 @@ class UpgradeTest {
     assertThat(refused.status()).as("%s", refused).isEqualTo(409);
     assertThat(refused.body()).contains("n2, n3");
     assertThat(ConditionalClient.requestType(second, "names").status()).isEqualTo(400);
+  }
+
+  private void assertRefusesFeed() {
+    NodeResponse refused = FollowedKey.requestFeed(first.client());
+    assertThat(refused.status()).as("%s", refused).isEqualTo(409);
+    assertThat(refused.body()).contains("n2, n3");
+    assertThat(FollowedKey.requestFeed(second.client()).status()).isEqualTo(400);
   }
 
   /** Creates objects, data types and users through one node. */
@@ -168,6 +179,22 @@ class UpgradeTest {
     indexed.change(developer.at(third));
     restart(third, thisVersion);
     indexed.assertFoundBy(developer.at(third), "1");
+  }
+
+  /** The first feed raises the format, because the release would store without logging. */
+  private void endWayBackWithFeed() {
+    RingUser consumer =
+        operator.add(third, "consumer", "\"get\",\"put\",\"list_keys\",\"set_bucket\"");
+    List<NodeProcess> behind = List.of(first, second);
+    behind.forEach(node -> install(node, thisVersion));
+    behind.forEach(NodeProcess::start);
+    behind.forEach(NodeProcess::awaitServing);
+    FollowedKey.assertFollowed(consumer.at(third), consumer.at(first));
+
+    install(first, released);
+    first.start();
+    assertThat(first.jvm().exitCode()).as("exit code of %s", first).isNotZero();
+    assertThat(first.jvm().output()).contains("has the disk format 4");
   }
 
   private void restart(NodeProcess node, NodeClasses version) {

@@ -65,7 +65,7 @@ record FeedRisks(MembershipPlan plan, Map<Scope, Integer> feeds) {
                     PlanProblem.Kind.FEEDS,
                     "%s need a ring of at most %d members, and this one would have %d: turn them off first"
                         .formatted(subject, ChangeFeeds.MAX_MEMBERS, members),
-                    "consumers cannot follow the change feeds until the ring is smaller"));
+                    "cursors grow with each member, until the change feeds return 503"));
   }
 
   /** A ring with fewer members than replicas has fewer logs of a key. */
