@@ -82,7 +82,12 @@ final class Watch implements Poll<Supplier<Response>> {
   @Override
   public Duration longestPause(int waiting) {
     OptionalLong left = expiresMillis.stream().map(at -> at - store.nowMillis()).findFirst();
-    return new WatchPause(store.hasReplicaOf(key), left).longest(waiting);
+    return new WatchPause(hasSigns(), left).longest(waiting);
+  }
+
+  @Override
+  public boolean hasSigns() {
+    return store.hasReplicaOf(key);
   }
 
   @Override

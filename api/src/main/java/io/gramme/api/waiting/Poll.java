@@ -32,6 +32,11 @@ public interface Poll<T> {
     return LONGEST_PAUSE;
   }
 
+  /** Whether nearly every change has a sign. Then only a sign is a reason for short pauses. */
+  default boolean hasSigns() {
+    return false;
+  }
+
   /**
    * Adds a listener for signs of a change, which end a pause.
    *

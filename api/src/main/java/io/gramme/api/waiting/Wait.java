@@ -17,6 +17,9 @@ final class Wait<T> {
 
   private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(20).toNanos();
 
+  /** Long pauses end together on a beat, because waking the threads costs more than a read. */
+  private static final long BEAT_NANOS = Duration.ofSeconds(1).toNanos();
+
   private final WaitingRequests all;
   private final WaitingRequests.Timer timer;
   private final Poll<T> poll;
@@ -26,6 +29,7 @@ final class Wait<T> {
 
   private long pauseNanos = FIRST_PAUSE_NANOS;
   private boolean isPausing;
+  private boolean hasHadSign;
 
   /** The number of the last timer. Earlier ones have no effect. */
   private long timers;
@@ -87,16 +91,21 @@ final class Wait<T> {
   /** An attempt may miss the change, so the pauses also begin again with the shortest one. */
   private synchronized void onChange() {
     pauseNanos = FIRST_PAUSE_NANOS;
+    hasHadSign = true;
     if (isPausing) attemptAfter(0);
   }
 
   private void pause() {
     long longestNanos = poll.longestPause(all.count()).toNanos();
+    boolean hasSigns = poll.hasSigns();
+    long nowNanos = timer.nanos();
     synchronized (this) {
       long nanos = Math.min(pauseNanos, longestNanos);
-      pauseNanos = Math.max(FIRST_PAUSE_NANOS, 2 * nanos);
+      pauseNanos =
+          hasSigns && !hasHadSign ? Long.MAX_VALUE : Math.max(FIRST_PAUSE_NANOS, 2 * nanos);
+      if (nanos > BEAT_NANOS) nanos -= Math.floorMod(nowNanos + nanos, BEAT_NANOS);
       isPausing = true;
-      attemptAfter(Math.max(0, Math.min(nanos, endNanos - timer.nanos())));
+      attemptAfter(Math.max(0, Math.min(nanos, endNanos - nowNanos)));
     }
   }
 

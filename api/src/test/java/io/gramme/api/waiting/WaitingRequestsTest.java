@@ -43,6 +43,18 @@ class WaitingRequestsTest {
   }
 
   @Test
+  void pausesLongAndEndsOnBeatUntilExpectedSignArrives() {
+    request.hasSigns = true;
+    timer.advance(300);
+    request.await(60_000);
+    timer.advance(10_200);
+    request.signal();
+    timer.advance(100);
+    assertThat(request.attemptMillis)
+        .containsExactly(300L, 320L, 5_000L, 10_000L, 10_500L, 10_520L, 10_560L);
+  }
+
+  @Test
   void beginsNoSecondAttemptButRemembersSignOfChange() {
     request.await(60_000);
     timer.advance(400);
@@ -114,6 +126,7 @@ class WaitingRequestsTest {
     CompletableFuture<Result<String>> next =
         CompletableFuture.completedFuture(new Result<>("unchanged", false));
     Optional<String> refusal = Optional.empty();
+    boolean hasSigns;
 
     CompletableFuture<String> await(long millis) {
       return waiting.await(this, Duration.ofMillis(millis), this).toCompletableFuture();
@@ -127,6 +140,16 @@ class WaitingRequestsTest {
     public CompletionStage<Result<String>> attempt() {
       attemptMillis.add(Duration.ofNanos(timer.nanos()).toMillis());
       return next;
+    }
+
+    @Override
+    public boolean hasSigns() {
+      return hasSigns;
+    }
+
+    @Override
+    public Duration longestPause(int count) {
+      return hasSigns ? Duration.ofSeconds(5) : LONGEST_PAUSE;
     }
 
     @Override
