@@ -2,8 +2,8 @@ package io.gramme.simulation;
 
 import io.gramme.simulation.ClusterSimulation.Verdict;
 import io.gramme.simulation.Scenario.Options;
-import io.gramme.simulation.consensus.ConsensusCommand;
 import io.gramme.simulation.scale.ScaleCommand;
+import io.gramme.simulation.vnodes.HistoriesCommand;
 import java.util.List;
 import java.util.Locale;
 
@@ -19,6 +19,7 @@ final class Simulate {
                               [--stop] [--trace]
              scripts/simulate scale [--nodes n] [--seed S]
              scripts/simulate consensus [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
+             scripts/simulate feed [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
 
         --seed S       the history, or the first of several; default 1
         --ops K        how many requests the clients make; default 200
@@ -38,6 +39,9 @@ final class Simulate {
 
       "consensus" simulates the keys of a consistent type, from seed S on (default 1), and counts
       the events of all histories. Exits with 1 if one is not linearizable, or does not recover.
+
+      "feed" simulates a change feed and a consumer that keeps a mirror, with the same options.
+      Exits with 1 if the mirror differs from the bucket in the end, or after a needless 410.
       """;
 
   private final List<String> arguments;
@@ -65,7 +69,8 @@ final class Simulate {
     }
     if (arguments.contains("scale"))
       return new ScaleCommand(number("--nodes", 100), number("--seed", 1)).run();
-    if (arguments.contains("consensus")) return consensus().run();
+    if (arguments.contains("consensus")) return histories().runConsensus();
+    if (arguments.contains("feed")) return histories().runFeed();
     long first = number("--seed", 1);
     long count = number("--seeds", 1);
     boolean printsTrace = arguments.contains("--trace");
@@ -83,9 +88,9 @@ final class Simulate {
     return broken == 0 ? 0 : 1;
   }
 
-  private ConsensusCommand consensus() {
+  private HistoriesCommand histories() {
     int fault = arguments.indexOf("--fault");
-    return new ConsensusCommand(
+    return new HistoriesCommand(
         number("--from", number("--seed", 1)),
         number("--seeds", 1),
         fault < 0 ? "none" : after(fault),

@@ -1,7 +1,5 @@
 package io.gramme.transfer;
 
-import static io.gramme.transfer.SimulatedHost.PARTITION;
-
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.machine.Step;
 import io.gramme.merkle.LeafEntry;
@@ -31,6 +29,7 @@ public final class HostedCleanup implements CleanupEffect.Shell {
 
   private final SimulatedHost host;
   private final Ring ring;
+  private final int partition;
   private final ActorRef<Reply> replies;
 
   /** The round names replicas in an order that differs between processes; a seed must not. */
@@ -39,14 +38,18 @@ public final class HostedCleanup implements CleanupEffect.Shell {
   private CleanupRound round;
   private long timerNumber;
 
-  /** Begins the cleanup of a node that is no replica in this settled ring. */
-  public HostedCleanup(SimulatedHost host, Ring ring) {
+  /**
+   * Begins the cleanup of a node that stores records of a settled partition without being their
+   * replica.
+   */
+  public HostedCleanup(SimulatedHost host, Ring ring, int partition) {
+    this.partition = partition;
     this.host = host;
     this.ring = ring;
     this.replies = host.replyTo(this::onReply);
     boolean mayPush = ring.participants().contains(host.id());
-    int rank = ring.rank(PARTITION, host.id());
-    apply(CleanupRound.begin(new CleanupRound.Plan(ring.targetList(PARTITION), rank, mayPush)));
+    int rank = ring.rank(partition, host.id());
+    apply(CleanupRound.begin(new CleanupRound.Plan(ring.targetList(partition), rank, mayPush)));
   }
 
   /** Another ring version stops the cleanup. */
@@ -89,12 +92,12 @@ public final class HostedCleanup implements CleanupEffect.Shell {
     send(
         host.id(),
         new TransferProtocol.FetchRecords(
-            0, PARTITION, after, RecordPage.MAX_BYTES, 1, most, deadline(), replies));
+            0, partition, after, RecordPage.MAX_BYTES, 1, most, deadline(), replies));
   }
 
   @Override
   public void findMatching(long call, NodeId replica, List<LeafEntry> entries) {
-    send(replica, new TransferProtocol.FindMatching(call, PARTITION, entries, deadline(), replies));
+    send(replica, new TransferProtocol.FindMatching(call, partition, entries, deadline(), replies));
   }
 
   @Override
@@ -103,7 +106,7 @@ public final class HostedCleanup implements CleanupEffect.Shell {
         replica,
         new VnodeProtocol.Merge(
             call,
-            PARTITION,
+            partition,
             copy.key(),
             copy.siblings(),
             copy.policy(),
@@ -118,7 +121,7 @@ public final class HostedCleanup implements CleanupEffect.Shell {
     send(
         host.id(),
         new TransferProtocol.CleanUpRecords(
-            0, PARTITION, ring.stamp(PARTITION), entries, deadline(), replies));
+            0, partition, ring.stamp(partition), entries, deadline(), replies));
   }
 
   @Override

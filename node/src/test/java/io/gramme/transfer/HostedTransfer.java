@@ -1,7 +1,5 @@
 package io.gramme.transfer;
 
-import static io.gramme.transfer.SimulatedHost.PARTITION;
-
 import io.gramme.config.NodeSettings.TransferSettings;
 import io.gramme.machine.Step;
 import io.gramme.model.Blob;
@@ -14,8 +12,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The messages and the timer of a real {@link TransferRound}, in a ring with a consistent type. Its
- * fetch misses all records, which the round must tolerate.
+ * The messages and the timer of a real {@link TransferRound}. Its fetch misses all records, which
+ * the round must tolerate.
  */
 public final class HostedTransfer implements TransferEffect.Shell {
 
@@ -24,17 +22,19 @@ public final class HostedTransfer implements TransferEffect.Shell {
           1, Duration.ofMillis(300), 1 << 20, Duration.ofSeconds(2), Duration.ofMillis(500));
 
   private final SimulatedHost host;
+  private final int partition;
   private Ring ring;
   private TransferRound round;
   private long timerNumber;
 
   /** Begins the transfer to a node that gains the partition in this ring. */
-  public HostedTransfer(SimulatedHost host, Ring ring, Set<NodeId> reachable) {
+  public HostedTransfer(SimulatedHost host, Ring ring, int partition, Set<NodeId> reachable) {
+    this.partition = partition;
     this.host = host;
     this.ring = ring;
-    var plan = TransferRound.Plan.of(host.id(), ring, PARTITION, SETTINGS);
+    var plan = TransferRound.Plan.of(host.id(), ring, partition, SETTINGS);
     apply(TransferRound.begin(plan, Checkpoint.START, view(), reachable));
-    tell(TransferRound::onConsistentType);
+    if (host.hasConsistentType()) tell(TransferRound::onConsistentType);
   }
 
   /** Another ring version stops the transfer. */
@@ -53,7 +53,7 @@ public final class HostedTransfer implements TransferEffect.Shell {
   }
 
   private TransferRound.RingView view() {
-    return TransferRound.RingView.of(host.id(), ring, PARTITION);
+    return TransferRound.RingView.of(host.id(), ring, partition);
   }
 
   private void tell(Function<TransferRound, Step<TransferRound, TransferEffect>> input) {
@@ -90,17 +90,17 @@ public final class HostedTransfer implements TransferEffect.Shell {
 
   @Override
   public void compare(long number) {
-    host.compare(ring.id(), this, number, () -> tell(it -> it.onCompared(number)));
+    host.compare(ring.id(), partition, this, number, () -> tell(it -> it.onCompared(number)));
   }
 
   @Override
   public void enrol() {
-    host.enrol(ring.id(), () -> tell(TransferRound::onEnrolled));
+    host.enrol(ring.id(), partition, () -> tell(TransferRound::onEnrolled));
   }
 
   @Override
   public void publish(TransferMark mark) {
-    host.publish(ring.id(), mark);
+    host.publish(ring.id(), partition, mark);
   }
 
   @Override
@@ -109,8 +109,8 @@ public final class HostedTransfer implements TransferEffect.Shell {
         holder,
         new TransferProtocol.Fence(
             0,
-            PARTITION,
-            ring.stamp(PARTITION),
+            partition,
+            ring.stamp(partition),
             host.deadline(SETTINGS.timeout()),
             host.replyTo(reply -> tell(it -> it.onFenceReply(reply)))));
   }

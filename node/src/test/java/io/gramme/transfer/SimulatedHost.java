@@ -10,14 +10,14 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * The simulated node of a {@link HostedTransfer} or a {@link HostedCleanup}. Its ring has one
- * partition. Each response follows after the call has returned, or never.
+ * The simulated node of a {@link HostedTransfer} or a {@link HostedCleanup}. Each response follows
+ * after the call has returned, or never.
  */
 public interface SimulatedHost {
 
-  int PARTITION = 0;
-
   NodeId id();
+
+  boolean hasConsistentType();
 
   /** The deadline of a command that is valid for this time. */
   long deadline(Duration validFor);
@@ -28,9 +28,9 @@ public interface SimulatedHost {
 
   ActorRef<Reply> replyTo(Consumer<Reply> receiver);
 
-  void compare(RingId of, Object requester, long number, Runnable reply);
+  void compare(RingId of, int partition, Object requester, long number, Runnable reply);
 
-  void enrol(RingId of, Runnable reply);
+  void enrol(RingId of, int partition, Runnable reply);
 
-  void publish(RingId of, TransferMark mark);
+  void publish(RingId of, int partition, TransferMark mark);
 }

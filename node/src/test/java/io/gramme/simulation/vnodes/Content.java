@@ -1,0 +1,103 @@
+package io.gramme.simulation.vnodes;
+
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.causality.Siblings;
+import io.gramme.coordination.ReadOptions;
+import io.gramme.model.Key;
+import io.gramme.model.NodeId;
+import io.gramme.ring.Ring;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/** What the replicas of a bucket with a feed store. It reads their stores directly. */
+final class Content {
+
+  /** The time without faults in which the replicas must become equal. */
+  static final long RECOVERY_MILLIS = 240_000;
+
+  /** The time after which anti-entropy has compared all replicas. */
+  private static final long REPAIR_MILLIS = 60_000;
+
+  private final World world;
+  private final List<Key> keys;
+
+  Content(World world) {
+    this.world = world;
+    this.keys = world.scenario.allKeys();
+  }
+
+  void awaitEqualReplicas() {
+    long readsFromMillis = world.now() + REPAIR_MILLIS;
+    try {
+      world.await(
+          RECOVERY_MILLIS,
+          "the replicas do not become equal",
+          () -> {
+            if (world.now() > readsFromMillis) fillNewReplicas();
+            return areReplicasEqual();
+          });
+    } catch (ViolationException e) {
+      world.participants().forEach(machine -> world.note(() -> textOf(machine)));
+      throw e;
+    }
+  }
+
+  /**
+   * If {@code n_val} rises while a partition moves, a replica may lack keys until they are read.
+   */
+  private void fillNewReplicas() {
+    if (world.counts[Event.CHANGES_OF_N_VAL.ordinal()] == 0) return;
+    Key key = world.random.any(keys);
+    ReadOptions options = ReadOptions.defaults(Duration.ofSeconds(1));
+    world
+        .random
+        .any(world.participants())
+        .deliver(it -> new KeyValue(it).get(key, options, any -> {}));
+  }
+
+  private String textOf(Machine machine) {
+    List<String> records =
+        keys.stream()
+            .map(machine::record)
+            .map(it -> Mirror.valuesOf(it.siblings()) + " N=" + it.policy().replicas())
+            .toList();
+    return "%s stores %s and %d hints".formatted(machine.id, records, machine.hints().size());
+  }
+
+  /** The values of each key at the owner of its partition. */
+  List<Set<String>> values() {
+    Ring ring = world.latestRing();
+    return keys.stream()
+        .map(key -> world.machine(ring.owner(ring.partitionOf(key))).record(key).siblings())
+        .map(Mirror::valuesOf)
+        .toList();
+  }
+
+  boolean areReplicasEqual() {
+    Ring ring = world.latestRing();
+    BucketCatalog catalog = world.latestCatalog();
+    if (!ring.isSettled() || !catalog.hasFeed(world.scenario.bucket())) return false;
+    for (NodeId member : ring.participants()) {
+      Machine it = world.machine(member);
+      boolean isCurrent = it.ring().equals(ring) && it.catalog().equals(catalog);
+      boolean runs = it.process().filter(process -> !process.isPaused()).isPresent();
+      if (!isCurrent || !runs || !it.hints().isEmpty()) return false;
+    }
+    return keys.stream().allMatch(key -> isEqual(key, ring, catalog.replicasOf(key.bucket())));
+  }
+
+  /** After {@code n_val} has fallen, a record keeps its former replicas. */
+  private boolean isEqual(Key key, Ring ring, int nVal) {
+    List<Machine> all =
+        ring.preferenceList(ring.partitionOf(key)).stream().map(world::machine).toList();
+    int replicas = nVal;
+    for (Machine each : all) replicas = Math.max(replicas, each.record(key).policy().replicas());
+    Siblings first = all.get(0).record(key).siblings();
+    return first.firstExpiryMillis().isEmpty()
+        && all.stream()
+            .limit(replicas)
+            .map(it -> it.record(key).siblings())
+            .allMatch(it -> it.hasSameVersionsAs(first) && it.firstExpiryMillis().isEmpty());
+  }
+}

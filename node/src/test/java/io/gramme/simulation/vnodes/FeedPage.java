@@ -1,0 +1,152 @@
+package io.gramme.simulation.vnodes;
+
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.changes.ChangeProtocol.ChangesRead;
+import io.gramme.changes.ChangeProtocol.ReadChanges;
+import io.gramme.changes.ChangeProtocol.Reply;
+import io.gramme.coordination.ReadOptions;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.model.Blob;
+import io.gramme.model.Key;
+import io.gramme.model.NodeId;
+import io.gramme.quorum.Quorum;
+import io.gramme.ring.Ring;
+import io.gramme.service.feed.Cursor;
+import io.gramme.service.feed.FeedEffect;
+import io.gramme.service.feed.FeedPlan;
+import io.gramme.service.feed.FeedRing;
+import io.gramme.service.feed.FeedRound;
+import io.gramme.service.feed.Feeds.Outcome;
+import io.gramme.service.feed.Feeds.Page;
+import io.gramme.service.feed.Feeds.PageRequest;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** The messages and the timer of a real {@link FeedRound}, and the faults planted around it. */
+final class FeedPage implements FeedEffect.Shell {
+
+  private static final Duration REPLICA_TIMEOUT = Duration.ofMillis(300);
+
+  /** The ring of the node at the start of the page. */
+  final Ring ring;
+
+  final long startMillis;
+
+  /** The participants whose logs have not responded. */
+  final Set<NodeId> silent;
+
+  private final NodeProcess process;
+  private final World world;
+  private final PageRequest request;
+  private final FeedRound round;
+  private final Set<Blob> skipped = new HashSet<>();
+  private Consumer<Outcome> callback = outcome -> {};
+  private long timerNumber;
+  private boolean isFinished;
+
+  /** The bucket must have a feed, as far as the node knows. */
+  FeedPage(NodeProcess process, PageRequest request) {
+    Machine machine = process.machine;
+    BucketCatalog catalog = machine.catalog();
+    this.process = process;
+    this.world = process.world;
+    this.request = request;
+    this.ring = machine.ring();
+    this.startMillis = world.now();
+    this.silent = new TreeSet<>(ring.participants());
+    this.round =
+        new FeedRound(
+            request,
+            new FeedPlan(
+                new FeedRing(world.firstRing, ring, machine.ringHistory()),
+                catalog.feedOf(request.bucket()).orElseThrow(),
+                catalog.replicasOf(request.bucket()),
+                process.peers.reachable(),
+                Set.of(),
+                REPLICA_TIMEOUT,
+                world.has(FeedFault.IGNORES_JOINED_NODES)
+                    ? Duration.ofDays(1)
+                    : Duration.ofMillis(Reaper.delayMillis(world.scenario))));
+  }
+
+  void begin(Consumer<Outcome> onOutcome) {
+    callback = onOutcome;
+    perform(round.begin(now()));
+  }
+
+  private void perform(List<FeedEffect> effects) {
+    effects.forEach(effect -> effect.perform(this));
+  }
+
+  @Override
+  public void readLog(NodeId member, Cursor.Place after, int max) {
+    var replyTo =
+        new ReplyTo<Reply>(
+            reply ->
+                world.network.send(
+                    member, process.id(), () -> process.receive(() -> onLog(reply))));
+    long deadline = process.deadline(request.timeout());
+    var read =
+        new ReadChanges(0, request.bucket(), after.log(), after.position(), max, deadline, replyTo);
+    process.send(member, there -> there.replica.logs.receive(read));
+  }
+
+  private void onLog(Reply reply) {
+    if (isFinished) return;
+    if (reply instanceof ChangesRead it) {
+      silent.remove(it.from());
+      if (!it.page().isContinued() || !it.page().entries().isEmpty())
+        world.note(() -> Messages.text(it));
+    }
+    perform(round.onLog(reply, now()));
+  }
+
+  @Override
+  public void read(Key key, ReadOptions options) {
+    new KeyValue(process)
+        .get(key, falsified(options), outcome -> process.enqueue(() -> onRead(key, outcome)));
+  }
+
+  private ReadOptions falsified(ReadOptions it) {
+    if (!world.has(FeedFault.EVENT_FROM_ONE_REPLICA)) return it;
+    return new ReadOptions(
+        Quorum.ONE, Quorum.ONE, it.nodeConfirms(), it.basicQuorum(), it.notfoundOk(), it.timeout());
+  }
+
+  private void onRead(Key key, ReadOutcome outcome) {
+    boolean skips =
+        outcome instanceof ReadOutcome.Refused && world.has(FeedFault.SKIPS_UNREADABLE_KEY);
+    if (skips) skipped.add(key.name());
+    perform(round.onRead(key.name(), skips ? new ReadOutcome.NotFound() : outcome, now()));
+  }
+
+  @Override
+  public void tickAfter(Duration delay) {
+    long current = ++timerNumber;
+    process.startTimer(
+        delay,
+        () -> {
+          if (current == timerNumber) perform(round.onTick(now()));
+        });
+  }
+
+  @Override
+  public void finish(Outcome outcome) {
+    if (isFinished) throw new ViolationException("a page has two outcomes");
+    isFinished = true;
+    callback.accept(outcome instanceof Page page ? withoutSkipped(page) : outcome);
+  }
+
+  private Page withoutSkipped(Page page) {
+    var changes = page.changes().stream().filter(it -> !skipped.contains(it.key())).toList();
+    return new Page(changes, page.cursor(), page.isComplete());
+  }
+
+  private long now() {
+    return process.machine.wallMillis();
+  }
+}

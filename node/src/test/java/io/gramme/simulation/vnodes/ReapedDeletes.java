@@ -1,0 +1,93 @@
+package io.gramme.simulation.vnodes;
+
+import io.gramme.model.Key;
+import io.gramme.simulation.vnodes.FeedScenario.Theme;
+import java.util.List;
+
+/**
+ * A scripted absence of the consumer, in which all keys are deleted and reaped, and logs are lost.
+ * Only the entries of these logs remain of a delete, and random faults almost never take them.
+ */
+final class ReapedDeletes {
+
+  private final World world;
+  private final Theme theme;
+  private final Content content;
+  private final Writer writer;
+  private final FeedConsumer consumer;
+
+  ReapedDeletes(World world, Content content, Writer writer, FeedConsumer consumer) {
+    this.world = world;
+    this.theme = world.scenario.feed.orElseThrow().theme;
+    this.content = content;
+    this.writer = writer;
+    this.consumer = consumer;
+  }
+
+  void play() {
+    content.awaitEqualReplicas();
+    consumer.awaitCompletePage();
+    consumer.leave();
+    List<Machine> victims =
+        switch (theme) {
+          case JOINED_NODES_LOSE_DISKS -> deleteAtNewNodes();
+          case STALE_NODE_LOSES_DISK -> deleteWithoutOneNode();
+          default -> deleteEverywhere();
+        };
+    world.await(Content.RECOVERY_MILLIS, "tombstones stay", this::areTombstonesReaped);
+    for (Machine victim : victims)
+      world.random.<Runnable>any(List.of(victim::wipe, victim::damage)).run();
+  }
+
+  private List<Machine> deleteEverywhere() {
+    deleteAt(world.machines);
+    return world.machines.stream().filter(any -> world.random.chance(750)).toList();
+  }
+
+  private List<Machine> deleteAtNewNodes() {
+    new Operator(world).join(5);
+    content.awaitEqualReplicas();
+    List<Machine> joined = world.machines.subList(world.scenario.members, world.machines.size());
+    deleteAt(world.machines);
+    return joined;
+  }
+
+  /** The consumer reads one page at a node that has just returned with the old values. */
+  private List<Machine> deleteWithoutOneNode() {
+    Machine stale = world.machines.get(0);
+    List<Machine> others = world.machines.subList(1, world.machines.size());
+    for (Machine other : others) {
+      world.network.cut(stale.id, other.id);
+      world.network.cut(other.id, stale.id);
+    }
+    deleteAt(others);
+    world.network.heal();
+    stale.deliver(it -> it.peers.update());
+    consumer.askAt(stale, 100);
+    return List.of(stale);
+  }
+
+  private void deleteAt(List<Machine> machines) {
+    world.await(Content.RECOVERY_MILLIS, "values stay", () -> deleteValuesAt(machines));
+  }
+
+  /** Returns whether no value was left. A delete removes nothing if its read has failed. */
+  private boolean deleteValuesAt(List<Machine> machines) {
+    List<Key> left =
+        world.scenario.allKeys().stream()
+            .filter(key -> machines.stream().anyMatch(it -> hasValue(it, key)))
+            .toList();
+    left.forEach(key -> writer.deleteAt(world.random.any(machines), key));
+    return left.isEmpty();
+  }
+
+  private static boolean hasValue(Machine machine, Key key) {
+    return !Mirror.valuesOf(machine.record(key).siblings()).isEmpty();
+  }
+
+  private boolean areTombstonesReaped() {
+    return world.scenario.allKeys().stream()
+        .allMatch(
+            key -> world.machines.stream().allMatch(it -> it.record(key).siblings().isEmpty()));
+  }
+}

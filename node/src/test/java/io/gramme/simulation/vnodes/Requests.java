@@ -1,0 +1,205 @@
+package io.gramme.simulation.vnodes;
+
+import io.gramme.causality.HybridClock;
+import io.gramme.consensus.ConsensusHost;
+import io.gramme.consensus.ConsensusLimits;
+import io.gramme.consensus.ConsensusPlan;
+import io.gramme.consensus.ConsensusProtocol;
+import io.gramme.consensus.ConsensusRequests;
+import io.gramme.consensus.Decision;
+import io.gramme.coordination.CoordinationSettings;
+import io.gramme.coordination.Coordinators;
+import io.gramme.coordination.ReplicaSet;
+import io.gramme.coordination.RequestActors;
+import io.gramme.coordination.RequestEvent;
+import io.gramme.coordination.RequestHost;
+import io.gramme.coordination.RequestRunner;
+import io.gramme.coordination.RunningRequests;
+import io.gramme.coordination.Trace;
+import io.gramme.coordination.Transport;
+import io.gramme.coordination.WriteIdentities;
+import io.gramme.model.NodeId;
+import io.gramme.vnode.VnodeProtocol.Reply;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The mailboxes, timers and clocks of the real {@link RunningRequests} and {@link
+ * ConsensusRequests} of a process.
+ */
+final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
+
+  private static final long BYTES_LIMIT = 1L << 40;
+  private static final Duration REPLICA_TIMEOUT = Duration.ofMillis(300);
+
+  final RunningRequests<Actor> running;
+
+  private final NodeProcess process;
+  private final World world;
+  private final Transport transport;
+  private final ConsensusRequests consensus;
+
+  Requests(NodeProcess process) {
+    this.process = process;
+    this.world = process.world;
+    this.transport =
+        world.scenario.feed.isPresent()
+            ? new Coordination(process)
+            : new Phases(process, this::onReplied);
+    var identities =
+        new WriteIdentities(
+            clock(), this::wallMillis, Scenario.CLOCK_TOLERANCE_MILLIS, this::random);
+    this.running =
+        new RunningRequests<>(
+            new CoordinationSettings(
+                process.id(),
+                Replica.RULES,
+                BYTES_LIMIT,
+                BYTES_LIMIT,
+                REPLICA_TIMEOUT,
+                REPLICA_TIMEOUT,
+                REPLICA_TIMEOUT,
+                REPLICA_TIMEOUT,
+                REPLICA_TIMEOUT,
+                () -> false),
+            new Coordinators.ChangeLimits(1_000, BYTES_LIMIT),
+            new RunningRequests.Clocks(this::wallMillis, this::nanos, identities),
+            this,
+            transport,
+            process.node.stats());
+    this.consensus = new ConsensusRequests(process.id(), limits(), this, process.node.stats());
+  }
+
+  /** Few attempts end many rounds early, and a short queue overflows. */
+  private ConsensusLimits limits() {
+    ConsensusLimits usual = ConsensusLimits.DEFAULT;
+    return new ConsensusLimits(
+        usual.phase(),
+        usual.request(),
+        usual.grace(),
+        world.scenario.attempts,
+        2,
+        usual.waiting(),
+        usual.waitingBytes());
+  }
+
+  void submit(ConsensusPlan plan, Duration timeout, Consumer<Decision> callback) {
+    Consumer<Decision> forgetting =
+        decision -> {
+          if (decision.equals(Decision.UNKNOWN))
+            consensus.submit(plan, timeout, Trace.NONE, callback);
+          else callback.accept(decision);
+        };
+    boolean forgets = world.has(PlantedFault.RETRY_FORGETS_PROPOSAL);
+    consensus.submit(plan, timeout, Trace.NONE, forgets ? forgetting : callback);
+  }
+
+  void onPeers() {
+    running.onPeersChanged(process.peers.reach(), transport);
+  }
+
+  private void onReplied(Reply reply) {
+    running.onReplied(reply);
+  }
+
+  @Override
+  public void run(Coordinators.Run request) {
+    process.enqueue(() -> running.onRun(request));
+  }
+
+  @Override
+  public void send(NodeId node, ConsensusProtocol.Message message) {
+    if (message instanceof ConsensusProtocol.Forward) world.count(Event.FORWARDED_REQUESTS, 1);
+    process.send(
+        node,
+        there -> {
+          world.note(
+              () ->
+                  node + " receives " + message.getClass().getSimpleName() + " of " + process.id());
+          there.requests.consensus.onMessage(message);
+        });
+  }
+
+  @Override
+  public Optional<ReplicaSet> replicas(int partition, int n) {
+    return process.machine.isParticipant()
+        ? Optional.of(ReplicaSet.of(process.machine.ring(), partition, n))
+        : Optional.empty();
+  }
+
+  @Override
+  public long highestPromise(int partition) {
+    return process.replica.voters.highestPromise(partition);
+  }
+
+  @Override
+  public HybridClock clock() {
+    return process.node.clock();
+  }
+
+  @Override
+  public long wallMillis() {
+    return process.machine.wallMillis();
+  }
+
+  @Override
+  public long random() {
+    return world.random.bits();
+  }
+
+  @Override
+  public Actor start() {
+    return new Actor();
+  }
+
+  @Override
+  public void tell(Actor actor, RequestEvent event) {
+    process.enqueue(() -> actor.runner.on(event));
+  }
+
+  @Override
+  public void stop(Actor actor) {}
+
+  private long nanos() {
+    return world.now() * 1_000_000;
+  }
+
+  /** The mailbox and the timers of a request. */
+  final class Actor implements RequestHost {
+
+    private final RequestRunner runner = new RequestRunner(this);
+
+    /** The latest start of each timer. */
+    private final Map<Object, Object> timers = new HashMap<>();
+
+    @Override
+    public void enqueue(RequestEvent.Input event) {
+      tell(this, event);
+    }
+
+    @Override
+    public void startTimer(Object key, RequestEvent.Input event, Duration delay) {
+      Object start = new Object();
+      timers.put(key, start);
+      process.startTimer(
+          delay,
+          () -> {
+            if (timers.remove(key, start)) runner.on(event);
+          });
+    }
+
+    @Override
+    public long nanoTime() {
+      return nanos();
+    }
+
+    @Override
+    public void end(long request) {
+      timers.clear();
+      process.enqueue(() -> running.onEnded(request));
+    }
+  }
+}

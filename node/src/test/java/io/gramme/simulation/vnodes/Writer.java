@@ -1,0 +1,81 @@
+package io.gramme.simulation.vnodes;
+
+import io.gramme.causality.Context;
+import io.gramme.coordination.ReadOptions;
+import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.WriteOutcome;
+import io.gramme.model.Key;
+import io.gramme.model.Lifetime;
+import io.gramme.model.Payload;
+import io.gramme.model.Tombstone;
+import io.gramme.model.Value;
+import io.gramme.simulation.RandomSource;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** Writes and deletes the keys of a bucket with a feed, at any node. It repeats no request. */
+final class Writer {
+
+  private static final ReadOptions READING = ReadOptions.defaults(Duration.ofSeconds(2));
+
+  private final World world;
+  private final RandomSource random;
+  private int values;
+
+  Writer(World world) {
+    this.world = world;
+    this.random = world.random;
+  }
+
+  void workUntil(long endMillis) {
+    world.timeline.after(
+        random.below(2 * world.scenario.requestEveryMillis),
+        () -> {
+          if (world.now() > endMillis) return;
+          Key key = random.any(world.scenario.allKeys());
+          if (random.chance(350)) deleteAt(anyMachine(), key);
+          else put(key);
+          workUntil(endMillis);
+        });
+  }
+
+  void put(Key key) {
+    boolean expires = random.chance(world.scenario.leasesPerMille);
+    Lifetime lifetime = expires ? new Lifetime(random.between(1, 4)) : Lifetime.ENDLESS;
+    Value value = Value.text("v" + ++values);
+    if (random.chance(300)) write(anyMachine(), key, Context.NONE, value, lifetime);
+    else replace(anyMachine(), key, value, lifetime);
+  }
+
+  void deleteAt(Machine machine, Key key) {
+    replace(machine, key, new Tombstone(), Lifetime.ENDLESS);
+  }
+
+  private Machine anyMachine() {
+    return random.any(world.participants());
+  }
+
+  private void replace(Machine machine, Key key, Payload payload, Lifetime lifetime) {
+    Consumer<ReadOutcome> then = read -> write(machine, key, contextOf(read), payload, lifetime);
+    machine.deliver(process -> new KeyValue(process).get(key, READING, then));
+  }
+
+  private static Context contextOf(ReadOutcome read) {
+    return read instanceof ReadOutcome.Found found ? found.context() : Context.NONE;
+  }
+
+  private void write(Machine machine, Key key, Context seen, Payload payload, Lifetime lifetime) {
+    String what = payload instanceof Value value ? value.data().text() : "a tombstone";
+    world.note(
+        () -> "%s is asked to write %s to %s".formatted(machine.id, what, key.name().text()));
+    world.timeline.after(
+        1,
+        () ->
+            machine.deliver(
+                process -> new KeyValue(process).put(key, seen, payload, lifetime, this::count)));
+  }
+
+  private void count(WriteOutcome outcome) {
+    if (outcome instanceof WriteOutcome.Written) world.count(Event.WRITES, 1);
+  }
+}
