@@ -68,11 +68,6 @@ public final class ChangeLogs {
     this.current = new CurrentLogs(heads, counters, damage, permit);
   }
 
-  /** Logs that never {@link #follow} a bucket, and therefore need no permit. */
-  static ChangeLogs unused(GroupCommit writer, DamageReporter damage) {
-    return new ChangeLogs(writer, damage, null, LogPosition.BEGINNING, () -> 1);
-  }
-
   /**
    * Logs these buckets from now on, and ends the logs of all others. A database that may contain
    * logs needs a call before its first write.

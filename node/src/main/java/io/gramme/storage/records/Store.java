@@ -89,7 +89,7 @@ public final class Store {
   private final PartitionTrees trees;
   private final TimeIndexes times;
   private final PartitionIndexes indexes;
-  private final ChangeLogs logs;
+  private final Optional<ChangeLogs> logs;
   private boolean tombstonesCounted;
   private long tombstones;
 
@@ -100,7 +100,7 @@ public final class Store {
       DamageReporter damage,
       TreeValidity validity,
       IndexSeries series) {
-    this(partition, writer, damage, validity, series, ChangeLogs.unused(writer, damage));
+    this(partition, writer, damage, validity, series, Optional.empty());
   }
 
   public Store(
@@ -110,6 +110,16 @@ public final class Store {
       TreeValidity validity,
       IndexSeries series,
       ChangeLogs logs) {
+    this(partition, writer, damage, validity, series, Optional.of(logs));
+  }
+
+  private Store(
+      int partition,
+      GroupCommit writer,
+      DamageReporter damage,
+      TreeValidity validity,
+      IndexSeries series,
+      Optional<ChangeLogs> logs) {
     this.logs = logs;
     this.partition = partition;
     this.writer = writer;
@@ -169,8 +179,8 @@ public final class Store {
                     changes, RecordUpdate.storedBytes(before), durability, listener)
                 : writer.submit(changes, durability, listener);
     boolean isAccepted =
-        RecordUpdate.isLogged(before.siblings(), after.siblings())
-            ? logs.submit(key, changes, submit, listener)
+        logs.isPresent() && RecordUpdate.isLogged(before.siblings(), after.siblings())
+            ? logs.get().submit(key, changes, submit, listener)
             : submit.getAsBoolean();
     if (!isAccepted) return;
     if (areTreesValid) trees.flip(update.leafChanges());
