@@ -274,6 +274,62 @@ class ReadmeTest {
   }
 
   @Test
+  @Order(6)
+  void consumersOfFeedEndWithContentOfBucket() throws IOException {
+    Document page = Document.read(ROOT, "docs/CHANGES.md");
+    run.typed("rm -f target/orders.cursor target/orders.db*");
+    assertThat(last(run.typed(page.block("scripts/gramme props"))))
+        .contains("{\"key\":\"600001\",\"deleted\":false,", "\"price\":2.50}");
+
+    Files.writeString(ROOT.resolve("target/mirror.py"), page.block("import argparse").text());
+    List<String> lines =
+        run.markAsTyped(page.block("python3")).stream().map(it -> "cd target && " + it).toList();
+    List<Outcome> outcomes = lines.stream().map(run::typed).toList();
+    assertThat(outcomes.get(0).text()).endsWith("201 orders\n");
+    assertThat(last(outcomes)).endsWith("200 orders\n").doesNotContain("again");
+
+    // The delete is in no log, so only a new beginning can find it.
+    String feed = "curl -f -X PUT -H 'Content-Type: application/json' -d '{\"props\":%s}' %s/props";
+    String orders = "http://127.0.0.1:8098/buckets/orders";
+    run.typed(feed.formatted("{\"gramme_changes\":false}", orders));
+    run.typed("curl -f -X DELETE " + orders + "/keys/536366");
+    run.typed(feed.formatted("{\"gramme_changes\":true}", orders));
+    assertThat(run.typed(lines.get(0)).text()).contains("again").endsWith("199 orders\n");
+    String query =
+        "import sqlite3; print(sqlite3.connect('target/orders.db')"
+            + ".execute('SELECT * FROM orders WHERE key = 536367').fetchall())";
+    assertThat(run.typed("python3 -c \"" + query + "\"").text())
+        .isEqualTo("[('536367', '13047', 'United Kingdom', 83, 4.8533)]\n");
+
+    Block follower = CLIENT.block("Map<Name, String> mirror");
+    run.markAsTyped(follower);
+    String program =
+        """
+        import io.gramme.client.*;
+        import java.util.Map;
+        import java.util.concurrent.ConcurrentHashMap;
+        class Mirror {
+          public static void main(String[] nodes) throws InterruptedException {
+            try (GrammeClient client = GrammeClient.connect(nodes)) {
+        %s
+              while (thread.isAlive() && mirror.size() < 199) Thread.sleep(10);
+              client.bucket("orders", Codec.text()).delete("600001");
+              while (thread.isAlive() && mirror.size() > 198) Thread.sleep(10);
+              thread.interrupt();
+              thread.join();
+              System.out.println(mirror.size() + " orders");
+            }
+          }
+        }
+        """
+            .formatted(follower.text());
+    Files.writeString(ROOT.resolve("target/Mirror.java"), program);
+    assertThat(run.typed(JAVA + " target/Mirror.java 127.0.0.1:8098").text())
+        .endsWith("198 orders\n");
+    run.typed(feed.formatted("{\"gramme_changes\":false}", orders));
+  }
+
+  @Test
   @Order(7)
   @Tag("long")
   void benchmarksMeasureRunningCluster() {
