@@ -100,7 +100,8 @@ final class ChangesDocument {
     Context context = new Context(change.path("context").asText(""));
     if (change.path("deleted").asBoolean()) return new EncodedValues(List.of(), context, 0);
     String document =
-        "{\"type\":" + change.path("type") + ",\"value\":" + change.path(VALUE).asText() + "}";
+        "{\"type\":%s,\"value\":%s,\"context\":%s}"
+            .formatted(change.path("type"), change.path(VALUE).asText(), change.path("context"));
     return new EncodedValues(List.of(document.getBytes(StandardCharsets.UTF_8)), context, 0);
   }
 
