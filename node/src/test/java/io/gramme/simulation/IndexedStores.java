@@ -106,7 +106,7 @@ public final class IndexedStores implements AutoCloseable {
     }
 
     private void open(IndexSeries series) {
-      store = new Store(partition, writer, new Harmless(), validity, series);
+      store = new Store(partition, writer, new Harmless(), validity, series, Harmless.logs(writer));
     }
   }
 }

@@ -1,8 +1,10 @@
 package io.gramme.storage;
 
+import io.gramme.model.LogPosition;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;
+import io.gramme.storage.records.ChangeLogs;
 import io.gramme.storage.records.DamageReporter;
 import io.gramme.storage.records.IndexSeries;
 import io.gramme.storage.records.Store;
@@ -21,10 +23,16 @@ public record Harmless() implements DamageReporter {
   public static Store store(GroupCommit writer, IndexSeries series) {
     try {
       TreeValidity none = TreeValidity.read(new DurableFile(Path.of("there-is-no-such-file")), 1);
-      return new Store(1, writer, new Harmless(), none, series);
+      return new Store(1, writer, new Harmless(), none, series, logs(writer));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Change logs that follow no bucket. */
+  public static ChangeLogs logs(GroupCommit writer) {
+    return new ChangeLogs(
+        writer, new Harmless(), MemoryPermit.create(() -> 1), LogPosition.BEGINNING, () -> 1);
   }
 
   @Override

@@ -89,19 +89,9 @@ public final class Store {
   private final PartitionTrees trees;
   private final TimeIndexes times;
   private final PartitionIndexes indexes;
-  private final Optional<ChangeLogs> logs;
+  private final ChangeLogs logs;
   private boolean tombstonesCounted;
   private long tombstones;
-
-  /** A store whose buckets have no feeds. */
-  public Store(
-      int partition,
-      GroupCommit writer,
-      DamageReporter damage,
-      TreeValidity validity,
-      IndexSeries series) {
-    this(partition, writer, damage, validity, series, Optional.empty());
-  }
 
   public Store(
       int partition,
@@ -110,16 +100,6 @@ public final class Store {
       TreeValidity validity,
       IndexSeries series,
       ChangeLogs logs) {
-    this(partition, writer, damage, validity, series, Optional.of(logs));
-  }
-
-  private Store(
-      int partition,
-      GroupCommit writer,
-      DamageReporter damage,
-      TreeValidity validity,
-      IndexSeries series,
-      Optional<ChangeLogs> logs) {
     this.logs = logs;
     this.partition = partition;
     this.writer = writer;
@@ -179,8 +159,8 @@ public final class Store {
                     changes, RecordUpdate.storedBytes(before), durability, listener)
                 : writer.submit(changes, durability, listener);
     boolean isAccepted =
-        logs.isPresent() && RecordUpdate.isLogged(before.siblings(), after.siblings())
-            ? logs.get().submit(key, changes, submit, listener)
+        RecordUpdate.isLogged(before.siblings(), after.siblings())
+            ? logs.submit(key, changes, submit, listener)
             : submit.getAsBoolean();
     if (!isAccepted) return;
     if (areTreesValid) trees.flip(update.leafChanges());
