@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -36,14 +37,17 @@ record Auditor(Nodes nodes, List<Integer> members, HistoryFile history, boolean 
    * Appends an audit of each key.
    *
    * @param readers number of members at which it reads each key
+   * @return the content of each key that it has read
    */
-  void audit(List<Key> keys, int readers) throws InterruptedException {
+  Map<Key, Content> audit(List<Key> keys, int readers) throws InterruptedException {
+    Map<Key, Content> found = new ConcurrentHashMap<>();
     Deadline deadline = Deadline.after(Deadline.TIMEOUT);
-    List<Key> open = attempt(keys, readers, false);
+    List<Key> open = attempt(keys, readers, false, found);
     while (!open.isEmpty()) {
       Thread.sleep(Deadline.POLL_MILLIS);
-      open = attempt(open, readers, deadline.hasPassed());
+      open = attempt(open, readers, deadline.hasPassed(), found);
     }
+    return found;
   }
 
   /** Appends a successful query of each bucket with entries, for the keys with a prefix. */
@@ -60,11 +64,12 @@ record Auditor(Nodes nodes, List<Integer> members, HistoryFile history, boolean 
   }
 
   /** Returns the keys that need another attempt. */
-  private List<Key> attempt(List<Key> keys, int readers, boolean isLast)
+  private List<Key> attempt(List<Key> keys, int readers, boolean isLast, Map<Key, Content> found)
       throws InterruptedException {
     List<Callable<Optional<Key>>> tasks = new ArrayList<>();
     for (Key key : keys)
-      tasks.add(() -> isRecorded(key, readers, isLast) ? Optional.empty() : Optional.of(key));
+      tasks.add(
+          () -> isRecorded(key, readers, isLast, found) ? Optional.empty() : Optional.of(key));
     ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     try {
       List<Key> open = new ArrayList<>();
@@ -77,7 +82,8 @@ record Auditor(Nodes nodes, List<Integer> members, HistoryFile history, boolean 
     }
   }
 
-  private boolean isRecorded(Key key, int readers, boolean isLast) throws InterruptedException {
+  private boolean isRecorded(Key key, int readers, boolean isLast, Map<Key, Content> found)
+      throws InterruptedException {
     long beginMicros = history.nowMicros();
     Map<Integer, String> digests = digests(key);
     Map<Integer, Content> contents = isUniform(digests) ? contents(key, readers) : Map.of();
@@ -85,6 +91,7 @@ record Auditor(Nodes nodes, List<Integer> members, HistoryFile history, boolean 
     boolean isFinal = isUniform(contents) || (!contents.isEmpty() && digests.equals(digests(key)));
     if (isFinal || isLast)
       history.append(new Audit(key, history.since(beginMicros), digests, contents));
+    if (isFinal) found.put(key, contents.get(member(key, 0)));
     return isFinal || isLast;
   }
 

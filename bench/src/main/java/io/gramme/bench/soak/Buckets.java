@@ -1,5 +1,6 @@
 package io.gramme.bench.soak;
 
+import io.gramme.bench.soak.history.Feed;
 import io.gramme.bench.soak.history.Key;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,17 @@ import java.util.Optional;
 record Buckets(Nodes nodes) {
 
   static final int REPLICAS = 3;
+
+  /** The other buckets have no feed, so that a run covers both ways to store a record. */
+  static final List<Feed> FEEDS =
+      List.of(
+          new Feed(Key.Kind.LAST_WRITE_WINS, REPLICAS),
+          new Feed(Key.Kind.SIBLINGS, REPLICAS),
+          new Feed(Key.Kind.SIBLINGS, 1),
+          new Feed(Key.Kind.COUNTER, REPLICAS),
+          new Feed(Key.Kind.SET, REPLICAS),
+          new Feed(Key.Kind.MAP, REPLICAS),
+          new Feed(Key.Kind.CONSISTENT, REPLICAS));
 
   static String type(Key.Kind kind) {
     return switch (kind) {
@@ -37,17 +49,25 @@ record Buckets(Nodes nodes) {
 
   /** Creates the types and properties, and waits until all members have them. */
   void create(List<Integer> members) throws InterruptedException {
-    int first = members.get(0);
     // First, because its replicas need some seconds to enrol.
     createType(members, Key.Kind.CONSISTENT, "\"gramme_consistent\":true");
     for (Key.Kind kind : Key.Kind.ORDINARY) {
       if (isDataType(kind)) createType(members, kind, "\"datatype\":\"" + type(kind) + "\"");
-      String props = path(kind, 1) + "/props";
-      var change = Nodes.withJson(nodes.request(first, props), "PUT", "{\"props\":{\"n_val\":1}}");
-      Deadline.await("n_val was not set", () -> nodes.send(change).obstacle());
-      for (int member : members)
-        Deadline.await("n_val did not spread", () -> otherReplicas(member, props));
+      set(members, path(kind, 1), "n_val", "1");
     }
+    for (Feed feed : FEEDS)
+      set(members, path(feed.kind(), feed.replicas()), "gramme_changes", "true");
+  }
+
+  private void set(List<Integer> members, String bucket, String property, String value)
+      throws InterruptedException {
+    String props = bucket + "/props";
+    String json = "{\"props\":{\"" + property + "\":" + value + "}}";
+    var change = Nodes.withJson(nodes.request(members.get(0), props), "PUT", json);
+    Deadline.await(property + " was not set", () -> nodes.send(change).obstacle());
+    for (int member : members)
+      Deadline.await(
+          property + " did not spread", () -> otherValue(member, props, property, value));
   }
 
   private void createType(List<Integer> members, Key.Kind kind, String property)
@@ -64,9 +84,10 @@ record Buckets(Nodes nodes) {
       Deadline.await("a type did not spread", () -> nodes.get(member, path).obstacle());
   }
 
-  private Optional<String> otherReplicas(int node, String props) throws InterruptedException {
+  private Optional<String> otherValue(int node, String props, String property, String value)
+      throws InterruptedException {
     Response response = nodes.get(node, props);
-    boolean isSet = response.json().at("/props/n_val").asInt() == 1;
+    boolean isSet = response.json().path("props").path(property).asText().equals(value);
     return isSet ? Optional.empty() : Optional.of(Nodes.id(node) + " returns " + response);
   }
 }

@@ -35,6 +35,12 @@ record Reading(Content content, String context) {
     };
   }
 
+  /** The content of a change in a page of a feed. */
+  static Content ofChange(Key.Kind kind, JsonNode change) {
+    if (change.path("deleted").asBoolean()) return Content.NONE;
+    return Buckets.isDataType(kind) ? ofDataType(kind, change).content() : siblings(change);
+  }
+
   private static Content siblings(JsonNode document) {
     List<String> values = new ArrayList<>();
     for (JsonNode sibling : document.path("siblings"))

@@ -2,6 +2,7 @@ package io.gramme.bench.soak;
 
 import io.gramme.bench.soak.FaultPlan.Round;
 import io.gramme.bench.soak.FaultPlan.Step;
+import io.gramme.bench.soak.history.Content;
 import io.gramme.bench.soak.history.Entry;
 import io.gramme.bench.soak.history.HistoryFile;
 import io.gramme.bench.soak.history.Key;
@@ -9,7 +10,9 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
@@ -17,6 +20,9 @@ import java.util.function.Consumer;
  * One run, in rounds of about a minute. In a round, clients send requests during faults. Then they
  * stop, the ring heals, and the keys of the round are audited. At the end, those of earlier rounds
  * are audited again, because later faults must not change them.
+ *
+ * <p>Each round also audits the mirrors of the feeds, because a later lost disk repeats keys and
+ * would hide a missed change.
  *
  * @param progress receiver of a line per round
  */
@@ -43,18 +49,20 @@ record SoakRun(
   void run() throws InterruptedException {
     history.append(new Entry.Start(options.seed(), Instant.now().toString()));
     String problem = "";
-    try {
+    try (FeedConsumers consumers = new FeedConsumers(nodes, history)) {
       cluster.run("start", Nodes.COUNT);
       new Buckets(nodes).create(FaultPlan.allNodes());
       new Healing(nodes, FaultPlan.allNodes()).await();
-      runRounds();
+      // After this complete page, no cursor has a lost log.
+      consumers.audit(FaultPlan.allNodes(), Map.of(), List.of());
+      runRounds(consumers);
     } catch (RunFailedException | UncheckedIOException e) {
       problem = e.getMessage();
     }
     history.append(new Entry.End(history.nowMicros(), problem));
   }
 
-  private void runRounds() throws InterruptedException {
+  private void runRounds(FeedConsumers consumers) throws InterruptedException {
     Deadline lastBegin = Deadline.after(Duration.ofMinutes(options.minutes()).minus(HALF_A_ROUND));
     int minRounds = Math.min(options.minutes(), FaultPlan.ROUNDS_OF_ALL_KINDS);
     FaultPlan plan = new FaultPlan(options.seed());
@@ -65,21 +73,26 @@ record SoakRun(
       Round round = plan.nextRound();
       Workload workload =
           new Workload(KEY_PREFIX + number + "-", earlier, consistentKeys, random.split());
-      List<Key> keys = runRound(number, round, workload);
+      consumers.follow(round.running(), random.split());
+      Map<Key, Content> audited = new HashMap<>();
+      List<Key> keys = runRound(number, round, workload, audited);
       boolean isLast = number >= minRounds && lastBegin.hasPassed();
-      new ConsistentAuditor(nodes, round.members(), history)
-          .audit(isLast ? consistentKeys.all() : consistentKeys.takeRecent());
       if (isLast) {
         Auditor auditor = new Auditor(nodes, round.members(), history, true);
-        auditor.audit(earlier, 1);
+        audited.putAll(auditor.audit(earlier, 1));
         auditor.query(KEY_PREFIX);
-        return;
       }
+      List<ConsistentKey> raced = isLast ? consistentKeys.all() : consistentKeys.takeRecent();
+      // The mirrors come first, because the writes of the other audit would hide a missed change.
+      consumers.audit(round.members(), audited, raced.stream().map(ConsistentKey::key).toList());
+      new ConsistentAuditor(nodes, round.members(), history).audit(raced);
+      if (isLast) return;
       earlier.addAll(keys);
     }
   }
 
-  private List<Key> runRound(int number, Round round, Workload workload)
+  /** Returns the ordinary keys of the round, and adds their contents to {@code audited}. */
+  private List<Key> runRound(int number, Round round, Workload workload, Map<Key, Content> audited)
       throws InterruptedException {
     Faults faults = new Faults(cluster, nodes, history);
     long beginSeconds = seconds();
@@ -95,7 +108,7 @@ record SoakRun(
     for (int node : round.running()) if (!round.members().contains(node)) faults.retire(node);
     long healedSeconds = seconds();
     Auditor auditor = new Auditor(nodes, round.members(), history, false);
-    auditor.audit(keys, round.members().size());
+    audited.putAll(auditor.audit(keys, round.members().size()));
     auditor.query(workload.keyPrefix());
     progress.accept(
         "round %d: faults from %d s, healing from %d s, audit of %d keys from %d to %d s"

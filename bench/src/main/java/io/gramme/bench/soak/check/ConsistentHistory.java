@@ -40,6 +40,14 @@ final class ConsistentHistory {
     order = linearize(LEASE_TOLERANCE_MICROS);
   }
 
+  Key key() {
+    return key;
+  }
+
+  List<Entry.OfKey> entries() {
+    return entries;
+  }
+
   /** The first violation of each type. A wrong value or revision also explains a missing order. */
   List<Violation> violations() {
     List<Violation> ofValues =

@@ -55,6 +55,21 @@ record KeyHistory(Key key, List<Entry.OfKey> entries, List<Span> lostDisks) {
     return current.isAtRest() ? ofObservation(current) : ofEachValue(current);
   }
 
+  /** The violations in an event of a feed, which may be stale. */
+  Stream<Violation> ofEvent(Exchange page, Content content) {
+    return ofObservation(observation(page.node(), page.span(), content));
+  }
+
+  /** Whether a lost disk can have had the only record of this key. */
+  boolean mayHaveLostAllWrites() {
+    List<Write> acknowledged = all(Write.class).filter(Write::hasSucceeded).toList();
+    if (survivesLostDisk() && !acknowledged.isEmpty()) return false;
+    return lostDisks.stream()
+        .filter(loss -> all(Write.class).anyMatch(write -> !loss.precedes(write.span())))
+        .filter(loss -> acknowledged.stream().noneMatch(write -> loss.precedes(write.span())))
+        .anyMatch(loss -> all(Audit.class).noneMatch(audit -> audit.span().precedes(loss)));
+  }
+
   private Stream<Violation> ofEachValue(Observation query) {
     boolean hasSiblings = key.kind() == Key.Kind.SIBLINGS;
     Stream<Violation> shown =

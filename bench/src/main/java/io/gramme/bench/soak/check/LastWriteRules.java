@@ -49,7 +49,7 @@ record LastWriteRules(Observation read) {
     return switch (write.exchange().outcome()) {
       case SUCCEEDED -> gapMicros > SKEW_MICROS;
       case FAILED -> gapMicros > (isSameNode ? 0 : CLOCK_TOLERANCE_MICROS);
-      case UNKNOWN, INVALID, REJECTED, CONFLICT, NOT_FOUND -> false;
+      case UNKNOWN, INVALID, REJECTED, CONFLICT, NOT_FOUND, GONE -> false;
     };
   }
 }

@@ -56,7 +56,7 @@ record Register(
       case SUCCEEDED -> Optional.of(changing(write, write.span()));
       case CONFLICT -> Optional.of(finding(write, it -> !write.proposal().condition().holdsAt(it)));
       case NOT_FOUND -> Optional.of(finding(write, it -> it == 0));
-      case REJECTED -> Optional.empty();
+      case REJECTED, GONE -> Optional.empty();
       case FAILED, UNKNOWN, INVALID -> firstSighting(write).map(seen -> unacknowledged(write));
     };
   }

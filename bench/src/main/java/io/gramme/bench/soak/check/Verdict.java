@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
 
 import io.gramme.bench.soak.history.Entry;
 import io.gramme.bench.soak.history.Entry.ConsistentAudit;
@@ -11,18 +12,22 @@ import io.gramme.bench.soak.history.Entry.ConsistentRead;
 import io.gramme.bench.soak.history.Entry.ConsistentWrite;
 import io.gramme.bench.soak.history.Entry.End;
 import io.gramme.bench.soak.history.Entry.Fault;
+import io.gramme.bench.soak.history.Entry.MirrorAudit;
+import io.gramme.bench.soak.history.Entry.Page;
 import io.gramme.bench.soak.history.Entry.Query;
 import io.gramme.bench.soak.history.Entry.Read;
 import io.gramme.bench.soak.history.Entry.Request;
 import io.gramme.bench.soak.history.Entry.TokenRead;
 import io.gramme.bench.soak.history.Entry.Write;
 import io.gramme.bench.soak.history.FaultKind;
+import io.gramme.bench.soak.history.Feed;
 import io.gramme.bench.soak.history.Key;
 import io.gramme.bench.soak.history.Span;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -36,11 +41,15 @@ public final class Verdict {
   /** The number of successful reads with a token that a history needs. */
   static final int MIN_TOKEN_READS = 20;
 
+  /** The number of events of feeds that a history needs. */
+  static final int MIN_EVENTS = 20;
+
   private static final int SHOWN_PER_TYPE = 3;
 
   private final List<Entry> history;
   private final List<KeyHistory> keys = new ArrayList<>();
   private final List<ConsistentHistory> consistentKeys = new ArrayList<>();
+  private final List<FeedHistory> feeds = new ArrayList<>();
   private final List<Violation> violations;
 
   /** Judges a history. */
@@ -56,11 +65,20 @@ public final class Verdict {
                 consistentKeys.add(new ConsistentHistory(key, entries));
               else keys.add(new KeyHistory(key, entries, lostDisks));
             });
+    List<Fault> faults = all(Fault.class).toList();
+    all(Entry.OfFeed.class)
+        .collect(groupingBy(Entry.OfFeed::feed, LinkedHashMap::new, toList()))
+        .forEach(
+            (feed, entries) ->
+                feeds.add(
+                    new FeedHistory(feed, entries, byName(feed, keys, KeyHistory::key), faults)));
     violations =
         Stream.of(
                 keys.stream().flatMap(key -> key.violations().stream()),
                 consistentKeys.stream().flatMap(key -> key.violations().stream()),
-                all(Query.class).flatMap(query -> QueryRules.of(query, keys).violations()))
+                all(Query.class).flatMap(query -> QueryRules.of(query, keys).violations()),
+                feeds.stream().flatMap(FeedHistory::violations),
+                feeds.stream().flatMap(this::ofEvents))
             .flatMap(Function.identity())
             .toList();
   }
@@ -96,6 +114,9 @@ public final class Verdict {
       gaps.add("fewer than " + MIN_TOKEN_READS + " reads with a token succeeded");
     if (all(Query.class).allMatch(query -> query.matches().isEmpty()))
       gaps.add("no query returned a result");
+    if (events() < MIN_EVENTS) gaps.add("feeds returned fewer than " + MIN_EVENTS + " events");
+    long uncompared = feeds.stream().filter(feed -> !feed.isAudited()).count();
+    if (uncompared > 0) gaps.add(uncompared + " mirrors have no audit");
     return gaps;
   }
 
@@ -110,6 +131,14 @@ public final class Verdict {
     lines.add("consistent    reads: " + outcomes(all(ConsistentRead.class)));
     lines.add("consistent    writes: " + outcomes(all(ConsistentWrite.class)));
     lines.add("queries       " + counts(all(Query.class), it -> it.exchange().outcome()));
+    lines.add("pages         " + counts(all(Page.class), it -> it.exchange().outcome()));
+    lines.add(
+        "feeds         %d consumers, %d events, %d new beginnings, %d comparisons of a key"
+            .formatted(
+                feeds.size(),
+                events(),
+                feeds.stream().mapToLong(FeedHistory::newBeginnings).sum(),
+                all(MirrorAudit.class).mapToLong(audit -> audit.bucket().size()).sum()));
     lines.add(
         "keys          " + keys.size() + " ordinary, " + consistentKeys.size() + " consistent");
     lines.add("faults        " + counts(all(Fault.class), Fault::kind));
@@ -122,6 +151,15 @@ public final class Verdict {
     gaps().forEach(gap -> lines.add("incomplete    " + gap));
     lines.add("verdict       " + (hasPassed() ? "passed" : "FAILED"));
     return lines;
+  }
+
+  private Stream<Violation> ofEvents(FeedHistory feed) {
+    return new EventRules(feed, byName(feed.feed(), consistentKeys, ConsistentHistory::key))
+        .violations();
+  }
+
+  private long events() {
+    return all(Page.class).mapToLong(page -> page.events().size()).sum();
   }
 
   /** The requests that must succeed on both sides of a partition, if they reach enough nodes. */
@@ -142,6 +180,13 @@ public final class Verdict {
 
   private <T> Stream<T> all(Class<T> type) {
     return history.stream().filter(type::isInstance).map(type::cast);
+  }
+
+  /** The histories of the keys in the bucket of a feed. */
+  private static <T> Map<String, T> byName(Feed feed, List<T> histories, Function<T, Key> key) {
+    return histories.stream()
+        .filter(it -> feed.contains(key.apply(it)))
+        .collect(toMap(it -> key.apply(it).name(), Function.identity()));
   }
 
   private static String outcomes(Stream<? extends Request> requests) {

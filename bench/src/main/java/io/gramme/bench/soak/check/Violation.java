@@ -37,6 +37,10 @@ public record Violation(Type type, Key key, String evidence) {
     WRONG_REVISION,
     /** An order of the requests exists only if a lease ends too early or too late. */
     WRONG_EXPIRY,
+    /** On a healed ring, the mirror of a consumer differs from the bucket. */
+    MIRROR_DIFFERS,
+    /** A feed returns 410 although fewer logs are lost than a majority of the replicas. */
+    GONE_WITHOUT_CAUSE,
     /** Replicas or nodes differ on a healed ring. */
     DIVERGED,
     /** A healed ring does not return a key. */

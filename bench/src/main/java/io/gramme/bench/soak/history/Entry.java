@@ -17,6 +17,9 @@ import java.util.Map;
   @Type(value = Entry.ConsistentWrite.class, name = "consistent-write"),
   @Type(value = Entry.ConsistentAudit.class, name = "consistent-audit"),
   @Type(value = Entry.Query.class, name = "query"),
+  @Type(value = Entry.Page.class, name = "page"),
+  @Type(value = Entry.Beginning.class, name = "beginning"),
+  @Type(value = Entry.MirrorAudit.class, name = "mirror-audit"),
   @Type(value = Entry.Fault.class, name = "fault"),
   @Type(value = Entry.Audit.class, name = "audit"),
   @Type(value = Entry.End.class, name = "end")
@@ -26,6 +29,11 @@ public sealed interface Entry {
   /** An entry about one key. */
   sealed interface OfKey extends Entry {
     Key key();
+  }
+
+  /** An entry of the consumer of one feed. */
+  sealed interface OfFeed extends Entry {
+    Feed feed();
   }
 
   /** A request of a client. */
@@ -95,6 +103,38 @@ public sealed interface Entry {
       return exchange.outcome() == Outcome.SUCCEEDED;
     }
   }
+
+  /**
+   * A request for a page of changes, or for a cursor for "now".
+   *
+   * @param events none unless it succeeded
+   * @param isComplete whether it succeeded and reached the end of every log
+   */
+  record Page(Feed feed, Exchange exchange, List<Event> events, boolean isComplete)
+      implements OfFeed {
+
+    public Span span() {
+      return exchange.span();
+    }
+
+    public boolean hasSucceeded() {
+      return exchange.outcome() == Outcome.SUCCEEDED;
+    }
+  }
+
+  /**
+   * The beginning of a consumer, at first and after 410.
+   *
+   * @param contents the listed keys, which replace its mirror
+   */
+  record Beginning(Feed feed, Span span, Map<String, Content> contents) implements OfFeed {}
+
+  /**
+   * The content of a bucket on a healed ring, after its consumer has received a complete page.
+   *
+   * @param bucket the result of a read by key, also for keys without a value
+   */
+  record MirrorAudit(Feed feed, Span span, Map<String, Content> bucket) implements OfFeed {}
 
   /**
    * A fault.

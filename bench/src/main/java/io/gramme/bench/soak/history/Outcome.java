@@ -8,6 +8,8 @@ public enum Outcome {
   CONFLICT,
   /** The delete of a consistent key finds no value: 404. */
   NOT_FOUND,
+  /** The consumer of a feed must begin again: 410. */
+  GONE,
   /**
    * The request has no effect: the port was closed, or the node asked to repeat an increment or a
    * consistent write.
@@ -24,7 +26,7 @@ public enum Outcome {
   public boolean mayHaveEffect() {
     return switch (this) {
       case SUCCEEDED, FAILED, UNKNOWN, INVALID -> true;
-      case CONFLICT, NOT_FOUND, REJECTED -> false;
+      case CONFLICT, NOT_FOUND, GONE, REJECTED -> false;
     };
   }
 }

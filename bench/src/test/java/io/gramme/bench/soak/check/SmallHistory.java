@@ -3,8 +3,10 @@ package io.gramme.bench.soak.check;
 import io.gramme.bench.soak.history.Change;
 import io.gramme.bench.soak.history.Content;
 import io.gramme.bench.soak.history.Entry;
+import io.gramme.bench.soak.history.Event;
 import io.gramme.bench.soak.history.Exchange;
 import io.gramme.bench.soak.history.FaultKind;
+import io.gramme.bench.soak.history.Feed;
 import io.gramme.bench.soak.history.Key;
 import io.gramme.bench.soak.history.KeyRange;
 import io.gramme.bench.soak.history.Match;
@@ -125,7 +127,32 @@ final class SmallHistory {
   }
 
   SmallHistory lostDisk() {
-    return with(new Entry.Fault(FaultKind.LOST_DISK, List.of(node), next()));
+    return fault(FaultKind.LOST_DISK);
+  }
+
+  SmallHistory fault(FaultKind kind) {
+    return with(new Entry.Fault(kind, List.of(node), next()));
+  }
+
+  /** A complete page with an event of this key. */
+  SmallHistory event(Content content) {
+    return page(new Event(key.name(), content, false));
+  }
+
+  SmallHistory page(Event... events) {
+    return with(new Entry.Page(feed(), exchange(Outcome.SUCCEEDED), List.of(events), true));
+  }
+
+  SmallHistory failedPage(Outcome outcome) {
+    return with(new Entry.Page(feed(), exchange(outcome), List.of(), false));
+  }
+
+  SmallHistory beginning(Map<String, Content> listed) {
+    return with(new Entry.Beginning(feed(), next(), listed));
+  }
+
+  SmallHistory mirrorAudit(Content inBucket) {
+    return with(new Entry.MirrorAudit(feed(), next(), Map.of(key.name(), inBucket)));
   }
 
   SmallHistory audit(Content content) {
@@ -147,6 +174,10 @@ final class SmallHistory {
   private SmallHistory with(Entry entry) {
     entries.add(entry);
     return this;
+  }
+
+  private Feed feed() {
+    return new Feed(key.kind(), key.replicas());
   }
 
   private Exchange exchange(Outcome outcome) {

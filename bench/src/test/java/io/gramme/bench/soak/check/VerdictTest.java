@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,8 @@ class VerdictTest {
             "consistent    reads: 1 succeeded",
             "consistent    writes: 21 succeeded, 1 conflict",
             "queries       1 succeeded",
+            "pages         20 succeeded",
+            "feeds         1 consumers, 20 events, 1 new beginnings, 1 comparisons of a key",
             "violations    none")
         .endsWith("verdict       passed");
   }
@@ -105,6 +108,18 @@ class VerdictTest {
   }
 
   @Test
+  void failsWhenFeedsHaveTooFewEvents() {
+    history.removeIf(Entry.Page.class::isInstance);
+    assertFailsOnlyFor("feeds returned fewer than 20 events");
+  }
+
+  @Test
+  void failsWhenAMirrorHasNoAudit() {
+    history.removeIf(Entry.MirrorAudit.class::isInstance);
+    assertFailsOnlyFor("1 mirrors have no audit");
+  }
+
+  @Test
   void fileReturnsEntryOfAnEarlierVersion(@TempDir Path folder) throws IOException {
     String line =
         """
@@ -152,7 +167,10 @@ class VerdictTest {
       entries.addAll(key.audit(values()).entries());
     }
     SmallHistory queried = new SmallHistory(Key.Kind.LAST_WRITE_WINS, 1, Key.Quorum.STRICT);
-    entries.addAll(queried.acknowledged(put("a")).query("a").audit(values("a")).entries());
+    queried.beginning(Map.of()).acknowledged(put("a")).query("a");
+    for (int i = 0; i < Verdict.MIN_EVENTS; i++) queried.event(values("a"));
+    queried.beginning(Map.of("cart", values("a")));
+    entries.addAll(queried.audit(values("a")).mirrorAudit(values("a")).entries());
     SmallHistory followed = new SmallHistory(Key.Kind.SIBLINGS, 3, Key.Quorum.ONE);
     followed.acknowledged(put("a")).keepToken();
     for (int i = 0; i < Verdict.MIN_TOKEN_READS; i++) followed.readAfter(values("a"));
