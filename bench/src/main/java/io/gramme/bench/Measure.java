@@ -5,6 +5,7 @@ import io.gramme.bench.load.Bench;
 import io.gramme.bench.load.Beside;
 import io.gramme.bench.load.ClientBench;
 import io.gramme.bench.load.ContentionBench;
+import io.gramme.bench.load.FeedBench;
 import io.gramme.bench.load.PortBench;
 import io.gramme.bench.load.VersusBench;
 import io.gramme.bench.options.CannotStartException;
@@ -27,6 +28,7 @@ public final class Measure {
           Map.entry("beside", Beside::new),
           Map.entry("client-bench", ClientBench::new),
           Map.entry("contention-bench", ContentionBench::new),
+          Map.entry("feed-bench", FeedBench::new),
           Map.entry("fuzz", Fuzz::new),
           Map.entry("load-orders", LoadOrders::new),
           Map.entry("measure-coordination", MeasureCoordination::new),

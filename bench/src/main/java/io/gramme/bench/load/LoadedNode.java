@@ -4,12 +4,14 @@ import io.gramme.bench.http.Node;
 import io.gramme.bench.http.NodeConsole;
 import io.gramme.bench.http.OperationFailedException;
 import io.gramme.bench.options.Protocol;
+import io.gramme.bench.process.ProcessFigures;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 
@@ -41,6 +43,11 @@ record LoadedNode(Node node, long pid, Optional<SecureAccess> access) {
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException("invalid node, expected host:port@pid: " + text, e);
     }
+  }
+
+  /** The CPU time of the processes of some nodes so far. */
+  static long cpuMicros(List<LoadedNode> nodes) {
+    return nodes.stream().mapToLong(node -> ProcessFigures.of(node.pid()).cpuMicros()).sum();
   }
 
   /** The same node, with https and a user. */
