@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  */
 final class FeedProgress {
 
+  /** A place with an id that no log is expected to have. */
+  private static final Place IN_OTHER_LOG = new Place(-1, LogPosition.BEGINNING);
+
   private final Cursor from;
   private final FeedPlan plan;
   private final FeedRing ring;
@@ -74,6 +77,18 @@ final class FeedProgress {
     return places;
   }
 
+  /**
+   * The place that a request names. The first log of a new node may have been lost unnoticed, and
+   * another id makes the present one name all keys of its node.
+   */
+  Place requestedPlace(Digest node) {
+    return awaitsLog(node) ? IN_OTHER_LOG : places.get(node);
+  }
+
+  private boolean awaitsLog(Digest node) {
+    return !places.get(node).isKnown() && !lost.contains(node);
+  }
+
   /** Checks the responses against the cursor; empty if no change can be missing. */
   Optional<Gone> check(SortedMap<Digest, LogPage> logs) {
     logs.forEach(this::enter);
@@ -96,9 +111,14 @@ final class FeedProgress {
     return Optional.empty();
   }
 
-  /** A new log that lacks its beginning is one lost log, and the others can replace it. */
+  /**
+   * A new log that lacks its beginning is one lost log, and the others can replace it. The consumer
+   * enters it at its oldest entry, so the trimming may overtake it there.
+   */
   private void enter(Digest node, LogPage log) {
-    if (log.isContinued()) return;
+    boolean isOvertaken =
+        lost.contains(node) && places.get(node).position().isBefore(log.trimmed());
+    if (log.isContinued() && !isOvertaken) return;
     if (places.get(node).isKnown() || LogPosition.BEGINNING.isBefore(log.trimmed())) lost.add(node);
     places.put(node, new Place(log.id(), log.trimmed()));
   }
@@ -142,9 +162,7 @@ final class FeedProgress {
    * busy consumer would never notice that this log was replaced before its first response.
    */
   Cursor cursor() {
-    boolean awaitsLog =
-        places.entrySet().stream()
-            .anyMatch(each -> !each.getValue().isKnown() && !lost.contains(each.getKey()));
+    boolean awaitsLog = places.keySet().stream().anyMatch(this::awaitsLog);
     long millis = awaitsLog ? from.millis() : nowMillis;
     return new Cursor(
         from.ring(), from.bucket(), from.feed(), ring.epoch(), millis, replicas, places, lost);

@@ -92,7 +92,10 @@ public final class FeedRound {
       NodeId member = plan.ring().participants().get(log.getKey());
       if (!plan.reachable().contains(member)) continue;
       asked.put(member, log.getKey());
-      effects.add(new ReadLog(member, log.getValue(), isFirst() ? 0 : entriesPerLog()));
+      effects.add(
+          isFirst()
+              ? new ReadLog(member, log.getValue(), 0)
+              : new ReadLog(member, progress.requestedPlace(log.getKey()), entriesPerLog()));
     }
     if (asked.isEmpty()) return notReady("no member is reachable");
     long waitMillis = Math.min(plan.replicaTimeout().toMillis(), request.timeout().toMillis() / 2);

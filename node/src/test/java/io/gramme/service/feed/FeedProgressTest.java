@@ -86,6 +86,25 @@ class FeedProgressTest {
   }
 
   @Test
+  void continuesWhenTrimmingOvertakesConsumerInLostLog() {
+    ring.write("old", "older");
+    ring.down.add(CAT);
+    Cursor cursor = ring.begin();
+    ring.down.clear();
+    cursor = ring.page(cursor, 1).cursor();
+    ring.log(CAT).trimAll();
+    assertThat(ring.page(cursor).isComplete()).isTrue();
+  }
+
+  @Test
+  void asksOnlyJoinedNodeForAllItsKeys() {
+    ring.change(ANN, BOB, CAT, DAN);
+    ring.page(start);
+    assertThat(ring.log(DAN).isRefillRequested).isTrue();
+    assertThat(ring.log(ANN).isRefillRequested).isFalse();
+  }
+
+  @Test
   void isGoneAfterFeedWasTurnedOff() {
     ring.feed++;
     assertGone(ring.outcome(start), Gone.Cause.TURNED_OFF);

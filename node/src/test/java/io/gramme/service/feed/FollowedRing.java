@@ -65,6 +65,7 @@ final class FollowedRing implements FeedEffect.Shell {
     final long id = ++logIds;
     final List<LogPage.Entry> entries = new ArrayList<>();
     LogPosition trimmed = LogPosition.BEGINNING;
+    boolean isRefillRequested;
     private LogPosition end = new LogPosition(1, 0);
 
     void add(String key, long millis) {
@@ -79,6 +80,7 @@ final class FollowedRing implements FeedEffect.Shell {
 
     private LogPage read(Place after, int max) {
       boolean isContinued = after.log() == id;
+      isRefillRequested |= !isContinued && after.isKnown();
       List<LogPage.Entry> later =
           entries.stream()
               .filter(entry -> !isContinued || after.position().isBefore(entry.position()))
