@@ -21,6 +21,8 @@ final class FeedScenario {
     SPLITS(Fault.SPLIT, Fault.SUSPECT),
     LOST_DISKS(Fault.WIPE, Fault.DAMAGE, Fault.RESTORE, Fault.SPLIT),
     MOVES(Fault.CHANGE_MEMBERS, Fault.SPLIT),
+    /** A key has one replica, so each lost log matters, also that of a new node. */
+    SINGLE_REPLICAS(Fault.CHANGE_MEMBERS, Fault.DAMAGE),
     PROPERTIES(Fault.CHANGE_N_VAL, Fault.RESTART_FEED, Fault.DELAY_GOSSIP),
     EXPIRY(Fault.JUMP_CLOCK),
     /** The consumer is absent for longer than the retention. */
@@ -28,10 +30,11 @@ final class FeedScenario {
     /** Logs are read between the numbering of an entry and its submission. */
     CONCURRENT_VNODES,
     CONSISTENT_KEYS(Fault.SUSPECT),
-    /** This and the following themes are the scripts of {@link ReapedDeletes}. */
+    /** This and the following themes are the scripts of {@link ScriptedAbsence}. */
     MEMBERS_LOSE_DISKS,
     JOINED_NODES_LOSE_DISKS,
-    STALE_NODE_LOSES_DISK;
+    STALE_NODE_LOSES_DISK,
+    JOINED_NODES_ARE_DAMAGED;
 
     private final List<Fault> faults;
 
@@ -39,7 +42,7 @@ final class FeedScenario {
       this.faults = List.of(faults);
     }
 
-    boolean reapsDeletes() {
+    boolean hasScript() {
       return compareTo(MEMBERS_LOSE_DISKS) >= 0;
     }
 
@@ -90,7 +93,9 @@ final class FeedScenario {
     boolean joins = theme == Theme.JOINED_NODES_LOSE_DISKS;
     isConsistent = theme == Theme.CONSISTENT_KEYS;
     boolean hasThreeReplicas = isConsistent || joins || theme == Theme.STALE_NODE_LOSES_DISK;
-    nVal = hasThreeReplicas ? 3 : random.any(List.of(1, 2, 3, 3, 3, 3, 4, 5));
+    boolean isSingle = theme == Theme.SINGLE_REPLICAS || theme == Theme.JOINED_NODES_ARE_DAMAGED;
+    int anyNVal = isSingle ? 1 : random.any(List.of(1, 2, 3, 3, 3, 3, 4, 5));
+    nVal = hasThreeReplicas ? 3 : anyNVal;
     partitions = joins ? 8 : random.any(List.of(1, 2, 4));
     members =
         joins ? 3 : random.any(hasThreeReplicas ? List.of(3, 4) : List.of(1, 2, 3, 3, 4, 4, 5));
@@ -104,7 +109,7 @@ final class FeedScenario {
     writingMillis =
         isScripted() ? durationMillis : random.between(durationMillis / 4, durationMillis);
     expiriesPerMille =
-        theme == Theme.EXPIRY ? 700 : theme.reapsDeletes() ? 0 : random.any(List.of(0, 200));
+        theme == Theme.EXPIRY ? 700 : theme.hasScript() ? 0 : random.any(List.of(0, 200));
     lostCommandsPerMille = isScripted() ? 0 : random.any(List.of(0, 0, 300, 600));
     ambushesPerMille = isScripted() ? 0 : random.any(List.of(0, 30, 150));
     boolean isSlow = theme == Theme.SLOW_CONSUMER;
@@ -124,7 +129,7 @@ final class FeedScenario {
 
   /** Whether the history has no random faults. */
   boolean isScripted() {
-    return theme == Theme.HEALTHY || theme.reapsDeletes();
+    return theme == Theme.HEALTHY || theme.hasScript();
   }
 
   /** The properties of the type of an ordinary bucket. */

@@ -72,7 +72,7 @@ final class FeedSimulation {
       world.runFor(feed.durationMillis);
       nemesis.end();
       keepFeedOn();
-      if (feed.theme.reapsDeletes()) new ReapedDeletes(world, content, writer, consumer).play();
+      if (feed.theme.hasScript()) new ScriptedAbsence(world, content, writer, consumer).play();
       check();
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class FeedSimulationTest {
 
-  private static final int SEEDS = 56;
+  private static final int SEEDS = 64;
   private static final int MAX_SEARCH = 1_000;
 
   private final FeedSimulation simulation = new FeedSimulation();

@@ -5,10 +5,10 @@ import io.gramme.simulation.vnodes.FeedScenario.Theme;
 import java.util.List;
 
 /**
- * A scripted absence of the consumer, in which all keys are deleted and reaped, and logs are lost.
- * Only the entries of these logs remain of a delete, and random faults almost never take them.
+ * An absence of the consumer in which the logs with the only entries of some changes are lost.
+ * Random faults almost never take them all.
  */
-final class ReapedDeletes {
+final class ScriptedAbsence {
 
   private final World world;
   private final Theme theme;
@@ -16,7 +16,7 @@ final class ReapedDeletes {
   private final Writer writer;
   private final FeedConsumer consumer;
 
-  ReapedDeletes(World world, Content content, Writer writer, FeedConsumer consumer) {
+  ScriptedAbsence(World world, Content content, Writer writer, FeedConsumer consumer) {
     this.world = world;
     this.theme = world.scenario.feed.orElseThrow().theme;
     this.content = content;
@@ -28,6 +28,24 @@ final class ReapedDeletes {
     content.awaitEqualReplicas();
     consumer.awaitCompletePage();
     consumer.leave();
+    if (theme == Theme.JOINED_NODES_ARE_DAMAGED) damageNewNodes();
+    else loseReapedDeletes();
+  }
+
+  /** The cursor stays young, and has never seen the logs of the new nodes. */
+  private void damageNewNodes() {
+    new Operator(world).join(2);
+    content.awaitEqualReplicas();
+    world.scenario.allKeys().forEach(writer::put);
+    world.runFor(500);
+    joined().forEach(Machine::damage);
+  }
+
+  private List<Machine> joined() {
+    return world.machines.subList(world.scenario.members, world.machines.size());
+  }
+
+  private void loseReapedDeletes() {
     List<Machine> victims =
         switch (theme) {
           case JOINED_NODES_LOSE_DISKS -> deleteAtNewNodes();
@@ -47,9 +65,8 @@ final class ReapedDeletes {
   private List<Machine> deleteAtNewNodes() {
     new Operator(world).join(5);
     content.awaitEqualReplicas();
-    List<Machine> joined = world.machines.subList(world.scenario.members, world.machines.size());
     deleteAt(world.machines);
-    return joined;
+    return joined();
   }
 
   /** The consumer reads one page at a node that has just returned with the old values. */
