@@ -90,12 +90,16 @@ final class FeedScenario {
   FeedScenario(long seed, FeedFault fault, RandomSource random) {
     this.fault = fault;
     theme = Theme.values()[Math.floorMod(seed, Theme.values().length)];
-    boolean joins = theme == Theme.JOINED_NODES_LOSE_DISKS;
+    boolean joins =
+        theme == Theme.JOINED_NODES_LOSE_DISKS || theme == Theme.JOINED_NODES_ARE_DAMAGED;
     isConsistent = theme == Theme.CONSISTENT_KEYS;
-    boolean hasThreeReplicas = isConsistent || joins || theme == Theme.STALE_NODE_LOSES_DISK;
+    boolean hasThreeReplicas =
+        isConsistent
+            || theme == Theme.JOINED_NODES_LOSE_DISKS
+            || theme == Theme.STALE_NODE_LOSES_DISK;
     boolean isSingle = theme == Theme.SINGLE_REPLICAS || theme == Theme.JOINED_NODES_ARE_DAMAGED;
-    int anyNVal = isSingle ? 1 : random.any(List.of(1, 2, 3, 3, 3, 3, 4, 5));
-    nVal = hasThreeReplicas ? 3 : anyNVal;
+    int anyNVal = random.any(List.of(1, 2, 3, 3, 3, 3, 4, 5));
+    nVal = isSingle ? 1 : hasThreeReplicas ? 3 : anyNVal;
     partitions = joins ? 8 : random.any(List.of(1, 2, 4));
     members =
         joins ? 3 : random.any(hasThreeReplicas ? List.of(3, 4) : List.of(1, 2, 3, 3, 4, 4, 5));
