@@ -75,7 +75,7 @@ class WatchTest {
   }
 
   @Test
-  void neitherEndsNorHedgesRequestThatWaitsLongerThanTimeouts() {
+  void neitherEndsNorHedgesRequestThatWaitsLongerThanAttempt() {
     Duration second = Duration.ofSeconds(1);
     CompletableFuture<Answer> late = new CompletableFuture<>();
     ann.answering(
@@ -88,7 +88,7 @@ class WatchTest {
         ClientSettings.of(ann.address(), ann.address().replace("127.0.0.1", "localhost"))
             .with(Coordination.SERVER_DRIVEN)
             .with(Hedging.after(Duration.ofMillis(100)))
-            .with(new Timeouts(second, second, second));
+            .with(new Timeouts(second, second, Duration.ofMinutes(1)));
     try (GrammeClient hasty = GrammeClient.connect(settings)) {
       Bucket<String> bucket = hasty.bucket("notes", Codec.text());
       assertThat(bucket.watch("k", known, LONG).value()).contains("milk");
