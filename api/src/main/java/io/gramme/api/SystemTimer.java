@@ -13,8 +13,10 @@ record SystemTimer(ActorSystem<?> system) implements WaitingRequests.Timer {
   }
 
   @Override
-  public void after(Duration delay, Runnable task) {
-    if (delay.isZero()) system.executionContext().execute(task);
-    else system.scheduler().scheduleOnce(delay, task, system.executionContext());
+  public Runnable after(Duration delay, Runnable task) {
+    if (!delay.isZero())
+      return system.scheduler().scheduleOnce(delay, task, system.executionContext())::cancel;
+    system.executionContext().execute(task);
+    return () -> {};
   }
 }

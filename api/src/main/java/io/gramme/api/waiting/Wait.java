@@ -34,6 +34,9 @@ final class Wait<T> {
   /** The number of the last timer. Earlier ones have no effect. */
   private long timers;
 
+  /** A timer that stays would keep the response in memory, outside of every limit. */
+  private Runnable cancelTimer = () -> {};
+
   Wait(
       WaitingRequests all,
       WaitingRequests.Timer timer,
@@ -69,7 +72,11 @@ final class Wait<T> {
     }
     // A change between the first attempt and this call is found after the first, short pause.
     Runnable removeListener = poll.listen(this::onChange);
-    response.whenComplete((done, failure) -> removeListener.run());
+    response.whenComplete(
+        (done, failure) -> {
+          removeListener.run();
+          onEnd();
+        });
     waiter.whenDisconnected().thenRun(() -> interrupt(Interruption.DISCONNECTED));
     pause();
   }
@@ -112,7 +119,12 @@ final class Wait<T> {
   private void attemptAfter(long nanos) {
     if (response.isDone()) return;
     long number = ++timers;
-    timer.after(Duration.ofNanos(nanos), () -> onTimer(number));
+    cancelTimer.run();
+    cancelTimer = timer.after(Duration.ofNanos(nanos), () -> onTimer(number));
+  }
+
+  private synchronized void onEnd() {
+    cancelTimer.run();
   }
 
   private void onTimer(long number) {

@@ -22,8 +22,8 @@ public final class WaitingRequests {
 
     long nanos();
 
-    /** Runs a task after a delay, on another thread. */
-    void after(Duration delay, Runnable task);
+    /** Runs a task after a delay, on another thread. The result cancels it, and releases it. */
+    Runnable after(Duration delay, Runnable task);
   }
 
   private final Timer timer;

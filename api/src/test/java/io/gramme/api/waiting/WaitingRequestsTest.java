@@ -32,6 +32,23 @@ class WaitingRequestsTest {
   }
 
   @Test
+  void leavesNoTimerThatHoldsTheResponse() {
+    request.hasSigns = true;
+    CompletableFuture<String> response = request.await(60_000);
+    timer.advance(100);
+    request.next = CompletableFuture.completedFuture(new Poll.Result<>("changed", true));
+    request.signal();
+    timer.advance(0);
+    assertThat(response).isCompletedWithValue("changed");
+    assertThat(timer.tasks).isEmpty();
+
+    Request leaving = new Request();
+    leaving.await(60_000);
+    leaving.disconnected.complete(null);
+    assertThat(timer.tasks).isEmpty();
+  }
+
+  @Test
   void attemptsOnceAtSignsOfChangeAndThenSoon() {
     request.await(60_000);
     timer.advance(400);
@@ -187,8 +204,10 @@ class WaitingRequestsTest {
     }
 
     @Override
-    public void after(Duration delay, Runnable task) {
-      tasks.add(new Task(nanos + delay.toNanos(), task));
+    public Runnable after(Duration delay, Runnable action) {
+      Task task = new Task(nanos + delay.toNanos(), action);
+      tasks.add(task);
+      return () -> tasks.remove(task);
     }
 
     void advance(long millis) {
