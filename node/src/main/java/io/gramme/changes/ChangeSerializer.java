@@ -68,7 +68,7 @@ public final class ChangeSerializer extends BinarySerializer {
     out.writeList(
         page.entries(),
         it -> writePosition(it.position(), out).writeLong(it.millis()).writeBlob(it.key()));
-    writePosition(page.end(), out).writeBoolean(page.isCut());
+    writePosition(page.end(), out).writeBoolean(page.isCut()).writeBoolean(page.isRefilling());
   }
 
   private static LogPage readPage(ByteReader in) {
@@ -78,6 +78,7 @@ public final class ChangeSerializer extends BinarySerializer {
         readPosition(in),
         in.readList(it -> new LogPage.Entry(readPosition(it), it.readLong(), it.readBlob())),
         readPosition(in),
+        in.readBoolean(),
         in.readBoolean());
   }
 

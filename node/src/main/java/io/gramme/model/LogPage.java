@@ -13,6 +13,8 @@ import java.util.List;
  * @param entries in the order of their positions
  * @param end the position of a reader that has processed all these entries
  * @param isCut whether the log has further entries
+ * @param isRefilling whether the log replaces a lost one, and does not name all keys of its node
+ *     yet
  */
 public record LogPage(
     long id,
@@ -20,7 +22,8 @@ public record LogPage(
     LogPosition trimmed,
     List<Entry> entries,
     LogPosition end,
-    boolean isCut) {
+    boolean isCut,
+    boolean isRefilling) {
 
   /** The id that no log has. */
   public static final long NO_LOG = 0;

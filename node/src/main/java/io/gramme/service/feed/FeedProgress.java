@@ -154,7 +154,8 @@ final class FeedProgress {
       places.put(node, new Place(log.id(), entry.position()));
     }
     places.put(node, new Place(log.id(), log.end()));
-    return !log.isCut();
+    // Until a refill has ended, reaping can delete a tombstone that only the lost log has named.
+    return !log.isCut() && !log.isRefilling();
   }
 
   /**

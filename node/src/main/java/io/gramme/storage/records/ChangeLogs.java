@@ -120,7 +120,7 @@ public final class ChangeLogs {
     List<EntryChange> changes = new ArrayList<>();
     BooleanSupplier submit =
         () -> {
-          LogWrite.submit(writer, changes, 0);
+          LogWrite.submitGrowing(writer, changes);
           return true;
         };
     addEntries(bucket, keys, changes).ifPresent(first -> submitEntries(first, keys.size(), submit));

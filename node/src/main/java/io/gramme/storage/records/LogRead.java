@@ -54,7 +54,9 @@ record LogRead(
       GroupCommit writer, Found found, LogPosition trimmed, ChangeLogs.PageListener listener) {
     List<LogPage.Entry> entries = found.entries();
     LogPosition reached = found.isCut() ? entries.get(entries.size() - 1).position() : end;
-    LogPage page = new LogPage(head.id(), isContinued, trimmed, entries, reached, found.isCut());
+    boolean isRefilling = head.refill() == LogHead.Refill.REQUESTED;
+    LogPage page =
+        new LogPage(head.id(), isContinued, trimmed, entries, reached, found.isCut(), isRefilling);
     if (log.synced.filter(synced -> synced.refill() == head.refill()).isPresent()) {
       listener.found(page);
       return;

@@ -3,6 +3,7 @@ package io.gramme.storage.records;
 import io.gramme.model.Bucket;
 import io.gramme.model.LogPage;
 import io.gramme.model.LogPosition;
+import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StorageClosedException;
 import io.gramme.storage.engine.StoreDamagedException;
@@ -175,10 +176,7 @@ public final class LogUpkeep {
     public boolean step() {
       Optional<LogHead> head = current.head(bucket, keys.id());
       if (head.isEmpty()) return true;
-      if (head.get().refill() == LogHead.Refill.REQUESTED) {
-        if (refill.step(ENTRIES_PER_STEP)) current.onRefilled(bucket, keys.id());
-        return false;
-      }
+      if (head.get().refill() == LogHead.Refill.REQUESTED && continueRefill()) return false;
       long runningMillis = nowMillis - current.feeds().sinceMillis();
       if (runningMillis < Math.min(FIRST_HOUR_MILLIS, retentionMillis)) return true;
       try {
@@ -186,6 +184,17 @@ public final class LogUpkeep {
       } catch (StoreDamagedException e) {
         current.onDamage(bucket, e);
         return true;
+      }
+    }
+
+    /** Returns false on a low disk, so that the pass frees space. A later pass begins again. */
+    private boolean continueRefill() {
+      try {
+        if (refill.step(ENTRIES_PER_STEP)) current.onRefilled(bucket, keys.id());
+        return true;
+      } catch (LogWrite.Rejected e) {
+        if (e.reason() != WriteFailure.DISK_FULL) throw e;
+        return false;
       }
     }
 

@@ -7,10 +7,7 @@ import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.engine.EntryChange;
 import java.util.List;
 
-/**
- * A write to the change logs without a record. It is buffered, so its caller can hold a lock. It
- * passes on a low disk, because a delete needs its log.
- */
+/** A write to the change logs without a record. It is buffered, so its caller can hold a lock. */
 final class LogWrite implements WriteListener {
 
   /** The writer has rejected the write. Nothing has changed. */
@@ -35,7 +32,8 @@ final class LogWrite implements WriteListener {
   private LogWrite() {}
 
   /**
-   * Submits changes that take effect together.
+   * Submits changes that take effect together. They pass on a low disk, because a delete needs its
+   * log.
    *
    * @param freedBytes the size of the values that they delete
    * @throws Rejected if the writer rejects them
@@ -44,6 +42,12 @@ final class LogWrite implements WriteListener {
     LogWrite write = new LogWrite();
     if (!writer.submitShrinking(changes, freedBytes, Durability.BUFFERED, write))
       throw new Rejected(write.failure);
+  }
+
+  /** Like {@link #submit}, but the changes leave the rest of a low disk to deletes. */
+  static void submitGrowing(GroupCommit writer, List<EntryChange> changes) {
+    LogWrite write = new LogWrite();
+    if (!writer.submit(changes, Durability.BUFFERED, write)) throw new Rejected(write.failure);
   }
 
   @Override

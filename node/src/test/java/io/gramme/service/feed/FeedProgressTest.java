@@ -35,6 +35,16 @@ class FeedProgressTest {
   }
 
   @Test
+  void remembersTheLossUntilTheNewLogNamesAllKeysOfItsNode() {
+    ring.wipe(BOB);
+    ring.log(BOB).isRefilling = true;
+    Page page = ring.page(start);
+    assertThat(page.isComplete()).isFalse();
+    ring.wipe(CAT);
+    assertGone(ring.outcome(page.cursor()), Gone.Cause.LOST_LOGS);
+  }
+
+  @Test
   void isGoneAfterTwoLossesWithoutCompletePage() {
     ring.wipe(BOB);
     ring.down.add(CAT);

@@ -66,6 +66,7 @@ final class FollowedRing implements FeedEffect.Shell {
     final List<LogPage.Entry> entries = new ArrayList<>();
     LogPosition trimmed = LogPosition.BEGINNING;
     boolean isRefillRequested;
+    boolean isRefilling;
     private LogPosition end = new LogPosition(1, 0);
 
     void add(String key, long millis) {
@@ -88,7 +89,7 @@ final class FollowedRing implements FeedEffect.Shell {
       List<LogPage.Entry> page = later.stream().limit(Math.min(max, entriesLimit)).toList();
       boolean isCut = max > 0 && page.size() < later.size();
       LogPosition last = isCut ? page.get(page.size() - 1).position() : end;
-      return new LogPage(id, isContinued, trimmed, page, last, isCut);
+      return new LogPage(id, isContinued, trimmed, page, last, isCut, isRefilling);
     }
   }
 

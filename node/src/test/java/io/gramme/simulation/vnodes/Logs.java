@@ -137,7 +137,9 @@ final class Logs {
     if (!(reply instanceof ChangesRead read) || read.page().isCut()) return reply;
     LogPage it = read.page();
     return with(
-        read, new LogPage(it.id(), it.isContinued(), it.trimmed(), it.entries(), end, false));
+        read,
+        new LogPage(
+            it.id(), it.isContinued(), it.trimmed(), it.entries(), end, false, it.isRefilling()));
   }
 
   private Reply falsified(ReadChanges request, Reply reply) {
@@ -159,7 +161,8 @@ final class Logs {
             world.has(FeedFault.IGNORES_TRIMMING) ? LogPosition.BEGINNING : it.trimmed(),
             entries,
             it.end(),
-            it.isCut()));
+            it.isCut(),
+            it.isRefilling()));
   }
 
   private static Reply with(ChangesRead read, LogPage page) {

@@ -15,6 +15,7 @@ import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.entries.EntryKind;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -178,6 +179,23 @@ class LostLogTest extends LogFixture {
     reader.ask(logs, 100).join();
     keepUp();
     assertThat(late.keys(logs)).isEmpty();
+  }
+
+  @Test
+  void refillsOnlyWhenTheDiskHasRoom() {
+    begin(ENGINE);
+    follow();
+    follow(SHOP);
+    setFreeBytes(directory.minFreeBytes() - 1);
+    assertThat(((LogPage) reader.ask(logs, 100).join()).isRefilling()).isTrue();
+    keepUp();
+    assertThat(reader.keys(logs)).isEmpty();
+    assertThat(stored(EntryKind.LOG_LABEL)).as("the lost log is deleted").hasSize(1);
+    setFreeBytes(1L << 40);
+    pass(Duration.ofMinutes(1));
+    keepUp();
+    assertThat(reader.keys(logs)).containsExactly("old");
+    assertThat(((LogPage) reader.ask(logs, 100).join()).isRefilling()).isFalse();
   }
 
   private void begin(EngineChoice engine) {
