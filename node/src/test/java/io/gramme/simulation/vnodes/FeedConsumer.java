@@ -193,7 +193,9 @@ final class FeedConsumer {
     boolean wasOff = world.counts[Event.FEEDS_TURNED_OFF.ordinal()] > 0;
     Set<NodeId> lost = world.lostLogs.since(proof.sinceMillis(), proof.ring());
     lost.addAll(proof.silent());
-    if (outlastsReaping || outlastsRetention) lost.addAll(world.lostLogs.joinedSince(proof.ring()));
+    // A node that returns to the ring brings a log whose beginning may be trimmed.
+    boolean hasTrimmed = world.counts[Event.TRIMMED_LOGS.ordinal()] > 0;
+    if (outlastsReaping || hasTrimmed) lost.addAll(world.lostLogs.joinedSince(proof.ring()));
     long commits = world.latestRing().version().epoch() - proof.ring().version().epoch();
     return switch (gone.cause()) {
       case TRIMMED -> outlastsRetention;
