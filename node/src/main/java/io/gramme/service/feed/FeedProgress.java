@@ -78,11 +78,11 @@ final class FeedProgress {
   }
 
   /**
-   * The place that a request names. The first log of a new node may have been lost unnoticed, and
+   * The place that a request names. A log that the cursor does not know may have replaced one, and
    * another id makes the present one name all keys of its node.
    */
   Place requestedPlace(Digest node) {
-    return awaitsLog(node) ? IN_OTHER_LOG : places.get(node);
+    return places.get(node).isKnown() ? places.get(node) : IN_OTHER_LOG;
   }
 
   private boolean awaitsLog(Digest node) {

@@ -115,6 +115,15 @@ class FeedProgressTest {
   }
 
   @Test
+  void asksMemberThatWasDownAtFirstCursorForAllItsKeys() {
+    ring.down.add(CAT);
+    Cursor cursor = ring.begin();
+    ring.down.clear();
+    ring.page(cursor);
+    assertThat(ring.log(CAT).isRefillRequested).isTrue();
+  }
+
+  @Test
   void isGoneAfterFeedWasTurnedOff() {
     ring.feed++;
     assertGone(ring.outcome(start), Gone.Cause.TURNED_OFF);
