@@ -13,6 +13,28 @@ interface ResultPage {
   continuation?: string;
 }
 
+/** A page of a change feed. */
+interface ChangePage {
+  changes: Change[];
+  cursor: string;
+  complete: boolean;
+}
+
+/** The state of a changed key, which is percent-encoded. A data type has `type` in place of siblings. */
+interface Change {
+  key: string;
+  deleted: boolean;
+  siblings?: Sibling[];
+  type?: string;
+}
+
+/** A version of a key. A deleted one has no value. */
+interface Sibling {
+  deleted: boolean;
+  value_encoding?: 'json' | 'text' | 'base64';
+  value?: unknown;
+}
+
 /** An event of X-Gramme-Explain. */
 interface TraceEvent {
   ms: number;

@@ -65,6 +65,8 @@ class GrantsTest {
       browser.awaitText("All 3 members are up.");
       browser.open("http://" + first + "#/types/default/buckets/menus/keys/lunch");
       browser.awaitText("You need the permission “get” to read this key.");
+      browser.open("http://" + first + "#/types/default/buckets/menus/changes");
+      browser.awaitText("You need the permissions “list_keys” and “get”", "Ask an operator");
 
       signIn(browser, lister, JVMS.node(2).client().address() + "/ui");
       browser.awaitText("You need the permission “observe” to see the cluster.");

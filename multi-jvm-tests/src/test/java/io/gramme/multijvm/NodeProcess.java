@@ -264,6 +264,11 @@ final class NodeProcess {
     return ((Number) stats().get(name)).longValue();
   }
 
+  /** The number of watches and pages that wait for a change. */
+  long waitingRequests() {
+    return Metrics.of(client).samples().get("gramme_http_requests_waiting").longValue();
+  }
+
   /** Whether the node reaches a peer. */
   boolean reaches(NodeProcess peer) {
     return client.list("/admin/members").stream()

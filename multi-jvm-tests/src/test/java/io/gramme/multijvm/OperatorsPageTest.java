@@ -90,6 +90,7 @@ class OperatorsPageTest {
   @Test
   void showsProblemOfKilledNodeUntilItReturns() {
     NodeProcess killed = JVMS.node(3);
+    FeedBucket.plain("lost").setFeed(JVMS.clients(), true);
     browser.open(page(JVMS.node(1)));
     browser.awaitText("All 3 members are up.", "n1", "n2", "n3", "3 of 3");
     assertThat(browser.element("h1").getText()).isEqualTo(headline(JVMS.node(1)));
@@ -133,9 +134,13 @@ class OperatorsPageTest {
     browser.follow("Ask only one replica of each key");
     browser.awaitText("No results. This query has r = 1");
     assertThat(browser.console()).singleElement().asString().contains("503");
-    browser.follow("Cluster");
+    browser.follow("Changes");
+    browser.awaitText("Too few members respond", "n2, n3", "The page tries again");
 
     JVMS.startAll();
+    browser.awaitText("Changes appear here as they happen.");
+    assertThat(browser.console()).isNotEmpty().allMatch(line -> line.contains("503"));
+    browser.follow("Cluster");
     browser.awaitText("All 3 members are up.");
     assertThat(browser.text()).doesNotContain(problem);
     assertIsSelfContained(JVMS.node(1));
@@ -352,6 +357,79 @@ class OperatorsPageTest {
     awaitNames("order-104", "order-154", "order-144", "order-194");
     assertThat(browser.element("[name=Expression]").getDomProperty("value")).isEqualTo("n 4+$");
     assertKeyboardReachesEveryControl();
+  }
+
+  @Test
+  void showsChangesAsTheyHappenUntilUserLeaves() {
+    FeedBucket bucket = new FeedBucket("siblings", "page-changes");
+    String keys = "siblings/buckets/page-changes/keys/";
+    NodeProcess node = JVMS.node(1);
+    openData("siblings/buckets/page-changes/changes");
+    browser.awaitText(
+        "has no change feed", "props --type siblings page-changes gramme_changes=true");
+    assertFitsOnPhone();
+    browser.savePictures("no-feed");
+    bucket.setFeed(JVMS.clients(), true);
+    beginAgain();
+    assertThat(browser.console()).singleElement().asString().contains("409");
+
+    store(keys + "536365", JSON, "{\"9\":12345678901234567890,\"1\":[1.10]}");
+    awaitChange("536365", "{\"9\":12345678901234567890,\"1\":[1.10]}");
+    store(keys + "a%FF", "text/html", MARKUP);
+    store(keys + "a%FF", "text/plain", "\0");
+    awaitChange("a\\xFF", "2 siblings", MARKUP, "binary value");
+    store(keys + "large", "text/plain", "x".repeat(100_000));
+    awaitChange("large", "x".repeat(200) + "…");
+    assertThat(bucket.delete(node.client(), "536365").status()).isEqualTo(204);
+    awaitChange("536365", "deleted or expired");
+    assertFitsOnPhone();
+    browser.savePictures("changes");
+    assertKeyboardReachesEveryControl();
+
+    togglePause(node, 0);
+    for (int i = 0; i < 101; i++) store(keys + "order-" + i, JSON, "{}");
+    assertThat(browser.text()).doesNotContain("order-");
+    togglePause(node, 1);
+    browser.awaitText("order-100", "The latest 100 of");
+    assertThat(browser.count(".changes tbody tr")).isEqualTo(100);
+    assertIsSelfContained(node);
+
+    togglePause(node, 0);
+    bucket.setFeed(JVMS.clients(), false);
+    bucket.setFeed(JVMS.clients(), true);
+    browser.element("[name=Pause]").sendKeys(Keys.ENTER);
+    browser.awaitText("Changes may be missing", "Choose “Begin again”");
+    beginAgain();
+    assertThat(browser.count(".changes")).isZero();
+
+    awaitWaitingRequests(node, 1);
+    browser.follow("Keys");
+    awaitWaitingRequests(node, 0);
+  }
+
+  private static void beginAgain() {
+    browser.element("[name='Begin again']").sendKeys(Keys.ENTER);
+    browser.awaitText("Changes appear here as they happen.");
+  }
+
+  private static void togglePause(NodeProcess node, int waitingAfter) {
+    awaitWaitingRequests(node, 1 - waitingAfter);
+    browser.element("[name=Pause]").sendKeys(Keys.ENTER);
+    awaitWaitingRequests(node, waitingAfter);
+  }
+
+  /** A request that the page does not end would wait for longer than this method. */
+  private static void awaitWaitingRequests(NodeProcess node, int count) {
+    awaitSoon(() -> assertThat(node.waitingRequests()).isEqualTo(count));
+  }
+
+  /** An earlier change can arrive again, so this one need not be the first in the list. */
+  private static void awaitChange(String key, String... texts) {
+    Waiting.that("the page shows a change of " + key)
+        .untilAsserted(
+            () ->
+                assertThat(browser.texts(".changes tbody tr"))
+                    .anySatisfy(row -> assertThat(row).contains(key).contains(texts)));
   }
 
   @Test

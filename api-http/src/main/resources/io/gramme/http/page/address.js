@@ -8,7 +8,7 @@ import { bytesOf, nameOf } from './names.js';
  * @property {string} [type]
  * @property {string} [bucket]
  * @property {string} [key]
- * @property {boolean} [isQuery] - whether the view is the index query of the bucket
+ * @property {string} [tab] - `index` or `changes`; absent for the keys of the bucket
  * @property {Options} [options]
  */
 
@@ -27,7 +27,7 @@ const OPTIONS = /** @type {const} */ ([
 
 const NAME = '([^/?#]+)';
 const ADDRESS = new RegExp(
-  `^#/types(?:/${NAME}/buckets(?:/${NAME}/(?:keys(?:/${NAME})?|(index)))?)?(?:[?](.*))?$`,
+  `^#/types(?:/${NAME}/buckets(?:/${NAME}/(?:keys(?:/${NAME})?|(index|changes)))?)?(?:[?](.*))?$`,
 );
 
 /**
@@ -46,14 +46,14 @@ export function parse(hash) {
     const option = OPTIONS.find((known) => known === name);
     if (option) options[option] = nameOf(bytesOf(text));
   }
-  return { type, bucket, key, isQuery: Boolean(parts[4]), options };
+  return { type, bucket, key, tab: parts[4], options };
 }
 
 /** @param {Address} address */
-export function link({ type, bucket, key, isQuery, options = {} }) {
+export function link({ type, bucket, key, tab, options = {} }) {
   const path = ['#/types'];
   if (type) path.push(type, 'buckets');
-  if (type && bucket) path.push(bucket, isQuery ? 'index' : 'keys');
+  if (type && bucket) path.push(bucket, tab ?? 'keys');
   if (type && bucket && key) path.push(key);
   const query = OPTIONS.filter((name) => options[name]).map((name) => `${name}=${options[name]}`);
   return path.join('/') + (query.length ? `?${query.join('&')}` : '');

@@ -1,5 +1,6 @@
 /** The part of the page for developers: loads the view that the address after `#` selects. */
 import { link, open, parse } from './address.js';
+import { changesView } from './changes.js';
 import { html } from './html.js';
 import { keysView } from './keys.js';
 import { label } from './names.js';
@@ -84,7 +85,9 @@ async function partsOf(address, commandLine) {
   if (!address.type) return { main: await typesView(address), properties: undefined };
   const view = () => {
     if (address.key) return valueView(address, commandLine);
-    if (address.bucket) return address.isQuery ? queryView(address) : keysView(address);
+    if (address.tab === 'index') return queryView(address);
+    if (address.tab === 'changes') return changesView(address, commandLine);
+    if (address.bucket) return keysView(address);
     return listed(address, 'buckets').then((list) => html`<h2>Buckets</h2>${list}`);
   };
   const [main, properties] = await Promise.all([view(), readProperties(address)]);
@@ -103,11 +106,13 @@ function Trail({ address: { type, bucket, key } }) {
 }
 
 /** @param {{ address: Address }} props */
-function Tabs({ address: { type, bucket, isQuery } }) {
+function Tabs({ address: { type, bucket, tab: current } }) {
+  /** @param {string} title @param {string} [tab] */
+  const tabLink = (title, tab) =>
+    html`<a href=${link({ type, bucket, tab })} aria-current=${tab === current ? 'page' : undefined}>${title}</a>`;
   return html`
     <nav class="tabs" aria-label="Views of the bucket">
-      <a href=${link({ type, bucket })} aria-current=${isQuery ? undefined : 'page'}>Keys</a>
-      <a href=${link({ type, bucket, isQuery: true })} aria-current=${isQuery ? 'page' : undefined}>Index query</a>
+      ${tabLink('Keys')}${tabLink('Index query', 'index')}${tabLink('Changes', 'changes')}
     </nav>`;
 }
 

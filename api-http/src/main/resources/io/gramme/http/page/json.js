@@ -39,16 +39,25 @@ export function formatted(text, limit) {
  * @returns {Map<string, string>}
  */
 export function fields(text) {
-  const found = new Map();
+  return new Map(members(text).map(([name, , ...value]) => [JSON.parse(name), value.join('')]));
+}
+
+/** The JSON of each element of a valid array. @param {string} text */
+export function elements(text) {
+  return members(text).map((tokens) => tokens.join(''));
+}
+
+/** The tokens of each field of an object, or of each element of an array. @param {string} text */
+function members(text) {
+  const found = [];
   let depth = 0;
   /** @type {string[]} */
-  let field = [];
+  let member = [];
   for (const [token] of text.matchAll(TOKEN)) {
-    const isEnd = depth === 1 && (token === ',' || token === '}');
-    if (isEnd) {
-      found.set(JSON.parse(field[0]), field.slice(2).join(''));
-      field = [];
-    } else if (depth > 0) field.push(token);
+    if (depth === 1 && (token === ',' || nesting(token) < 0)) {
+      found.push(member);
+      member = [];
+    } else if (depth > 0) member.push(token);
     depth += nesting(token);
   }
   return found;

@@ -37,7 +37,7 @@ export function Entries({ address: { type, bucket }, entries }) {
         .slice(0, MAX_TERMS)
         .map((term) =>
           term
-            ? html`<a href=${link({ type, bucket, isQuery: true, options: { name, term } })}>${label(term)}</a>`
+            ? html`<a href=${link({ type, bucket, tab: 'index', options: { name, term } })}>${label(term)}</a>`
             : html`<span class="note">empty</span>`,
         )}
       ${terms.length > MAX_TERMS && html`<span class="note">and ${terms.length - MAX_TERMS} more</span>`}

@@ -55,13 +55,16 @@ export function cancelRequests() {
  * The response with any status. Throws a `Failure` if there is none.
  *
  * @param {string} path - without a slash at its beginning, so that it stays below the prefix of a proxy
- * @param {RequestInit} [options]
+ * @param {RequestInit} [options] - its signal takes the place of `cancelRequests`
  */
 export async function send(path, options) {
   if (path.split('?')[0].split('/').some(isDots))
     throw new Failure('Browsers cannot request the names “.” and “..”. Use the command line.');
-  const signal = AbortSignal.any([requests.signal, AbortSignal.timeout(TIMEOUT)]);
-  return fetch(path, { cache: 'no-store', signal, ...options }).catch(noResponse);
+  const signal = AbortSignal.any([
+    options?.signal ?? requests.signal,
+    AbortSignal.timeout(TIMEOUT),
+  ]);
+  return fetch(path, { cache: 'no-store', ...options, signal }).catch(noResponse);
 }
 
 /** @returns {never} */
@@ -69,9 +72,13 @@ function noResponse() {
   throw new Failure('The node did not respond.');
 }
 
-/** The body of a successful response. Throws a `Failure`. @param {string} path @param {Permission} permission */
-export async function read(path, permission) {
-  const response = await send(path);
+/**
+ * The body of a successful response. Throws a `Failure`.
+ *
+ * @param {string} path @param {Permission} permission @param {RequestInit} [options]
+ */
+export async function read(path, permission, options) {
+  const response = await send(path, options);
   if (!response.ok) throw await failureOf(response, permission);
   return response.text().catch(noResponse);
 }
