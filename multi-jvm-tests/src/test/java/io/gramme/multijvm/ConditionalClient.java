@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -20,6 +21,15 @@ record ConditionalClient(StoreClient node) {
 
   static NodeResponse requestType(NodeProcess node, String name) {
     return node.client().post("/types/" + name, "{\"props\":{\"gramme_consistent\":true}}");
+  }
+
+  /** Waits until all replicas vote, as a node reports it. */
+  static void awaitVotes(NodeProcess node) {
+    Waiting.that("all replicas vote")
+        .until(
+            () ->
+                node.client().object("/admin/overview").get("ring") instanceof Map<?, ?> ring
+                    && ring.get("missing_votes").equals(0));
   }
 
   /** Repeats a write while the node states that nothing has changed and asks for a retry. */

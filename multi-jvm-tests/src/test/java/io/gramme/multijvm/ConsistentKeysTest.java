@@ -1,5 +1,6 @@
 package io.gramme.multijvm;
 
+import static io.gramme.multijvm.ConditionalClient.awaitVotes;
 import static io.gramme.multijvm.ConditionalClient.revision;
 import static io.gramme.multijvm.ConditionalClient.untilDecided;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,7 +9,6 @@ import io.gramme.multijvm.Network.Delivery;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
@@ -186,14 +186,6 @@ class ConsistentKeysTest {
     node.start();
     assertThat(node.jvm().exitCode()).as("exit code of %s", node).isNotZero();
     assertThat(node.jvm().output()).contains("has the disk format 3");
-  }
-
-  private static void awaitVotes(NodeProcess node) {
-    Waiting.that("all replicas vote")
-        .until(
-            () ->
-                node.client().object("/admin/overview").get("ring") instanceof Map<?, ?> ring
-                    && ring.get("missing_votes").equals(0));
   }
 
   private static Replicas replicas() {
