@@ -4,7 +4,6 @@ import io.gramme.admission.Admission;
 import io.gramme.antientropy.SessionOutcome.Ending;
 import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.FilledReplicas;
-import io.gramme.buckets.RaisedReplicas;
 import io.gramme.config.NodeSettings.AntiEntropySettings;
 import io.gramme.documents.AntiEntropyStatus;
 import io.gramme.hints.HintProtocol;
@@ -223,29 +222,11 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   }
 
   private Behavior<Command> onBucketsChanged(BucketsChanged message) {
-    BucketCatalog now = message.catalog();
-    boolean isFirst = catalog.isEmpty();
-    boolean isRaised = catalog.filter(now::asksForMoreReplicasThan).isPresent();
-    // A node outside the ring receives the catalog, but sees no change of it.
-    if (isFirst && isInRing()) sessions.onRaised(raisedBeforeStart(now));
-    if (isRaised && isInRing()) sessions.onRaised(RaisedReplicas.between(catalog.get(), now));
-    catalog = Optional.of(now);
-    if (isFirst || isRaised) sessions.onReplicas(now.maxReplicas(), isRaised);
+    catalog = Optional.of(message.catalog());
+    sessions.onCatalog(message.catalog(), dependencies.filledFile()::read);
     publish();
     dependencies.filledFile().store(filled);
     return this;
-  }
-
-  /** A new or restored directory has no file, and its replicas count only after the full repair. */
-  private RaisedReplicas raisedBeforeStart(BucketCatalog first) {
-    FilledReplicas stored = dependencies.filledFile().read();
-    return !stored.isKnown() && sessions.isRepairing()
-        ? RaisedReplicas.NONE
-        : RaisedReplicas.since(stored, first);
-  }
-
-  private boolean isInRing() {
-    return ring.filter(known -> known.participants().contains(node.id())).isPresent();
   }
 
   private Behavior<Command> onTickDue(TickDue message) {
@@ -256,10 +237,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   }
 
   private void publish() {
-    filled =
-        catalog
-            .map(known -> FilledReplicas.of(known, sessions.raised()))
-            .orElse(FilledReplicas.UNKNOWN);
+    filled = sessions.filled();
     dependencies.view().accept(sessions.view(totals, filled));
   }
 

@@ -1,6 +1,7 @@
 package io.gramme.antientropy;
 
 import io.gramme.antientropy.AntiEntropyView.PairView;
+import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.FilledReplicas;
 import io.gramme.buckets.RaisedReplicas;
 import io.gramme.config.NodeSettings.AntiEntropySettings;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 
@@ -75,6 +77,8 @@ public final class RunningSessions<S> {
   private final RequestedComparisons comparisons;
   private final ReplicaVerification verification;
   private final Map<Long, Running<S>> sessions = new LinkedHashMap<>();
+  private Optional<BucketCatalog> catalog = Optional.empty();
+  private boolean isInRing;
   private RaisedReplicas raised = RaisedReplicas.NONE;
   private int ticksUntilRepeat;
   private long lastSession;
@@ -96,6 +100,7 @@ public final class RunningSessions<S> {
 
   /** The ring was read from disk, or has changed. */
   public void onRing(Ring ring) {
+    isInRing = ring.participants().contains(dependencies.self());
     scheduler
         .onRing(ring, now(), dependencies.random())
         .forEach(dependencies.verified()::markUnverified);
@@ -110,6 +115,28 @@ public final class RunningSessions<S> {
     for (Running<S> running : sessions.values())
       if (!reachable.contains(running.pair().peer())) host.tellPeerLost(running.session());
     beginDue();
+  }
+
+  /**
+   * The bucket properties were read from disk, or have changed.
+   *
+   * @param stored returns the last {@link #filled} before this start
+   */
+  public void onCatalog(BucketCatalog now, Supplier<FilledReplicas> stored) {
+    boolean isFirst = catalog.isEmpty();
+    boolean isRaised = catalog.filter(now::asksForMoreReplicasThan).isPresent();
+    // A node outside the ring receives the catalog, but sees no change of it.
+    if (isFirst && isInRing) onRaised(raisedBeforeStart(stored.get(), now));
+    if (isRaised && isInRing) onRaised(RaisedReplicas.between(catalog.get(), now));
+    catalog = Optional.of(now);
+    if (isFirst || isRaised) onReplicas(now.maxReplicas(), isRaised);
+  }
+
+  /** A new or restored directory has no file, and its replicas count only after the full repair. */
+  private RaisedReplicas raisedBeforeStart(FilledReplicas stored, BucketCatalog first) {
+    return !stored.isKnown() && isRepairing()
+        ? RaisedReplicas.NONE
+        : RaisedReplicas.since(stored, first);
   }
 
   /**
@@ -137,13 +164,18 @@ public final class RunningSessions<S> {
   }
 
   /** Whether a full repair of this node is pending. */
-  boolean isRepairing() {
+  private boolean isRepairing() {
     return !verification.pendingRepairs().isEmpty();
   }
 
   /** The buckets whose new replicas may lack keys. */
-  RaisedReplicas raised() {
+  public RaisedReplicas raised() {
     return raised;
+  }
+
+  /** The number of replicas that have all keys of each bucket. */
+  public FilledReplicas filled() {
+    return catalog.map(known -> FilledReplicas.of(known, raised)).orElse(FilledReplicas.UNKNOWN);
   }
 
   /** Compares a partition with all its other replicas. Each call begins anew. */
