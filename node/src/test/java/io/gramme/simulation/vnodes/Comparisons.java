@@ -1,5 +1,6 @@
 package io.gramme.simulation.vnodes;
 
+import io.gramme.antientropy.LateRecordsTick;
 import io.gramme.antientropy.Question;
 import io.gramme.antientropy.ReplicaPair;
 import io.gramme.antientropy.RunningSessions;
@@ -8,6 +9,7 @@ import io.gramme.antientropy.SessionOutcome;
 import io.gramme.antientropy.SessionRound;
 import io.gramme.antientropy.SessionRunner;
 import io.gramme.antientropy.Side;
+import io.gramme.buckets.RaisedReplicas;
 import io.gramme.config.NodeSettings.AntiEntropySettings;
 import io.gramme.model.Bucket;
 import io.gramme.vnode.VnodeProtocol.Reply;
@@ -37,6 +39,18 @@ final class Comparisons implements RunningSessions.Host<SessionRunner> {
                 process.machine::wallMillis,
                 process.world.random.random()),
             this);
+  }
+
+  void onCatalog() {
+    sessions.onCatalog(process.machine.catalog(), process.machine::filledReplicas);
+    process.machine.store(sessions.filled());
+  }
+
+  void onTick() {
+    RaisedReplicas before = sessions.raised();
+    LateRecordsTick.pass(process.lateRecords, sessions);
+    sessions.onTick(!process.machine.hints().isEmpty());
+    if (!sessions.raised().equals(before)) process.machine.store(sessions.filled());
   }
 
   @Override

@@ -20,6 +20,8 @@ enum FeedFault {
   IGNORES_LOST_LOGS(Theme.MEMBERS_LOSE_DISKS),
   /** A response does not report trimming. */
   IGNORES_TRIMMING(Theme.SLOW_CONSUMER),
+  /** A response does not report that its log still lacks keys of its node. */
+  IGNORES_REFILL(Theme.JOINED_NODES_ARE_DAMAGED),
   /** A page omits a key that it cannot read, and passes its entries. */
   SKIPS_UNREADABLE_KEY(Theme.SPLITS),
   /** The first replica that responds decides an event. */

@@ -16,9 +16,6 @@ final class FeedSimulation {
 
   private static final long ENROLMENT_MILLIS = 60_000;
 
-  /** The time in which a new log names the keys that its node has kept. */
-  private static final long REFILL_MILLIS = 1_500;
-
   private final ContextLender lender = new ContextLender();
 
   Verdict run(long seed, FeedFault fault, boolean isTraced) {
@@ -93,8 +90,6 @@ final class FeedSimulation {
         content.awaitEqualReplicas();
         values = content.values();
         consumer.resume();
-        consumer.awaitCompletePage();
-        world.runFor(REFILL_MILLIS);
         consumer.awaitCompletePage();
       } while (!content.areReplicasEqual() || !values.equals(content.values()));
       for (int i = 0; i < keys.size(); i++)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.simulation.vnodes.FeedScenario.Theme;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,10 @@ class FeedSimulationTest {
 
   private static final int SEEDS = 64;
   private static final int MAX_SEARCH = 1_000;
+
+  /** Where the search begins for faults that few histories reveal. It only saves time. */
+  private static final Map<FeedFault, Integer> SEARCH_FROM =
+      Map.of(FeedFault.POSITION_WITHOUT_START, 31, FeedFault.SKIPS_UNREADABLE_KEY, 18);
 
   private final FeedSimulation simulation = new FeedSimulation();
 
@@ -32,7 +37,7 @@ class FeedSimulationTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void findsPlantedFault(FeedFault fault) {
     long seed =
-        IntStream.range(0, MAX_SEARCH)
+        IntStream.range(SEARCH_FROM.getOrDefault(fault, 0), MAX_SEARCH)
             .mapToLong(fault.theme()::seed)
             .filter(each -> hasWrongMirror(simulation.run(each, fault, false)))
             .findFirst()

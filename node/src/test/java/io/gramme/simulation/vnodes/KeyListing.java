@@ -1,25 +1,38 @@
 package io.gramme.simulation.vnodes;
 
+import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.FilledReplicas;
+import io.gramme.buckets.RaisedReplicas;
+import io.gramme.coordination.Coordinators;
+import io.gramme.coordination.Reach;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOptions.Flag;
 import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.ReadPlan;
+import io.gramme.index.Query;
+import io.gramme.index.TermEntry;
+import io.gramme.index.TermRange;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import io.gramme.model.Key;
+import io.gramme.model.NodeId;
 import io.gramme.quorum.Quorum;
-import io.gramme.service.listing.Coverage;
-import io.gramme.service.listing.Listing;
-import io.gramme.service.listing.ListingRound;
-import io.gramme.vnode.VnodeProtocol.ListNames;
-import io.gramme.vnode.VnodeProtocol.NamesListed;
+import io.gramme.service.query.IndexRound;
+import io.gramme.service.query.Queries.Outcome;
+import io.gramme.service.query.QueryPlan;
+import io.gramme.service.query.QueryPlan.Standing;
+import io.gramme.simulation.PagedQuery;
+import io.gramme.vnode.QueryProtocol.FindTerms;
+import io.gramme.vnode.VnodeProtocol.Reason;
+import io.gramme.vnode.VnodeProtocol.Refused;
 import io.gramme.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
- * The beginning of a consumer: it lists the bucket with the real {@link ListingRound}, and reads
- * each key into the mirror with {@code pr=quorum}. It repeats what fails.
+ * The beginning of a consumer: the real {@link IndexRound} queries {@code $bucket} with {@code
+ * r=quorum}, and each key is read into the mirror with {@code pr=quorum}. It repeats what fails.
  */
 final class KeyListing {
 
@@ -44,23 +57,19 @@ final class KeyListing {
   }
 
   void begin() {
-    list(Listing.Position.START, List.of());
-  }
-
-  private void list(Listing.Position from, List<Blob> names) {
-    long current = attempt(() -> list(from, names));
-    Machine machine = world.random.any(world.participants());
-    machine.deliver(
-        process -> {
-          var subject = new Listing.Keys(bucket);
-          var reachable = process.peers.reachable();
-          Coverage coverage =
-              Coverage.of(
-                  machine.ring(), machine.catalog(), subject, reachable::contains, node -> false);
-          // One partition per page: a lost message then repeats only a part of the listing.
-          var round = new ListingRound(subject, from, 100, from.partition() + 1, coverage::sources);
-          new Page(process, round, current, names).advance();
-        });
+    long current = attempt(this::begin);
+    int pageEntries = world.random.any(List.of(5, 100));
+    var request =
+        new PagedQuery.Request(
+            new Query(bucket, TermRange.ALL_KEYS), pageEntries, Quorum.QUORUM, TIMEOUT);
+    world
+        .random
+        .any(world.participants())
+        .deliver(
+            process -> {
+              if (process.machine.isParticipant())
+                new PagedQuery(new QueryHost(process, current), request).begin();
+            });
   }
 
   private void read(List<Blob> names) {
@@ -94,54 +103,84 @@ final class KeyListing {
     return current;
   }
 
-  private final class Page {
+  private final class QueryHost implements PagedQuery.Host {
 
     private final NodeProcess process;
-    private final ListingRound round;
     private final long number;
-    private final List<Blob> names;
-    private long request;
 
-    Page(NodeProcess process, ListingRound round, long number, List<Blob> before) {
+    QueryHost(NodeProcess process, long number) {
       this.process = process;
-      this.round = round;
       this.number = number;
-      this.names = new ArrayList<>(before);
     }
 
-    void advance() {
-      Object step = round.next();
-      if (step instanceof ListingRound.Ask ask) ask(ask);
-      else if (number == attempt) end(((ListingRound.Done) step).page());
+    @Override
+    public QueryPlan plan() {
+      BucketCatalog catalog = process.machine.catalog();
+      Reach reach = process.peers.reach();
+      return new QueryPlan(
+          process.machine.ring(),
+          catalog.of(bucket).orElseThrow(),
+          process.id(),
+          node -> {
+            if (reach.reachable().contains(node)) return Standing.REACHABLE;
+            return reach.suspected().contains(node) ? Standing.SUSPECTED : Standing.UNREACHABLE;
+          },
+          catalog.mayHaveNewReplicas(bucket, nowMillis() - RaisedReplicas.FILL_MILLIS),
+          FilledReplicas.count(
+              BucketCatalog.Scope.of(bucket), catalog, process.comparisons.sessions.raised()));
     }
 
-    private void ask(ListingRound.Ask ask) {
+    @Override
+    public long nowMillis() {
+      return process.machine.wallMillis();
+    }
+
+    @Override
+    public void search(NodeId node, List<FindTerms> commands, Consumer<List<Reply>> replies) {
+      var replyTo =
+          process.replyTo(
+              reply -> {
+                if (reply instanceof Refused it && it.why() == Reason.RING_CHANGED)
+                  world.count(Event.FENCED_QUERIES, process.id());
+                replies.accept(List.of(reply));
+              });
       process.send(
-          ask.node(),
-          new ListNames(
-              request,
-              ask.partition(),
-              bucket.type(),
-              bucket.name(),
-              ask.after(),
-              ask.limit(),
-              process.deadline(TIMEOUT),
-              process.replyTo(this::onReply)));
+          node,
+          there -> {
+            for (FindTerms it : commands)
+              there.replica.receive(
+                  new FindTerms(
+                      it.request(),
+                      it.partition(),
+                      it.stamp(),
+                      it.search(),
+                      it.deadlineMillis(),
+                      replyTo));
+          });
     }
 
-    private void onReply(Reply reply) {
-      if (reply.request() != request || !(reply instanceof NamesListed it)) return;
-      request++;
-      round.onListed(it.names(), it.last(), it.isEnd(), it.isVerified());
-      advance();
+    @Override
+    public void read(ReadPlan plan, Duration timeout, Consumer<ReadOutcome> outcome) {
+      process.requests.running.onRead(
+          new Coordinators.Read(plan, timeout, it -> process.enqueue(() -> outcome.accept(it))));
     }
 
-    private void end(Listing.Page page) {
-      if (!page.uncovered().isEmpty()) return;
-      world.note(() -> process.id() + " lists " + page.names().stream().map(Blob::text).toList());
-      names.addAll(page.names());
-      if (page.next().partition() < world.scenario.partitions) list(page.next(), names);
-      else read(names);
+    @Override
+    public void after(Duration delay, Runnable event) {
+      process.startTimer(delay, event);
+    }
+
+    @Override
+    public void onComplete(List<TermEntry> results) {
+      if (number != attempt) return;
+      List<Blob> names = results.stream().map(TermEntry::key).toList();
+      world.note(() -> process.id() + " lists " + names.stream().map(Blob::text).toList());
+      KeyListing.this.read(names);
+    }
+
+    @Override
+    public void onFailure(Outcome outcome) {
+      world.note(() -> process.id() + " cannot list: " + outcome);
     }
   }
 }

@@ -162,7 +162,7 @@ final class Logs {
             entries,
             it.end(),
             it.isCut(),
-            it.isRefilling()));
+            it.isRefilling() && !world.has(FeedFault.IGNORES_REFILL)));
   }
 
   private static Reply with(ChangesRead read, LogPage page) {

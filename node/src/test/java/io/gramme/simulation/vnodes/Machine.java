@@ -2,6 +2,8 @@ package io.gramme.simulation.vnodes;
 
 import io.gramme.antientropy.AntiEntropy;
 import io.gramme.buckets.BucketCatalog;
+import io.gramme.buckets.FilledReplicas;
+import io.gramme.buckets.RaisedReplicas;
 import io.gramme.causality.LocalRecord;
 import io.gramme.model.Bucket;
 import io.gramme.model.Durability;
@@ -38,6 +40,7 @@ final class Machine {
   private Ring ring;
   private RingHistory history;
   private BucketCatalog catalog;
+  private FilledReplicas filledReplicas;
   private final Map<Hints.Place, Hint> hints = new TreeMap<>();
   private final List<Integer> owedRepairs = new ArrayList<>();
   private int startCount;
@@ -53,6 +56,7 @@ final class Machine {
     this.id = id;
     catalog = world.machines.isEmpty() ? world.scenario.catalog() : world.latestCatalog();
     install(emptyDisk(), ring);
+    filledReplicas = FilledReplicas.of(catalog, RaisedReplicas.NONE);
     setClock();
   }
 
@@ -81,6 +85,14 @@ final class Machine {
 
   BucketCatalog catalog() {
     return catalog;
+  }
+
+  FilledReplicas filledReplicas() {
+    return filledReplicas;
+  }
+
+  void store(FilledReplicas filled) {
+    filledReplicas = filled;
   }
 
   Map<Hints.Place, Hint> hints() {
@@ -271,13 +283,12 @@ final class Machine {
 
   /** Stores what is new in bucket properties, and passes it on. */
   void learn(BucketCatalog other) {
-    BucketCatalog before = catalog;
-    if (before.wanted(other.encoded()).isEmpty()) return;
-    catalog = before.with(other.entries());
+    if (catalog.wanted(other.encoded()).isEmpty()) return;
+    catalog = catalog.with(other.entries());
     Bucket bucket = world.scenario.bucket();
     world.note(
         () -> "%s has n_val %d and feed %s".formatted(id, replicas(), catalog.feedOf(bucket)));
-    process.ifPresent(it -> it.onCatalog(before));
+    process.ifPresent(NodeProcess::onCatalog);
     gossip();
   }
 
@@ -326,6 +337,7 @@ final class Machine {
     disk = otherDisk;
     ring = itsRing;
     history = RingHistory.of(itsRing.version());
+    filledReplicas = FilledReplicas.UNKNOWN;
     hints.clear();
     permit = MemoryPermit.create(world.random::bits);
   }

@@ -2,8 +2,6 @@ package io.gramme.simulation.vnodes;
 
 import io.gramme.antientropy.Enrolments;
 import io.gramme.antientropy.LateRecords;
-import io.gramme.antientropy.LateRecordsTick;
-import io.gramme.buckets.BucketCatalog;
 import io.gramme.causality.HybridClock;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
@@ -77,8 +75,7 @@ final class NodeProcess implements SimulatedHost {
   void begin() {
     replica.logs.follow(machine.catalog());
     onRing();
-    if (!hasConsistentType())
-      comparisons.sessions.onReplicas(machine.catalog().maxReplicas(), false);
+    if (world.scenario.feed.isPresent()) comparisons.onCatalog();
     peers.update();
     startTimer(Duration.ofMillis(world.random.below(200)), this::tick);
   }
@@ -140,11 +137,9 @@ final class NodeProcess implements SimulatedHost {
     }
   }
 
-  void onCatalog(BucketCatalog before) {
-    BucketCatalog now = machine.catalog();
-    replica.logs.follow(now);
-    if (now.asksForMoreReplicasThan(before))
-      comparisons.sessions.onReplicas(now.maxReplicas(), true);
+  void onCatalog() {
+    replica.logs.follow(machine.catalog());
+    comparisons.onCatalog();
   }
 
   void onPeers() {
@@ -168,8 +163,7 @@ final class NodeProcess implements SimulatedHost {
   private void onSecond() {
     Ring ring = machine.ring();
     machine.gossip();
-    LateRecordsTick.pass(lateRecords, comparisons.sessions);
-    comparisons.sessions.onTick(!machine.hints().isEmpty());
+    comparisons.onTick();
     hints.onTick();
     replica.scan();
     replica.logs.onTick();
