@@ -312,6 +312,7 @@ final class Machine {
   }
 
   private void restartAfterLoss(Runnable loss) {
+    Ring before = ring;
     world.lostWrites.during(
         () -> {
           stop();
@@ -321,6 +322,9 @@ final class Machine {
     hasLostVotes = true;
     oweRepair();
     start();
+    // The disk had the only ring without a removed machine. An operator repeats that commit.
+    if (world.latestRing().version().members().stream()
+        .anyMatch(it -> world.machine(it.id()).isRemoved)) learn(before);
   }
 
   /** Consensus does not depend on verified replicas, so its histories save these comparisons. */
