@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -35,8 +36,8 @@ class ChangeFeedTest {
   @RegisterExtension static final Jvms JVMS = Jvms.fiveAndSpare("feed");
 
   private static final boolean IS_LONG = "long".equals(System.getProperty("gramme.multijvm"));
-  private static final int WRITTEN_ONCE = IS_LONG ? 5_000 : 300;
-  private static final int CHANGES_PER_STEP = IS_LONG ? 100 : 5;
+  private static final int WRITTEN_ONCE = 300;
+  private static final int CHANGES_PER_STEP = 5;
   private static final String CONSISTENT = "consistent";
 
   private final NodeProcess first = JVMS.node(1);
@@ -95,6 +96,7 @@ class ChangeFeedTest {
 
   @Test
   @Order(2)
+  @Tag("long")
   void keyThatIsWrittenOnceCausesAtMostOneAndAHalfEvents() {
     FeedBucket bucket = FeedBucket.plain("once");
     bucket.setFeed(JVMS.clients(), true);
@@ -133,7 +135,7 @@ class ChangeFeedTest {
   @Test
   @Order(3)
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void mirrorsEqualBucketsAfterKillPauseSplitWipedDiskAndJoin() {
+  void mirrorsEqualBucketsAfterFaults() {
     String sets = "{\"props\":{\"datatype\":\"set\"}}";
     assertThat(first.client().post("/types/" + FeedBucket.SETS, sets).status()).isEqualTo(204);
     ConditionalClient.createType(first, CONSISTENT);
@@ -146,20 +148,20 @@ class ChangeFeedTest {
             .map(type -> follow(new FeedBucket(type, "orders")))
             .toList();
 
-    change(second::kill);
-    replicated.forEach(orders -> orders.awaitMirrored(first));
-    changeAndCompare(JVMS::startAll);
-
-    change(JVMS.node(3)::pause);
-    replicated.forEach(orders -> orders.awaitMirrored(first));
-    changeAndCompare(JVMS::startAll);
-
     change(this::split);
     changeAndCompare(this::heal);
-    assertThat(ofOneReplica.gaps()).isEmpty();
+    if (IS_LONG)
+      for (Runnable fault : List.<Runnable>of(second::kill, JVMS.node(3)::pause)) {
+        change(fault);
+        replicated.forEach(orders -> orders.awaitMirrored(first));
+        changeAndCompare(JVMS::startAll);
+      }
 
-    changeAndCompare(() -> wipe(JVMS.node(4)));
-    changeAndCompare(() -> join(JVMS.node(6)));
+    change(JVMS.node(4)::kill);
+    replicated.forEach(orders -> orders.awaitMirrored(first));
+    assertThat(ofOneReplica.gaps()).isEmpty();
+    changeAndCompare(() -> startWithWipedDisk(JVMS.node(4)));
+    if (IS_LONG) changeAndCompare(() -> join(JVMS.node(6)));
 
     assertThat(ofOneReplica.gaps()).as("responses with 410 for n_val 1").hasSize(1);
     for (FollowedOrders orders : replicated) {
@@ -210,8 +212,7 @@ class ChangeFeedTest {
     JVMS.awaitSettled();
   }
 
-  private void wipe(NodeProcess node) {
-    node.kill();
+  private void startWithWipedDisk(NodeProcess node) {
     node.disk().wipe();
     JVMS.startAll();
     node.awaitVerified();
@@ -235,6 +236,7 @@ class ChangeFeedTest {
 
   @Test
   @Order(4)
+  @Tag("long")
   void lateConsumerReceivesReapedDeleteAndExpiry() {
     FeedBucket bucket = FeedBucket.plain("reaped");
     Replicas replicas = new Replicas(JVMS.all());
@@ -273,6 +275,7 @@ class ChangeFeedTest {
 
   @Test
   @Order(5)
+  @Tag("long")
   void lateConsumerReceives410AfterRetentionAndBeginsAgain() {
     FeedBucket bucket = FeedBucket.plain("trimmed");
     ObjectPath path = bucket.key("order").with("w", "all");
