@@ -285,8 +285,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   }
 
   private Behavior<Command> onRingPublished(RingPublished message) {
-    for (int partition = 0; partition < message.ring().partitions(); partition++)
-      fences.adopt(partition, message.ring().stamp(partition));
+    fences.adopt(message.ring());
     dependencies.view().publishRing(message.ring());
     Set<NodeId> others = new HashSet<>(message.ring().participants());
     others.remove(dependencies.self().id());

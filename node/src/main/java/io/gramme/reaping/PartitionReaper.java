@@ -237,10 +237,10 @@ final class PartitionReaper extends AbstractBehavior<PartitionReaper.Command>
   }
 
   @Override
-  public void confirm(NodeId primary, List<LeafEntry> entries) {
+  public void confirm(NodeId member, List<LeafEntry> entries) {
     send(
         refs.vnodes(),
-        primary,
+        member,
         new MaintenanceProtocol.SyncMatching(
             request.number(), request.partition(), entries, deadline(), refs.replies()));
   }

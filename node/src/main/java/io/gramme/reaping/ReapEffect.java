@@ -31,10 +31,10 @@ public sealed interface ReapEffect {
     }
   }
 
-  record Confirm(NodeId primary, List<LeafEntry> entries) implements ReapEffect {
+  record Confirm(NodeId member, List<LeafEntry> entries) implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.messages().confirm(primary, entries);
+      shell.messages().confirm(member, entries);
     }
   }
 
@@ -92,7 +92,7 @@ public sealed interface ReapEffect {
 
     void compare();
 
-    void confirm(NodeId primary, List<LeafEntry> entries);
+    void confirm(NodeId member, List<LeafEntry> entries);
 
     void storeMark(NodeId member, ReapMark mark);
 

@@ -12,7 +12,7 @@ public enum ReapEnding {
   HINTS_OUTSTANDING,
   /** An old replica has not finished its cleanup. */
   OLD_COPIES_LEFT,
-  /** A member did not reply. */
+  /** A member did not reply, or refused. */
   NO_ANSWER,
   /** No tombstone is stored by all its primaries yet. */
   NOT_HELD_BY_ALL

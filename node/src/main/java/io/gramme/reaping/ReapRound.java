@@ -43,6 +43,10 @@ import java.util.Set;
  * of them (Searching). A node with an old copy then receives the tombstone, which takes the replica
  * count of that copy.
  *
+ * <p>The owner's ring can be outdated, and a new replica can store the value. Every member
+ * therefore confirms, the others with no entries, and refuses if the partition moves in its own
+ * ring.
+ *
  * <p>A member can also return with an old disk, which stores the value but not the tombstone.
  * Before tombstones are reaped, all members therefore store a new {@link ReapMark}, which the old
  * disk lacks.
@@ -182,9 +186,9 @@ public sealed interface ReapRound {
   }
 
   /**
-   * Asks every primary which tombstones it stores. No reply counts as none.
+   * Asks every primary which tombstones it stores, and every member whether the partition moves.
    *
-   * @param outstanding primaries that have not replied
+   * @param outstanding members that have not replied
    * @param confirmed the tombstones that each of the others stores
    */
   record Confirming(ReapPlan plan, Set<NodeId> outstanding, Map<NodeId, Set<LeafEntry>> confirmed)
@@ -198,9 +202,10 @@ public sealed interface ReapRound {
     static Step<ReapRound, ReapEffect> begin(ReapPlan plan) {
       List<ReapEffect> effects = new ArrayList<>();
       Map<NodeId, List<LeafEntry>> asked = plan.byPrimary(plan.tombstones());
-      asked.forEach((node, entries) -> effects.add(new Confirm(node, entries)));
+      for (NodeId node : plan.participants())
+        effects.add(new Confirm(node, asked.getOrDefault(node, List.of())));
       effects.add(new AwaitAnswers());
-      return Step.to(new Confirming(plan, asked.keySet(), Map.of()), effects);
+      return Step.to(new Confirming(plan, Set.copyOf(plan.participants()), Map.of()), effects);
     }
 
     @Override
@@ -213,12 +218,12 @@ public sealed interface ReapRound {
 
     @Override
     public Step<ReapRound, ReapEffect> onFailure(NodeId from) {
-      return new Confirming(plan, without(outstanding, from), confirmed).evaluate();
+      return outstanding.contains(from) ? end(ReapEnding.NO_ANSWER, 0) : Step.to(this);
     }
 
     @Override
     public Step<ReapRound, ReapEffect> onDeadline() {
-      return new Confirming(plan, Set.of(), confirmed).evaluate();
+      return end(ReapEnding.NO_ANSWER, 0);
     }
 
     private Step<ReapRound, ReapEffect> evaluate() {

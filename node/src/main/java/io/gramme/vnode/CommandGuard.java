@@ -1,6 +1,7 @@
 package io.gramme.vnode;
 
 import io.gramme.vnode.MaintenanceProtocol.Expire;
+import io.gramme.vnode.MaintenanceProtocol.SyncMatching;
 import io.gramme.vnode.TransferProtocol.CleanUpRecords;
 import io.gramme.vnode.VnodeProtocol.Command;
 import io.gramme.vnode.VnodeProtocol.CreateVersion;
@@ -19,6 +20,9 @@ public record CommandGuard(ThisNode node, Fences fences) {
     if (!fences.acceptsRecords() && changesVersions(command))
       return Optional.of(Reason.RING_BEHIND);
     if (isForOneRing(command) && command.stamp() != fences.adopted(command.partition()))
+      return Optional.of(Reason.RING_CHANGED);
+    // Only a reaper with an outdated ring asks now. It would overlook the new replicas.
+    if (command instanceof SyncMatching && fences.isMoving(command.partition()))
       return Optional.of(Reason.RING_CHANGED);
     if (command.stamp() >= fences.minStamp(command.partition())) return Optional.empty();
     // After a start the replica counts as unreachable, so that a fallback may replace it.

@@ -1,5 +1,8 @@
 package io.gramme.vnode;
 
+import io.gramme.ring.Ring;
+import io.gramme.ring.Stage;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
@@ -35,6 +38,7 @@ public final class Fences {
 
   private final ConcurrentMap<Integer, Fence> fences = new ConcurrentHashMap<>();
   private volatile boolean acceptsRecords = true;
+  private volatile Optional<Ring> ring = Optional.empty();
 
   /**
    * The fences of a node that does not know yet which buckets have a change feed. Its replicas
@@ -54,6 +58,19 @@ public final class Fences {
   /** Whether the replicas may change the versions of a key. */
   public boolean acceptsRecords() {
     return acceptsRecords;
+  }
+
+  /** Adopts the stamps of all partitions of a ring that this node's disk stores. */
+  public void adopt(Ring now) {
+    ring = Optional.of(now);
+    for (int partition = 0; partition < now.partitions(); partition++)
+      adopt(partition, now.stamp(partition));
+  }
+
+  /** Whether this node knows that a partition is getting other replicas. */
+  public boolean isMoving(int partition) {
+    return ring.filter(it -> partition < it.partitions() && it.stage(partition) != Stage.SETTLED)
+        .isPresent();
   }
 
   /**

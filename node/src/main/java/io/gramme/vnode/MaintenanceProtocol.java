@@ -15,7 +15,10 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 public interface MaintenanceProtocol {
 
-  /** Syncs the records that match these entries exactly. The response is {@link MatchingSynced}. */
+  /**
+   * Syncs the records that match these entries exactly. The response is {@link MatchingSynced}. A
+   * node refuses while the partition moves in its ring.
+   */
   record SyncMatching(
       long request,
       int partition,

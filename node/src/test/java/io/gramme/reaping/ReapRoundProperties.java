@@ -130,11 +130,11 @@ class ReapRoundProperties {
       return round.onHints(ask.member(), hints);
     }
     if (effect instanceof Confirm ask) {
-      if (random.nextInt(10) == 0) return round.onFailure(ask.primary());
+      if (random.nextInt(10) == 0) return round.onFailure(ask.member());
       List<LeafEntry> held = new ArrayList<>(ask.entries());
       held.removeIf(entry -> random.nextInt(10) == 0);
-      held.forEach(entry -> confirmed.add(List.of(ask.primary(), entry)));
-      return round.onConfirmed(ask.primary(), held);
+      held.forEach(entry -> confirmed.add(List.of(ask.member(), entry)));
+      return round.onConfirmed(ask.member(), held);
     }
     if (effect instanceof ReapEffect.Compare) return round.onCompared(plan.tombstones());
     return effect instanceof Reap ask ? round.onReaped(ask.primary()) : Step.to(round);

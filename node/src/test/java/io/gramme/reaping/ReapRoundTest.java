@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReapRoundTest {
 
@@ -60,12 +62,14 @@ class ReapRoundTest {
             new Confirm(ANN, List.of(CART, BOX)),
             new Confirm(BOB, List.of(CART, BOX)),
             new Confirm(CAT, List.of(CART)),
+            new Confirm(DAN, List.of()),
             new AwaitAnswers());
     effects.clear();
     apply(round.onConfirmed(ANN, List.of(CART, BOX)));
     apply(round.onConfirmed(BOB, List.of(CART, BOX)));
-    assertThat(effects).isEmpty();
     apply(round.onConfirmed(CAT, List.of(CART)));
+    assertThat(effects).isEmpty();
+    apply(round.onConfirmed(DAN, List.of()));
     assertThat(effects).containsExactly(new AwaitDrained());
     effects.clear();
     apply(round.onDeadline());
@@ -176,6 +180,7 @@ class ReapRoundTest {
     apply(round.onConfirmed(ANN, List.of(CART, BOX)));
     apply(round.onConfirmed(BOB, List.of(CART, BOX)));
     apply(round.onConfirmed(CAT, List.of(new LeafEntry(CART.key(), 99))));
+    apply(round.onConfirmed(DAN, List.of()));
     apply(round.onDeadline());
     assertThat(effects)
         .filteredOn(Reap.class::isInstance)
@@ -183,15 +188,25 @@ class ReapRoundTest {
   }
 
   @Test
-  void countsMissingConfirmationAsNoTombstones() {
+  void reapsNothingWhenNoTombstoneIsOnAllItsPrimaries() {
     begin();
     noHints();
     effects.clear();
     apply(round.onConfirmed(ANN, List.of(CART, BOX)));
-    apply(round.onFailure(BOB));
-    apply(round.onConfirmed(BOB, List.of(CART, BOX)));
-    apply(round.onDeadline());
+    for (NodeId node : List.of(BOB, CAT, DAN)) apply(round.onConfirmed(node, List.of()));
     assertThat(effects).containsExactly(new Report(ReapEnding.NOT_HELD_BY_ALL, 0));
+  }
+
+  /** DAN is no primary, but may be the only member that knows of a new replica. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void reapsNothingWhenAnyMemberDoesNotConfirm(boolean refuses) {
+    begin();
+    noHints();
+    effects.clear();
+    for (NodeId node : List.of(ANN, BOB, CAT)) apply(round.onConfirmed(node, List.of(CART, BOX)));
+    apply(refuses ? round.onFailure(DAN) : round.onDeadline());
+    assertThat(effects).containsExactly(new Report(ReapEnding.NO_ANSWER, 0));
   }
 
   /** An older disk has a lower mark than the one that all members have stored. */

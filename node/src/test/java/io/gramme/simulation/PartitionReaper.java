@@ -121,22 +121,22 @@ final class PartitionReaper implements ReapRunner.Host {
   }
 
   @Override
-  public void confirm(NodeId primary, List<LeafEntry> entries) {
+  public void confirm(NodeId member, List<LeafEntry> entries) {
     if (process.has(PlantedFault.REAP_UNCONFIRMED)) {
-      process.after(1, () -> tell(it -> it.onReply(new MatchingSynced(0, primary, entries))));
+      process.after(1, () -> tell(it -> it.onReply(new MatchingSynced(0, member, entries))));
       return;
     }
     long deadline = deadline();
     process.send(
-        primary,
+        member,
         there ->
             there
                 .replica()
                 .confirm(
                     entries,
                     deadline,
-                    held -> reply(there, new MatchingSynced(0, primary, held)),
-                    why -> reply(there, new Refused(0, primary, why))));
+                    held -> reply(there, new MatchingSynced(0, member, held)),
+                    why -> reply(there, new Refused(0, member, why))));
   }
 
   @Override

@@ -15,9 +15,15 @@ import io.gramme.merkle.LeafEntry;
 import io.gramme.model.Blob;
 import io.gramme.model.Durability;
 import io.gramme.model.Key;
+import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.model.Value;
+import io.gramme.ring.Ring;
+import io.gramme.ring.RingVersion;
+import io.gramme.ring.TransferMarks;
 import io.gramme.storage.DataDirectory;
+import io.gramme.vnode.MaintenanceProtocol.MatchingSynced;
+import io.gramme.vnode.MaintenanceProtocol.SyncMatching;
 import io.gramme.vnode.TransferProtocol.CleanUpRecords;
 import io.gramme.vnode.TransferProtocol.Fence;
 import io.gramme.vnode.TransferProtocol.Fenced;
@@ -101,6 +107,18 @@ class VnodeMoveTest {
     assertThat(answerTo(get(PENDING))).isInstanceOf(KeyRead.class);
     atStart.acceptRecords();
     assertThat(answerTo(repair)).isEqualTo(new Stored(1, ANN));
+  }
+
+  /** The reaper that asks has an outdated ring, and a new replica may store the deleted value. */
+  @Test
+  void confirmsNoTombstonesWhileThePartitionMoves() {
+    RingVersion alone = RingVersion.first(List.of(Member.of(ANN)), 8, 3);
+    List<Member> two = List.of(Member.of(ANN), Member.of(new NodeId("bob")));
+    var confirm = new SyncMatching(1, 7, List.of(), NOW, replies.getRef());
+    fences.adopt(Ring.of(alone));
+    assertThat(answerTo(confirm)).isEqualTo(new MatchingSynced(1, ANN, List.of()));
+    fences.adopt(Ring.of(alone.next(ANN, 1, two, TransferMarks.none(alone.id()))));
+    assertThat(answerTo(confirm)).isEqualTo(new Refused(1, ANN, Reason.RING_CHANGED));
   }
 
   @Test

@@ -140,8 +140,8 @@ final class Reaper {
     }
 
     @Override
-    public void confirm(NodeId primary, List<LeafEntry> entries) {
-      process.send(primary, new SyncMatching(0, page.partition(), entries, deadline(), replies));
+    public void confirm(NodeId member, List<LeafEntry> entries) {
+      process.send(member, new SyncMatching(0, page.partition(), entries, deadline(), replies));
     }
 
     @Override

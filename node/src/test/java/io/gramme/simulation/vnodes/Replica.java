@@ -151,8 +151,7 @@ final class Replica implements DamageReporter {
   }
 
   void onRing(Ring ring) {
-    for (int partition = 0; partition < ring.partitions(); partition++)
-      fences.adopt(partition, ring.stamp(partition));
+    fences.adopt(ring);
   }
 
   void receive(Command command) {
