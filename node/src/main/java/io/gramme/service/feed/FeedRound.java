@@ -57,6 +57,9 @@ public final class FeedRound {
   /** The entries that a log returns beyond its share, because the order of logs differs. */
   private static final int SPARE_ENTRIES = 32;
 
+  /** A member that is silent for so long counts as down, whatever the request's timeout is. */
+  static final Duration LONGEST_ASKING = Duration.ofSeconds(10);
+
   private enum Stage {
     ASKING,
     READING,
@@ -69,6 +72,7 @@ public final class FeedRound {
   private final SortedMap<Digest, LogPage> logs = new TreeMap<>();
   private Stage stage = Stage.ASKING;
   private long deadlineMillis;
+  private long askingEndMillis;
   private boolean isPastReplicaTimeout;
   private FeedProgress progress;
   private PageKeys keys = new PageKeys(List.of(), 0);
@@ -80,6 +84,7 @@ public final class FeedRound {
 
   public List<FeedEffect> begin(long nowMillis) {
     deadlineMillis = nowMillis + request.timeout().toMillis();
+    askingEndMillis = Math.min(deadlineMillis, nowMillis + LONGEST_ASKING.toMillis());
     Optional<Cursor> cursor = isFirst() ? blank(nowMillis) : Cursor.parse(request.cursor().get());
     if (cursor.isEmpty()) return finish(new InvalidCursor("the cursor is damaged or incomplete"));
     Optional<Outcome> mismatch = mismatch(cursor.get());
@@ -184,7 +189,7 @@ public final class FeedRound {
   }
 
   private List<FeedEffect> continueWithLogs(long nowMillis) {
-    boolean isLastChance = asked.isEmpty() || nowMillis >= deadlineMillis;
+    boolean isLastChance = asked.isEmpty() || nowMillis >= askingEndMillis;
     // A first cursor waits for silent members too, because their logs would begin as lost.
     boolean mayContinue =
         isPastReplicaTimeout || !isFirst() && plan.silent().containsAll(asked.keySet());
@@ -231,7 +236,8 @@ public final class FeedRound {
   }
 
   private FeedEffect tickAtDeadline(long nowMillis) {
-    return new TickAfter(Duration.ofMillis(Math.max(1, deadlineMillis - nowMillis)));
+    long endMillis = stage == Stage.ASKING ? askingEndMillis : deadlineMillis;
+    return new TickAfter(Duration.ofMillis(Math.max(1, endMillis - nowMillis)));
   }
 
   private List<FeedEffect> finishFirst() {

@@ -19,6 +19,7 @@ import io.gramme.service.feed.Feeds.Outcome;
 import io.gramme.service.feed.Feeds.Page;
 import io.gramme.service.feed.Feeds.Refused;
 import io.gramme.service.feed.Feeds.Unreadable;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -175,6 +176,16 @@ class FeedRoundTest {
     ring.paused.add(BOB);
     assertThat(ring.run(Optional.empty(), 1))
         .isEqualTo(notReady("cannot read the change logs of bob, cat"));
+  }
+
+  @Test
+  void stopsAskingSilentMembersLongBeforeTheTimeout() {
+    ring.timeout = Duration.ofMinutes(1);
+    ring.paused.addAll(List.of(BOB, CAT));
+    long before = ring.nowMillis;
+    assertThat(ring.run(Optional.empty(), 1))
+        .isEqualTo(notReady("cannot read the change logs of bob, cat"));
+    assertThat(ring.nowMillis - before).isEqualTo(FeedRound.LONGEST_ASKING.toMillis());
   }
 
   @Test
