@@ -26,9 +26,11 @@ import java.util.Set;
  * return.
  *
  * <pre>
- *   begin ─► Counting ─no hints─► Confirming ─all store some─► Marking ─► Draining ─► Reaping
- *               │                     ▲
- *               └──────► Searching ───┘               each state can go to Finished
+ *   begin ─► Counting ─no hints─► Confirming ─all store some─► Marking ─► Draining
+ *               │                     ▲                                      │
+ *               └──────► Searching ───┘                   Reaping ◄─ Rechecking
+ *
+ *   each state can go to Finished
  * </pre>
  *
  * <p>A deleted value can return from a hint, from a replica without the tombstone, or from a
@@ -45,7 +47,8 @@ import java.util.Set;
  *
  * <p>The owner's ring can be outdated, and a new replica can store the value. Every member
  * therefore confirms, the others with no entries, and refuses if the partition moves in its own
- * ring.
+ * ring. A move can begin between two confirmations, and copy the value from the primary that
+ * confirms last. All members are therefore asked again before the tombstones are reaped.
  *
  * <p>A member can also return with an old disk, which stores the value but not the tombstone.
  * Before tombstones are reaped, all members therefore store a new {@link ReapMark}, which the old
@@ -288,10 +291,7 @@ public sealed interface ReapRound {
     }
   }
 
-  /**
-   * Waits until all messages have expired that a replica sent before it stored the tombstone. All
-   * primaries store the tombstone on disk, so an unreachable node does not invalidate the proof.
-   */
+  /** Waits until all messages have expired that a replica sent before it stored the tombstone. */
   record Draining(ReapPlan plan, PackedTombstones packed) implements ReapRound {
 
     static Step<ReapRound, ReapEffect> begin(ReapPlan plan, List<DeletedKey> proven) {
@@ -301,12 +301,38 @@ public sealed interface ReapRound {
 
     @Override
     public Step<ReapRound, ReapEffect> onDeadline() {
-      List<DeletedKey> proven = packed.unpack();
       List<ReapEffect> effects = new ArrayList<>();
-      Map<NodeId, List<LeafEntry>> asked = plan.byPrimary(proven);
-      asked.forEach((node, entries) -> effects.add(new Reap(node, entries)));
+      for (NodeId member : plan.participants()) effects.add(new Confirm(member, List.of()));
       effects.add(new AwaitAnswers());
-      return Step.to(new Reaping(proven.size(), Set.copyOf(asked.keySet())), effects);
+      return Step.to(new Rechecking(plan, packed, Set.copyOf(plan.participants())), effects);
+    }
+  }
+
+  /**
+   * Asks every member again whether the partition moves. A move that none of them knows now has
+   * begun after all primaries stored the tombstones, so it copies no deleted value.
+   *
+   * @param outstanding members that have not replied
+   */
+  record Rechecking(ReapPlan plan, PackedTombstones packed, Set<NodeId> outstanding)
+      implements ReapRound {
+
+    @Override
+    public Step<ReapRound, ReapEffect> onConfirmed(NodeId from, List<LeafEntry> entries) {
+      Set<NodeId> left = without(outstanding, from);
+      return left.isEmpty()
+          ? Reaping.begin(plan, packed.unpack())
+          : Step.to(new Rechecking(plan, packed, left));
+    }
+
+    @Override
+    public Step<ReapRound, ReapEffect> onFailure(NodeId from) {
+      return outstanding.contains(from) ? end(ReapEnding.NO_ANSWER, 0) : Step.to(this);
+    }
+
+    @Override
+    public Step<ReapRound, ReapEffect> onDeadline() {
+      return end(ReapEnding.NO_ANSWER, 0);
     }
   }
 
@@ -318,6 +344,14 @@ public sealed interface ReapRound {
    * @param outstanding primaries that have not replied
    */
   record Reaping(int proven, Set<NodeId> outstanding) implements ReapRound {
+
+    static Step<ReapRound, ReapEffect> begin(ReapPlan plan, List<DeletedKey> proven) {
+      List<ReapEffect> effects = new ArrayList<>();
+      Map<NodeId, List<LeafEntry>> asked = plan.byPrimary(proven);
+      asked.forEach((node, entries) -> effects.add(new Reap(node, entries)));
+      effects.add(new AwaitAnswers());
+      return Step.to(new Reaping(proven.size(), Set.copyOf(asked.keySet())), effects);
+    }
 
     @Override
     public Step<ReapRound, ReapEffect> onReaped(NodeId from) {

@@ -73,6 +73,10 @@ class ReapRoundTest {
     assertThat(effects).containsExactly(new AwaitDrained());
     effects.clear();
     apply(round.onDeadline());
+    for (NodeId node : List.of(ANN, BOB, CAT)) apply(round.onConfirmed(node, List.of()));
+    assertThat(effects).contains(new Confirm(DAN, List.of())).noneMatch(Reap.class::isInstance);
+    effects.clear();
+    apply(round.onConfirmed(DAN, List.of()));
     assertThat(effects)
         .containsExactlyInAnyOrder(
             new Reap(ANN, List.of(CART, BOX)),
@@ -182,6 +186,7 @@ class ReapRoundTest {
     apply(round.onConfirmed(CAT, List.of(new LeafEntry(CART.key(), 99))));
     apply(round.onConfirmed(DAN, List.of()));
     apply(round.onDeadline());
+    for (NodeId node : PLAN.participants()) apply(round.onConfirmed(node, List.of()));
     assertThat(effects)
         .filteredOn(Reap.class::isInstance)
         .containsExactlyInAnyOrder(new Reap(ANN, List.of(BOX)), new Reap(BOB, List.of(BOX)));
@@ -205,6 +210,21 @@ class ReapRoundTest {
     noHints();
     effects.clear();
     for (NodeId node : List.of(ANN, BOB, CAT)) apply(round.onConfirmed(node, List.of(CART, BOX)));
+    apply(refuses ? round.onFailure(DAN) : round.onDeadline());
+    assertThat(effects).containsExactly(new Report(ReapEnding.NO_ANSWER, 0));
+  }
+
+  /** DAN confirms, and commits a join. The new replica copies the value before CAT deletes it. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void reapsNothingWhenMoveHasBegunBetweenTwoConfirmations(boolean refuses) {
+    begin();
+    noHints();
+    apply(round.onConfirmed(DAN, List.of()));
+    for (NodeId node : List.of(ANN, BOB, CAT)) apply(round.onConfirmed(node, List.of(CART, BOX)));
+    apply(round.onDeadline());
+    effects.clear();
+    for (NodeId node : List.of(ANN, BOB, CAT)) apply(round.onConfirmed(node, List.of()));
     apply(refuses ? round.onFailure(DAN) : round.onDeadline());
     assertThat(effects).containsExactly(new Report(ReapEnding.NO_ANSWER, 0));
   }
@@ -268,6 +288,7 @@ class ReapRoundTest {
     apply(round.onRoots(ANN, Set.of(3)));
     apply(round.onConfirmed(ANN, List.of(CART)));
     apply(round.onDeadline());
+    apply(round.onConfirmed(ANN, List.of()));
     assertThat(effects).contains(new Reap(ANN, List.of(CART)));
   }
 
