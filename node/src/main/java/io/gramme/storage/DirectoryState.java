@@ -1,11 +1,10 @@
 package io.gramme.storage;
 
 import io.gramme.model.ReapMark;
+import io.gramme.storage.engine.CrashedLogs;
 import io.gramme.storage.engine.DirectoryRefusedException;
-import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;
-import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.DamageReporter;
 import io.gramme.storage.records.IndexSeries;
@@ -115,8 +114,9 @@ final class DirectoryState implements DamageReporter {
     var permitFile = new VoterPermitFile(root, database, identity.startCount());
     this.voterPermit =
         new VoterPermit(permitFile.read(validity.firstValidStart()), permitFile, randomness);
-    if (before.isPresent() && isRestarted(before.get(), start) && hasSeveralLogs(database))
-      discardTrees(permitFile);
+    if (before.isPresent()
+        && isRestarted(before.get(), start)
+        && new CrashedLogs(database).mayHaveGap()) discardTrees(permitFile);
     identity.writeTo(file);
     if (aside.isPresent()) outdated.finish();
     this.isEmptied = areEmptied(repairs);
@@ -125,11 +125,6 @@ final class DirectoryState implements DamageReporter {
     if (past == Database.Past.SUSPECT) voterPermit.revoke();
     boolean hasVotes = voterPermit.id() != VoterPermit.NONE;
     if (past == Database.Past.CRASHED && hasVotes && !permitFile.secureLogs()) voterPermit.revoke();
-  }
-
-  private static boolean hasSeveralLogs(Path database) throws IOException {
-    return Files.isDirectory(database)
-        && new DurableFolder(database).files(FolderInspection.LOGS).size() > 1;
   }
 
   /**

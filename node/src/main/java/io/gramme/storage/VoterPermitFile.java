@@ -1,7 +1,7 @@
 package io.gramme.storage;
 
+import io.gramme.storage.engine.CrashedLogs;
 import io.gramme.storage.engine.FolderInspection;
-import io.gramme.storage.engine.LogInspection;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.records.VoterPermit;
@@ -46,9 +46,8 @@ record VoterPermitFile(Path root, Path database, int startCount) implements Vote
    * @return false if the start is going to cut off a record that may be a synced vote
    */
   boolean secureLogs() throws IOException {
-    if (!Files.isDirectory(database)) return false;
-    for (Path log : new DurableFolder(database).files(FolderInspection.LOGS))
-      if (LogInspection.endsAtChangedFragment(log)) return false;
+    if (!Files.isDirectory(database) || new CrashedLogs(database).mayLackSyncedWrite())
+      return false;
     syncDatabase();
     return true;
   }

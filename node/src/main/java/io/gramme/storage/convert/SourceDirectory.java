@@ -2,6 +2,7 @@ package io.gramme.storage.convert;
 
 import io.gramme.storage.ClosedFiles;
 import io.gramme.storage.Identity;
+import io.gramme.storage.engine.CrashedLogs;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineKind;
@@ -73,8 +74,16 @@ record SourceDirectory(Path root) {
     Identity identity = Identity.readFrom(identityFile(part));
     if (identity.suspect()) throw needsStart(part.folderIn(root) + " has damage");
     if (Files.exists(root.resolve("outdated"))) throw needsStart(root + " has outdated data");
+    if (part == Part.RECORDS && !identity.clean()) requireWholeLogs(part.folderIn(root));
     return Optional.of(
         new DatabaseCopy(part, folders(part), kind, EngineKind.ROCKSDB, identity.clean()));
+  }
+
+  /** A copy would hide these losses from the start, which ends votes and rebuilds hash trees. */
+  private static void requireWholeLogs(Path database) throws IOException {
+    var logs = new CrashedLogs(database);
+    if (logs.mayHaveGap() || logs.mayLackSyncedWrite())
+      throw needsStart(database + " was not closed, and its logs may lack writes");
   }
 
   /**

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A conversion keeps every entry, wherever it ends. */
 @Tag("cluster")
@@ -91,6 +92,26 @@ class ConversionTest {
           started.assertHolds(50);
           assertThat(started.records().incarnation()).isNotEqualTo(incarnation.get());
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void leavesLogsThatMayLackWritesToNextStart(boolean hasSecondLog) throws IOException {
+    node.run(
+        EngineChoice.LEVELDB_JNI,
+        started -> {
+          started.write(0, 50);
+          scratch.copyOf(root, "killed");
+        });
+    StoppedNode killed = new StoppedNode(scratch.at("killed"));
+    Path log = Scratch.newest(killed.root().resolve("db"), FolderInspection.LOGS);
+    if (hasSecondLog) Files.createFile(log.resolveSibling("000099.log"));
+    else Scratch.flip(log, (int) Files.size(log) - 1);
+
+    assertRefused(Conversion.of(killed.root(), SETTINGS), "its logs may lack writes");
+
+    killed.run(started -> {});
+    assertThat(killed.convert()).isNotEmpty();
   }
 
   /** The Java engine has the most steps, because its journal is replaced too. */
