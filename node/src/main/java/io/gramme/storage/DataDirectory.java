@@ -126,7 +126,13 @@ public final class DataDirectory implements AutoCloseable {
     this.hints = new HintStore(writer, state);
     var first = new LogPosition(startCount(), dependencies.randomness().getAsLong() >>> 2);
     this.changeLogs =
-        new ChangeLogs(writer, state, state.voterPermit(), first, dependencies.randomness());
+        new ChangeLogs(
+            writer,
+            state,
+            state.voterPermit(),
+            state.validity().firstValidStart(),
+            first,
+            dependencies.randomness());
     this.tables = new TableWatch(databaseFolder(), kind, state);
     this.writes =
         new WriteWatch(

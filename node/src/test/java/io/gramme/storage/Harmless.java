@@ -32,7 +32,7 @@ public record Harmless() implements DamageReporter {
   /** Change logs that follow no bucket. */
   public static ChangeLogs logs(GroupCommit writer) {
     return new ChangeLogs(
-        writer, new Harmless(), MemoryPermit.create(() -> 1), LogPosition.BEGINNING, () -> 1);
+        writer, new Harmless(), MemoryPermit.create(() -> 1), 0, LogPosition.BEGINNING, () -> 1);
   }
 
   @Override

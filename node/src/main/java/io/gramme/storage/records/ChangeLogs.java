@@ -52,6 +52,7 @@ public final class ChangeLogs {
   private final LongAdder written = new LongAdder();
 
   /**
+   * @param firstValidStart as in {@link TreeValidity}; the logs of earlier starts are refilled
    * @param first the position before the first entry of this start. Its counter is random and below
    *     2^62, because a copy of the directory can repeat the number of the start
    * @param randomness supplies 64 random bits for the ids of logs
@@ -60,11 +61,12 @@ public final class ChangeLogs {
       GroupCommit writer,
       DamageReporter damage,
       VoterPermit permit,
+      int firstValidStart,
       LogPosition first,
       LongSupplier randomness) {
     this.writer = writer;
     this.counters = new LogCounters(first);
-    var heads = new LogHeads(writer, damage, permit, first, randomness);
+    var heads = new LogHeads(writer, damage, permit, firstValidStart, first, randomness);
     this.current = new CurrentLogs(heads, counters, damage, permit);
   }
 

@@ -13,9 +13,10 @@ import io.gramme.storage.entries.EntryKind;
  *
  * @param id 64 random bits
  * @param permit the {@link VoterPermit} under which the log began; the log is lost with it
+ * @param validFrom {@link TreeValidity#firstValidStart} when the log began or its refill was due
  * @param trimmed the last position that was deleted for its age
  */
-record LogHead(long id, long permit, LogPosition trimmed, Refill refill) {
+record LogHead(long id, long permit, int validFrom, LogPosition trimmed, Refill refill) {
 
   /** The state of the {@link LogRefill}. The ordinals are on disk. */
   enum Refill {
@@ -29,11 +30,21 @@ record LogHead(long id, long permit, LogPosition trimmed, Refill refill) {
   }
 
   LogHead withTrimmed(LogPosition position) {
-    return new LogHead(id, permit, position, refill);
+    return new LogHead(id, permit, validFrom, position, refill);
   }
 
   LogHead withRefill(Refill state) {
-    return new LogHead(id, permit, trimmed, state);
+    return new LogHead(id, permit, validFrom, trimmed, state);
+  }
+
+  /**
+   * This head as a start sees it. A gap between two logs of the engine can take an entry, and keep
+   * a later write of the same versions, or the end of a refill. A new refill closes that gap.
+   */
+  LogHead asOf(int firstValidStart) {
+    return validFrom < firstValidStart
+        ? new LogHead(id, permit, firstValidStart, trimmed, Refill.REQUESTED)
+        : this;
   }
 
   static byte[] keyOf(Bucket bucket) {
@@ -50,7 +61,8 @@ record LogHead(long id, long permit, LogPosition trimmed, Refill refill) {
     return new ChecksummedValue(
             32,
             out ->
-                LogKeys.writePosition(out.writeLong(id).writeLong(permit), trimmed)
+                LogKeys.writePosition(
+                        out.writeLong(id).writeLong(permit).writeInt(validFrom), trimmed)
                     .writeEnum(refill))
         .under(keyOf(bucket));
   }
@@ -63,6 +75,7 @@ record LogHead(long id, long permit, LogPosition trimmed, Refill refill) {
             new LogHead(
                 in.readLong(),
                 in.readLong(),
+                in.readInt(),
                 LogKeys.readPosition(in),
                 in.readEnum(Refill.values())));
   }

@@ -47,6 +47,7 @@ final class LogHeads {
   private final GroupCommit writer;
   private final DamageReporter damage;
   private final VoterPermit permit;
+  private final int firstValidStart;
   private final LogPosition first;
   private final LongSupplier randomness;
   private final Map<Bucket, Log> inMemory = new LinkedHashMap<>(16, 0.75f, true);
@@ -57,11 +58,13 @@ final class LogHeads {
       GroupCommit writer,
       DamageReporter damage,
       VoterPermit permit,
+      int firstValidStart,
       LogPosition first,
       LongSupplier randomness) {
     this.writer = writer;
     this.damage = damage;
     this.permit = permit;
+    this.firstValidStart = firstValidStart;
     this.first = first;
     this.randomness = randomness;
   }
@@ -99,7 +102,8 @@ final class LogHeads {
   private LogHead newHead(long permitId) {
     long id = randomness.getAsLong();
     while (id == LogPage.NO_LOG) id = randomness.getAsLong();
-    return new LogHead(id, permitId, LogPosition.BEGINNING, LogHead.Refill.NOT_REQUESTED);
+    return new LogHead(
+        id, permitId, firstValidStart, LogPosition.BEGINNING, LogHead.Refill.NOT_REQUESTED);
   }
 
   /** The head of a bucket, unless its log is lost. Throws like {@link #open}. */
@@ -112,7 +116,7 @@ final class LogHeads {
   /** The head on disk, also that of a lost log. A damaged one is reported and counts as none. */
   Optional<LogHead> stored(Bucket bucket) {
     byte[] key = LogHead.keyOf(bucket);
-    return read(key, value -> LogHead.of(key, value));
+    return read(key, value -> LogHead.of(key, value).asOf(firstValidStart));
   }
 
   /** The starts of the logs, with this one. It is known after {@link #open}. */

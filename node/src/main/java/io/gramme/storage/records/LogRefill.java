@@ -9,9 +9,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Adds an entry for each key of a bucket that the node stores. After damage or a restore, records
- * remain whose entries a reader has not received. No repair would log them again. With a refill,
- * the new log names the same keys as that of a new disk. Not thread-safe.
+ * Adds an entry for each key of a bucket that the node stores. After damage, a restore or a gap
+ * between two logs of the engine, records remain whose entries a reader has not received. No repair
+ * would log them again. With a refill, the new log names the same keys as that of a new disk. Not
+ * thread-safe.
  */
 final class LogRefill {
 

@@ -55,7 +55,7 @@ final class Logs {
         isRandom
             ? new LogPosition(machine.startCount(), world.random.bits() >>> 2)
             : new LogPosition(1, 0);
-    this.real = new ChangeLogs(writer, damage, machine.permit(), first, world.random::bits);
+    this.real = new ChangeLogs(writer, damage, machine.permit(), 0, first, world.random::bits);
     this.responder = new LogResponder(process.node, real, it -> machine.catalog().replicasOf(it));
     this.upkeep =
         new LogUpkeep(real, world.scenario.feed.map(it -> it.retention).orElse(Duration.ofDays(1)));

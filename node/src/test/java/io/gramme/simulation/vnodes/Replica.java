@@ -109,7 +109,7 @@ final class Replica implements DamageReporter {
     var damage = new Harmless();
     var logs =
         new ChangeLogs(
-            writer, damage, MemoryPermit.create(() -> 1), LogPosition.BEGINNING, () -> 1);
+            writer, damage, MemoryPermit.create(() -> 1), 0, LogPosition.BEGINNING, () -> 1);
     return new Store(partition, writer, damage, NO_FAILED_WRITE, IndexSeries.ofEmpty(1), logs);
   }
 

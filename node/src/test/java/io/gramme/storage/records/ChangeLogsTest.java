@@ -206,7 +206,7 @@ class ChangeLogsTest extends LogFixture {
   @Test
   void writesPermanentBytes() {
     LogPosition position = new LogPosition(5, 6);
-    LogHead head = new LogHead(1, 2, position, LogHead.Refill.DONE);
+    LogHead head = new LogHead(1, 2, 3, position, LogHead.Refill.DONE);
     List<EntryChange> all = new ArrayList<>(head.keys().creation(SHOP));
     all.add(head.keys().put(position, 9, Blob.utf8("k")));
     all.add(head.toChange(SHOP));
@@ -221,7 +221,7 @@ class ChangeLogsTest extends LogFixture {
             "7fffffff430000000000000001ff00 ",
             "7fffffff430000000000000001000000050000000000000006 00000000000000096b",
             "7fffffff4864656661756c740073686f700001"
-                + " 0000000000000001000000000000000200000005000000000000000602",
+                + " 000000000000000100000000000000020000000300000005000000000000000602",
             "7fffffff53 01000000050000000000000006");
   }
 }

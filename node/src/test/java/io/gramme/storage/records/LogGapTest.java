@@ -11,6 +11,7 @@ import io.gramme.storage.Answer;
 import io.gramme.storage.BootId;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.LogReader;
 import io.gramme.storage.Naming;
 import io.gramme.storage.Scratch;
 import io.gramme.storage.engine.EngineChoice;
@@ -22,6 +23,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +69,42 @@ class LogGapTest {
     }
   }
 
+  /** The second write has the same versions as the lost one, so it has no entry. */
+  @ParameterizedTest
+  @EnumSource(names = {"LEVELDB_JNI", "ROCKSDB"})
+  void refillsChangeLogOnceAndKeepsItsCursors(EngineChoice choice) throws IOException {
+    engine = choice;
+    Path crashed;
+    LogReader reader;
+    try (DataDirectory directory = open(scratch.at("data"), "monday")) {
+      reader = LogReader.now(KEPT.bucket(), followed(directory));
+    }
+    try (DataDirectory directory = open(scratch.at("data"), "monday")) {
+      reader.page(followed(directory), 0);
+      put(directory, KEPT, 2);
+      put(directory, KEPT, 2);
+      crashed = copyWithGap();
+    }
+    long id = reader.id();
+    assertThat(keysAfterStart(crashed, reader)).containsExactly(KEPT.name().text());
+    assertThat(keysAfterStart(crashed, reader)).isEmpty();
+    assertThat(reader.id()).isEqualTo(id);
+  }
+
+  private List<String> keysAfterStart(Path root, LogReader reader) {
+    try (DataDirectory directory = open(root, "tuesday")) {
+      ChangeLogs logs = followed(directory);
+      var upkeep = new LogUpkeep(logs, LogFixture.RETENTION);
+      while (upkeep.isDue()) upkeep.slice();
+      return reader.keys(logs);
+    }
+  }
+
+  private static ChangeLogs followed(DataDirectory directory) {
+    directory.changeLogs().follow(KEPT.bucket()::equals, () -> 1L << 40);
+    return directory.changeLogs();
+  }
+
   @Test
   void keepsTheTreesWhenThereIsOneLog() {
     try (DataDirectory directory = open(scratch.at("data"), "monday")) {
@@ -77,23 +115,36 @@ class LogGapTest {
     }
   }
 
-  /** Moves the last write to a new log, and drops the write before it. */
   private Path crashedWithGap() throws IOException {
-    Path root = scratch.at("data");
-    try (DataDirectory directory = open(root, "monday")) {
+    try (DataDirectory directory = open(scratch.at("data"), "monday")) {
       permit = directory.voterPermit().grant();
       put(directory, LOST, 1);
       put(directory, KEPT, 2);
-      Path crashed = scratch.copyOf(root, "crashed");
-      Path log = Scratch.newest(crashed.resolve("db"), FolderInspection.LOGS);
-      byte[] bytes = Files.readAllBytes(log);
-      int second = endOfRecord(bytes, 0);
-      Scratch.cut(log, 0);
-      Files.write(
-          log.resolveSibling("000099.log"),
-          Arrays.copyOfRange(bytes, second, endOfRecord(bytes, second)));
-      return crashed;
+      return copyWithGap();
     }
+  }
+
+  /** Moves the last write to a new log, and drops the write before it. */
+  private Path copyWithGap() throws IOException {
+    Path crashed = scratch.copyOf(scratch.at("data"), "crashed");
+    Path log = Scratch.newest(crashed.resolve("db"), FolderInspection.LOGS);
+    byte[] bytes = Files.readAllBytes(log);
+    int start = 0;
+    int second = endOfRecord(bytes, 0);
+    while (hasRecordAt(bytes, endOfRecord(bytes, second))) {
+      start = second;
+      second = endOfRecord(bytes, second);
+    }
+    Files.write(log, Arrays.copyOf(bytes, start));
+    Files.write(
+        log.resolveSibling("000099.log"),
+        Arrays.copyOfRange(bytes, second, endOfRecord(bytes, second)));
+    return crashed;
+  }
+
+  /** LevelDB fills the rest of its log with zeros, which are no type of a record. */
+  private static boolean hasRecordAt(byte[] log, int start) {
+    return start < log.length && log[start + 6] != 0;
   }
 
   /** The header of a record has a checksum, two bytes of length, and a type. */
@@ -103,7 +154,8 @@ class LogGapTest {
 
   private static void put(DataDirectory directory, Key key, int number) {
     var answer = new Answer();
-    directory.store(0).put(key, LocalRecord.NONE, Cart.holding(number), Durability.OS, answer);
+    Store store = directory.store(0);
+    store.put(key, store.get(key), Cart.holding(number), Durability.OS, answer);
     assertThat(answer.await()).isEqualTo(Answer.STORED);
   }
 
