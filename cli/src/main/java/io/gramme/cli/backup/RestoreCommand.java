@@ -79,7 +79,11 @@ public final class RestoreCommand {
           + " fencing tokens.";
   private static final String FORCE_RISK =
       "consistent types lose their guarantee if a key was deleted or has expired since the backup:"
-          + " its value can return. An empty data directory keeps the guarantee.";
+          + " its value can return. An empty data directory avoids this risk.";
+  private static final String NODE_RISK =
+      "consistent types keep their guarantee only if a majority of each key's replicas keep their"
+          + " disks. They lose it if this node is the only replica, or if a second one is restored"
+          + " or emptied before this one votes again.";
   private static final String INTO_RISK =
       "the keys of consistent types (%s) arrive as copies, without conditions. They keep their"
           + " guarantee only if no client uses these types in this ring before the restore has"
@@ -176,8 +180,7 @@ public final class RestoreCommand {
           objection.get()
               + ". Start the node with an empty data directory instead: its peers send its data."
               + " Or use --whole-cluster if no member runs, or --force if deleted keys can return.");
-    if (backup.hasConsistentTypes() && has(WHOLE_CLUSTER)) warn(WHOLE_CLUSTER_RISK);
-    else if (backup.hasConsistentTypes() && objection.isPresent()) warn(FORCE_RISK);
+    if (backup.hasConsistentTypes()) warnOfConsistentTypes(objection.isPresent());
     if (backup.hasHadFeeds()) warn(has(WHOLE_CLUSTER) ? FEEDS_OF_CLUSTER : FEEDS_OF_NODE);
     BackupRestore restore = new BackupRestore(manifests.get(0), directory);
     restore.restore(new SecureRandom()::nextLong, Instant.now(), progressOf(backup));
@@ -195,6 +198,11 @@ public final class RestoreCommand {
                   + " --data %s%n",
               directory, backup.origin().node(), backup.name(), Program.NAME, directory);
     return Exit.DONE;
+  }
+
+  private void warnOfConsistentTypes(boolean isOld) {
+    if (isOld && !has(WHOLE_CLUSTER)) warn(FORCE_RISK);
+    warn(has(WHOLE_CLUSTER) ? WHOLE_CLUSTER_RISK : NODE_RISK);
   }
 
   /** The warning precedes the work, so that the operator can still interrupt it. */

@@ -108,6 +108,13 @@ class BackupCommandTest {
   }
 
   @Test
+  void warnsThatConsistentTypesNeedTheDisksOfOtherReplicas() {
+    String folder = backUp(Duration.ofHours(1), Duration.ofDays(1), 3);
+    assertThat(run("restore", "--from", folder, "--data", scratch + "/restored")).isZero();
+    assertThat(err.toString()).contains("They lose it if this node is the only replica");
+  }
+
+  @Test
   void restoresOldBackupOnlyWithAnOptionThatAllowsIt() {
     String folder = backUp(Duration.ofDays(2), Duration.ofDays(1));
     String data = scratch.resolve("restored").toString();
