@@ -2,6 +2,7 @@ package io.gramme.changes;
 
 import io.gramme.changes.ChangeProtocol.ReadChanges;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.MailboxSelector;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -12,6 +13,12 @@ public final class LogServer extends AbstractBehavior<ReadChanges> {
 
   /** The name under which peers find the actor. */
   public static final String PATH = "change-logs";
+
+  /**
+   * The mailbox of the actor. Pages keep asking while a read waits for the disk. A full mailbox
+   * drops their requests, and they continue as without a silent member.
+   */
+  public static final MailboxSelector MAILBOX = MailboxSelector.bounded(16_384);
 
   private final LogResponder responder;
 

@@ -230,7 +230,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   private ActorRef<FeedCoordinator.Command> startFeeds(
       FeedActors actors, ActorRef<Admission.Command> admission) {
-    var logs = startBlocking(actors.logServer(), LogServer.PATH);
+    var logs = start(actors.logServer(), LogServer.PATH, LogServer.MAILBOX.withNext(BLOCKING));
     start(actors.logUpkeep(admission), "log-upkeep");
     return start(actors.coordinator(getContext().getSystem(), logs), FeedCoordinator.PATH);
   }

@@ -111,7 +111,8 @@ final class ServiceFactory {
   }
 
   Feeds feeds(KeyValue keyValue) {
-    return new CoordinatedFeeds(view, actors.feeds(), keyValue::get, scheduler, node.stats());
+    return new CoordinatedFeeds(
+        directory.nodeId(), view, actors.feeds(), keyValue::get, scheduler, node.stats());
   }
 
   Access access() {

@@ -42,11 +42,11 @@ record FeedRun(FeedReads reads, FeedOutput output, Optional<CursorFile> file, Mo
     return now;
   }
 
-  /** No page is complete while a member is unreachable. */
+  /** No page is complete while a member is unreachable or refills its log. */
   private boolean isLast(FeedPage page) {
     if (page.isComplete()) return true;
     if (!page.changes().isEmpty()) return false;
-    output.note("Not all members have responded. The next call prints what only they have logged.");
+    output.note("Not all members have sent their whole logs. The next call prints the rest.");
     return true;
   }
 

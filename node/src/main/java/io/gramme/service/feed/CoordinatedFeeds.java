@@ -5,6 +5,7 @@ import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOutcome;
 import io.gramme.coordination.Refusal;
 import io.gramme.model.Key;
+import io.gramme.model.NodeId;
 import io.gramme.ringstate.RingState;
 import io.gramme.service.NodeView;
 import io.gramme.service.feed.FeedCoordinator.CreatePage;
@@ -30,6 +31,10 @@ public final class CoordinatedFeeds implements Feeds {
   /** The coordinator responds by the deadline. The page is lost if this time has passed as well. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
+  /** A node that reaches all others has received a change of properties after this time. */
+  private static final Duration PROPERTIES_ARRIVE = Duration.ofMinutes(1);
+
+  private final NodeId self;
   private final NodeView view;
   private final ActorRef<FeedCoordinator.Command> coordinator;
   private final BiFunction<Key, ReadOptions, CompletionStage<ReadOutcome>> reader;
@@ -44,11 +49,13 @@ public final class CoordinatedFeeds implements Feeds {
    * @param reader reads a key as a GET does
    */
   public CoordinatedFeeds(
+      NodeId self,
       NodeView view,
       ActorRef<FeedCoordinator.Command> coordinator,
       BiFunction<Key, ReadOptions, CompletionStage<ReadOutcome>> reader,
       Scheduler scheduler,
       NodeStats stats) {
+    this.self = self;
     this.view = view;
     this.coordinator = coordinator;
     this.reader = reader;
@@ -67,7 +74,10 @@ public final class CoordinatedFeeds implements Feeds {
     if (state.isBlank() || !view.membershipStatus().mayServe() || catalog.isEmpty())
       return refused(new Refusal.NotReady(view.whyNotReady()));
     OptionalLong feed = catalog.get().feedOf(request.bucket());
-    if (feed.isEmpty()) return CompletableFuture.completedStage(new NoFeed());
+    if (feed.isEmpty())
+      return mayHaveMissedFeed(request, ringOf(state))
+          ? refused(new Refusal.NotReady("this node does not know the feed of the cursor yet"))
+          : CompletableFuture.completedStage(new NoFeed());
     int nVal = catalog.get().replicasOf(request.bucket());
     FeedRing ring = ringOf(state);
     if (!room.tryAcquire()) return refused(new Refusal.Overloaded("pages of changes in progress"));
@@ -78,6 +88,24 @@ public final class CoordinatedFeeds implements Feeds {
             scheduler)
         .exceptionally(lost -> new Refused(new Refusal.TimedOut()))
         .whenComplete((outcome, failure) -> room.release());
+  }
+
+  /**
+   * Whether the feed of a cursor may have begun while this node was cut off. A consumer ends after
+   * {@link NoFeed}. A node whose log the cursor knows has had the feed, so there it is off.
+   */
+  private boolean mayHaveMissedFeed(PageRequest request, FeedRing ring) {
+    boolean reachesAll =
+        ring.participants().values().stream()
+            .allMatch(node -> node.equals(self) || view.peers().isReachable(node));
+    return request
+        .cursor()
+        .flatMap(Cursor::parse)
+        .filter(
+            it -> it.ring().equals(ring.id()) && it.bucket().equals(Digest.of(request.bucket())))
+        .filter(it -> !it.places().getOrDefault(Digest.of(self), Cursor.Place.UNKNOWN).isKnown())
+        .filter(it -> !reachesAll || view.nowMillis() - it.millis() < PROPERTIES_ARRIVE.toMillis())
+        .isPresent();
   }
 
   private FeedRing ringOf(RingState state) {

@@ -152,6 +152,16 @@ class CoordinatedFeedsTest {
   }
 
   @Test
+  void asksForRetryAtNodeThatWasCutOffWhenFeedBegan() {
+    view.publishPeers(new Peers(Map.of(BOB, peer(BOB))));
+    Optional<String> cursor = Optional.of(begin().cursor().text());
+    view.publishCatalog(BucketCatalog.EMPTY);
+    feeds = service(CAT, KIT.<FeedCoordinator.Command>createTestProbe().ref());
+    assertThat(request(cursor).join()).isInstanceOf(Refused.class);
+    assertThat(request(Optional.empty()).join()).isEqualTo(new NoFeed());
+  }
+
+  @Test
   void rejectsPagesAboveLimitUntilOneEnds() {
     TestProbe<FeedCoordinator.Command> coordinator = KIT.createTestProbe();
     feeds = service(coordinator.ref());
@@ -190,7 +200,12 @@ class CoordinatedFeedsTest {
   }
 
   private Feeds service(ActorRef<FeedCoordinator.Command> coordinator) {
+    return service(ANN, coordinator);
+  }
+
+  private Feeds service(NodeId self, ActorRef<FeedCoordinator.Command> coordinator) {
     return new CoordinatedFeeds(
+        self,
         view,
         coordinator,
         (key, options) -> CompletableFuture.completedStage(VALUE),
