@@ -79,12 +79,12 @@ public final class NodeServices {
     feeds = services.feeds(keyValue);
     access = services.access();
     nodeLevels = services.nodeLevels();
-    ringAdmin = services.ringAdmin();
     backups = services.backups(backup);
     admin = services.admin();
     clients = services.clients();
     NodeReport report = services.report(admin, clients, backups);
     overview = services.overview(admin, report);
+    ringAdmin = services.ringAdmin(overview);
     metrics = services.metrics();
     pauses = PauseMonitor.start(node.stats().slow().delays());
     startSampling(node, report, system, blocking);

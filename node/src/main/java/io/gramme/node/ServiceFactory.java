@@ -140,7 +140,7 @@ final class ServiceFactory {
         .orElse(NodeLevels.WITHOUT_CERTIFICATE);
   }
 
-  RingAdmin ringAdmin() {
+  RingAdmin ringAdmin(OverviewService overview) {
     return new RingAdminService(
         new RingAdminService.Dependencies(
             node.self(),
@@ -154,6 +154,7 @@ final class ServiceFactory {
               system.tell(new NodeGuardian.RingCreated());
               return actors.catalogs().whenComplete();
             },
+            overview::withoutVote,
             scheduler));
   }
 

@@ -17,10 +17,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Asks all members for their reports at the same time. */
@@ -70,6 +72,28 @@ public final class OverviewService implements Overview {
   @Override
   public CompletionStage<ClusterOverview> cluster() {
     return shared.get();
+  }
+
+  /**
+   * Asks all members in which partitions they do not vote on consistent keys. The result omits
+   * members that do not respond in time.
+   */
+  public CompletionStage<Map<NodeId, Set<Integer>>> withoutVote() {
+    Map<NodeId, Set<Integer>> all = new ConcurrentHashMap<>();
+    List<CompletableFuture<?>> requests = new ArrayList<>();
+    for (MemberStatus member : members())
+      requests.add(
+          report(member)
+              .thenAccept(
+                  report ->
+                      report
+                          .flatMap(MemberReport::missingVotes)
+                          .ifPresent(
+                              votes ->
+                                  all.put(
+                                      new NodeId(member.id()), Set.copyOf(votes.partitions())))));
+    return CompletableFuture.allOf(requests.toArray(CompletableFuture[]::new))
+        .thenApply(done -> Map.copyOf(all));
   }
 
   /**

@@ -7,12 +7,10 @@ import io.gramme.documents.Plan;
 import io.gramme.documents.RingCommitted;
 import io.gramme.documents.RingExchange;
 import io.gramme.documents.TransferStatus;
-import io.gramme.documents.overview.RaisedBucket;
 import io.gramme.liveness.NodeDescriptor;
 import io.gramme.model.Endpoint;
 import io.gramme.model.Feature;
 import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
 import io.gramme.ring.RingId;
 import io.gramme.ring.plan.Change;
 import io.gramme.ring.plan.MembershipPlan;
@@ -21,13 +19,13 @@ import io.gramme.ringstate.RingProtocol;
 import io.gramme.ringstate.SeedClient;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
-import io.gramme.service.overview.BucketQuorums;
-import io.gramme.service.overview.BucketRisks;
 import io.gramme.service.status.RingReport;
 import io.gramme.tls.NodeTls;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -55,6 +53,7 @@ public final class RingAdminService implements RingAdmin {
    * @param seeds the client with which this node joins a ring
    * @param transfers of this node
    * @param created reports that the ring is new; completes when the node has its empty catalogs
+   * @param withoutVote asks the members for the partitions in which they do not vote
    * @param scheduler of the actor system
    */
   public record Dependencies(
@@ -66,6 +65,7 @@ public final class RingAdminService implements RingAdmin {
       SeedClient seeds,
       TransferControl transfers,
       Supplier<CompletionStage<?>> created,
+      Supplier<CompletionStage<Map<NodeId, Set<Integer>>>> withoutVote,
       Scheduler scheduler) {}
 
   private final Dependencies dependencies;
@@ -232,21 +232,18 @@ public final class RingAdminService implements RingAdmin {
     if (!(result instanceof AdminResult.Done) || !hasRisk) return done(result);
     return keeper
         .ask(RingProtocol.GetPlan::new)
-        .thenApplyAsync(
-            reply ->
+        .thenCombineAsync(
+            checks(),
+            (reply, checks) ->
                 reply
                     .outcome()
                     .filter(RingProtocol.Planned.class::isInstance)
-                    .flatMap(outcome -> riskOfRemoval(((RingProtocol.Planned) outcome).plan()))
+                    .flatMap(outcome -> checks.riskOfRemoval(planOf(outcome)))
                     .<AdminResult>map(
                         risk ->
                             new AdminResult.Done(
                                 staged("warning: " + risk + "; staged: " + change)))
                     .orElse(result));
-  }
-
-  private Optional<String> riskOfRemoval(MembershipPlan plan) {
-    return risksOf(plan).lostMajority().map(PlanProblem::message).or(feedRisksOf(plan)::ofLeaving);
   }
 
   private static Confirmation staged(String what) {
@@ -269,33 +266,21 @@ public final class RingAdminService implements RingAdmin {
   public CompletionStage<AdminResult> plan() {
     return keeper
         .ask(RingProtocol.GetPlan::new)
-        .thenApplyAsync(reply -> reply.result(outcome -> report(checked(outcome)).document()));
+        .thenCombineAsync(
+            checks(), (reply, checks) -> reply.result(outcome -> checks.document(planOf(outcome))));
   }
 
-  private PlanReport report(MembershipPlan plan) {
-    return new PlanReport(plan, risksOf(plan).ofForce());
+  private CompletionStage<PlanChecks> checks() {
+    BucketCatalog catalog = catalog();
+    CompletionStage<Map<NodeId, Set<Integer>>> withoutVote =
+        catalog.hasConsistentTypes()
+            ? dependencies.withoutVote().get()
+            : CompletableFuture.completedStage(Map.of());
+    return withoutVote.thenApply(votes -> new PlanChecks(dependencies.view(), catalog, votes));
   }
 
-  /** The ring keeper has no bucket properties, so this service adds their problems. */
-  private MembershipPlan checked(RingProtocol.Outcome planned) {
-    MembershipPlan withFeeds = feedRisksOf(((RingProtocol.Planned) planned).plan()).checked();
-    MembershipPlan plan = risksOf(withFeeds).checked();
-    List<RaisedBucket> raised =
-        BucketQuorums.raisedBuckets(dependencies.view().antiEntropy().raised());
-    BucketQuorums quorums = BucketQuorums.in(catalog()).whileFilling(raised);
-    return plan.with(new BucketRisks(ringOf(plan), plan.target(), quorums).problems());
-  }
-
-  private ConsistentRisks risksOf(MembershipPlan plan) {
-    return new ConsistentRisks(ringOf(plan), plan, catalog().consistentTypes());
-  }
-
-  private FeedRisks feedRisksOf(MembershipPlan plan) {
-    return new FeedRisks(plan, catalog().replicasOfFeeds());
-  }
-
-  private Ring ringOf(MembershipPlan plan) {
-    return dependencies.view().ring().orElseGet(() -> Ring.of(plan.current()));
+  private static MembershipPlan planOf(RingProtocol.Outcome planned) {
+    return ((RingProtocol.Planned) planned).plan();
   }
 
   private BucketCatalog catalog() {
@@ -308,19 +293,20 @@ public final class RingAdminService implements RingAdmin {
     if (force) return commit(id, true);
     return keeper
         .ask(RingProtocol.GetPlan::new)
-        .thenComposeAsync(
-            reply -> {
-              List<String> reasons =
-                  reply.outcome().map(outcome -> refusals(outcome, id)).orElseGet(List::of);
-              return reasons.isEmpty() ? commit(id, false) : done(new AdminResult.Refused(reasons));
-            });
+        .thenCombineAsync(
+            checks(),
+            (reply, checks) ->
+                reply.outcome().map(outcome -> refusals(outcome, id, checks)).orElseGet(List::of))
+        .thenCompose(
+            reasons ->
+                reasons.isEmpty() ? commit(id, false) : done(new AdminResult.Refused(reasons)));
   }
 
   /** Empty unless buckets have a problem with this plan. The keeper states all other reasons. */
-  private List<String> refusals(RingProtocol.Outcome outcome, RingId id) {
+  private static List<String> refusals(RingProtocol.Outcome outcome, RingId id, PlanChecks checks) {
     if (!(outcome instanceof RingProtocol.Planned planned) || !planned.plan().id().equals(id))
       return List.of();
-    MembershipPlan plan = checked(planned);
+    MembershipPlan plan = checks.checked(planned.plan());
     return plan.problems().equals(planned.plan().problems())
         ? List.of()
         : plan.problems().stream().map(PlanProblem::message).toList();

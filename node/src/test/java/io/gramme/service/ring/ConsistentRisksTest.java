@@ -10,7 +10,10 @@ import io.gramme.ring.RingVersion;
 import io.gramme.ring.plan.Change;
 import io.gramme.ring.plan.MembershipPlan;
 import io.gramme.ring.plan.PlanInputs;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -27,14 +30,17 @@ class ConsistentRisksTest {
       Ring.of(RingVersion.first(Stream.of(ANN, BOB, CAT).map(Member::of).toList(), 8, 3));
   private static final List<String> NAMES = List.of("names");
 
-  private static Plan plan(List<String> types, List<NodeId> answering, Change... changes) {
+  private final Map<NodeId, Set<Integer>> withoutVote = new HashMap<>();
+
+  private Plan plan(List<String> types, List<NodeId> answering, Change... changes) {
     SortedMap<NodeId, PlanInputs.Report> reports = new TreeMap<>();
     for (NodeId node : answering)
       reports.put(
           node, new PlanInputs.Report(RING.id(), 1, RING.marks(), new TreeMap<>(), Long.MAX_VALUE));
     MembershipPlan plan = MembershipPlan.of(RING, List.of(changes), new PlanInputs(reports, 0));
-    MembershipPlan checked = new ConsistentRisks(RING, plan, types).checked();
-    return new PlanReport(checked, new ConsistentRisks(RING, checked, types).ofForce()).document();
+    MembershipPlan checked = new ConsistentRisks(RING, plan, types, withoutVote).checked();
+    return new PlanReport(checked, new ConsistentRisks(RING, checked, types, withoutVote).ofForce())
+        .document();
   }
 
   @Test
@@ -51,6 +57,22 @@ class ConsistentRisksTest {
         .asString()
         .startsWith("consistent types (names) would lose their guarantee, because 8 of 8");
     assertThat(plan.risks()).singleElement().asString().contains("lose their guarantee");
+  }
+
+  /** BOB has lost its disk, and ANN may lack a write that BOB and CAT have acknowledged. */
+  @Test
+  void objectsToRemovalWhileAnotherReplicaDoesNotVote() {
+    withoutVote.put(BOB, Set.of(1, 2));
+
+    assertThat(plan(NAMES, List.of(ANN, BOB), new Change.ForceRemove(CAT)).refusals())
+        .singleElement()
+        .asString()
+        .contains("2 of 8 partitions", "do not vote (bob)");
+    assertThat(plan(NAMES, List.of(ANN, CAT), new Change.ForceRemove(BOB)).refusals()).isEmpty();
+    assertThat(
+            plan(NAMES, List.of(ANN, BOB, CAT, DAN), new Change.Replace(CAT, Member.of(DAN)))
+                .refusals())
+        .isEmpty();
   }
 
   @Test

@@ -68,6 +68,7 @@ class RingAdminServiceTest {
               others,
               others,
               () -> CompletableFuture.completedStage(null),
+              () -> CompletableFuture.completedStage(Map.of()),
               kit.scheduler()));
 
   private static NodeDescriptor descriptor(String id) {
