@@ -61,8 +61,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   /** The dispatcher of actors and tasks that read or write files. */
-  private static final DispatcherSelector BLOCKING =
-      DispatcherSelector.fromConfig("gramme.vnode-dispatcher");
+  private static final String BLOCKING_NAME = "gramme.vnode-dispatcher";
+
+  private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig(BLOCKING_NAME);
 
   public sealed interface Command {}
 
@@ -230,7 +231,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   private ActorRef<FeedCoordinator.Command> startFeeds(
       FeedActors actors, ActorRef<Admission.Command> admission) {
-    var logs = start(actors.logServer(), LogServer.PATH, LogServer.MAILBOX.withNext(BLOCKING));
+    Props boundedAndBlocking = LogServer.MAILBOX.withDispatcherFromConfig(BLOCKING_NAME);
+    var logs = start(actors.logServer(), LogServer.PATH, boundedAndBlocking);
     start(actors.logUpkeep(admission), "log-upkeep");
     return start(actors.coordinator(getContext().getSystem(), logs), FeedCoordinator.PATH);
   }
