@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.client.Bucket;
 import io.gramme.client.BucketName;
 import io.gramme.client.Change;
@@ -152,9 +151,6 @@ class FeedConsumersTest {
     assertThat(line.execute(arguments.toArray(String[]::new))).isZero();
     List<JsonNode> lines = new ArrayList<>();
     for (String text : out.toString().lines().toList()) lines.add(new JsonMapper().readTree(text));
-    // A read of a consistent key has its revision in place of the tag.
-    for (JsonNode each : lines)
-      if (each.has("revision")) ((ObjectNode) each.path("siblings").get(0)).remove("vtag");
     return lines;
   }
 

@@ -2,7 +2,6 @@ package io.gramme.http.bucket;
 
 import io.gramme.api.datatypes.DataTypeDocument;
 import io.gramme.api.keys.RefusalText;
-import io.gramme.api.keys.Revision;
 import io.gramme.buckets.BucketProperties;
 import io.gramme.coordination.ReadOutcome.Found;
 import io.gramme.coordination.Refusal;
@@ -84,9 +83,8 @@ record FeedResponse(
   }
 
   private Map<String, Object> siblings(Found found) {
-    Map<String, Object> fields =
-        new SiblingsDocument(path, found.siblings(), found.context(), nowMillis.getAsLong()).tree();
-    if (properties.isConsistent()) fields.put("revision", Revision.of(found.siblings()).number());
-    return fields;
+    SiblingsDocument document =
+        new SiblingsDocument(path, found.siblings(), found.context(), nowMillis.getAsLong());
+    return properties.isConsistent() ? document.treeWithRevision() : document.tree();
   }
 }

@@ -1,5 +1,6 @@
 package io.gramme.http.object;
 
+import io.gramme.api.keys.Revision;
 import io.gramme.api.metadata.EscapedEntry;
 import io.gramme.api.metadata.LinkText;
 import io.gramme.api.text.Tag;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * All siblings of a key as one JSON document, for change feeds and clients that accept only JSON.
@@ -41,15 +43,29 @@ public record SiblingsDocument(
 
   /** The fields {@code context} and {@code siblings}. */
   public Map<String, Object> tree() {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("context", context.encoded());
-    document.put("siblings", siblings.versions().stream().map(this::shown).toList());
+    return tree(version -> Tag.of(version.dot()));
+  }
+
+  /** The fields of a consistent key. Its tag is its revision, because a read can change its dot. */
+  public Map<String, Object> treeWithRevision() {
+    Revision revision = Revision.of(siblings);
+    Map<String, Object> document = tree(version -> revision.tag());
+    document.put("revision", revision.number());
     return document;
   }
 
-  private Map<String, Object> shown(Version version) {
+  private Map<String, Object> tree(Function<Version, Tag> tags) {
+    Map<String, Object> document = new LinkedHashMap<>();
+    document.put("context", context.encoded());
+    document.put(
+        "siblings",
+        siblings.versions().stream().map(version -> shown(version, tags.apply(version))).toList());
+    return document;
+  }
+
+  private Map<String, Object> shown(Version version, Tag tag) {
     Map<String, Object> shown = new LinkedHashMap<>();
-    shown.put("vtag", Tag.of(version.dot()).text());
+    shown.put("vtag", tag.text());
     shown.put("last_modified", ShownState.modified(version.time().millis(), nowMillis).text());
     shown.put("deleted", version.isTombstone());
     if (version.payload() instanceof Value value) {
