@@ -6,6 +6,7 @@ import io.gramme.documents.NodeIdentity;
 import io.gramme.documents.NodeSelf;
 import io.gramme.documents.overview.ClusterOverview;
 import io.gramme.documents.overview.MemberReport;
+import io.gramme.documents.overview.MissingVotes;
 import io.gramme.documents.overview.RaisedBucket;
 import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
@@ -30,6 +31,9 @@ public final class OverviewService implements Overview {
 
   /** The time after which a round does not wait for further reports. */
   private static final Duration TIMEOUT = Duration.ofMillis(700);
+
+  /** A plan objects to a member without a report, so a busy one has more than one round. */
+  private static final int ROUNDS_FOR_VOTES = 3;
 
   private static final Duration LIFETIME = Duration.ofSeconds(1);
 
@@ -76,24 +80,31 @@ public final class OverviewService implements Overview {
 
   /**
    * Asks all members in which partitions they do not vote on consistent keys. The result omits
-   * members that do not respond in time.
+   * members that do not respond in time, or that have no consistent type yet.
    */
   public CompletionStage<Map<NodeId, Set<Integer>>> withoutVote() {
     Map<NodeId, Set<Integer>> all = new ConcurrentHashMap<>();
     List<CompletableFuture<?>> requests = new ArrayList<>();
     for (MemberStatus member : members())
       requests.add(
-          report(member)
+          missingVotes(member, ROUNDS_FOR_VOTES)
               .thenAccept(
-                  report ->
-                      report
-                          .flatMap(MemberReport::missingVotes)
-                          .ifPresent(
-                              votes ->
-                                  all.put(
-                                      new NodeId(member.id()), Set.copyOf(votes.partitions())))));
+                  reported ->
+                      reported.ifPresent(
+                          votes ->
+                              all.put(new NodeId(member.id()), Set.copyOf(votes.partitions())))));
     return CompletableFuture.allOf(requests.toArray(CompletableFuture[]::new))
         .thenApply(done -> Map.copyOf(all));
+  }
+
+  private CompletableFuture<Optional<MissingVotes>> missingVotes(MemberStatus member, int rounds) {
+    return report(member)
+        .thenApply(report -> report.flatMap(MemberReport::missingVotes))
+        .thenCompose(
+            votes ->
+                votes.isPresent() || rounds == 1
+                    ? CompletableFuture.completedFuture(votes)
+                    : missingVotes(member, rounds - 1));
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -18,7 +19,7 @@ import java.util.stream.IntStream;
  *
  * @param now the current ring
  * @param types the names of the consistent types
- * @param withoutVote for some members, the partitions in which they do not vote
+ * @param withoutVote for each member that has reported, the partitions in which it does not vote
  */
 record ConsistentRisks(
     Ring now, MembershipPlan plan, List<String> types, Map<NodeId, Set<Integer>> withoutVote) {
@@ -46,26 +47,61 @@ record ConsistentRisks(
 
   /** The problem if the nodes that remain can lack a write that a majority has acknowledged. */
   Optional<PlanProblem> lostMajority() {
-    Set<NodeId> remaining = Ring.of(plan.target()).participants();
-    List<Integer> partitions =
-        IntStream.range(0, now.partitions())
-            .filter(partition -> losesMajority(partition, remaining))
-            .boxed()
-            .toList();
-    if (types.isEmpty() || partitions.isEmpty()) return Optional.empty();
+    if (types.isEmpty()) return Optional.empty();
+    return certainLoss()
+        .or(this::possibleLoss)
+        .map(message -> new PlanProblem(PlanProblem.Kind.LAST_COPIES, message, risk()));
+  }
+
+  private Optional<String> certainLoss() {
+    List<Integer> partitions = losingMajority(this::lacksVote);
+    if (partitions.isEmpty()) return Optional.empty();
     return Optional.of(
-        new PlanProblem(
-            PlanProblem.Kind.LAST_COPIES,
-            "%s would lose their guarantee, because %d of %d partitions lose a majority of their replicas%s: bring back one of these nodes or its disk"
-                .formatted(subject(), partitions.size(), now.partitions(), enrolling(partitions)),
-            risk()));
+        "%s would lose their guarantee, because %d of %d partitions lose a majority of their replicas%s: bring back one of these nodes or its disk"
+            .formatted(subject(), partitions.size(), now.partitions(), enrolling(partitions)));
+  }
+
+  /** A member without a report may have lost its disk. */
+  private Optional<String> possibleLoss() {
+    List<Integer> partitions =
+        losingMajority(
+            (node, partition) -> lacksVote(node, partition) || !withoutVote.containsKey(node));
+    if (partitions.isEmpty()) return Optional.empty();
+    Set<NodeId> remaining = remaining();
+    List<String> silent =
+        partitions.stream()
+            .flatMap(partition -> groups(partition).get(0).stream())
+            .filter(node -> remaining.contains(node) && !withoutVote.containsKey(node))
+            .map(NodeId::value)
+            .distinct()
+            .sorted()
+            .toList();
+    return Optional.of(
+        "%s may lose their guarantee, because %d of %d partitions depend on members that have not reported whether they vote (%s): plan again when they respond"
+            .formatted(subject(), partitions.size(), now.partitions(), Names.first(silent)));
   }
 
   /** An old replica without a vote may have lost its disk. A new one has had no votes to lose. */
-  private boolean losesMajority(int partition, Set<NodeId> remaining) {
-    List<List<NodeId>> groups = now.groups(partition, now.version().replicas());
-    return losesMajority(groups.get(0), remaining, node -> lacksVote(node, partition))
-        || losesMajority(groups.get(groups.size() - 1), remaining, node -> false);
+  private List<Integer> losingMajority(BiPredicate<NodeId, Integer> lacksVote) {
+    Set<NodeId> remaining = remaining();
+    return IntStream.range(0, now.partitions())
+        .filter(
+            partition -> {
+              List<List<NodeId>> groups = groups(partition);
+              return losesMajority(
+                      groups.get(0), remaining, node -> lacksVote.test(node, partition))
+                  || losesMajority(groups.get(groups.size() - 1), remaining, node -> false);
+            })
+        .boxed()
+        .toList();
+  }
+
+  private Set<NodeId> remaining() {
+    return Ring.of(plan.target()).participants();
+  }
+
+  private List<List<NodeId>> groups(int partition) {
+    return now.groups(partition, now.version().replicas());
   }
 
   /** Nodes that an unfinished change has removed count too, if this one removes a further one. */

@@ -19,7 +19,7 @@ import java.util.Set;
  * Adds the problems of buckets to a plan. The ring keeper has neither their properties nor the
  * votes of the replicas.
  *
- * @param withoutVote for some members, the partitions in which they do not vote
+ * @param withoutVote for each member that has reported, the partitions in which it does not vote
  */
 record PlanChecks(NodeView view, BucketCatalog catalog, Map<NodeId, Set<Integer>> withoutVote) {
 

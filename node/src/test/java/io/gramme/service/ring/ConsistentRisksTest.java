@@ -30,7 +30,8 @@ class ConsistentRisksTest {
       Ring.of(RingVersion.first(Stream.of(ANN, BOB, CAT).map(Member::of).toList(), 8, 3));
   private static final List<String> NAMES = List.of("names");
 
-  private final Map<NodeId, Set<Integer>> withoutVote = new HashMap<>();
+  private final Map<NodeId, Set<Integer>> withoutVote =
+      new HashMap<>(Map.of(ANN, Set.of(), BOB, Set.of()));
 
   private Plan plan(List<String> types, List<NodeId> answering, Change... changes) {
     SortedMap<NodeId, PlanInputs.Report> reports = new TreeMap<>();
@@ -68,10 +69,23 @@ class ConsistentRisksTest {
         .singleElement()
         .asString()
         .contains("2 of 8 partitions", "do not vote (bob)");
+    withoutVote.put(CAT, Set.of());
     assertThat(plan(NAMES, List.of(ANN, CAT), new Change.ForceRemove(BOB)).refusals()).isEmpty();
     assertThat(
             plan(NAMES, List.of(ANN, BOB, CAT, DAN), new Change.Replace(CAT, Member.of(DAN)))
                 .refusals())
+        .isEmpty();
+  }
+
+  @Test
+  void objectsToRemovalWhileAnotherReplicaHasNotReportedItsVotes() {
+    withoutVote.remove(BOB);
+
+    assertThat(plan(NAMES, List.of(ANN, BOB), new Change.ForceRemove(CAT)).refusals())
+        .singleElement()
+        .asString()
+        .contains("may lose their guarantee", "8 of 8 partitions", "whether they vote (bob)");
+    assertThat(plan(NAMES, List.of(ANN, BOB, CAT, DAN), new Change.Join(Member.of(DAN))).refusals())
         .isEmpty();
   }
 
