@@ -11,6 +11,9 @@ public record HybridTime(long packed) implements Comparable<HybridTime> {
 
   public static final HybridTime ZERO = new HybridTime(0);
 
+  /** The largest time, in the year 6429. No write can be later than a version that has it. */
+  public static final HybridTime LAST = new HybridTime(Long.MAX_VALUE);
+
   private static final int COUNTER_BITS = 16;
   private static final int MICROS_PER_MILLI = 1_000;
   private static final int COUNTS_PER_MICRO = (1 << COUNTER_BITS) / MICROS_PER_MILLI;
@@ -27,7 +30,7 @@ public record HybridTime(long packed) implements Comparable<HybridTime> {
   /** The time of a client's clock, in microseconds since 1970. It ends at the largest time. */
   public static HybridTime ofMicros(long micros) {
     long millis = micros / MICROS_PER_MILLI;
-    if (millis > Long.MAX_VALUE >>> COUNTER_BITS) return new HybridTime(Long.MAX_VALUE);
+    if (millis > Long.MAX_VALUE >>> COUNTER_BITS) return LAST;
     return new HybridTime(millis << COUNTER_BITS | micros % MICROS_PER_MILLI * COUNTS_PER_MICRO);
   }
 

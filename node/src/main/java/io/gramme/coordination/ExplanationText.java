@@ -60,7 +60,8 @@ final class ExplanationText {
       case WRONG_DATA_TYPE -> "the key has another data type";
       case STATE_TOO_LARGE -> "the state of the data type is too large";
       case TOO_MANY_PENDING_REMOVES -> "too many removes of the key wait for their writes";
-      case CONTEXT_OUTDATED -> "the context is older than a delete of the key";
+      case CONTEXT_OUTDATED ->
+          "the context is older than a delete of the key or a time is far ahead";
       case REPEAT_TOO_LATE -> "the retry came too late to be recognized";
       case UNVERIFIED -> "the replica is unverified";
       case INDEXES_INCOMPLETE -> "the indexes of the replica are incomplete";

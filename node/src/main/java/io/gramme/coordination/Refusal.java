@@ -195,7 +195,8 @@ public sealed interface Refusal {
 
   /**
    * A remove concerns many writes that the replicas do not store any more, because the key was
-   * deleted and reaped since the client read it. Nothing was written.
+   * deleted and reaped since the client read it. Or the context or the write has a time far in the
+   * future, which no stored version explains. Nothing was written.
    */
   record ContextOutdated() implements Refusal {}
 

@@ -28,9 +28,14 @@ public sealed interface Operation {
     return true;
   }
 
+  /** The number of elements, fields and flags that the operation removes; 1 for the whole key. */
+  default int removes() {
+    return 0;
+  }
+
   /** Whether the operation removes something, so that it needs what the client has read. */
   default boolean isRemoving() {
-    return false;
+    return removes() > 0;
   }
 
   /** Whether the operation assigns a register, so that its time decides. */
@@ -74,8 +79,8 @@ public sealed interface Operation {
     }
 
     @Override
-    public boolean isRemoving() {
-      return !removed.isEmpty();
+    public int removes() {
+      return removed.size();
     }
 
     @Override
@@ -105,8 +110,8 @@ public sealed interface Operation {
     }
 
     @Override
-    public boolean isRemoving() {
-      return !isEnabled;
+    public int removes() {
+      return isEnabled ? 0 : 1;
     }
 
     @Override
@@ -158,8 +163,8 @@ public sealed interface Operation {
     }
 
     @Override
-    public boolean isRemoving() {
-      return !removed.isEmpty() || updated.values().stream().anyMatch(Operation::isRemoving);
+    public int removes() {
+      return removed.size() + updated.values().stream().mapToInt(Operation::removes).sum();
     }
 
     @Override
@@ -181,8 +186,8 @@ public sealed interface Operation {
     }
 
     @Override
-    public boolean isRemoving() {
-      return true;
+    public int removes() {
+      return 1;
     }
 
     @Override

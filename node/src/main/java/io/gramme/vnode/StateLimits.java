@@ -3,7 +3,8 @@ package io.gramme.vnode;
 /**
  * The limits of a key with a convergent data type.
  *
- * @param bytes maximum size of the state after an update; a remove always succeeds
+ * @param bytes maximum size of the state after an update that adds; twice as much after any other
+ *     update that makes it larger
  * @param pendingRemoves maximum number of removes that wait for writes which the replica has not
  *     seen
  */

@@ -36,7 +36,23 @@ record VersionRules(
   /** After this time, a write that a replica lacks is not under way any more. */
   private static final long UNDER_WAY_MILLIS = Duration.ofSeconds(15).toMillis();
 
+  /** No clock that merely has the wrong time zone is this far ahead. */
+  private static final long MAX_LEAD_OVER_CLOCK_MILLIS = Duration.ofDays(1).toMillis();
+
+  /** A write that follows a stored time exceeds it by microseconds. */
+  private static final long MAX_LEAD_OVER_STORED_MILLIS = 1;
+
+  /**
+   * The room for the metadata and the pasts of siblings whose values have the largest size. With
+   * the default limits, the merge of two such records still fits into a message.
+   */
+  private static final long BYTES_BESIDE_VALUES = 384 << 10;
+
+  /** The highest number of entries that a waiting remove copies into each removed node. */
+  private static final int MAX_UNSEEN_ENTRIES = 1_000;
+
   Change create(Payload payload) {
+    if (hasTimeFarAhead()) return new Change.Refuse(Reason.CONTEXT_OUTDATED);
     return payload instanceof DataTypeUpdate update ? update(update) : write(payload);
   }
 
@@ -53,7 +69,8 @@ record VersionRules(
     RequestMarks.Change marks =
         isMarked ? marking(Limits.VALUE, false) : RequestMarks.Change.DROP_ALL;
     var write =
-        new LocalRecord.Write(seen, payload, identity().time(), limits.vectorLimit(), marks);
+        new LocalRecord.Write(
+            superseded(), payload, identity().time(), limits.vectorLimit(), marks);
     var written =
         (seen.isEmpty() ? deletedOnceExpired() : record)
             .write(write, source.incarnation(), source.writerIds());
@@ -61,12 +78,42 @@ record VersionRules(
     Siblings after = resolved.siblings();
     if (after.size() > limits.siblingLimit() && after.size() > before.size())
       return new Change.Refuse(Reason.TOO_MANY_SIBLINGS);
-    if (after.size() > 1
-        && after.dataBytes() > limits.objectBytesLimit()
-        && after.dataBytes() > before.dataBytes())
+    if (after.size() > 1 && growsTooLarge(before, after))
       return new Change.Refuse(Reason.OBJECT_TOO_LARGE);
     int discarded = written.record().siblings().size() - after.size();
     return new Change.Store(resolved, discarded, written.pruned(), 0);
+  }
+
+  /**
+   * The versions that a write replaces. With last-write-wins, no time is later than the last one,
+   * so a write replaces a version with that time as if its client had read it.
+   */
+  private VersionVector superseded() {
+    boolean cannotBeLater =
+        record.policy().reconciliation() == Reconciliation.LAST_WRITE_WINS
+            && record.siblings().dataType().isEmpty()
+            && record.siblings().latestTime().equals(HybridTime.LAST);
+    return cannotBeLater ? seen.join(record.siblings().seen()) : seen;
+  }
+
+  private boolean growsTooLarge(Siblings before, Siblings after) {
+    if (after.dataBytes() > limits.objectBytesLimit() && after.dataBytes() > before.dataBytes())
+      return true;
+    long recordLimit = limits.objectBytesLimit() + BYTES_BESIDE_VALUES;
+    return after.maxEncodedBytes() > recordLimit
+        && after.encodedBytes() > Math.max(recordLimit, before.encodedBytes());
+  }
+
+  /**
+   * Whether a client has supplied a time that neither the clock nor the record explains. Such a
+   * version would win against later repeats, and its tombstone would not be reaped. The time of a
+   * first attempt has passed the clock of its origin.
+   */
+  private boolean hasTimeFarAhead() {
+    long millis = seen.latestTime().millis();
+    if (!identity().isCorrectable()) millis = Math.max(millis, identity().time().millis());
+    return millis > source.wallMillis() + MAX_LEAD_OVER_CLOCK_MILLIS
+        && millis > record.siblings().seen().latestTime().millis() + MAX_LEAD_OVER_STORED_MILLIS;
   }
 
   private Change update(DataTypeUpdate update) {
@@ -88,6 +135,11 @@ record VersionRules(
             ? marking(Limits.DATA_TYPE, operation.isRemoving())
             : (inherited, dot) -> inherited.retained(Limits.DATA_TYPE, identity().time().millis());
     VersionVector read = record.siblings().removedBy(seen);
+    // Each removed node gets a copy of the unseen entries, so their product is limited first.
+    VersionVector unseen = operation.isRemoving() ? read.beyond(dots) : VersionVector.EMPTY;
+    if (unseen.size() > MAX_UNSEEN_ENTRIES) return new Change.Refuse(Reason.CONTEXT_OUTDATED);
+    if (!unseen.isEmpty() && operation.removes() > limits.states().pendingRemoves())
+      return tooManyPendingRemoves(dots);
     LocalRecord.Updated updated =
         record.update(
             new LocalRecord.Update(
@@ -104,15 +156,22 @@ record VersionRules(
   private Change withinLimits(Operation operation, LocalRecord.Updated updated) {
     long bytes = updated.record().siblings().dataBytes();
     StateLimits states = limits.states();
-    if (bytes > states.bytes() && bytes > record.siblings().dataBytes() && operation.isAdding())
+    // A remove can add a writer id, a waiting context, or the fields above the removed node. It has
+    // more room, so that a client can reduce a full state.
+    long bytesLimit = operation.isAdding() ? states.bytes() : 2 * states.bytes();
+    if (bytes > bytesLimit && bytes > record.siblings().dataBytes())
       return new Change.Refuse(Reason.STATE_TOO_LARGE);
     int pending = operation.isRemoving() ? updated.after().pendingRemoves() : 0;
     int added = pending == 0 ? 0 : Math.max(0, pending - updated.before().pendingRemoves());
     if (pending <= states.pendingRemoves() || added == 0)
       return new Change.Store(updated.record(), 0, 0, added);
+    return tooManyPendingRemoves(updated.before().seen());
+  }
+
+  private Change tooManyPendingRemoves(VersionVector stored) {
     long sinceMillis = source.wallMillis() - UNDER_WAY_MILLIS;
     boolean areUnderWay =
-        seen.withoutMarks().beyond(updated.before().seen()).entries().stream()
+        seen.withoutMarks().beyond(stored).entries().stream()
             .allMatch(missing -> missing.time().millis() >= sinceMillis);
     return new Change.Refuse(
         areUnderWay ? Reason.TOO_MANY_PENDING_REMOVES : Reason.CONTEXT_OUTDATED);

@@ -432,7 +432,10 @@ public interface VnodeProtocol {
     STATE_TOO_LARGE,
     /** Too many removes of the key wait for writes that the replica has not seen. */
     TOO_MANY_PENDING_REMOVES,
-    /** The same, and those writes are too old to be under way. */
+    /**
+     * The same, and those writes are too old or too many to be under way. Or the write has a time
+     * far in the future, which no stored version explains.
+     */
     CONTEXT_OUTDATED,
     /** So many writes have followed that the replica cannot tell whether another copy ran. */
     REPEAT_TOO_LATE,

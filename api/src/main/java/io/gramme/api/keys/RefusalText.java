@@ -79,7 +79,8 @@ public record RefusalText(Refusal refusal) {
     if (refusal instanceof Refusal.ObjectTooLarge tooLarge)
       return "all siblings of a key together have at most "
           + tooLarge.limitBytes()
-          + " bytes; read them, merge them, and write the result with its X-Riak-Vclock";
+          + " bytes, and 384 KiB more with their metadata; read them, merge them, and write the"
+          + " result with its X-Riak-Vclock";
     if (refusal instanceof Refusal.WrongDataType)
       return "the key contains another datatype, or a value, that its bucket type does not have;"
           + " to put a value under the key of an old counter, or the reverse, delete the key first";
@@ -88,8 +89,9 @@ public record RefusalText(Refusal refusal) {
           + tooLarge.limitBytes()
           + " bytes (gramme.limits.state-bytes); divide it among several keys";
     if (refusal instanceof Refusal.ContextOutdated)
-      return "the context is older than a delete of the key, and nothing was changed; read the key"
-          + " again, and send the context of that read";
+      return "the context is older than a delete of the key, or its time or that of the write is"
+          + " more than a day ahead; nothing was changed; read the key again, and send the"
+          + " context of that read";
     if (refusal instanceof Refusal.ConditionFailed)
       return "the condition does not hold; nothing was changed";
     throw new IllegalStateException("no sentence exists for this refusal: " + refusal);
