@@ -197,6 +197,23 @@ class RepeatedUpdateTest {
         .isEqualTo(new Change.Refuse(Reason.CONTEXT_OUTDATED));
   }
 
+  /** The accepted limit of decision 0041, with the history that the manual states. */
+  @Test
+  void returnsElementOnlyWhenEightUpdatesFollowTheRemoveAfterAMinute() {
+    running.run(first, add("x"));
+    paused.run(first.repeated(), add("x"));
+    running.run(request(), running.context(), remove("x"));
+    nowMillis += 61_000;
+    for (int i = 0; i < 7; i++) running.run(request(), add("y"));
+    assertThat(merged()).isEqualTo(elements("y"));
+    running.run(request(), add("y"));
+    assertThat(merged()).isEqualTo(elements("x", "y"));
+  }
+
+  private DataValue merged() {
+    return DataValue.of(DataType.SET, running.siblings().merge(paused.siblings()).state().root());
+  }
+
   private WriteIdentity request() {
     return WriteIdentity.first(HybridTime.ofMillis(++nowMillis), random.nextLong());
   }
