@@ -144,7 +144,7 @@ class ConsistentKeysTest {
       three.kill();
       additions.assertCountedAt(one.client(), PHASES * ADDITIONS_PER_PHASE * Additions.CLIENTS);
     }
-    assertReleaseRefusesDirectoryOf(three);
+    if (IS_LONG) assertSecondReleaseRefusesDirectoryOf(three);
   }
 
   private static void killAndStartAll(NodeProcess node) {
@@ -181,8 +181,8 @@ class ConsistentKeysTest {
     awaitVotes(successor);
   }
 
-  private static void assertReleaseRefusesDirectoryOf(NodeProcess node) {
-    node.install(ReleasedVersion.classes());
+  private static void assertSecondReleaseRefusesDirectoryOf(NodeProcess node) {
+    node.install(ReleasedVersion.classesOfSecond());
     node.start();
     assertThat(node.jvm().exitCode()).as("exit code of %s", node).isNotZero();
     assertThat(node.jvm().output()).contains("has the disk format 3");

@@ -12,18 +12,22 @@ final class FollowedKey {
 
   private FollowedKey() {}
 
-  /** This version sees a write of the release. The release ignores {@code wait}. */
+  /** This version sees a write of the release. */
   static void assertWatched(StoreClient today, StoreClient released) {
     write(today, "first");
     String tag = StoreClient.retrying(() -> today.get(KEY)).header("ETag");
     CompletableFuture<NodeResponse> waiting =
         CompletableFuture.supplyAsync(() -> StoreClient.retrying(() -> watch(today, tag, 25_000)));
     assertThat(StoreClient.retrying(() -> watch(today, tag, 200)).status()).isEqualTo(304);
-    // The client's timeout is shorter than this wait.
-    assertThat(StoreClient.retrying(() -> watch(released, tag, 60_000)).status()).isEqualTo(304);
     assertThat(waiting).isNotDone();
     write(released, "second");
     assertThat(waiting.join().body()).isEqualTo("second");
+  }
+
+  /** A version without watches responds at once. The client's timeout is shorter than the wait. */
+  static void assertIgnoresWait(StoreClient released) {
+    String tag = StoreClient.retrying(() -> released.get(KEY)).header("ETag");
+    assertThat(StoreClient.retrying(() -> watch(released, tag, 60_000)).status()).isEqualTo(304);
   }
 
   /** Requests the feed of the bucket. */
@@ -34,17 +38,22 @@ final class FollowedKey {
   /** Turns the feed on, and continues the cursor of one node at another. */
   static void assertFollowed(StoreClient one, StoreClient other) {
     Waiting.that("all members support feeds").until(() -> requestFeed(one).status() == 204);
+    assertContinued(one, other, "third");
+  }
+
+  /** Takes a cursor and writes a value at one node, and finds the value at another. */
+  static void assertContinued(StoreClient one, StoreClient other, String value) {
     Waiting.that("all members log the bucket").until(() -> get(one, CHANGES).status() == 200);
     String cursor =
         StoreClient.retrying(() -> get(one, CHANGES))
             .body()
             .replaceFirst("(?s).*\"cursor\":\"([^\"]+)\".*", "$1");
-    write(one, "third");
+    write(one, value);
     Waiting.that("the feed has the write")
         .untilAsserted(
             () ->
                 assertThat(get(other, CHANGES + "?cursor=" + cursor).body())
-                    .contains("\"key\":\"limits\"", "\"value\":\"third\""));
+                    .contains("\"key\":\"limits\"", "\"value\":\"" + value + "\""));
   }
 
   private static void write(StoreClient client, String value) {

@@ -18,13 +18,15 @@ import java.util.stream.Stream;
  *
  * @param options the Java options with the class path and the class archive
  * @param mainClass the class that starts a node
+ * @param hasPbPort whether it has the port for Protocol Buffers; 0.1.0 rejects its settings
  */
-record NodeClasses(List<String> options, String mainClass) {
+record NodeClasses(List<String> options, String mainClass, boolean hasPbPort) {
 
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   private static final Pattern MAIN_CLASS = Pattern.compile("(?m)^MAIN_CLASS=(\\S+)$");
 
-  private static final NodeClasses THIS_BUILD = new NodeClasses(found(), Main.class.getName());
+  private static final NodeClasses THIS_BUILD =
+      new NodeClasses(found(), Main.class.getName(), true);
 
   NodeClasses {
     options = List.copyOf(options);
@@ -51,15 +53,11 @@ record NodeClasses(List<String> options, String mainClass) {
               .orElseThrow(() -> new IllegalStateException(root + " is not a built source tree"));
       Matcher main = MAIN_CLASS.matcher(Files.readString(root.resolve("scripts/lib/node.sh")));
       if (!main.find()) throw new IllegalStateException(root + " does not name its main class");
-      return new NodeClasses(List.of("-cp", jars(distribution)), main.group(1));
+      boolean hasPbPort = Files.isDirectory(root.resolve("api-pb"));
+      return new NodeClasses(List.of("-cp", jars(distribution)), main.group(1), hasPbPort);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /** Whether this version has the port for Protocol Buffers. Releases reject its settings. */
-  boolean hasPbPort() {
-    return equals(THIS_BUILD);
   }
 
   private static List<String> found() {

@@ -14,7 +14,8 @@ import java.util.List;
 final class ReleasedVersion {
 
   private static final String FIRST = "a6217bf";
-  private static final String LATEST = "55467287";
+  private static final String SECOND = "55467287";
+  private static final String LATEST = "ba635eb5";
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
   private ReleasedVersion() {}
@@ -25,6 +26,11 @@ final class ReleasedVersion {
   static NodeClasses classes() {
     String given = System.getProperty("gramme.released", "");
     return NodeClasses.ofTree(given.isEmpty() ? build(LATEST) : Path.of(given));
+  }
+
+  /** The second release, which has no indexes, consistent types or feeds. */
+  static NodeClasses classesOfSecond() {
+    return NodeClasses.ofTree(build(SECOND));
   }
 
   /** The first release, which has no data types, certificates or users. */
