@@ -106,8 +106,15 @@ public final class FailoverSession {
     if (!hasResponse && response.header("retry-after").isEmpty()) return false;
     if (!isFailing) first.console().errorLine("Waiting for the ring: " + response.text().strip());
     isFailing = true;
+    if (!hasResponse) members(failed).ifPresent(this::continueAt);
     if (failed.equals(current)) current = nodes.get((nodes.indexOf(failed) + 1) % nodes.size());
     return true;
+  }
+
+  /** A node that is cut off from the start still names the other members. */
+  private void continueAt(List<String> members) {
+    nodes = members;
+    hasResponse = members.size() > 1;
   }
 
   private synchronized void onResponse(String node) {

@@ -85,6 +85,15 @@ class FeedCommandTest {
   }
 
   @Test
+  void leavesNodeThatIsCutOffFromTheStart() {
+    ObjectResponse cutOff = response(503, "cannot read the change logs", "retry-after", "1");
+    nodes.respond(cutOff, ScriptedNodes.DOWN, cutOff, page("one", true, DELETED));
+    assertThat(feed()).isZero();
+    assertThat(nodes.out().lines()).containsExactly(DELETED);
+    assertThat(nodes.err()).contains("cannot read the change logs", "Continuing at h2:1.");
+  }
+
+  @Test
   void keepsCursorWhenOutputIsClosed() throws IOException {
     OutputStream closed = OutputStream.nullOutputStream();
     closed.close();

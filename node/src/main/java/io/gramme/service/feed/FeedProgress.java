@@ -127,6 +127,15 @@ final class FeedProgress {
     return lost.size() > replicas / 2;
   }
 
+  /**
+   * Whether so few logs have responded that a write to a majority of its replicas can be in none of
+   * them, and that another part of the ring can have at least as many.
+   */
+  boolean isCutOff(int responses) {
+    int missing = places.size() - responses;
+    return missing > replicas / 2 && missing >= responses;
+  }
+
   private String lostNames() {
     return lost.stream().map(ring::nameOf).sorted().collect(Collectors.joining(", "));
   }

@@ -194,9 +194,20 @@ public final class FeedRound {
     boolean mayContinue =
         isPastReplicaTimeout || !isFirst() && plan.silent().containsAll(asked.keySet());
     if (!isLastChance && !mayContinue) return List.of();
-    if (isFirst() ? progress.skipTo(logs) : !logs.isEmpty())
-      return isFirst() ? finishFirst() : beginReads(nowMillis);
-    return isLastChance ? notReady("cannot read the change logs of " + missingNames()) : List.of();
+    if (isFirst() && progress.skipTo(logs)) return finishFirst();
+    if (!isFirst() && !logs.isEmpty() && (isLastChance || !hidesChanges()))
+      return beginReads(nowMillis);
+    return isLastChance ? lacksLogs() : List.of();
+  }
+
+  /** Whether the page would be empty although another node may have changes. */
+  private boolean hidesChanges() {
+    return progress.isCutOff(logs.size())
+        && logs.values().stream().allMatch(log -> log.entries().isEmpty());
+  }
+
+  private List<FeedEffect> lacksLogs() {
+    return notReady("cannot read the change logs of " + missingNames());
   }
 
   private String missingNames() {
@@ -212,6 +223,7 @@ public final class FeedRound {
     Optional<Gone> gone = progress.check(logs);
     if (gone.isPresent()) return finish(gone.get());
     if (progress.isAhead()) return notReady("the cursor has a later ring than this node");
+    if (hidesChanges()) return lacksLogs();
     stage = Stage.READING;
     keys = new PageKeys(logs.values(), request.max());
     List<FeedEffect> effects = new ArrayList<>(continueWithReads(nowMillis));

@@ -153,13 +153,41 @@ class FeedRoundTest {
 
   @Test
   void keepsPositionOfMemberThatRefusesOrHasAnotherNVal() {
+    ring.log(ANN).add("a", 1);
     ring.log(BOB).add("b", 1);
     ring.log(CAT).add("c", 2);
     ring.refusals.put(BOB, Reason.STORE_FAILED);
     ring.otherNVal.put(CAT, 1);
     Page page = ring.page(start);
-    assertThat(page.changes()).isEmpty();
-    assertThat(page.cursor().places()).isEqualTo(start.places());
+    assertThat(keysOf(page)).containsExactly("a");
+    for (Digest node : List.of(Digest.of(BOB), Digest.of(CAT)))
+      assertThat(page.cursor().places()).containsEntry(node, start.places().get(node));
+  }
+
+  @Test
+  void refusesEmptyPageAtNodeThatIsCutOff() {
+    ring.down.add(BOB);
+    assertThat(ring.page(start).changes()).isEmpty();
+    ring.paused.add(CAT);
+    assertThat(ring.outcome(start)).isEqualTo(notReady("cannot read the change logs of bob, cat"));
+    ring.down.add(CAT);
+    assertThat(ring.outcome(start)).isEqualTo(notReady("cannot read the change logs of bob, cat"));
+  }
+
+  @Test
+  void waitsForSilentMembersBeforeItRefusesEmptyPage() {
+    ring.silent.addAll(List.of(BOB, CAT));
+    for (int order = 0; order < 20; order++) assertThat(ring.page(start).changes()).isEmpty();
+  }
+
+  @Test
+  void largerSideOfSplitReturnsEmptyPage() {
+    FollowedRing five = new FollowedRing(1, ANN, BOB, CAT, FollowedRing.DAN, FollowedRing.EVE);
+    Cursor cursor = five.begin();
+    five.down.addAll(List.of(ANN, BOB));
+    assertThat(five.page(cursor).isComplete()).isFalse();
+    five.down.add(CAT);
+    assertThat(five.outcome(cursor)).isInstanceOf(Refused.class);
   }
 
   @Test
