@@ -67,6 +67,12 @@ class FeedConsumersTest {
 
   private static void writeValues(String keys) throws Exception {
     ring.change(json("PUT", keys + "json", " {\n'price': 1.10, 'value': '\u00e9'}\n"));
+    for (int depth : new int[] {33, 100, 101, 2_000})
+      ring.change(json("PUT", keys + "deep" + depth, "[".repeat(depth) + "]".repeat(depth)));
+    for (int digits : new int[] {55, 1_000, 1_001})
+      ring.change(json("PUT", keys + "number" + digits, "[" + "7".repeat(digits) + "]"));
+    for (int length : new int[] {2_000, 50_000, 50_001})
+      ring.change(json("PUT", keys + "name" + length, "{'" + "n".repeat(length) + "':1}"));
     ring.change(json("PUT", keys + "invalid", "{'a"));
     ring.change(put(keys + "%2E%2E", ""));
     ring.change(put(keys + "%FF+%2B%2F", "").with(new byte[] {0, -1}));

@@ -89,6 +89,8 @@ class SiblingsDocumentTest {
         "application/json             | {\"a\": 1.50} | json   | {\"a\":1.50}",
         "application/x+json;v=1       | [1]           | json   | [1]",
         "application/json             | {\"a\":       | text   | \"{\\\"a\\\":\"",
+        "application/json | [12345678901234567890123456789012345678901] | json"
+            + " | [12345678901234567890123456789012345678901]",
         "application/json             | 1 2           | text   | \"1 2\"",
         "text/plain                   | [1]           | text   | \"[1]\"",
         "text/plain                   | \u00c3\u00a9  | text   | \"\u00e9\"",

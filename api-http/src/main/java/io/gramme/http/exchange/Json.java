@@ -1,7 +1,6 @@
 package io.gramme.http.exchange;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.util.RawValue;
+import io.gramme.documents.EmbeddedJson;
 import io.gramme.model.Blob;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -86,18 +86,9 @@ public record Json(Object tree) {
     }
   }
 
-  /**
-   * A text that is itself a JSON document, for use inside another one. Empty if it is not valid
-   * JSON.
-   */
+  /** A stored text as a part of a document. Empty unless {@link EmbeddedJson} accepts it. */
   public static Optional<Object> embedded(String text) {
-    try (JsonParser parser = MAPPER.getFactory().createParser(text)) {
-      if (parser.nextToken() == null) return Optional.empty();
-      parser.skipChildren();
-      return parser.nextToken() == null ? Optional.of(new RawValue(text)) : Optional.empty();
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return EmbeddedJson.accepts(text) ? Optional.of(new RawValue(text)) : Optional.empty();
   }
 
   /** Parses an object. Empty if the bytes are not a JSON object, or are nested too deeply. */

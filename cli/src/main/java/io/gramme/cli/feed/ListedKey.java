@@ -1,14 +1,13 @@
 package io.gramme.cli.feed;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.keys.IndexEntries;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.ObjectResponse;
+import io.gramme.documents.EmbeddedJson;
 import io.gramme.model.Attributes;
 import io.gramme.model.Blob;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
@@ -85,18 +84,11 @@ final class ListedKey {
     if (!isText) {
       sibling.put("value_encoding", "base64");
       sibling.put("value", Base64.getEncoder().encodeToString(read.body()));
-    } else if (JSON_TYPE.matcher(header(read, "content-type")).matches() && isJson(text)) {
+    } else if (JSON_TYPE.matcher(header(read, "content-type")).matches()
+        && EmbeddedJson.accepts(text)) {
       sibling.put("value_encoding", "json").putRawValue("value", FeedPage.onOneLine(text));
     } else {
       sibling.put("value_encoding", "text").put("value", text);
-    }
-  }
-
-  private static boolean isJson(String text) {
-    try (JsonParser parser = FeedPage.JSON.createParser(text)) {
-      return parser.nextToken() != null && parser.skipChildren().nextToken() == null;
-    } catch (IOException e) {
-      return false;
     }
   }
 }
