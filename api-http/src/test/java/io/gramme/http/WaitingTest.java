@@ -9,6 +9,7 @@ import io.gramme.access.GrantScope;
 import io.gramme.access.NodeLevel;
 import io.gramme.access.Permission;
 import io.gramme.api.waiting.WaitingRequests;
+import io.gramme.coordination.ReadOutcome;
 import io.gramme.coordination.Refusal;
 import io.gramme.http.access.Senders;
 import io.gramme.model.Blob;
@@ -109,6 +110,18 @@ class WaitingTest {
     RawConnection connection = waiting(SERVER, WATCH.replace("none", "failing"));
     SERVER.store.refuse(Key.of("b", "failing"), new Refusal.TimedOut());
     assertThat(connection.read(false).status()).isEqualTo(503);
+  }
+
+  @Test
+  void continuesWhenLaterReadFindsNodeOverloaded() {
+    Key key = Key.of("b", "crowded");
+    RawConnection connection = waiting(SERVER, WATCH.replace("none", "crowded"));
+    CompletableFuture<ReadOutcome> overloaded = SERVER.store.delayReads(key);
+    await().until(() -> overloaded.getNumberOfDependents() > 0);
+    SERVER.store.release(key);
+    SERVER.send("PUT /buckets/b/keys/crowded HTTP/1.1\nContent-Type: text/plain\n\nmilk");
+    overloaded.complete(new ReadOutcome.Refused(new Refusal.Overloaded("memory")));
+    assertThat(connection.read(false).body()).isEqualTo("milk");
   }
 
   @Test

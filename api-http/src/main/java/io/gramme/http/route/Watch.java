@@ -3,6 +3,7 @@ package io.gramme.http.route;
 import io.gramme.api.waiting.Poll;
 import io.gramme.api.waiting.WatchPause;
 import io.gramme.coordination.ReadOutcome;
+import io.gramme.coordination.Refusal;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
@@ -29,6 +30,10 @@ final class Watch implements Poll<Supplier<Response>> {
   private final Function<KeyValue, DeferredResponse> read;
   private final Supplier<MeasuredRequest> measurements;
   private volatile boolean isRepeated;
+
+  /** Whether the node had no room for the last read. Other watches may have taken it. */
+  private volatile boolean isOverloaded;
+
   private volatile OptionalLong expiresMillis = OptionalLong.empty();
 
   /**
@@ -48,17 +53,24 @@ final class Watch implements Poll<Supplier<Response>> {
     this.measurements = measurements;
   }
 
-  /** Repeated reads would hide the slow requests of clients from admission control. */
+  /**
+   * Repeated reads would hide the slow requests of clients from admission control. Those of one key
+   * begin together, so they share one copy of the value.
+   */
   @Override
   public CompletionStage<Result<Supplier<Response>>> attempt() {
     MeasuredRequest measured = measurements.get();
-    DeferredResponse deferred = read.apply(isRepeated ? store.unmeasured() : store);
+    DeferredResponse deferred = read.apply(isRepeated ? store.sharingReads() : store);
+    boolean mayRetry = isRepeated && deferred instanceof DeferredResponse.Later;
     isRepeated = true;
     CompletionStage<Response> response =
         deferred instanceof DeferredResponse.Now now
             ? CompletableFuture.completedStage(now.response())
             : response((DeferredResponse.Later<?>) deferred);
-    return response.thenApply(it -> new Result<>(() -> measured.endingWith(it), isFinal(it)));
+    return response.thenApply(
+        it ->
+            new Result<>(
+                () -> measured.endingWith(it), isFinal(it) && !(mayRetry && isOverloaded)));
   }
 
   private <T> CompletionStage<Response> response(DeferredResponse.Later<T> later) {
@@ -66,6 +78,9 @@ final class Watch implements Poll<Supplier<Response>> {
         .stage()
         .thenApply(
             outcome -> {
+              isOverloaded =
+                  outcome instanceof ReadOutcome.Refused refused
+                      && refused.why() instanceof Refusal.Overloaded;
               expiresMillis =
                   outcome instanceof ReadOutcome.Found found
                       ? found.siblings().firstExpiryMillis()
@@ -81,6 +96,7 @@ final class Watch implements Poll<Supplier<Response>> {
 
   @Override
   public Duration longestPause(int waiting) {
+    if (isOverloaded) return LONGEST_PAUSE;
     OptionalLong left = expiresMillis.stream().map(at -> at - store.nowMillis()).findFirst();
     return new WatchPause(hasSigns(), left).longest(waiting);
   }

@@ -62,6 +62,8 @@ public final class CoordinatedKeyValue implements KeyValue {
   private final NodeStats stats;
   private final LongSupplier wallMillis;
   private final boolean isMeasured;
+  private final boolean sharesReads;
+  private final SharedReads shared;
 
   /**
    * @param wallMillis the wall clock, for the expiry of values
@@ -81,9 +83,11 @@ public final class CoordinatedKeyValue implements KeyValue {
     this.stats = stats;
     this.wallMillis = wallMillis;
     this.isMeasured = true;
+    this.sharesReads = false;
+    this.shared = new SharedReads((key, options) -> unmeasured().getState(key, options));
   }
 
-  private CoordinatedKeyValue(CoordinatedKeyValue measured) {
+  private CoordinatedKeyValue(CoordinatedKeyValue measured, boolean sharesReads) {
     this.view = measured.view;
     this.coordinators = measured.coordinators;
     this.consensus = measured.consensus;
@@ -92,11 +96,18 @@ public final class CoordinatedKeyValue implements KeyValue {
     this.stats = measured.stats;
     this.wallMillis = measured.wallMillis;
     this.isMeasured = false;
+    this.sharesReads = sharesReads;
+    this.shared = measured.shared;
   }
 
   @Override
   public KeyValue unmeasured() {
-    return new CoordinatedKeyValue(this);
+    return new CoordinatedKeyValue(this, false);
+  }
+
+  @Override
+  public KeyValue sharingReads() {
+    return new CoordinatedKeyValue(this, true);
   }
 
   @Override
@@ -138,6 +149,7 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public CompletionStage<ReadOutcome> getState(Key key, ReadOptions options) {
+    if (sharesReads) return shared.read(key, options);
     long startNanos = System.nanoTime();
     Optional<RequestPlanner> planner = planner(key);
     if (planner.isEmpty()) return readRefused(figures.failed(key, notReady()));

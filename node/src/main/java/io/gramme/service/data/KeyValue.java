@@ -41,6 +41,14 @@ public interface KeyValue {
    */
   KeyValue unmeasured();
 
+  /**
+   * An {@link #unmeasured} store in which concurrent reads of a key with equal options share their
+   * work. A read can wait for an earlier one, but never returns a state from before its call.
+   */
+  default KeyValue sharingReads() {
+    return unmeasured();
+  }
+
   /** Whether this node is a primary of a key. */
   boolean hasReplicaOf(Key key);
 
