@@ -81,6 +81,7 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
   private final TimerScheduler<Command> timers;
   private final ActorRef<Reply> replies;
   private final MemberDelays delays;
+  private final SeenLogs seen = new SeenLogs();
   private final Map<Long, RunningPage> pages = new HashMap<>();
   private Peers peers;
   private Set<NodeId> reachable;
@@ -185,7 +186,7 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
     RunningPage(long number, CreatePage create, FeedPlan plan) {
       this.number = number;
       this.create = create;
-      round = new FeedRound(create.request(), plan);
+      round = new FeedRound(create.request(), plan, seen);
     }
 
     @Override

@@ -190,4 +190,12 @@ final class FeedProgress {
     lost.removeAll(ends.keySet());
     return !hasLostMajority();
   }
+
+  /**
+   * Gives a log that has not responded to a first request a place from before that request. The log
+   * stays lost, but needs to name all its keys only if it has been replaced since.
+   */
+  void beginAt(Digest node, Place earlier) {
+    if (lost.contains(node)) places.put(node, earlier);
+  }
 }

@@ -68,6 +68,7 @@ public final class FeedRound {
 
   private final PageRequest request;
   private final FeedPlan plan;
+  private final SeenLogs seen;
   private final Map<NodeId, Digest> asked = new HashMap<>();
   private final SortedMap<Digest, LogPage> logs = new TreeMap<>();
   private Stage stage = Stage.ASKING;
@@ -77,7 +78,11 @@ public final class FeedRound {
   private FeedProgress progress;
   private PageKeys keys = new PageKeys(List.of(), 0);
 
-  public FeedRound(PageRequest request, FeedPlan plan) {
+  /**
+   * @param seen shared by all pages of the node
+   */
+  public FeedRound(PageRequest request, FeedPlan plan, SeenLogs seen) {
+    this.seen = seen;
     this.request = request;
     this.plan = plan;
   }
@@ -112,6 +117,8 @@ public final class FeedRound {
   public List<FeedEffect> onLog(Reply reply, long nowMillis) {
     if (stage != Stage.ASKING || !asked.containsKey(reply.from())) return List.of();
     Digest member = asked.remove(reply.from());
+    if (reply instanceof ChangesRead read)
+      seen.add(request.bucket(), plan.feed(), reply.from(), read.page());
     // While n_val differs, this node may read a key from nodes that never receive it.
     if (reply instanceof ChangesRead read && (isFirst() || read.replicas() == plan.nVal()))
       logs.put(member, read.page());
@@ -253,6 +260,12 @@ public final class FeedRound {
   }
 
   private List<FeedEffect> finishFirst() {
+    plan.ring()
+        .participants()
+        .forEach(
+            (node, member) ->
+                seen.placeIn(request.bucket(), plan.feed(), member)
+                    .ifPresent(place -> progress.beginAt(node, place)));
     return finish(new Page(List.of(), progress.cursor(), logs.size() == progress.places().size()));
   }
 

@@ -115,7 +115,30 @@ class FeedProgressTest {
   }
 
   @Test
-  void asksMemberThatWasDownAtFirstCursorForAllItsKeys() {
+  void consumerThatBeginsWhileMemberIsDownRequestsNoKeysOfItsKnownLog() {
+    ring.write("read");
+    ring.page(start);
+    ring.down.add(CAT);
+    Cursor cursor = ring.begin();
+    ring.down.clear();
+    ring.log(CAT).add("new", 1);
+    assertThat(keysOf(ring.page(cursor))).containsExactly("new");
+    assertThat(ring.log(CAT).isRefillRequested).isFalse();
+  }
+
+  @Test
+  void asksMemberThatWasDownAtFirstCursorForAllKeysOfItsNewLog() {
+    ring.down.add(CAT);
+    Cursor cursor = ring.begin();
+    ring.wipe(CAT);
+    ring.down.clear();
+    ring.page(cursor);
+    assertThat(ring.log(CAT).isRefillRequested).isTrue();
+  }
+
+  @Test
+  void asksMemberThatWasDownAtFirstCursorForAllKeysOfUnknownLog() {
+    ring.seen = new SeenLogs();
     ring.down.add(CAT);
     Cursor cursor = ring.begin();
     ring.down.clear();

@@ -105,6 +105,7 @@ final class FollowedRing implements FeedEffect.Shell {
   final List<FeedEffect.Read> reads = new ArrayList<>();
   Bucket bucket = Bucket.of("orders");
   RingId root;
+  SeenLogs seen = new SeenLogs();
   Duration timeout = TIMEOUT;
   long feed = 7;
   int nVal = 3;
@@ -192,7 +193,7 @@ final class FollowedRing implements FeedEffect.Shell {
     reachable.removeAll(down);
     FeedRing nodes = new FeedRing(root, ring, history);
     var plan = new FeedPlan(nodes, feed, nVal, reachable, silent, REPLICA_TIMEOUT, REAP_DELAY);
-    round = new FeedRound(new PageRequest(bucket, cursor, max, timeout), plan);
+    round = new FeedRound(new PageRequest(bucket, cursor, max, timeout), plan, seen);
     outcome = Optional.empty();
     readsInFlight.clear();
     perform(round.begin(nowMillis));

@@ -70,7 +70,8 @@ final class FeedPage implements FeedEffect.Shell {
                 REPLICA_TIMEOUT,
                 world.has(FeedFault.IGNORES_JOINED_NODES)
                     ? Duration.ofDays(1)
-                    : Duration.ofMillis(Reaper.delayMillis(world.scenario))));
+                    : Duration.ofMillis(Reaper.delayMillis(world.scenario))),
+            process.seenLogs);
   }
 
   void begin(Consumer<Outcome> onOutcome) {

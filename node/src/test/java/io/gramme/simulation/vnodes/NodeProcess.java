@@ -8,6 +8,7 @@ import io.gramme.ring.Ring;
 import io.gramme.ring.RingId;
 import io.gramme.ring.Stage;
 import io.gramme.ring.TransferMark;
+import io.gramme.service.feed.SeenLogs;
 import io.gramme.stats.NodeStats;
 import io.gramme.transfer.HostedCleanup;
 import io.gramme.transfer.HostedTransfer;
@@ -32,6 +33,7 @@ final class NodeProcess implements SimulatedHost {
 
   final Machine machine;
   final World world;
+  final SeenLogs seenLogs = new SeenLogs();
   final ThisNode node;
   final PeerView peers;
   final Replica replica;
