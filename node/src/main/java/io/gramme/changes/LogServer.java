@@ -1,6 +1,7 @@
 package io.gramme.changes;
 
 import io.gramme.changes.ChangeProtocol.ReadChanges;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.MailboxSelector;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -21,14 +22,21 @@ public final class LogServer extends AbstractBehavior<ReadChanges> {
   public static final MailboxSelector MAILBOX = MailboxSelector.bounded(16_384);
 
   private final LogResponder responder;
+  private final Consumer<ReadChanges> listener;
 
-  public static Behavior<ReadChanges> create(LogResponder responder) {
-    return Behaviors.setup(context -> new LogServer(context, responder));
+  /**
+   * @param listener receives each request, on the actor's thread
+   */
+  public static Behavior<ReadChanges> create(
+      LogResponder responder, Consumer<ReadChanges> listener) {
+    return Behaviors.setup(context -> new LogServer(context, responder, listener));
   }
 
-  private LogServer(ActorContext<ReadChanges> context, LogResponder responder) {
+  private LogServer(
+      ActorContext<ReadChanges> context, LogResponder responder, Consumer<ReadChanges> listener) {
     super(context);
     this.responder = responder;
+    this.listener = listener;
   }
 
   @Override
@@ -38,6 +46,7 @@ public final class LogServer extends AbstractBehavior<ReadChanges> {
 
   private Behavior<ReadChanges> onReadChanges(ReadChanges read) {
     responder.respond(read, read.replyTo()::tell);
+    listener.accept(read);
     return this;
   }
 }

@@ -8,22 +8,41 @@ import io.gramme.changes.LogServer;
 import io.gramme.liveness.NodeRefs;
 import io.gramme.model.Bucket;
 import io.gramme.service.feed.FeedCoordinator;
+import io.gramme.service.feed.Surveys;
 import io.gramme.storage.records.LogUpkeep;
 import io.gramme.vnode.ThisNode;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Creates the actors of the change feeds. The {@link NodeGuardian} starts them. */
-record FeedActors(NodeGuardian.Dependencies dependencies, ThisNode node) {
+final class FeedActors {
 
   private static final Duration UPKEEP_PAUSE = Duration.ofSeconds(5);
 
+  private final NodeGuardian.Dependencies dependencies;
+  private final ThisNode node;
+
+  /** The coordinator starts after the log server, whose address it needs. */
+  private volatile Optional<ActorRef<FeedCoordinator.Command>> started = Optional.empty();
+
+  FeedActors(NodeGuardian.Dependencies dependencies, ThisNode node) {
+    this.dependencies = dependencies;
+    this.node = node;
+  }
+
   Behavior<ReadChanges> logServer() {
+    Surveys surveys = new Surveys();
     return LogServer.create(
-        new LogResponder(node, dependencies.directory().changeLogs(), this::replicasOf));
+        new LogResponder(node, dependencies.directory().changeLogs(), this::replicasOf),
+        read -> {
+          if (surveys.beginsAt(read, dependencies.view().nowMillis()))
+            started.ifPresent(it -> it.tell(new FeedCoordinator.Survey(read.bucket())));
+        });
   }
 
   private int replicasOf(Bucket bucket) {
@@ -43,12 +62,17 @@ record FeedActors(NodeGuardian.Dependencies dependencies, ThisNode node) {
   }
 
   Behavior<FeedCoordinator.Command> coordinator(ActorSystem<?> system, ActorRef<ReadChanges> logs) {
-    return FeedCoordinator.create(
+    var parts =
         new FeedCoordinator.Dependencies(
             node.id(),
             dependencies.view(),
             NodeRefs.of(LogServer.PATH, system, node.id(), logs),
             dependencies.settings().requests().timeout(),
-            dependencies.settings().repair().tombstones().reapDelay()));
+            dependencies.settings().repair().tombstones().reapDelay());
+    return Behaviors.setup(
+        context -> {
+          started = Optional.of(context.getSelf());
+          return FeedCoordinator.create(parts);
+        });
   }
 }

@@ -1,5 +1,6 @@
 package io.gramme.service.feed;
 
+import io.gramme.changes.ChangeProtocol.ChangesRead;
 import io.gramme.changes.ChangeProtocol.ReadChanges;
 import io.gramme.changes.ChangeProtocol.Reply;
 import io.gramme.coordination.ReadOptions;
@@ -7,8 +8,12 @@ import io.gramme.coordination.ReadOutcome;
 import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
 import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
 import io.gramme.model.Key;
+import io.gramme.model.LogPage;
+import io.gramme.model.LogPosition;
 import io.gramme.model.NodeId;
+import io.gramme.ring.Ring;
 import io.gramme.service.NodeView;
 import io.gramme.service.feed.Cursor.Place;
 import io.gramme.service.feed.Feeds.Outcome;
@@ -18,6 +23,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -58,6 +65,11 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
       ActorRef<Outcome> replyTo)
       implements Command {}
 
+  /** Asks all members for the ends of their logs; see {@link Surveys}. */
+  public record Survey(Bucket bucket) implements Command {}
+
+  private record LastSurvey(long number, Bucket bucket, long feed) {}
+
   private record LogReplied(Reply reply) implements Command {}
 
   private record KeyRead(long page, Blob key, ReadOutcome outcome) implements Command {}
@@ -86,6 +98,7 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
   private Peers peers;
   private Set<NodeId> reachable;
   private Map<NodeId, ActorRef<ReadChanges>> logs;
+  private Optional<LastSurvey> survey = Optional.empty();
   private long lastPage;
   private long heldBytes;
 
@@ -113,6 +126,7 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
         .onMessage(CreatePage.class, this::onCreatePage)
+        .onMessage(Survey.class, this::onSurvey)
         .onMessage(LogReplied.class, this::onLogReplied)
         .onMessage(KeyRead.class, this::onKeyRead)
         .onMessage(TickDue.class, this::onTickDue)
@@ -132,14 +146,41 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
             silent,
             delays.timeout(silent),
             node.reapDelay());
+    long number = nextNumber(nowMillis);
+    pages.put(number, new RunningPage(number, create, plan));
+    return apply(number, FeedRound::begin);
+  }
+
+  private long nextNumber(long nowMillis) {
     lastPage = Math.max(lastPage + 1, nowMillis << SEQUENCE_BITS);
-    pages.put(lastPage, new RunningPage(lastPage, create, plan));
-    return apply(lastPage, FeedRound::begin);
+    return lastPage;
+  }
+
+  private Behavior<Command> onSurvey(Survey asked) {
+    NodeView view = node.view();
+    Bucket bucket = asked.bucket();
+    OptionalLong feed = view.catalog().map(all -> all.feedOf(bucket)).orElse(OptionalLong.empty());
+    Optional<Ring> ring = view.state().ring();
+    if (feed.isEmpty() || ring.isEmpty()) return this;
+    if (view.peers() != peers) follow(view.peers());
+    long number = nextNumber(view.nowMillis());
+    survey = Optional.of(new LastSurvey(number, bucket, feed.getAsLong()));
+    long deadlineMillis = view.nowMillis() + FeedRound.LONGEST_ASKING.toMillis();
+    var read =
+        new ReadChanges(
+            number, bucket, LogPage.NO_LOG, LogPosition.BEGINNING, 0, deadlineMillis, replies);
+    for (NodeId member : ring.get().participants())
+      if (reachable.contains(member)) logs.get(member).tell(read);
+    return this;
   }
 
   private Behavior<Command> onLogReplied(LogReplied replied) {
     Reply reply = replied.reply();
     delays.onResponse(reply.from(), node.view().nowMillis() - startMillisOf(reply.request()));
+    if (reply instanceof ChangesRead read)
+      survey
+          .filter(last -> last.number() == read.request())
+          .ifPresent(last -> seen.add(last.bucket(), last.feed(), read.from(), read.page()));
     return apply(reply.request(), (round, now) -> round.onLog(reply, now));
   }
 

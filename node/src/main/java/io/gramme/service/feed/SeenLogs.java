@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The last response of each log to the pages of this node, in memory. A first cursor begins there
- * if the member is down. Without a place, it would make that log name all its keys, for every
- * consumer. Not thread-safe.
+ * The last response of each log to the pages and {@link Surveys} of this node, in memory. A first
+ * cursor begins there if the member is down. Without a place, it would make that log name all its
+ * keys, for every consumer. Not thread-safe.
  */
 public final class SeenLogs {
 

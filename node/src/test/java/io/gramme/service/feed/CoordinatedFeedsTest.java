@@ -5,6 +5,7 @@ import static io.gramme.service.feed.FollowedRing.BOB;
 import static io.gramme.service.feed.FollowedRing.CAT;
 import static io.gramme.service.feed.FollowedRing.keysOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.gramme.buckets.BucketCatalog;
@@ -24,6 +25,7 @@ import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import io.gramme.model.Durability;
 import io.gramme.model.Key;
+import io.gramme.model.LogPosition;
 import io.gramme.model.Member;
 import io.gramme.model.NodeId;
 import io.gramme.ring.RingVersion;
@@ -89,6 +91,7 @@ class CoordinatedFeedsTest {
   private final NodeStats stats = new NodeStats(0);
   private final Map<NodeId, DataDirectory> directories = new HashMap<>();
   private final Set<NodeId> paused = ConcurrentHashMap.newKeySet();
+  private final Set<NodeId> asked = ConcurrentHashMap.newKeySet();
   private NodeRefs<ReadChanges> logs;
   private Feeds feeds;
 
@@ -139,6 +142,34 @@ class CoordinatedFeedsTest {
     Page page = after(start);
     assertThat(keysOf(page)).containsExactly("a");
     assertThat(page.isComplete()).isFalse();
+  }
+
+  @Test
+  void firstCursorHasPlaceInLogThatOnlySurveyHasSeen() {
+    var node = new FeedCoordinator.Dependencies(ANN, view, logs, LONG, LONG);
+    ActorRef<FeedCoordinator.Command> coordinator = KIT.spawn(FeedCoordinator.create(node));
+    feeds = service(coordinator);
+    coordinator.tell(new FeedCoordinator.Survey(ORDERS));
+    await().until(() -> asked.contains(CAT));
+    view.publishPeers(new Peers(Map.of(BOB, peer(BOB))));
+    await().until(() -> begin().cursor().places().get(Digest.of(CAT)).isKnown());
+    assertThat(begin().cursor().lost()).containsExactly(Digest.of(CAT));
+  }
+
+  @Test
+  void surveysBucketOncePerMinuteAndOneBucketPerSecond() {
+    Surveys surveys = new Surveys();
+    Bucket other = Bucket.of("other");
+    assertThat(surveys.beginsAt(read(ORDERS, 0), 10_000)).isFalse();
+    assertThat(surveys.beginsAt(read(ORDERS, 1), 10_000)).isTrue();
+    assertThat(surveys.beginsAt(read(other, 1), 10_999)).isFalse();
+    assertThat(surveys.beginsAt(read(other, 1), 11_000)).isTrue();
+    assertThat(surveys.beginsAt(read(ORDERS, 1), 69_999)).isFalse();
+    assertThat(surveys.beginsAt(read(ORDERS, 1), 70_000)).isTrue();
+  }
+
+  private static ReadChanges read(Bucket bucket, int max) {
+    return new ReadChanges(0, bucket, 1, LogPosition.BEGINNING, max, 0, KIT.system().ignoreRef());
   }
 
   @Test
@@ -226,6 +257,7 @@ class CoordinatedFeedsTest {
         new LogResponder(TestNodes.of(node), directories.get(node).changeLogs(), b -> 3);
     return Behaviors.receiveMessage(
         read -> {
+          asked.add(node);
           if (!paused.contains(node)) responder.respond(read, read.replyTo()::tell);
           return Behaviors.same();
         });
