@@ -341,7 +341,8 @@ public final class Bucket<T> {
 
   /**
    * {@link #putIfUnchanged(Name, Object, Found)} for a consistent type, with the revision of the
-   * write. With {@link Options#expiring}, it renews a lease.
+   * write. With {@link Options#expiring}, it renews a lease. Without that option or a lifetime of
+   * the bucket, the value no longer expires, and the client logs a warning.
    *
    * @param read the result of a read or of an atomic write of this key
    * @return the written value, as a read would return it; empty if the key has changed

@@ -138,6 +138,26 @@ final class BucketOperations<T> {
    *     if the condition has failed
    */
   Optional<Response> confirmation(Condition condition, Name key, EncodedWrite value) {
+    Optional<Response> confirmation = conditionalWrite(condition, key, value);
+    if (condition.isOnExpiringValue()) confirmation.ifPresent(it -> warnIfPermanent(key, it));
+    return confirmation;
+  }
+
+  /** A lease without a lifetime blocks all other clients if its holder ends. */
+  private void warnIfPermanent(Name key, Response confirmation) {
+    if (!confirmation.isConsistent()
+        || options.saying().containsKey(EncodedValues.EXPIRES_IN)
+        || EncodedValues.left(confirmation.header(EncodedValues.EXPIRES_IN)) > 0) return;
+    System.getLogger(Bucket.class.getName())
+        .log(
+            System.Logger.Level.WARNING,
+            "The value at "
+                + path(key, "")
+                + " had a lifetime, and now never expires. To renew a lease, write with"
+                + " Options.expiring. If this is intended, write with Options.neverExpiring.");
+  }
+
+  private Optional<Response> conditionalWrite(Condition condition, Name key, EncodedWrite value) {
     WriteMark mark = WriteMark.random();
     List<Header> headers = headers(value, condition.headers());
     headers.add(new BasicHeader(WriteMark.HEADER, mark.text()));

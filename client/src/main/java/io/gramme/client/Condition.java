@@ -9,14 +9,15 @@ import org.apache.hc.core5.http.message.BasicHeader;
  * The condition of a write. The coordinating node checks it.
  *
  * @param headers that express the condition
+ * @param isOnExpiringValue whether the value that the write replaces has a lifetime
  */
-record Condition(List<Header> headers) {
+record Condition(List<Header> headers, boolean isOnExpiringValue) {
 
   static final Header ABSENT = new BasicHeader("If-None-Match", "*");
 
   /** The key has no value. */
   static Condition absent() {
-    return new Condition(List.of(ABSENT));
+    return new Condition(List.of(ABSENT), false);
   }
 
   /** The key has the values of a read. If that was empty, the key still has no value. */
@@ -27,6 +28,6 @@ record Condition(List<Header> headers) {
     // The context of a tombstone does not work here, because the tombstone may be reaped.
     if (read.isEmpty()) headers.add(ABSENT);
     else headers.add(new BasicHeader("X-Riak-If-Not-Modified", seen));
-    return new Condition(headers);
+    return new Condition(headers, read.expiresIn().isPresent());
   }
 }

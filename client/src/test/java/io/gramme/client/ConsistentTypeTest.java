@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.logging.Logger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -152,6 +153,29 @@ class ConsistentTypeTest {
     assertThat(renewed.revision()).isEqualTo(9);
     assertThat(names.replaceAtomically("k", "h1", renewed)).isEmpty();
     assertThat(ann.asked).extracting(Asked::context).endsWith("r7", "r9");
+  }
+
+  @Test
+  void warnsWhenRenewalMakesLeasePermanent() {
+    Found<String> lease = new Found<>(List.of("h"), new Context("r7"), 30, Resolver.refusing(), 7);
+    List<String> warnings = new CopyOnWriteArrayList<>();
+    Logger log = Logger.getLogger(Bucket.class.getName());
+    log.setFilter(entry -> !warnings.add(entry.getMessage()));
+    try {
+      script(written(8).with("X-Gramme-Expires-In", "30"), FAILED, written(9));
+      names.replaceAtomically("k", "h", lease);
+      names.replaceAtomically("k", "h", lease);
+      names.with(Options.DEFAULTS.neverExpiring()).replaceAtomically("k", "h", lease);
+      assertThat(warnings).isEmpty();
+
+      names.replaceAtomically("k", "h", lease);
+      names.putIfUnchanged("k", "h", lease);
+      script(value("h", 7).with("X-Gramme-Expires-In", "30"), written(9));
+      names.update("k", "", holder -> holder);
+      assertThat(warnings).hasSize(3).allMatch(it -> it.contains("/k had a lifetime"));
+    } finally {
+      log.setFilter(null);
+    }
   }
 
   @Test
