@@ -100,6 +100,7 @@ create_ring() {
     fi
     if [ "$SECONDS" -ge "$until" ]; then
       complain "The node at $address did not create the ring: ${answer:-it does not respond}"
+      complain "It still runs, and may need more time on a busy machine. Its log is $run/gramme.log"
       return 1
     fi
     sleep 0.3
