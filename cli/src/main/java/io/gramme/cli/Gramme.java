@@ -175,7 +175,13 @@ public record Gramme(
     CommandLine.IParameterExceptionHandler defaultHandler = line.getParameterExceptionHandler();
     line.setParameterExceptionHandler(
         (e, arguments) -> {
-          int code = defaultHandler.handleParseException(e, arguments);
+          Optional<String> advice = MistakenCommands.advice(e);
+          advice.ifPresent(
+              text -> e.getCommandLine().getErr().printf("%s%n%s%n", e.getMessage(), text));
+          int code =
+              advice.isPresent()
+                  ? NodeResponse.Exit.USAGE.code()
+                  : defaultHandler.handleParseException(e, arguments);
           if (List.of(arguments).contains(Program.JSON))
             console(e.getCommandLine()).document(NodeResponse.failed(illegal(e)).document());
           return code;

@@ -49,6 +49,20 @@ class GrammeTest {
     assertThat(err.toString()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "changes orders, gramme feed BUCKET",
+    "changes --type sets orders --follow, gramme feed BUCKET",
+    "watch config/limits, gramme get --watch BUCKET/KEY",
+    "--node h2:1 watch config/limits, gramme get --watch BUCKET/KEY"
+  })
+  void namesCommandThatUserMeans(String command, String advice) {
+    assertThat(run(command.split(" "))).isEqualTo(2);
+    assertThat(err.toString()).contains(advice).doesNotContain("upgrade-check");
+    assertThat(out.toString()).isEmpty();
+    assertThat(nodes.requests()).isEmpty();
+  }
+
   @Test
   void createsRingAtItsFirstNode() {
     nodes.respond("POST h7:1/admin/ring/create", 200, DONE);

@@ -138,7 +138,7 @@ public final class RingCommands {
   private static Action changes() {
     return Action.of(
         "changes",
-        "Shows the staged changes.",
+        "Shows the staged changes of the ring. feed shows those of a bucket.",
         "changes",
         List.of(),
         (session, parsed) -> session.get(STAGED),
