@@ -62,9 +62,18 @@ record Outcome(String origin, Optional<Key> key, Kind kind, String reason) {
     return new Outcome(item.origin(), Optional.empty(), Kind.REJECTED, item.reason());
   }
 
-  /** The problem as one line. */
+  /** The problem as one line, with the key as {@code get} and {@code put} take it. */
   String line() {
-    return Stream.of(origin, key.map(Outcome::path).orElse(""), reason)
+    return line(key.map(Outcome::arguments));
+  }
+
+  /** The line of a comparison. Programs read it, so the key is always {@code TYPE/BUCKET/KEY}. */
+  String difference() {
+    return line(key.map(it -> it.bucket().type() + "/" + path(it)));
+  }
+
+  private String line(Optional<String> name) {
+    return Stream.of(origin, name.orElse(""), reason)
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining(": "));
   }
@@ -81,8 +90,13 @@ record Outcome(String origin, Optional<Key> key, Kind kind, String reason) {
     return tree.put("reason", reason);
   }
 
+  private static String arguments(Key key) {
+    String type = key.bucket().type();
+    return type.equals("default") ? path(key) : "--type " + type + " " + path(key);
+  }
+
   private static String path(Key key) {
-    return key.bucket().type() + "/" + shown(key.bucket().name()) + "/" + shown(key.name());
+    return shown(key.bucket().name()) + "/" + shown(key.name());
   }
 
   /** A name that is no UTF-8 would look like others. */

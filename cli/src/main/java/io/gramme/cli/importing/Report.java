@@ -56,7 +56,7 @@ final class Report {
   void add(Outcome outcome) {
     counts.add(outcome.kind());
     if (!outcome.kind().isProblem()) return;
-    if (options.isVerifying()) difference(outcome.line());
+    if (options.isVerifying()) difference(outcome.difference());
     if (problems.size() == MAX_NAMED) return;
     problems.add(outcome);
     meter.clear();
