@@ -35,7 +35,7 @@ public final class KeyCommands {
       Argument.one(
           "BUCKET/KEY",
           "The first slash separates them. For a slash in BUCKET, use --encoded and %2F.");
-  private static final String CONTEXT = "--context";
+  static final String CONTEXT = "--context";
   private static final Option OUTPUT_FILE =
       new Option("-o", "FILE", "Write the value to this file.");
   private static final Option SIBLINGS =
@@ -43,11 +43,11 @@ public final class KeyCommands {
   private static final Option TAG = new Option("--tag", "TAG", "Read the sibling with this tag.");
   private static final Option WATCH =
       Option.flag("--watch", "Print the value again after each change, until interrupted.");
-  private static final Option CONTENT_TYPE =
+  static final Option CONTENT_TYPE =
       new Option("--content-type", "TYPE", "Content type of the value (default: by file name).");
-  private static final Option EXPIRES_IN =
+  static final Option EXPIRES_IN =
       new Option("--expires-in", "SECONDS", "Time until the value is deleted; 0: never.");
-  private static final Option INDEX =
+  static final Option INDEX =
       Option.repeated(
           "--index", "NAME=TERM", "An index entry; NAME ends in _bin or _int. Can be repeated.");
   private static final Option EXPLAIN =
@@ -59,6 +59,8 @@ public final class KeyCommands {
           new Option("--w", "N", "Number of replicas that must store the write."),
           new Option("--pw", "N", "Number of primaries that must store the write."),
           new Option("--dw", "N", "Number of replicas that must write it to disk."));
+
+  static final String SIBLINGS_AS_PARTS = "multipart/mixed, */*;q=0.9";
 
   private static final String TEXT_TYPE = "text/plain";
   private static final String BYTES_TYPE = "application/octet-stream";
@@ -139,9 +141,10 @@ public final class KeyCommands {
     String tag = parsed.option(TAG.name()).map(each -> "vtag=" + each).orElse("");
     ObjectRequest request =
         ObjectRequest.of("GET", objectPath.keyPath() + query(parsed, tag))
-            .with("Accept", "multipart/mixed, */*;q=0.9");
+            .with("Accept", SIBLINGS_AS_PARTS);
     if (parsed.has(WATCH.name())) return watch(session, parsed, request);
     ObjectResponse response = exchange(session, parsed, request);
+    if (response.isNotFound()) warnOfTypeAsBucket(session, parsed);
     if (parsed.has(Revisions.PRINT.name())) Revisions.requireConsistent(response);
     Optional<String> file = parsed.option(CONTEXT);
     if (file.isPresent() && (response.isDone() || !response.context().isEmpty()))
@@ -214,20 +217,23 @@ public final class KeyCommands {
     ObjectPath objectPath = objectPath(parsed);
     String argument = parsed.second();
     byte[] value = LocalFile.valueOf(argument, session.console());
+    String contentType =
+        parsed.option(CONTENT_TYPE.name()).orElseGet(() -> contentTypeOf(argument));
     ObjectRequest request =
         ObjectRequest.of("PUT", objectPath.keyPath() + query(parsed, ""))
-            .with(
-                "Content-Type",
-                parsed.option(CONTENT_TYPE.name()).orElseGet(() -> contentTypeOf(argument)))
+            .with("Content-Type", contentType)
             .with(value);
     request = IndexEntries.parse(parsed.values(INDEX)).addedTo(request);
     request = Revisions.withCondition(request, parsed);
     Optional<String> expires = parsed.option(EXPIRES_IN.name());
     if (expires.isPresent()) request = request.with("X-Gramme-Expires-In", expires.get());
+    request = withContext(request, parsed);
     boolean printsRevision = parsed.has(Revisions.PRINT.name());
     if (printsRevision)
       Revisions.requireConsistent(session.exchange(ObjectRequest.of("GET", objectPath.keyPath())));
+    PutLosses losses = PutLosses.beforeWrite(new AdvisoryReads(session), objectPath, parsed);
     ObjectResponse response = change(session, parsed, request);
+    if (response.isDone()) losses.warnings(contentType).forEach(session.console()::errorLine);
     return printsRevision && response.isDone()
         ? Revisions.only(response)
         : new WriteResult(objectPath, response).described("Stored");
@@ -245,7 +251,8 @@ public final class KeyCommands {
       throws NodeUnreachableException {
     ObjectPath objectPath = objectPath(parsed);
     ObjectRequest request = ObjectRequest.of("DELETE", objectPath.keyPath() + query(parsed, ""));
-    ObjectResponse response = change(session, parsed, Revisions.withCondition(request, parsed));
+    request = withContext(Revisions.withCondition(request, parsed), parsed);
+    ObjectResponse response = change(session, parsed, request);
     if (response.status() == 404) return notFound(response, objectPath);
     return new WriteResult(objectPath, response).described("Deleted");
   }
@@ -254,10 +261,32 @@ public final class KeyCommands {
       NodeSession session, ParsedArguments parsed, ObjectRequest request)
       throws NodeUnreachableException {
     try {
-      return exchange(session, parsed, withContext(request, parsed));
+      ObjectResponse response = exchange(session, parsed, request);
+      if (response.isDone() || response.isNotFound()) warnOfTypeAsBucket(session, parsed);
+      Revisions.warning(response, parsed).ifPresent(session.console()::errorLine);
+      return response;
     } catch (NodeUnreachableException e) {
       throw WriteResult.withoutResponse(e);
     }
+  }
+
+  /** Logs and grants name a key as {@code TYPE/BUCKET/KEY}, which is also a valid argument. */
+  private static void warnOfTypeAsBucket(NodeSession session, ParsedArguments parsed) {
+    String[] parts = parsed.first().split("/", 3);
+    if (parsed.has(TYPE.name()) || parts.length < 3 || AdvisoryReads.mayBeDenied(parsed)) return;
+    ObjectPath type = new ObjectPath(objectPath(parsed).bucket(), "", "");
+    boolean isType =
+        new AdvisoryReads(session)
+            .send(ObjectRequest.of("GET", type.propertiesPath()))
+            .filter(ObjectResponse::isDone)
+            .isPresent();
+    if (isType)
+      session
+          .console()
+          .errorLine(
+              ("The command has used the bucket %1$s and the key %2$s/%3$s, but %1$s is also a"
+                      + " bucket type. For a key of that type, write: --type %1$s %2$s/%3$s")
+                  .formatted(parts[0], parts[1], parts[2]));
   }
 
   /** Keeps the text of the node if it has one, for example about an unknown bucket type. */

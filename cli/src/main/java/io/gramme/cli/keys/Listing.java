@@ -79,6 +79,11 @@ final class Listing {
     }
   }
 
+  /** Whether it has printed no item. */
+  boolean isEmpty() {
+    return count == 0;
+  }
+
   private NodeResponse pages(PrintWriter output) throws NodeUnreachableException {
     String continuation = "";
     boolean isComplete = true;

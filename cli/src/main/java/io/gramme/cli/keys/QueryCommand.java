@@ -43,7 +43,9 @@ public final class QueryCommand {
 
   private static NodeResponse query(NodeSession session, ParsedArguments parsed)
       throws NodeUnreachableException {
-    NodeResponse response = new Listing(session, parsed, source(parsed)).print();
+    Listing listing = new Listing(session, parsed, source(parsed));
+    NodeResponse response = listing.print();
+    if (response.isDone() && listing.isEmpty()) explainEmptyResult(session, parsed);
     if (response.status() == HttpStatus.SC_BAD_REQUEST
         && response.text().contains(UNKNOWN_INDEX_TYPE))
       return NodeResponse.text(
@@ -55,6 +57,17 @@ public final class QueryCommand {
     if (!hasNoRoute) return response;
     String reason = "The node at " + session.node() + " has no indexes. Upgrade it.";
     return new NodeResponse(response.status(), response.tree(), reason);
+  }
+
+  private static void explainEmptyResult(NodeSession session, ParsedArguments parsed) {
+    boolean isEncoded = parsed.has(KeyCommands.ENCODED.name());
+    new EmptyQuery(
+            new AdvisoryReads(session),
+            ObjectPath.parse(parsed.first(), KeyCommands.typeOf(parsed), isEncoded),
+            ObjectPath.encoded(parsed.second(), isEncoded),
+            KeyCommands.query(parsed, "max_results=1"))
+        .note()
+        .ifPresent(session.console()::errorLine);
   }
 
   private static Listing.Source source(ParsedArguments parsed) {

@@ -29,7 +29,7 @@ public record ConnectionOptions(
           "FILE",
           "Use https, and trust the CAs in this file (default: those of the node on this host; or"
               + " set GRAMME_CA).");
-  private static final Option USER =
+  public static final Option USER =
       new Option("--user", "NAME", "Send requests as this user (or set GRAMME_USER).");
   private static final Option SECRET_FILE =
       new Option(

@@ -27,6 +27,7 @@ class ConsistentCommandsTest {
     assertThat(run("del --type names --if-match 9 users/ann")).isZero();
     assertThat(runner.nodes.requests())
         .containsExactly(
+            "HEAD" + KEY,
             "PUT" + KEY + " Content-Type: text/plain If-Match: \"7\" 18",
             "DELETE" + KEY + " If-Match: \"9\"");
   }
@@ -71,7 +72,7 @@ class ConsistentCommandsTest {
     respond("PUT", status, text, header, "1");
     assertThat(run("put --type names users/ann 17")).isEqualTo(exit);
     assertThat(runner.err()).contains(sentence);
-    assertThat(runner.nodes.requests()).hasSize(1);
+    assertThat(runner.nodes.requests()).filteredOn(it -> it.startsWith("PUT")).hasSize(1);
   }
 
   @Test

@@ -25,6 +25,7 @@ class IndexEntriesTest {
         .isZero();
     assertThat(runner.nodes.requests())
         .containsExactly(
+            "HEAD " + KEY,
             "PUT "
                 + KEY
                 + " Content-Type: text/plain"

@@ -106,8 +106,16 @@ class KeyCommandsTest {
     runner.nodes.respond("PUT " + CART, CommandRunner.response(204, ""));
     assertThat(runner.run("put", "--type", "siblings", "carts/ann", "milk")).isZero();
     assertThat(runner.nodes.requests())
-        .containsExactly("PUT " + CART + " Content-Type: text/plain milk");
+        .containsExactly("HEAD " + CART, "PUT " + CART + " Content-Type: text/plain milk");
     assertThat(runner.out()).isEqualTo("Stored carts/ann.\n");
+  }
+
+  @Test
+  void sendsNoReadForWarningsWhenUserMayOnlyWrite() throws IOException {
+    runner.nodes.rejectAll(204, "");
+    Path secret = Files.writeString(directory.resolve("secret"), "secret");
+    assertThat(runner.run("put", "a/b/c", "x", "--user=shop", "--secret-file=" + secret)).isZero();
+    assertThat(runner.nodes.requests()).singleElement().asString().startsWith("PUT");
   }
 
   @Test
@@ -127,6 +135,7 @@ class KeyCommandsTest {
     assertThat(runner.run("put", "notes/monday", "{}", "--content-type", "application/json"))
         .isZero();
     assertThat(runner.nodes.requests())
+        .filteredOn(request -> request.startsWith("PUT"))
         .containsExactly(
             "PUT " + NOTE + " Content-Type: text/html <p>",
             "PUT " + NOTE + " Content-Type: application/octet-stream piped",

@@ -1,0 +1,50 @@
+package io.gramme.cli.keys;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.ObjectRequest;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The explanation of a query without results. Buckets and indexes need no declaration, so a node
+ * does not reject a misspelled name.
+ *
+ * @param index percent-encoded
+ * @param parameters the query of a request for one result
+ */
+record EmptyQuery(AdvisoryReads reads, ObjectPath bucket, String index, String parameters) {
+
+  private static final String ALL_KEYS = "%24bucket/_";
+
+  // A range needs both ends. Terms beyond these do not occur in practice.
+  private static final String ALL_TEXTS = "%00/" + "%FF".repeat(32);
+  private static final String ALL_INTEGERS = "-" + "9".repeat(100) + "/" + "9".repeat(100);
+
+  /** Returns a note if the index or the bucket is certainly empty. */
+  Optional<String> note() {
+    String name = index.toLowerCase(Locale.ROOT);
+    boolean hasEntries = name.endsWith("_bin") || name.endsWith("_int");
+    if (hasEntries && !isEmpty(index + "/" + (name.endsWith("_int") ? ALL_INTEGERS : ALL_TEXTS)))
+      return Optional.empty();
+    if (isEmpty(ALL_KEYS))
+      return Optional.of(
+          "The bucket %s of the type %s has no keys. Check its name and --type; ls lists the buckets."
+              .formatted(bucket, bucket.type()));
+    if (!hasEntries) return Optional.empty();
+    return Optional.of(
+        "The bucket %s has no entries in an index %s. get --siblings shows the entries of a key."
+            .formatted(bucket, index));
+  }
+
+  private boolean isEmpty(String indexAndTerms) {
+    return reads
+        .send(ObjectRequest.of("GET", bucket.indexesPath() + "/" + indexAndTerms + parameters))
+        .map(NodeResponse::of)
+        .filter(NodeResponse::isDone)
+        .map(page -> page.tree().path("keys"))
+        .filter(JsonNode::isArray)
+        .map(JsonNode::isEmpty)
+        .orElse(false);
+  }
+}
