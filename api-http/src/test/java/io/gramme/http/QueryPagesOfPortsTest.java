@@ -124,16 +124,17 @@ class QueryPagesOfPortsTest {
 
   @Test
   void returnsErrorInPlaceOfResultsWhenAnyPageFails() {
-    assertFails(TIMED_OUT, "request timed out", "timeout");
-    assertFails(INSUFFICIENT, INSUFFICIENT.text(), INSUFFICIENT.text());
+    assertFails(TIMED_OUT, 503, "request timed out", "timeout");
+    assertFails(INSUFFICIENT, 503, INSUFFICIENT.text(), INSUFFICIENT.text());
+    assertFails(new Queries.TooCostly("too costly"), 400, "too costly", "too costly");
   }
 
-  private static void assertFails(Outcome failure, String sentence, String error) {
+  private static void assertFails(Outcome failure, int status, String sentence, String error) {
     queries.choose("first", request -> completedFuture(failure));
     queries.choose("second", it -> completedFuture(it.turn() == Turn.FIRST ? FIRST : failure));
     assertThat(List.of(get("first", ""), get("first", "stream=true"), get("second", "")))
         .extracting(RawResponse::status, RawResponse::body)
-        .containsOnly(tuple(503, sentence + "\n"));
+        .containsOnly(tuple(status, sentence + "\n"));
     assertThat(stream("second", "max_results=2"))
         .isEqualTo(parts("{\"keys\":[\"a\"]}", "{\"error\":\"" + error + "\"}"));
     try (PbConnection pb = server.connect()) {

@@ -20,6 +20,12 @@ final class ExpressionGuard {
   /** The maximum number of instructions. Time per byte and depth of the stack grow with it. */
   static final int MAX_INSTRUCTIONS = 4_000;
 
+  /**
+   * The maximum number of classes such as {@code \pL}. Each has up to a thousand ranges, and the
+   * time to compile their alternation grows with the square of their number.
+   */
+  static final int MAX_UNICODE_CLASSES = 32;
+
   private static final Pattern COUNTS = Pattern.compile("\\{([0-9]{1,9})(?:,([0-9]{0,9}))?}");
   private static final Pattern FLAGS = Pattern.compile("\\(\\?[-imsU]*\\)");
   private static final Pattern BRACED_ESCAPE = Pattern.compile("\\\\[pPx]\\{[^}]*}");
@@ -59,6 +65,7 @@ final class ExpressionGuard {
   private Size operand = Size.NONE;
 
   private int at;
+  private int unicodeClasses;
 
   private ExpressionGuard(String text) {
     this.text = text;
@@ -153,6 +160,12 @@ final class ExpressionGuard {
 
   /** No byte matches a higher character, and RE2/J does not end when it folds some of them. */
   private void skipCharacter() {
+    boolean isUnicodeClass = text.startsWith("\\p", at) || text.startsWith("\\P", at);
+    if (isUnicodeClass && ++unicodeClasses > MAX_UNICODE_CLASSES)
+      throw new IllegalArgumentException(
+          "term_regex has more than "
+              + MAX_UNICODE_CLASSES
+              + " Unicode classes: use ranges of bytes");
     Matcher braced = from(BRACED_ESCAPE);
     if (!braced.lookingAt()) at += text.charAt(at) == '\\' ? 2 : 1;
     else if (!text.startsWith("\\x", at) || from(BYTE_ESCAPE).lookingAt()) at = braced.end();

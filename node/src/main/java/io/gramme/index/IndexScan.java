@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 
 /**
  * The request for the next entries of a range in one partition. The page ends at the first of its
- * limits, but scans at least one entry.
+ * limits. It scans at least one entry, unless the subject of that entry is too long.
  *
  * @param after the position before the first entry; {@link TermEntry#START} to begin
  * @param filter selects entries by their {@linkplain TermRange#subject subject}
@@ -14,6 +14,8 @@ import java.util.function.Predicate;
  * @param maxBytes the size of the entries at which the page ends; {@link #MAX_BYTES} applies too
  * @param maxFilteredBytes the work of the filter at which the page ends: the size of the subjects,
  *     and one byte for each
+ * @param maxSubjectBytes the size of the longest subject that the filter receives. The page ends
+ *     before a longer one
  */
 public record IndexScan(
     Bucket bucket,
@@ -22,7 +24,8 @@ public record IndexScan(
     Predicate<Blob> filter,
     int limit,
     long maxBytes,
-    long maxFilteredBytes) {
+    long maxFilteredBytes,
+    long maxSubjectBytes) {
 
   /** The maximum number of entries on a page. */
   public static final int MAX_ENTRIES = 1_000;
@@ -36,6 +39,7 @@ public record IndexScan(
 
   /** A scan without a filter, and with the largest sizes. */
   public static IndexScan of(Bucket bucket, TermRange range, TermEntry after, int limit) {
-    return new IndexScan(bucket, range, after, any -> true, limit, MAX_BYTES, Long.MAX_VALUE);
+    return new IndexScan(
+        bucket, range, after, any -> true, limit, MAX_BYTES, Long.MAX_VALUE, Long.MAX_VALUE);
   }
 }

@@ -22,6 +22,9 @@ public final class TermExpression {
   /** A step is one instruction for one byte. */
   private static final long MAX_STEPS_PER_SCAN = 1 << 20;
 
+  /** A match cannot be interrupted. This number of steps takes about a tenth of a second. */
+  private static final long MAX_STEPS_PER_TERM = 1 << 22;
+
   private final Blob text;
   private final Pattern pattern;
 
@@ -69,6 +72,18 @@ public final class TermExpression {
   /** The number of bytes that one scan may match, so that it does not delay other requests. */
   public long maxBytesPerScan() {
     return isAny() ? Long.MAX_VALUE : MAX_STEPS_PER_SCAN / pattern.programSize();
+  }
+
+  /** The size of the longest subject that a scan may match. */
+  public long maxSubjectBytes() {
+    return isAny() ? Long.MAX_VALUE : MAX_STEPS_PER_TERM / pattern.programSize();
+  }
+
+  /** The sentence for the client of a query whose range has a longer subject. */
+  public String tooCostly() {
+    return ("term_regex has %d instructions, so it applies to terms of at most %d bytes, but the"
+            + " range has a longer one; use a simpler expression or a narrower range")
+        .formatted(pattern.programSize(), maxSubjectBytes());
   }
 
   @Override

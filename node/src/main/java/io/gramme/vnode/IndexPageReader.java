@@ -77,7 +77,7 @@ public final class IndexPageReader {
   }
 
   private boolean add(TermEntry entry, boolean exists, long recordBytes) {
-    if (scanned > 0 && isFull()) {
+    if ((scanned > 0 && isFull()) || (exists && isTooLong(entry))) {
       isEnd = false;
       return false;
     }
@@ -89,6 +89,10 @@ public final class IndexPageReader {
       entryBytes += entry.size();
     }
     return true;
+  }
+
+  private boolean isTooLong(TermEntry entry) {
+    return scan.range().subject(entry).size() > scan.maxSubjectBytes();
   }
 
   private boolean passesFilter(TermEntry entry) {

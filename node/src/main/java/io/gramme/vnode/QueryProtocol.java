@@ -43,7 +43,8 @@ public interface QueryProtocol {
           query.expression()::matches,
           limit,
           maxBytes,
-          query.expression().maxBytesPerScan());
+          query.expression().maxBytesPerScan(),
+          query.expression().maxSubjectBytes());
     }
   }
 
@@ -95,8 +96,18 @@ public interface QueryProtocol {
     public Reply answer(Store store, NodeId self, boolean isVerified, long nowMillis) {
       if (!isVerified) return new Refused(request, self, Reason.UNVERIFIED);
       return IndexPageReader.read(store, search.scan(), nowMillis)
-          .<Reply>map(page -> new TermsFound(request, self, page))
+          .map(page -> reply(page, self))
           .orElseGet(() -> new Refused(request, self, Reason.INDEXES_INCOMPLETE));
+    }
+
+    /**
+     * A page without progress ends before a term that is too long for the expression. Version 0.2
+     * can decode the reason, and no other cause of it applies to a search.
+     */
+    private Reply reply(IndexPage page, NodeId self) {
+      return page.isEnd() || !page.last().equals(search.after())
+          ? new TermsFound(request, self, page)
+          : new Refused(request, self, Reason.ANSWER_TOO_LARGE);
     }
   }
 

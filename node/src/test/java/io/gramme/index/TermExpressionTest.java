@@ -64,6 +64,8 @@ class TermExpressionTest {
     assertRejected("(" + "a".repeat(900) + "){1000}", "instructions");
     assertRejected("a{1000}".repeat(100), "instructions");
     assertRejected("[+-[:alpha:]((a{1000}){1000}){1000}]", "ambiguous");
+    assertRejected("\\pL|".repeat(33), "more than 32 Unicode classes");
+    assertRejected("[" + "\\P{Lu}".repeat(33) + "]", "more than 32 Unicode classes");
     assertRejected("(?i)\\x{1C80}", "matches bytes");
     assertRejected("(?i)[a-\\x{ffff}]", "matches bytes");
   }

@@ -136,7 +136,8 @@ class IndexPageReaderProperties {
   }
 
   private static IndexScan nothingOf(TermRange range, long maxFilteredBytes) {
-    return new IndexScan(SHOP, range, TermEntry.START, any -> false, 9, 99, maxFilteredBytes);
+    return new IndexScan(
+        SHOP, range, TermEntry.START, any -> false, 9, 99, maxFilteredBytes, Long.MAX_VALUE);
   }
 
   private static IndexScan after(IndexScan scan, TermEntry after) {
@@ -147,7 +148,8 @@ class IndexPageReaderProperties {
         scan.filter(),
         scan.limit(),
         scan.maxBytes(),
-        scan.maxFilteredBytes());
+        scan.maxFilteredBytes(),
+        scan.maxSubjectBytes());
   }
 
   private static List<TermEntry> filtered(Map<Key, Siblings> records, IndexScan scan) {
@@ -203,7 +205,7 @@ class IndexPageReaderProperties {
             ranges, positions, filters, Arbitraries.integers().between(1, 4), sizes, sizes)
         .as(
             (range, after, filter, limit, bytes, filtered) ->
-                new IndexScan(SHOP, range, after, filter, limit, bytes, filtered));
+                new IndexScan(SHOP, range, after, filter, limit, bytes, filtered, Long.MAX_VALUE));
   }
 
   /** The bytes of the escapes, and one other. */

@@ -72,6 +72,8 @@ public final class QueryResource {
       return DeferredResponse.now(new RefusalResponse(refused.why()).response());
     if (first instanceof Queries.Insufficient insufficient)
       return DeferredResponse.now(Response.overloaded(insufficient.text()));
+    if (first instanceof Queries.TooCostly costly)
+      return DeferredResponse.now(Response.text(400, costly.text() + "\n"));
     return parts.beginningWith((Queries.Page) first);
   }
 }

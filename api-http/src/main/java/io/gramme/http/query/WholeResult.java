@@ -60,6 +60,8 @@ final class WholeResult {
       return new RefusalResponse(refused.why()).response();
     if (outcome instanceof WholeList.Incomplete incomplete)
       return Response.overloaded(incomplete.sentence());
+    if (outcome instanceof WholeList.Invalid invalid)
+      return Response.text(400, invalid.sentence() + "\n");
     if (outcome instanceof WholeList.TooLong tooLong)
       return Response.text(413, QueryPages.tooLong(tooLong) + "\n");
     return outcome instanceof WholeList.Overloaded

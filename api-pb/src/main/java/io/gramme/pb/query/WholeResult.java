@@ -46,6 +46,7 @@ final class WholeResult {
     if (outcome instanceof WholeList.Refused refused) return new ErrorText(refused.why()).reply();
     if (outcome instanceof WholeList.Incomplete incomplete)
       return Reply.error(incomplete.sentence(), RequestOutcome.UNAVAILABLE);
+    if (outcome instanceof WholeList.Invalid invalid) return Reply.refused(invalid.sentence());
     if (outcome instanceof WholeList.TooLong tooLong)
       return Reply.refused(QueryPages.tooLong(tooLong));
     // No client receives the reply of a closed list.

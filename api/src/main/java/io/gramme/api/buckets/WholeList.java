@@ -74,6 +74,9 @@ public final class WholeList {
     }
   }
 
+  /** The client must change its query. */
+  public record Invalid(String sentence) implements Outcome {}
+
   /** The names exceed their limit. */
   public record TooLong(long maxNameBytes) implements Outcome {
 

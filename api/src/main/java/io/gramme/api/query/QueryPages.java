@@ -106,6 +106,7 @@ public final class QueryPages {
     if (outcome instanceof Queries.Refused refused) return new WholeList.Refused(refused.why());
     if (outcome instanceof Queries.Insufficient insufficient)
       return new WholeList.Incomplete(insufficient.text());
+    if (outcome instanceof Queries.TooCostly costly) return new WholeList.Invalid(costly.text());
     Page read = (Page) outcome;
     return WholeList.Added.to(document, read.entries(), query::sizeOf, read.isEnd());
   }

@@ -12,6 +12,7 @@ import io.gramme.service.query.Queries.Outcome;
 import io.gramme.service.query.Queries.Page;
 import io.gramme.service.query.Queries.PageRequest;
 import io.gramme.service.query.Queries.Refused;
+import io.gramme.service.query.Queries.TooCostly;
 import io.gramme.vnode.QueryProtocol.TermSearch;
 import io.gramme.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
@@ -149,7 +150,7 @@ public final class IndexRound {
     search(effects, nowMillis);
     if (merge.shortage().isEmpty() || merge.awaitsResponse()) return effects;
     Insufficient shortage = insufficient(merge.shortage());
-    if (!shortage.obstacles().containsKey(Obstacle.RING_CHANGED)) return finish(shortage);
+    if (!shortage.obstacles().containsKey(Obstacle.RING_CHANGED)) return finish(failure(shortage));
     pausedBy = Optional.of(shortage);
     return effects;
   }
@@ -192,9 +193,16 @@ public final class IndexRound {
   /** A page that has results ends early, so that a slow stream continues. */
   private Outcome outcomeAtDeadline() {
     Shortage shortage = canDetectSilence ? merge.shortageAtDeadline() : merge.shortage();
-    if (!shortage.isEmpty()) return insufficient(shortage);
+    if (!shortage.isEmpty()) return failure(insufficient(shortage));
     if (!entries.results().isEmpty()) return new Page(entries.results(), false);
     return pausedBy.orElseGet(() -> new Refused(new Refusal.TimedOut()));
+  }
+
+  /** A long term fails the page only with the quorum, because a stale replica may have it alone. */
+  private Outcome failure(Insufficient shortage) {
+    return shortage.obstacles().containsKey(Obstacle.TERM_TOO_LONG)
+        ? new TooCostly("Invalid query: " + request.query().expression().tooCostly())
+        : shortage;
   }
 
   private Insufficient insufficient(Shortage shortage) {

@@ -11,7 +11,8 @@ public enum Obstacle {
   BUILDING("indexes are still being built"),
   UNVERIFIED("data may be missing until anti-entropy has compared the replicas"),
   RING_CHANGED("a later ring than this node knows"),
-  DISK("the store failed or is damaged");
+  DISK("the store failed or is damaged"),
+  TERM_TOO_LONG("a term is too long for term_regex");
 
   private final String text;
 
@@ -27,6 +28,7 @@ public enum Obstacle {
       case RING_CHANGED -> RING_CHANGED;
       case RING_BEHIND -> STARTING;
       case DEADLINE_PASSED -> SILENT;
+      case ANSWER_TOO_LARGE -> TERM_TOO_LONG;
       default -> DISK;
     };
   }

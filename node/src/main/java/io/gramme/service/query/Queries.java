@@ -94,6 +94,13 @@ public interface Queries {
     }
   }
 
+  /**
+   * The range has a term that is too long for the expression. The client must change its query.
+   *
+   * @param text the error for a client
+   */
+  record TooCostly(String text) implements Outcome {}
+
   /** The request failed for another reason. */
   record Refused(Refusal why) implements Outcome {}
 

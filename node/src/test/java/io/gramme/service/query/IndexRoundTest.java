@@ -280,6 +280,25 @@ class IndexRoundTest {
     assertThat(page.isEnd()).isFalse();
   }
 
+  @Test
+  void failsWhenTermIsTooLongForExpression() {
+    ring.store("long", tagged(1, "a".repeat(60_000)), THREE);
+    expression = TermExpression.parse(Blob.utf8("^a+$"));
+    assertThat(keys(page(10))).containsExactly("long");
+    expression = TermExpression.parse(Blob.utf8("(?:a?){990}b"));
+    assertThat(((Queries.TooCostly) page(10)).text())
+        .startsWith("Invalid query: term_regex has 1983 instructions")
+        .contains("at most 2115 bytes");
+  }
+
+  @Test
+  void succeedsWhenOnlyOneReplicaHasTermThatIsTooLong() {
+    ring.store("long", tagged(1, "a".repeat(60_000)), List.of(ANN));
+    ring.store("short", tagged(1, "b"), THREE);
+    expression = TermExpression.parse(Blob.utf8("(?:a?){990}b"));
+    assertThat(keys(page(10))).containsExactly("short");
+  }
+
   /** Each response has room for one of these terms, and the time has room for 50 responses. */
   private void storeTermsForSlowExpression() {
     expression = TermExpression.parse(Blob.utf8("a|x{1000}"));
