@@ -3,6 +3,7 @@ package io.gramme.vnode;
 import io.gramme.causality.LocalRecord;
 import io.gramme.merkle.LeafEntry;
 import io.gramme.model.Blob;
+import io.gramme.model.Bucket;
 import io.gramme.model.Durability;
 import io.gramme.model.Key;
 import io.gramme.stats.Metric;
@@ -64,11 +65,13 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The actor for the replica of one partition. It reads its store directly and therefore runs on a
  * dispatcher that permits blocking calls. Writes go to the store's group commit, which responds to
- * the sender.
+ * the sender. The scans of queries and lists go to {@link Scans}.
  */
 public final class Vnode extends AbstractBehavior<Command> {
 
@@ -91,19 +94,51 @@ public final class Vnode extends AbstractBehavior<Command> {
       Voters voters,
       RecordListener records) {}
 
+  /** Runs the scans of queries and lists, on any thread. */
+  @FunctionalInterface
+  interface Scans {
+
+    /**
+     * Runs a scan now or later, and returns true; or returns false if too many wait.
+     *
+     * @param bucket {@link Blob#EMPTY} for a list of buckets
+     */
+    boolean offer(String type, Blob bucket, Runnable scan);
+  }
+
+  /** The log of the actor's context is not for the threads of scans. */
+  private static final Logger LOG = LoggerFactory.getLogger(Vnode.class);
+
   private final Store store;
+  private final Scans scans;
   private final Dependencies dependencies;
   private final ThisNode node;
   private final PartitionReader reader;
   private final CommandGuard guard;
 
+  /** Held from the removal of damaged records until the replica is marked as unverified. */
+  private final Object scrubbing = new Object();
+
+  /** A vnode that runs each scan in its own turn, as a simulation needs it. */
   public static Behavior<Command> create(Store store, Dependencies dependencies) {
-    return Behaviors.setup(context -> new Vnode(context, store, dependencies));
+    return create(
+        store,
+        dependencies,
+        (type, bucket, scan) -> {
+          scan.run();
+          return true;
+        });
   }
 
-  private Vnode(ActorContext<Command> context, Store store, Dependencies dependencies) {
+  static Behavior<Command> create(Store store, Dependencies dependencies, Scans scans) {
+    return Behaviors.setup(context -> new Vnode(context, store, dependencies, scans));
+  }
+
+  private Vnode(
+      ActorContext<Command> context, Store store, Dependencies dependencies, Scans scans) {
     super(context);
     this.store = store;
+    this.scans = scans;
     this.dependencies = dependencies;
     this.node = dependencies.node();
     this.reader = new PartitionReader(store, node.id());
@@ -316,8 +351,12 @@ public final class Vnode extends AbstractBehavior<Command> {
         scrub,
         () -> {
           Optional<Blob> after = Optional.of(scrub.after()).filter(place -> place.size() > 0);
-          ScrubResult slice = store.scrub(after, scrub.limit());
-          if (!slice.removed().isEmpty()) dependencies.verified().markUnverified(scrub.partition());
+          ScrubResult slice;
+          synchronized (scrubbing) {
+            slice = store.scrub(after, scrub.limit());
+            if (!slice.removed().isEmpty())
+              dependencies.verified().markUnverified(scrub.partition());
+          }
           node.stats().count(Metric.SCRUB_RECORDS, slice.entries());
           node.stats().count(Metric.SCRUB_TREES_REPAIRED, slice.repaired());
           node.stats().count(Metric.SCRUB_DAMAGED, slice.removed().size());
@@ -356,17 +395,48 @@ public final class Vnode extends AbstractBehavior<Command> {
         group);
   }
 
-  private Behavior<Command> onListNames(ListNames listNames) {
-    return reply(
-        listNames,
-        () ->
-            new NamePageReader(listNames, node.nowMillis())
-                .read(store, node.id(), dependencies.verified().isVerified(listNames.partition())));
+  private Behavior<Command> onListNames(ListNames list) {
+    return scan(
+        list,
+        list.type(),
+        list.bucket(),
+        isVerified ->
+            new NamePageReader(list, node.nowMillis()).read(store, node.id(), isVerified));
   }
 
   private Behavior<Command> onFindTerms(FindTerms find) {
-    boolean isVerified = dependencies.verified().isVerified(find.partition());
-    return reply(find, () -> find.answer(store, node.id(), isVerified, node.nowMillis()));
+    Bucket bucket = find.search().query().bucket();
+    return scan(
+        find,
+        bucket.type(),
+        bucket.name(),
+        isVerified -> find.answer(store, node.id(), isVerified, node.nowMillis()));
+  }
+
+  private Behavior<Command> scan(
+      Command command, String type, Blob bucket, Function<Boolean, Reply> reading) {
+    if (!scans.offer(type, bucket, () -> reply(command, () -> scanned(command, reading))))
+      refuse(command, Reason.OVERLOADED);
+    return this;
+  }
+
+  /**
+   * The vnode continues during a scan, and can delete records: in a cleanup behind a new fence, or
+   * because they are damaged. The scan may then have missed them.
+   */
+  private Reply scanned(Command command, Function<Boolean, Reply> reading) {
+    VerifiedReplicas verified = dependencies.verified();
+    int losses = verified.lossCount(command.partition());
+    Reply reply = reading.apply(verified.isVerified(command.partition()));
+    boolean hasLostData;
+    synchronized (scrubbing) {
+      hasLostData = verified.lossCount(command.partition()) != losses;
+    }
+    Reply result = hasLostData ? reading.apply(false) : reply;
+    return guard
+        .refusal(command)
+        .<Reply>map(why -> new Refused(command.request(), node.id(), why))
+        .orElse(result);
   }
 
   /** Responds with the result of a read, or with the reason why it failed. */
@@ -399,19 +469,15 @@ public final class Vnode extends AbstractBehavior<Command> {
       work.run();
       delayedSince(startNanos);
     } catch (StoreDamagedException e) {
-      getContext()
-          .getLog()
-          .error(
-              "Partition {} has a damaged record: {}. The replica is unverified until anti-entropy"
-                  + " repairs it",
-              command.partition(),
-              e.getMessage());
+      LOG.error(
+          "Partition {} has a damaged record: {}. The replica is unverified until anti-entropy"
+              + " repairs it",
+          command.partition(),
+          e.getMessage());
       dependencies.verified().reportDamage(command.partition());
       refuse(command, Reason.RECORD_DAMAGED);
     } catch (StorageFailedException | StorageClosedException e) {
-      getContext()
-          .getLog()
-          .warn("Read of partition {} failed: {}", command.partition(), e.getMessage());
+      LOG.warn("Read of partition {} failed: {}", command.partition(), e.getMessage());
       refuse(command, Reason.STORE_FAILED);
     }
   }

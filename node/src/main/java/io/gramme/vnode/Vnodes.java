@@ -16,6 +16,7 @@ import java.util.function.IntFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -47,6 +48,7 @@ public final class Vnodes extends AbstractBehavior<Input> {
   private final ReplyBatches replies;
   private final Vnode.Dependencies dependencies;
   private final Map<Integer, ActorRef<Command>> vnodes = new HashMap<>();
+  private final ScanThreads scans = ScanThreads.forThisMachine();
 
   /**
    * @param stores returns the store of a partition
@@ -71,7 +73,13 @@ public final class Vnodes extends AbstractBehavior<Input> {
         .onMessage(Command.class, this::onCommand)
         .onMessage(CommandBatch.class, this::onCommandBatch)
         .onMessage(SearchPartitions.class, this::onSearchPartitions)
+        .onSignal(PostStop.class, stopped -> onPostStop())
         .build();
+  }
+
+  private Behavior<Input> onPostStop() {
+    scans.close();
+    return this;
   }
 
   private Behavior<Input> onCommand(Command command) {
@@ -111,7 +119,7 @@ public final class Vnodes extends AbstractBehavior<Input> {
         .spawn(
             Behaviors.supervise(
                     Behaviors.<Command>setup(
-                        context -> Vnode.create(stores.apply(partition), dependencies)))
+                        context -> Vnode.create(stores.apply(partition), dependencies, scans)))
                 .onFailure(SupervisorStrategy.restartWithBackoff(MIN_BACKOFF, MAX_BACKOFF, 0.2)),
             "p" + partition,
             DISPATCHER);

@@ -3,11 +3,15 @@ package io.gramme.vnode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.index.IndexName;
 import io.gramme.index.IndexPage;
 import io.gramme.index.Query;
+import io.gramme.index.Term;
 import io.gramme.index.TermEntry;
 import io.gramme.index.TermRange;
+import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
+import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.storage.DataDirectory;
 import io.gramme.vnode.BatchProtocol.ReplyBatch;
@@ -15,6 +19,9 @@ import io.gramme.vnode.QueryProtocol.SearchPartitions;
 import io.gramme.vnode.QueryProtocol.Target;
 import io.gramme.vnode.QueryProtocol.TermSearch;
 import io.gramme.vnode.QueryProtocol.TermsFound;
+import io.gramme.vnode.VnodeProtocol.Get;
+import io.gramme.vnode.VnodeProtocol.KeyRead;
+import io.gramme.vnode.VnodeProtocol.ListNames;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import io.gramme.vnode.VnodeProtocol.Refused;
 import io.gramme.vnode.VnodeProtocol.Reply;
@@ -22,6 +29,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
@@ -73,6 +83,81 @@ class VnodeQueryTest {
     }
   }
 
+  /** A search waits for the monitor of its store, and a read of a key does not. */
+  @Test
+  void readsKeysWhileScansOfAllPartitionsBlock(@TempDir Path root) {
+    Fences fences = new Fences();
+    IntStream.range(0, 128).forEach(partition -> fences.adopt(partition, 4));
+    try (DataDirectory directory = MemoryVnodes.open(root, ANN)) {
+      var store = directory.store(0);
+      var dependencies =
+          MemoryVnodes.dependencies(directory, () -> 1, VerifiedReplicas.allVerified(), fences);
+      ActorRef<Object> vnodes = KIT.spawn(Vnodes.create(any -> store, dependencies)).unsafeUpcast();
+      TestProbe<Reply> reads = KIT.createTestProbe();
+      Query query =
+          new Query(Bucket.of("carts"), TermRange.exactly(IndexName.of("tag_bin"), Term.EMPTY));
+      synchronized (store) {
+        vnodes.tell(search(query, 128, replies.ref().narrow()));
+        vnodes.tell(new Get(1, 0, Key.of("carts", "ann"), 60_000, reads.ref()));
+        reads.expectMessageClass(KeyRead.class);
+      }
+      for (int count = 0; count < 128; )
+        count += replies.expectMessageClass(ReplyBatch.class).replies().size();
+    }
+  }
+
+  @Test
+  void rejectsScanWhenFenceRisesDuringIt(@TempDir Path root) {
+    Reply reply =
+        scanDuring(
+            root,
+            (fences, verified) -> {
+              fences.adopt(0, 5);
+              fences.raise(0, 5);
+            });
+    assertThat(reply).isEqualTo(new Refused(0, ANN, Reason.RING_CHANGED));
+  }
+
+  @Test
+  void rejectsScanWhenReplicaLosesDataDuringIt(@TempDir Path root) {
+    assertThat(scanDuring(root, (fences, verified) -> verified.markUnverified(0)))
+        .isEqualTo(new Refused(0, ANN, Reason.UNVERIFIED));
+  }
+
+  /** The first reading of the clock checks the deadline, and the second belongs to the scan. */
+  private static Reply scanDuring(Path root, BiConsumer<Fences, VerifiedReplicas> event) {
+    Fences fences = new Fences();
+    fences.adopt(0, 4);
+    VerifiedReplicas verified = VerifiedReplicas.allVerified();
+    AtomicInteger readings = new AtomicInteger();
+    LongSupplier clock =
+        () -> {
+          if (readings.incrementAndGet() == 2) event.accept(fences, verified);
+          return 1;
+        };
+    try (DataDirectory directory = MemoryVnodes.open(root, ANN)) {
+      var dependencies = MemoryVnodes.dependencies(directory, clock, verified, fences);
+      TestInbox<Reply> inbox = TestInbox.create();
+      BehaviorTestKit.create(Vnode.create(directory.store(0), dependencies))
+          .run(search(1, inbox.getRef()).commands(inbox.getRef()).get(0));
+      return inbox.receiveMessage();
+    }
+  }
+
+  @Test
+  void rejectsListWhenTooManyScansWait(@TempDir Path root) {
+    try (DataDirectory directory = MemoryVnodes.open(root, ANN)) {
+      var dependencies =
+          MemoryVnodes.dependencies(
+              directory, () -> 1, VerifiedReplicas.allVerified(), new Fences());
+      TestInbox<Reply> inbox = TestInbox.create();
+      BehaviorTestKit.create(
+              Vnode.create(directory.store(0), dependencies, (type, bucket, scan) -> false))
+          .run(new ListNames(1, 0, "default", Blob.EMPTY, Blob.EMPTY, 1, 1, inbox.getRef()));
+      inbox.expectMessage(new Refused(1, ANN, Reason.OVERLOADED));
+    }
+  }
+
   @Test
   void sendsAllResponsesInOneBatchAndStops() {
     TestInbox<Object> inbox = TestInbox.create();
@@ -95,7 +180,10 @@ class VnodeQueryTest {
   }
 
   private static SearchPartitions search(int partitions, ActorRef<Reply> replyTo) {
-    Query query = new Query(Bucket.of("carts"), TermRange.ALL_KEYS);
+    return search(new Query(Bucket.of("carts"), TermRange.ALL_KEYS), partitions, replyTo);
+  }
+
+  private static SearchPartitions search(Query query, int partitions, ActorRef<Reply> replyTo) {
     return new SearchPartitions(
         new TermSearch(query, TermEntry.START, 8, 1_000),
         IntStream.range(0, partitions).mapToObj(each -> new Target(each, each, 4)).toList(),

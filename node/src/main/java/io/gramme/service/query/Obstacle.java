@@ -11,6 +11,7 @@ public enum Obstacle {
   BUILDING("indexes are still being built"),
   UNVERIFIED("data may be missing until anti-entropy has compared the replicas"),
   RING_CHANGED("a later ring than this node knows"),
+  OVERLOADED("too many scans wait"),
   DISK("the store failed or is damaged"),
   TERM_TOO_LONG("a term is too long for term_regex");
 
@@ -29,6 +30,7 @@ public enum Obstacle {
       case RING_BEHIND -> STARTING;
       case DEADLINE_PASSED -> SILENT;
       case ANSWER_TOO_LARGE -> TERM_TOO_LONG;
+      case OVERLOADED -> OVERLOADED;
       default -> DISK;
     };
   }
