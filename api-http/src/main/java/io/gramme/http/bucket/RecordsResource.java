@@ -1,5 +1,6 @@
 package io.gramme.http.bucket;
 
+import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.limits.Limits;
 import io.gramme.causality.Siblings;
 import io.gramme.codec.MalformedBytesException;
@@ -16,10 +17,10 @@ import io.gramme.quorum.Quorum;
 import io.gramme.service.backup.RecordPage;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.status.Admin;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 
 /**
  * Reads many keys of a bucket with one request, for import and export. A quorum of primaries
@@ -29,18 +30,20 @@ public final class RecordsResource {
 
   private static final int READS_IN_FLIGHT = 16;
 
-  /** A page ends with the record that reaches this size. */
-  private static final long PAGE_BYTES = 1 << 20;
-
   private final KeyValue store;
   private final Admin admin;
   private final Limits limits;
+  private final ByteBudget responses;
   private final ReadOptions options;
 
-  public RecordsResource(KeyValue store, Admin admin, Limits limits) {
+  /**
+   * @param responses the memory budget for responses
+   */
+  public RecordsResource(KeyValue store, Admin admin, Limits limits, ByteBudget responses) {
     this.store = store.unmeasured();
     this.admin = admin;
     this.limits = limits;
+    this.responses = responses;
     this.options =
         new ReadOptions(
             Quorum.QUORUM,
@@ -57,7 +60,7 @@ public final class RecordsResource {
     try {
       Blob names = request.query().base64("names").orElse(Blob.EMPTY);
       Reading reading = new Reading(RecordPage.requestedKeys(path.toBucket(), names));
-      return DeferredResponse.later(reading.next(), response -> response);
+      return DeferredResponse.later(reading.all(), response -> response);
     } catch (MalformedBytesException malformed) {
       return DeferredResponse.now(
           Response.text(400, "names is no list of keys: " + malformed.getMessage() + "\n"));
@@ -69,39 +72,44 @@ public final class RecordsResource {
 
     private final List<Key> keys;
     private final long nowMillis = store.nowMillis();
-    private final List<Siblings> records = new ArrayList<>();
-    private long bytes;
+    private final FinishedReads finished = new FinishedReads(responses);
 
     Reading(List<Key> keys) {
       this.keys = keys;
     }
 
-    CompletionStage<Response> next() {
-      if (records.size() == keys.size() || bytes >= PAGE_BYTES)
-        return CompletableFuture.completedStage(page());
-      List<CompletableFuture<ReadOutcome>> reads =
-          keys.subList(records.size(), keys.size()).stream()
-              .limit(READS_IN_FLIGHT)
-              .map(key -> store.getState(key, options).toCompletableFuture())
-              .toList();
-      return CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new))
-          .thenCompose(done -> onRead(reads.stream().map(CompletableFuture::join).toList()));
+    /** The server makes its own reservation for the response. */
+    CompletionStage<Response> all() {
+      return CompletableFuture.completedStage(0)
+          .thenCompose(this::from)
+          .whenComplete((response, failure) -> finished.close());
     }
 
-    private CompletionStage<Response> onRead(List<ReadOutcome> outcomes) {
-      for (ReadOutcome outcome : outcomes) {
-        if (bytes >= PAGE_BYTES) break;
+    private CompletionStage<Response> from(int first) {
+      if (finished.isClosed())
+        return CompletableFuture.completedStage(Response.overloaded(responses.refusal()));
+      List<ReadOutcome> outcomes = finished.inOrder();
+      for (ReadOutcome outcome : outcomes)
         if (outcome instanceof ReadOutcome.Refused refused)
           return CompletableFuture.completedStage(new RefusalResponse(refused.why()).response());
-        Siblings siblings =
-            outcome instanceof ReadOutcome.Found found ? found.siblings() : Siblings.NONE;
-        records.add(siblings);
-        bytes += siblings.maxEncodedBytes();
-      }
-      return next();
+      if (first == keys.size() || finished.isFull())
+        return CompletableFuture.completedStage(
+            page(outcomes.stream().map(FinishedReads::siblings).toList()));
+      int end = Math.min(keys.size(), first + READS_IN_FLIGHT);
+      return CompletableFuture.allOf(
+              IntStream.range(first, end).mapToObj(this::read).toArray(CompletableFuture[]::new))
+          .thenCompose(done -> from(end));
     }
 
-    private Response page() {
+    /** The result has no reference to the record, so that a dropped one occupies no memory. */
+    private CompletableFuture<Void> read(int place) {
+      return store
+          .getState(keys.get(place), options)
+          .thenAccept(outcome -> finished.add(place, outcome))
+          .toCompletableFuture();
+    }
+
+    private Response page(List<Siblings> records) {
       String ring = admin.self().ringRoot().orElse("");
       RecordPage page =
           new RecordPage(

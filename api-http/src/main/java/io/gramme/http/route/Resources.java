@@ -69,7 +69,7 @@ public record Resources(
         new ListingResource(services.listing(), limits, memory.responses()),
         new QueryResource(services.queries(), limits, memory.responses()),
         new ChangesResource(services.feeds(), services.store()::nowMillis, limits),
-        new RecordsResource(services.store(), services.admin(), limits),
+        new RecordsResource(services.store(), services.admin(), limits, memory.responses()),
         properties,
         types,
         new SystemResource(services.admin(), operatorPort, memory, counts),

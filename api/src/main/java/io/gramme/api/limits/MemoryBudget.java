@@ -11,6 +11,7 @@ package io.gramme.api.limits;
  *   <li>a response, until the client has received it: a value, siblings, properties, a document of
  *       {@code /admin}, a list;
  *   <li>a list that is sent in one piece, from its first name, as JSON text;
+ *   <li>the records of an export or import that are read, while other reads of their page run;
  *   <li>the documents of a streamed list that the client has not received.
  * </ul>
  *
