@@ -17,9 +17,7 @@ import java.util.List;
  */
 final class NamePageReader {
 
-  /**
-   * The maximum size of the values that are read for one page, except for the last value: 4 MiB.
-   */
+  /** The maximum size of the records that are read for one page, except for the last: 4 MiB. */
   private static final long MAX_DATA_BYTES = 4 << 20;
 
   private final ListNames listNames;
@@ -96,7 +94,7 @@ final class NamePageReader {
 
   private void scan(LocalRecord record) {
     scanned++;
-    dataBytes += record.siblings().dataBytes();
+    dataBytes += record.siblings().maxEncodedBytes();
   }
 
   private boolean exists(LocalRecord record) {

@@ -133,6 +133,14 @@ class VnodeListingTest {
   }
 
   @Test
+  void endsPageEarlyWhenMetadataIsLarge() {
+    Value value = new Value("a/" + "b".repeat(60_000), List.of(), Blob.EMPTY);
+    for (int i = 0; i < 80; i++) store(key("default", "b", "k" + i), value, false);
+    assertThat(list("default", "b", Blob.EMPTY, 1_000).isEnd()).isFalse();
+    assertThat(keys("b", 1_000)).hasSize(80);
+  }
+
+  @Test
   void returnsWhetherReplicaIsVerified() {
     assertThat(list("default", "b", Blob.EMPTY, 1).isVerified()).isTrue();
     verified.markUnverified(7);
