@@ -21,12 +21,16 @@ import java.util.List;
  */
 final class RecordPageReader implements Store.RecordVisitor {
 
+  /** The maximum size of the records that a page reads and omits, except for the last: 16 MiB. */
+  private static final long MAX_OMITTED_BYTES = 16 << 20;
+
   private final FetchRecords fetch;
   private final List<RecordCopy> copies = new ArrayList<>();
   private Blob last;
   private boolean isEnd = true;
   private int scanned;
   private long bytes;
+  private long omittedBytes;
 
   RecordPageReader(FetchRecords fetch) {
     this.fetch = fetch;
@@ -35,12 +39,14 @@ final class RecordPageReader implements Store.RecordVisitor {
 
   @Override
   public boolean visit(Key key, LocalRecord record) {
-    if (scanned == RecordPage.MAX_SCANNED) return stop();
+    if (scanned == RecordPage.MAX_SCANNED || omittedBytes >= MAX_OMITTED_BYTES) return stop();
     if (fetch.asksFor(record.policy())) {
       long more = bytes(key, record);
       if (!copies.isEmpty() && bytes + more > fetch.bytesLimit()) return stop();
       bytes += more;
       copies.add(new RecordCopy(key, record.siblings(), record.policy()));
+    } else {
+      omittedBytes += record.siblings().maxEncodedBytes();
     }
     scanned++;
     last = position(key);
