@@ -334,6 +334,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
     PeerEndpoints current = rules.endpoints(state, gossipSender.acceptance(), hosts);
     if (!current.equals(endpoints)) dependencies.endpoints().accept(current);
     endpoints = current;
-    seedTasks.update(state, peers);
+    // Until its journal is read, a node that has left looks like a new one, and would ask to join.
+    if (isStateRead) seedTasks.update(state, peers);
   }
 }

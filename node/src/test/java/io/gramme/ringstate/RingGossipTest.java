@@ -52,6 +52,7 @@ class RingGossipTest {
   private final BlockingDeque<PeerEndpoints> endpoints = new LinkedBlockingDeque<>();
   private final BlockingDeque<MembershipStatus> statuses = new LinkedBlockingDeque<>();
   private final BlockingDeque<Long> earlierStarts = new LinkedBlockingDeque<>();
+  private final BlockingDeque<Change> staged = new LinkedBlockingDeque<>();
 
   RingGossipTest() {
     kit.spawn(forwarding(bobsKeeper.getRef()), RingKeeper.PATH);
@@ -183,9 +184,22 @@ class RingGossipTest {
   @Test
   void nodeWithoutRingAdoptsRingOfSeedThatContainsIt() {
     byte[] ringSnapshot = RingSnapshot.of(founded(ANN, BOB)).toBytes();
-    start(List.of("bob:8098"), ringSnapshot);
+    start(List.of("bob:8098"), ringSnapshot).tell(new RingStateChanged(RingState.BLANK));
     RingProtocol.Adopt adopt = keeper.expectMessageClass(RingProtocol.Adopt.class);
     assertThat(adopt.snapshot()).isEqualTo(ringSnapshot);
+  }
+
+  @Test
+  void nodeThatHasLeftAsksNoSeedWhileItReadsItsJournal() throws InterruptedException {
+    RingState others = founded(BOB, CAT);
+    ActorRef<RingGossip.Command> gossip =
+        start(List.of("bob:8098"), RingSnapshot.of(others).toBytes());
+    gossip.tell(new PeersChanged(Peers.NONE));
+    assertThat(staged.poll(500, TimeUnit.MILLISECONDS)).isNull();
+    gossip.tell(new RingStateChanged(others));
+    assertThat(statuses.poll(1, TimeUnit.MINUTES).kind())
+        .isEqualTo(MembershipStatus.Kind.NOT_A_MEMBER);
+    assertThat(staged).isEmpty();
   }
 
   @Test
@@ -224,6 +238,7 @@ class RingGossipTest {
           @Override
           public CompletionStage<Reply> stage(
               String hostAndPort, Change change, NodeDescriptor self) {
+            staged.add(change);
             return CompletableFuture.completedFuture(new NoAnswer());
           }
         };
