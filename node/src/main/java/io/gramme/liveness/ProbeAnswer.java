@@ -89,6 +89,14 @@ public record ProbeAnswer(
     return !root.equals(RingId.NONE) && !ringRoot.equals(RingId.NONE) && !ringRoot.equals(root);
   }
 
+  /** Whether this start of a node has sent the answer, and no other process with its id. */
+  public boolean isFrom(NodeDescriptor node) {
+    return id.equals(node.id())
+        && startCount == node.startCount()
+        && directoryId.equals(node.directoryId())
+        && http.equals(node.http());
+  }
+
   public boolean isInCluster() {
     return !clusterId.isEmpty();
   }

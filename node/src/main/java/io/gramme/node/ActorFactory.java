@@ -304,7 +304,8 @@ final class ActorFactory {
             this::isJournalFull,
             now -> guardian.tell(new NodeGuardian.RingPublished(now)),
             state -> guardian.tell(new NodeGuardian.RingStatePublished(state)),
-            delta -> guardian.tell(new NodeGuardian.RingDeltaPublished(delta))));
+            delta -> guardian.tell(new NodeGuardian.RingDeltaPublished(delta)),
+            dependencies.view()::publishRejected));
   }
 
   Behavior<RingGossip.Command> ringGossip(ActorRef<RingProtocol.Command> ring, ComparedDisk disk) {

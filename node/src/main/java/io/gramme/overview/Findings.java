@@ -27,6 +27,7 @@ public record Findings(ClusterState cluster) {
     RingHealth ring = cluster.ring().get();
     for (MemberState member : cluster.members())
       found.addAll(new MemberFindings(cluster, ring, member).problems());
+    found.addAll(new DuplicateFindings(cluster).problems());
     found.addAll(new QuorumFindings(cluster, ring).problems());
     found.addAll(new VoteFindings(cluster, ring).problems());
     found.addAll(new ExperienceFindings(cluster).problems());

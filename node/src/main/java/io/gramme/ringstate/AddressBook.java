@@ -96,24 +96,42 @@ public record AddressBook(SortedMap<NodeId, NodeAddress> entries) {
    */
   public record Moved(NodeAddress known) implements IdentityCheck {
 
-    /** Whether the node at the known address is still the earlier start. */
+    /** Nodes of all versions send these words, and {@link #isDuplicate} compares them. */
+    private static final String RUNS_ALREADY = " runs already at ";
+
+    /** Whether an objection states that another process has the id. */
+    static boolean isDuplicate(String objection) {
+      return objection.contains(RUNS_ALREADY);
+    }
+
+    /**
+     * Whether another process than the newcomer uses the known directory at the known address. It
+     * may have restarted since its entry in the book.
+     */
     boolean isStillRunning(NodeDescriptor newcomer, ProbeAnswer answer) {
       return answer.id().equals(newcomer.id())
-          && answer.startCount() == known.startCount()
-          && answer.directoryId().equals(known.directoryId());
+          && answer.startCount() >= known.startCount()
+          && answer.directoryId().equals(known.directoryId())
+          && !answer.isFrom(newcomer);
+    }
+
+    /** Whether the newcomer has the known directory, or a copy of it. */
+    boolean hasSameDirectory(NodeDescriptor newcomer) {
+      return known.directoryId().equals(newcomer.directoryId());
     }
 
     /** The reason to reject the new node while the earlier one runs. */
     String message(NodeDescriptor newcomer) {
       return "node "
           + newcomer.id()
-          + " runs already at "
+          + RUNS_ALREADY
           + known.http()
           + " since start "
           + known.startCount()
-          + (known.directoryId().equals(newcomer.directoryId())
-              ? ", and this one has a copy of the data directory: stop one of them"
-              : ": stop it, or give this one another id");
+          + (hasSameDirectory(newcomer)
+              ? ", and this one has a copy of the data directory: stop this one"
+              : ": stop this one, or give it another id")
+          + ". If this one is the right one, stop the other and then restart this one";
     }
   }
 

@@ -83,7 +83,7 @@ final class GossipSender {
   }
 
   private void open(NodeId peer, RingState state) {
-    if (state.isBlank()) return;
+    if (state.isBlank() || acceptance.isDuplicate()) return;
     if (needsIntroduction(peer, state)) transport.introduce(peer);
     else if (!isPaused) transport.send(List.of(peer), GossipMessage.opening(state));
   }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /**
  * Which peers have accepted this node since its start. Each peer receives this node's address. It
  * objects if it knows another node with the same id, or a later start of this one. An objecting
- * peer is asked again.
+ * peer is asked again, unless this node {@link #isDuplicate}.
  *
  * @param accepting the peers that accept this node
  * @param objections the reasons of all others, for operators
@@ -32,6 +32,7 @@ record PeerAcceptance(Set<NodeId> accepting, SortedMap<NodeId, String> objection
    * @param objection empty if the peer accepts this node
    */
   PeerAcceptance with(NodeId peer, String objection) {
+    if (isDuplicate()) return this;
     Set<NodeId> accepted = new HashSet<>(accepting);
     SortedMap<NodeId, String> rejected = new TreeMap<>(objections);
     accepted.remove(peer);
@@ -43,10 +44,19 @@ record PeerAcceptance(Set<NodeId> accepting, SortedMap<NodeId, String> objection
 
   /** Removes objections of unreachable peers if at least one peer accepts this node. */
   PeerAcceptance withReachable(Set<NodeId> reachable) {
+    if (isDuplicate()) return this;
     if (accepting.isEmpty() || reachable.containsAll(objections.keySet())) return this;
     SortedMap<NodeId, String> rejected = new TreeMap<>(objections);
     rejected.keySet().retainAll(reachable);
     return new PeerAcceptance(accepting, rejected);
+  }
+
+  /**
+   * Whether a peer has found another process with this id. That is final for this start: a peer
+   * that is asked again would accept this node while the other process restarts.
+   */
+  boolean isDuplicate() {
+    return objections.values().stream().anyMatch(AddressBook.Moved::isDuplicate);
   }
 
   /** Whether a peer has not accepted this node yet. */

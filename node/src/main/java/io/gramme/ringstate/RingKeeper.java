@@ -88,8 +88,16 @@ public final class RingKeeper
   private record PlanBuilt(MembershipPlan plan, Commit commit) implements Command {}
 
   /** The earlier address of a node was probed. */
-  private record OldAddressProbed(Newcomer newcomer, Optional<ProbeAnswer> answer)
+  private record OldAddressProbed(Newcomer newcomer, int probesLeft, Optional<ProbeAnswer> answer)
       implements Command {}
+
+  /** It is time to probe the earlier address of a node again. */
+  private record OldAddressDue(Newcomer newcomer, int probesLeft) implements Command {}
+
+  /** It is time to check which rejected processes still run. */
+  private record RejectedDue() implements Command {}
+
+  private record RejectedProbed(NodeDescriptor process, boolean hasAnswered) implements Command {}
 
   /** A node whose address has changed, and the next steps for both results of the probe. */
   private record Newcomer(
@@ -109,6 +117,7 @@ public final class RingKeeper
    * @param ring receives the current ring when it or its transfer marks change
    * @param state receives the ring state after recovery and after each change
    * @param delta receives each change that this node made, after {@code state}; all peers need it
+   * @param rejected receives the running processes that this node has rejected for their id
    */
   public record Dependencies(
       NodeDescriptor self,
@@ -118,9 +127,21 @@ public final class RingKeeper
       BooleanSupplier isDiskFull,
       Consumer<Ring> ring,
       Consumer<RingState> state,
-      Consumer<RingDelta> delta) {}
+      Consumer<RingDelta> delta,
+      Consumer<List<NodeDescriptor>> rejected) {}
 
   private static final int SNAPSHOT_EVERY = 100;
+
+  /** The unanswered probes after which a node with another directory takes a member's place. */
+  private static final int PROBES_BEFORE_OTHER_DIRECTORY = 6;
+
+  /**
+   * A member that moves with its directory waits for fewer: in containers, each restart is a move.
+   */
+  private static final int PROBES_BEFORE_SAME_DIRECTORY = 2;
+
+  private static final Duration PROBE_PAUSE = Duration.ofMillis(500);
+  private static final Duration PROBE_REJECTED_EVERY = Duration.ofSeconds(2);
 
   /** For changes that peers and transfers send again if they were not stored. */
   private static final Consumer<JournalError> IGNORED = reason -> {};
@@ -138,6 +159,8 @@ public final class RingKeeper
   /** For each node, the last start before the one in the address book. */
   private final Map<NodeId, Long> earlierStarts = new HashMap<>();
 
+  private final RejectedProcesses rejected = new RejectedProcesses();
+  private boolean isProbingRejected;
   private Peers peers = Peers.NONE;
   private Optional<Ring> published = Optional.empty();
 
@@ -207,6 +230,9 @@ public final class RingKeeper
         .onCommand(PublishMark.class, this::onPublishMark)
         .onCommand(Introduce.class, this::onIntroduce)
         .onCommand(OldAddressProbed.class, this::onOldAddressProbed)
+        .onCommand(OldAddressDue.class, this::onOldAddressDue)
+        .onCommand(RejectedDue.class, this::onRejectedDue)
+        .onCommand(RejectedProbed.class, this::onRejectedProbed)
         .onCommand(MergeDelta.class, this::onMergeDelta)
         .onCommand(PeersChanged.class, this::onPeersChanged)
         .build();
@@ -215,13 +241,20 @@ public final class RingKeeper
   @Override
   public SignalHandler<RingState> signalHandler() {
     return newSignalHandlerBuilder()
-        .onSignal(RecoveryCompleted.class, (state, signal) -> publish(state))
+        .onSignal(RecoveryCompleted.class, (state, signal) -> onRecovered(state))
         .onSignal(
             JournalPersistRejected.class,
             (state, signal) -> onNotStored(JournalError.NOT_ENCODABLE))
         .onSignal(
             JournalPersistFailed.class, (state, signal) -> onNotStored(JournalError.WRITE_FAILED))
         .build();
+  }
+
+  /** A restart of the actor can lose the message that continues the probes. */
+  private void onRecovered(RingState state) {
+    publish(state);
+    isProbingRejected = false;
+    publishRejected();
   }
 
   private void onNotStored(JournalError reason) {
@@ -380,27 +413,95 @@ public final class RingKeeper
     if (check instanceof AddressBook.Accepted) return whenAccepted.apply(state);
     if (check instanceof AddressBook.Moved moved) {
       Newcomer newcomer = new Newcomer(descriptor, moved, whenAccepted, whenRefused);
-      context.pipeToSelf(
-          dependencies.probe().probe(moved.known().http(), dependencies.self().id()),
-          (answer, failure) ->
-              new OldAddressProbed(newcomer, failure == null ? answer : Optional.empty()));
-    } else {
-      whenRefused.accept(((AddressBook.Stale) check).message());
+      Optional<String> earlier = rejected.reason(descriptor);
+      if (earlier.isPresent()) return reject(newcomer, earlier.get());
+      return probeOldAddress(newcomer, probesFor(state, newcomer));
     }
+    whenRefused.accept(((AddressBook.Stale) check).message());
     return Effect().none();
   }
 
+  /** A node that is only staged has no place to lose, and its request has a short timeout. */
+  private static int probesFor(RingState state, Newcomer newcomer) {
+    NodeId id = newcomer.descriptor().id();
+    if (state.ring().filter(ring -> ring.participants().contains(id)).isEmpty()) return 1;
+    return newcomer.before().hasSameDirectory(newcomer.descriptor())
+        ? PROBES_BEFORE_SAME_DIRECTORY
+        : PROBES_BEFORE_OTHER_DIRECTORY;
+  }
+
+  private Effect<EncodedRingDelta, RingState> probeOldAddress(Newcomer newcomer, int probes) {
+    context.pipeToSelf(
+        dependencies.probe().probe(newcomer.before().known().http(), dependencies.self().id()),
+        (answer, failure) ->
+            new OldAddressProbed(
+                newcomer, probes - 1, failure == null ? answer : Optional.empty()));
+    return Effect().none();
+  }
+
+  private Effect<EncodedRingDelta, RingState> onOldAddressDue(RingState state, OldAddressDue due) {
+    return probeOldAddress(due.newcomer(), due.probesLeft());
+  }
+
+  /** The answer of another node shows at once that the earlier start has left its address. */
   private Effect<EncodedRingDelta, RingState> onOldAddressProbed(
       RingState state, OldAddressProbed probed) {
     Newcomer newcomer = probed.newcomer();
-    boolean isTaken =
-        probed
-            .answer()
-            .filter(answer -> newcomer.before().isStillRunning(newcomer.descriptor(), answer))
-            .isPresent();
-    if (!isTaken) return newcomer.whenAccepted().apply(state);
-    newcomer.whenRefused().accept(newcomer.before().message(newcomer.descriptor()));
+    NodeDescriptor descriptor = newcomer.descriptor();
+    boolean isOutdated =
+        !rules.checkIdentity(state, descriptor).equals(newcomer.before())
+            || rejected.reason(descriptor).isPresent();
+    if (isOutdated)
+      return checkIdentity(state, descriptor, newcomer.whenAccepted(), newcomer.whenRefused());
+    if (probed.answer().filter(it -> newcomer.before().isStillRunning(descriptor, it)).isPresent())
+      return reject(newcomer, newcomer.before().message(descriptor));
+    if (probed.answer().isPresent() || probed.probesLeft() == 0)
+      return newcomer.whenAccepted().apply(state);
+    context.scheduleOnce(
+        PROBE_PAUSE, context.getSelf(), new OldAddressDue(newcomer, probed.probesLeft()));
     return Effect().none();
+  }
+
+  private Effect<EncodedRingDelta, RingState> reject(Newcomer newcomer, String reason) {
+    NodeDescriptor process = newcomer.descriptor();
+    if (rejected.reason(process).isEmpty())
+      context
+          .getLog()
+          .warn(
+              "Rejected the process at {}: node {} runs at {}",
+              process.http(),
+              process.id(),
+              newcomer.before().known().http());
+    rejected.add(process, reason);
+    publishRejected();
+    newcomer.whenRefused().accept(reason);
+    return Effect().none();
+  }
+
+  private Effect<EncodedRingDelta, RingState> onRejectedDue(RingState state, RejectedDue due) {
+    isProbingRejected = false;
+    for (NodeDescriptor process : rejected.running())
+      context.pipeToSelf(
+          dependencies.probe().probe(process.http(), dependencies.self().id()),
+          (answer, failure) ->
+              new RejectedProbed(
+                  process, failure == null && answer.filter(it -> it.isFrom(process)).isPresent()));
+    return Effect().none();
+  }
+
+  private Effect<EncodedRingDelta, RingState> onRejectedProbed(
+      RingState state, RejectedProbed probed) {
+    rejected.onProbed(probed.process(), probed.hasAnswered());
+    publishRejected();
+    return Effect().none();
+  }
+
+  private void publishRejected() {
+    List<NodeDescriptor> running = rejected.running();
+    dependencies.rejected().accept(running);
+    if (running.isEmpty() || isProbingRejected) return;
+    isProbingRejected = true;
+    context.scheduleOnce(PROBE_REJECTED_EVERY, context.getSelf(), new RejectedDue());
   }
 
   private Effect<EncodedRingDelta, RingState> onMergeDelta(RingState state, MergeDelta delta) {

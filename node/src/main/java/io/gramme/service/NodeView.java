@@ -8,6 +8,7 @@ import io.gramme.causality.HybridClock;
 import io.gramme.causality.SteadyClock;
 import io.gramme.hints.HintsView;
 import io.gramme.liveness.FormatVersions;
+import io.gramme.liveness.NodeDescriptor;
 import io.gramme.liveness.Peers;
 import io.gramme.liveness.ProbeAnswer;
 import io.gramme.model.Feature;
@@ -22,6 +23,7 @@ import io.gramme.transfer.TransfersView;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -40,6 +42,7 @@ public final class NodeView {
   private volatile Ring ring;
   private volatile RingState state;
   private volatile MembershipStatus membershipStatus = MembershipStatus.UNKNOWN;
+  private volatile List<NodeDescriptor> rejected = List.of();
   private volatile boolean isComparingDisk;
   private volatile boolean hasAcknowledgedWrites;
   private volatile String waitingFor = "";
@@ -96,6 +99,15 @@ public final class NodeView {
     return isComparingDisk && membershipStatus.mayServe()
         ? MembershipStatus.COMPARING
         : membershipStatus;
+  }
+
+  public void publishRejected(List<NodeDescriptor> now) {
+    rejected = now;
+  }
+
+  /** The running processes that this node has rejected, because another node has their id. */
+  public List<NodeDescriptor> rejected() {
+    return rejected;
   }
 
   /** The reason for a client while this node may not serve, or lacks its ring or its buckets. */

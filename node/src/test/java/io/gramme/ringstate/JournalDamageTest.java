@@ -207,7 +207,8 @@ class JournalDamageTest {
                       () -> false,
                       now -> {},
                       now -> state = Optional.of(now),
-                      delta -> {})));
+                      delta -> {},
+                      rejected -> {})));
     }
 
     void createRing() {

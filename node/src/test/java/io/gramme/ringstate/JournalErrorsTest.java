@@ -201,6 +201,7 @@ class JournalErrorsTest {
                 isDiskFull::get,
                 ring -> {},
                 state -> {},
-                delta -> {})));
+                delta -> {},
+                rejected -> {})));
   }
 }

@@ -80,10 +80,10 @@ class RingGossipTest {
   void rejectedNodeNeitherServesNorGossipsUntilPeerAcceptsIt() {
     ActorRef<RingGossip.Command> gossip = inTheRingOf(ANN, BOB, CAT);
     ActorRef<IntroductionReply> replies = bobsKeeper.expectMessageClass(Introduce.class).replyTo();
-    replies.tell(new IntroductionReply(CAT, "node ann runs already"));
+    replies.tell(new IntroductionReply(CAT, "node ann was last seen"));
     Awaitility.await().until(() -> !statuses.peekLast().mayServe());
     assertThat(statuses.peekLast())
-        .isEqualTo(new MembershipStatus(MembershipStatus.Kind.REFUSED, "node ann runs already"));
+        .isEqualTo(new MembershipStatus(MembershipStatus.Kind.REFUSED, "node ann was last seen"));
     replies.tell(new IntroductionReply(BOB, ""));
     gossip.tell(new Broadcast(founded(ANN, BOB, CAT).everything()));
     bobsGossip.expectNoMessage(Duration.ofMillis(100));
@@ -94,12 +94,31 @@ class RingGossipTest {
     assertThat(endpoints.peekLast().mayJoin()).isTrue();
   }
 
+  /** Bob may have restarted, or have a version that accepts a duplicate after one missed probe. */
+  @Test
+  void duplicateStaysRejectedAndAsksNoPeerAgain() {
+    ActorRef<RingGossip.Command> gossip = inTheRingOf(ANN, BOB, CAT);
+    ActorRef<IntroductionReply> replies = bobsKeeper.expectMessageClass(Introduce.class).replyTo();
+    replies.tell(new IntroductionReply(CAT, "node ann runs already at h9:1 since start 1"));
+    Awaitility.await().until(() -> !statuses.peekLast().mayServe());
+    // Introductions from before the objection can still arrive.
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(20))
+        .untilAsserted(() -> bobsKeeper.expectNoMessage(Duration.ofMillis(1_500)));
+    replies.tell(new IntroductionReply(CAT, ""));
+    replies.tell(new IntroductionReply(BOB, ""));
+    enter(gossip, ANN, BOB, CAT);
+    bobsGossip.expectNoMessage(Duration.ofMillis(200));
+    assertThat(statuses.peekLast().kind()).isEqualTo(MembershipStatus.Kind.REFUSED);
+    assertThat(endpoints.peekLast().mayJoin()).isFalse();
+  }
+
   /** Only peers that accept the node count: others may mean another process. */
   @Test
   void reportsOtherStartThatPeerKnows() throws InterruptedException {
     inTheRingOf(ANN, BOB, CAT);
     ActorRef<IntroductionReply> replies = bobsKeeper.expectMessageClass(Introduce.class).replyTo();
-    replies.tell(new IntroductionReply(CAT, "node ann runs already", 8));
+    replies.tell(new IntroductionReply(CAT, "node ann was last seen", 8));
     replies.tell(new IntroductionReply(BOB, "", 7));
     assertThat(earlierStarts.poll(1, TimeUnit.MINUTES)).isEqualTo(7);
   }

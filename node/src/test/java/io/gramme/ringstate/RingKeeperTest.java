@@ -43,6 +43,7 @@ import io.gramme.wire.ShippedConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -63,6 +66,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** The replies of a node's ring keeper, and the data that survives a restart. */
 class RingKeeperTest {
 
+  private static final NodeDescriptor EMPTY_BOB =
+      new NodeDescriptor(BOB, 100, "", "elsewhere:8098", "other disk", 7);
+  private static final String OTHERWISE =
+      ". If this one is the right one, stop the other and then restart this one";
+  private static final String BOB_RUNS =
+      "node bob runs already at bob:8098 since start 1: stop this one, or give it another id"
+          + OTHERWISE;
+
   @TempDir static Path snapshots;
 
   @AutoClose("shutdownTestKit")
@@ -72,6 +83,8 @@ class RingKeeperTest {
   private final BlockingQueue<Ring> rings = new LinkedBlockingQueue<>();
   private final BlockingQueue<RingState> states = new LinkedBlockingQueue<>();
   private final BlockingQueue<RingDelta> delta = new LinkedBlockingQueue<>();
+  private final AtomicReference<List<NodeDescriptor>> rejected = new AtomicReference<>();
+  private final AtomicInteger lostProbes = new AtomicInteger();
   private final TestProbe<Outcome> client = kit.createTestProbe();
   private final TestProbe<IntroductionReply> introductions = kit.createTestProbe();
   private ActorRef<RingProtocol.Command> keeper = start(ANN);
@@ -179,14 +192,61 @@ class RingKeeperTest {
     introduce(
         twin,
         "node bob runs already at bob:8098 since start 1, and this one has a copy of the data"
-            + " directory: stop one of them");
+            + " directory: stop this one"
+            + OTHERWISE);
     answering.clear();
-    introduce(twin, "");
+    NodeDescriptor restarted = new NodeDescriptor(BOB, 100, "", "elsewhere:8098", "disk-of-bob", 3);
+    introduce(restarted, "");
     introduce(
         descriptor(BOB, 1),
-        "node bob was last seen at elsewhere:8098 with start 2, and this"
+        "node bob was last seen at elsewhere:8098 with start 3, and this"
             + " is start 1: an older incarnation or a copy of the data directory");
-    assertThat(lastState().addresses().of(BOB)).contains(twin.address());
+    assertThat(lastState().addresses().of(BOB)).contains(restarted.address());
+  }
+
+  @Test
+  void rejectsDuplicateAlsoAfterTheMemberHasStopped() {
+    createRing(ANN, BOB);
+    answering.put("bob:8098", answer(BOB, 1));
+    introduce(EMPTY_BOB, BOB_RUNS);
+    answering.clear();
+    introduce(EMPTY_BOB, BOB_RUNS);
+    meet(EMPTY_BOB, Nodes.founded(ANN, BOB));
+    assertThat(refusal()).isEqualTo(BOB_RUNS);
+    introduce(descriptor(BOB, 9), "");
+  }
+
+  @Test
+  void rejectsDuplicateWhenSomeProbesOfTheMemberAreLost() {
+    createRing(ANN, BOB);
+    answering.put("bob:8098", answer(BOB, 1));
+    lostProbes.set(3);
+    introduce(EMPTY_BOB, BOB_RUNS);
+  }
+
+  @Test
+  void rejectsDuplicateWhenTheMemberHasJustRestarted() {
+    createRing(ANN, BOB);
+    answering.put("bob:8098", answer(BOB, 9));
+    introduce(EMPTY_BOB, BOB_RUNS);
+  }
+
+  @Test
+  void acceptsEmptyNodeWhenTheMemberStaysSilent() {
+    createRing(ANN, BOB);
+    introduce(EMPTY_BOB, "");
+    assertThat(lastState().addresses().of(BOB)).contains(EMPTY_BOB.address());
+  }
+
+  @Test
+  void reportsDuplicateUntilItStops() {
+    createRing(ANN, BOB);
+    answering.put("bob:8098", answer(BOB, 1));
+    introduce(EMPTY_BOB, BOB_RUNS);
+    assertThat(rejected.get()).containsExactly(EMPTY_BOB);
+    Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> rejected.get().isEmpty());
+    answering.clear();
+    introduce(EMPTY_BOB, BOB_RUNS);
   }
 
   @Test
@@ -196,7 +256,7 @@ class RingKeeperTest {
     meet(moved, Nodes.founded(ANN, BOB, CAT));
     assertThat(refusal()).isEqualTo("node bob at elsewhere:8098 belongs to another ring");
     answering.put("bob:8098", answer(BOB, 1));
-    meet(moved, Nodes.founded(ANN, BOB));
+    meet(EMPTY_BOB, Nodes.founded(ANN, BOB));
     assertThat(refusal()).startsWith("node bob runs already at bob:8098");
     answering.put("bob:8098", answer(CAT, 1));
     meet(moved, Nodes.founded(ANN, BOB));
@@ -219,8 +279,8 @@ class RingKeeperTest {
     NodeDescriptor me = new NodeDescriptor(ANN, 100, "", "elsewhere:8098", "other disk", 7);
     introduce(
         me,
-        "node ann runs already at ann:8098 since start 1: stop it, or give this one"
-            + " another id");
+        "node ann runs already at ann:8098 since start 1: stop this one, or give it another id"
+            + OTHERWISE);
   }
 
   @Test
@@ -321,13 +381,16 @@ class RingKeeperTest {
             new RingKeeper.Dependencies(
                 descriptor(self, 1),
                 (endpoint, asker) ->
-                    CompletableFuture.completedFuture(Optional.ofNullable(answering.get(endpoint))),
+                    CompletableFuture.completedFuture(
+                        Optional.ofNullable(answering.get(endpoint))
+                            .filter(answer -> lostProbes.getAndDecrement() <= 0)),
                 () -> CompletableFuture.completedFuture(StorageReport.NONE),
                 () -> 1_000,
                 () -> false,
                 rings::add,
                 states::add,
-                delta::add)));
+                delta::add,
+                rejected::set)));
   }
 
   private static com.typesafe.config.Config config() {

@@ -125,7 +125,8 @@ class TwoKeepersTest {
                       () -> false,
                       ring -> {},
                       this::onStateChanged,
-                      delta -> sendToGossip(new RingGossip.Broadcast(delta)))),
+                      delta -> sendToGossip(new RingGossip.Broadcast(delta)),
+                      rejected -> {})),
               RingKeeper.PATH);
       gossip.complete(
           kit.spawn(

@@ -1,5 +1,7 @@
 package io.gramme.documents.overview;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.Optional;
  * @param waitingFor the event after which a node without a ring joins one; empty if there is none
  * @param isReadingRing whether it is still unknown if the node has a ring
  * @param unreachable the ids of the peers that it does not reach
+ * @param rejected the running processes that it has rejected for their id
  * @param disk empty until the member has read its free space
  * @param partitionBytes the sizes of its moving partitions, by their numbers
  * @param missingVotes empty while the member has no consistent type
@@ -28,6 +31,7 @@ public record MemberReport(
     String waitingFor,
     boolean isReadingRing,
     List<String> unreachable,
+    @JsonInclude(Include.NON_EMPTY) List<RejectedProcess> rejected,
     MemberFigures figures,
     Optional<DiskSpace> disk,
     StoredHints hints,
@@ -57,6 +61,7 @@ public record MemberReport(
           "",
           false,
           List.of(),
+          List.of(),
           MemberFigures.NONE,
           Optional.empty(),
           new StoredHints(0, 0, Map.of(), 0),
@@ -80,6 +85,7 @@ public record MemberReport(
 
   public MemberReport {
     unreachable = List.copyOf(unreachable);
+    rejected = List.copyOf(rejected);
     partitionBytes = Map.copyOf(partitionBytes);
     raisedBuckets = List.copyOf(raisedBuckets);
   }
@@ -92,6 +98,7 @@ public record MemberReport(
         waitingFor,
         isReadingRing,
         unreachable,
+        rejected,
         figures,
         disk,
         hints,

@@ -10,6 +10,7 @@ import io.gramme.documents.overview.MemberFigures;
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.documents.overview.MissingVotes;
 import io.gramme.documents.overview.Move;
+import io.gramme.documents.overview.RejectedProcess;
 import io.gramme.documents.overview.StoredHints;
 import io.gramme.documents.overview.UnverifiedPartitions;
 import io.gramme.documents.overview.WriteFault;
@@ -205,6 +206,9 @@ public final class NodeReport {
         view.waitingFor(),
         !view.isStateRead(),
         unreachable(),
+        view.rejected().stream()
+            .map(it -> new RejectedProcess(it.id().value(), it.http()))
+            .toList(),
         figures(now, nanos),
         space,
         hints(view.hints()),
