@@ -50,6 +50,7 @@ record ConsistentRisks(
     if (types.isEmpty()) return Optional.empty();
     return certainLoss()
         .or(this::possibleLoss)
+        .or(this::lossOfEarlierWrites)
         .map(message -> new PlanProblem(PlanProblem.Kind.LAST_COPIES, message, risk()));
   }
 
@@ -81,6 +82,25 @@ record ConsistentRisks(
             .formatted(subject(), partitions.size(), now.partitions(), Names.first(silent)));
   }
 
+  /**
+   * A ring with fewer members than replicas may have had more. No step copies the writes of that
+   * time to all members, so the missing replicas count as lost. A first version has no such past.
+   */
+  private Optional<String> lossOfEarlierWrites() {
+    if (now.version().epoch() == 1) return Optional.empty();
+    Set<NodeId> remaining = remaining();
+    int replicas = now.version().replicas();
+    boolean isAtRisk =
+        IntStream.range(0, now.partitions())
+            .mapToObj(partition -> groups(partition).get(0))
+            .filter(group -> removesAny(group, remaining))
+            .anyMatch(group -> 2 * group.stream().filter(remaining::contains).count() < replicas);
+    if (!isAtRisk) return Optional.empty();
+    return Optional.of(
+        "%s may lose their guarantee, because the remaining members can lack writes from a time when the ring had more members: bring back the node or its disk"
+            .formatted(subject()));
+  }
+
   /** An old replica without a vote may have lost its disk. A new one has had no votes to lose. */
   private List<Integer> losingMajority(BiPredicate<NodeId, Integer> lacksVote) {
     Set<NodeId> remaining = remaining();
@@ -109,7 +129,13 @@ record ConsistentRisks(
       List<NodeId> group, Set<NodeId> remaining, Predicate<NodeId> lacksVote) {
     Predicate<NodeId> isRemoved = node -> !remaining.contains(node);
     return 2 * group.stream().filter(isRemoved.or(lacksVote)).count() > group.size()
-        && group.stream().filter(isRemoved).anyMatch(now.participants()::contains);
+        && removesAny(group, remaining);
+  }
+
+  private boolean removesAny(List<NodeId> group, Set<NodeId> remaining) {
+    return group.stream()
+        .filter(now.participants()::contains)
+        .anyMatch(node -> !remaining.contains(node));
   }
 
   private boolean lacksVote(NodeId node, int partition) {

@@ -33,15 +33,46 @@ class ConsistentRisksTest {
   private final Map<NodeId, Set<Integer>> withoutVote =
       new HashMap<>(Map.of(ANN, Set.of(), BOB, Set.of()));
 
-  private Plan plan(List<String> types, List<NodeId> answering, Change... changes) {
+  private Ring ring = RING;
+
+  private MembershipPlan unchecked(List<NodeId> answering, Change... changes) {
     SortedMap<NodeId, PlanInputs.Report> reports = new TreeMap<>();
     for (NodeId node : answering)
       reports.put(
-          node, new PlanInputs.Report(RING.id(), 1, RING.marks(), new TreeMap<>(), Long.MAX_VALUE));
-    MembershipPlan plan = MembershipPlan.of(RING, List.of(changes), new PlanInputs(reports, 0));
-    MembershipPlan checked = new ConsistentRisks(RING, plan, types, withoutVote).checked();
-    return new PlanReport(checked, new ConsistentRisks(RING, checked, types, withoutVote).ofForce())
+          node,
+          new PlanInputs.Report(
+              ring.id(), ring.version().epoch(), ring.marks(), new TreeMap<>(), Long.MAX_VALUE));
+    return MembershipPlan.of(ring, List.of(changes), new PlanInputs(reports, 0));
+  }
+
+  private Plan plan(List<String> types, List<NodeId> answering, Change... changes) {
+    MembershipPlan plan = unchecked(answering, changes);
+    MembershipPlan checked = new ConsistentRisks(ring, plan, types, withoutVote).checked();
+    return new PlanReport(checked, new ConsistentRisks(ring, checked, types, withoutVote).ofForce())
         .document();
+  }
+
+  /** BOB and CAT have acknowledged a write, and no comparison has brought it to ANN since. */
+  @Test
+  void objectsToSecondRemovalFromRingOfThree() {
+    ring =
+        Ring.of(
+            unchecked(List.of(ANN, BOB), new Change.ForceRemove(CAT))
+                .commit(ANN, 1, false)
+                .withoutMoves());
+
+    assertThat(plan(NAMES, List.of(ANN), new Change.ForceRemove(BOB)).refusals())
+        .singleElement()
+        .asString()
+        .contains("may lose their guarantee", "when the ring had more members");
+    assertThat(plan(NAMES, List.of(ANN, BOB), new Change.Leave(BOB)).refusals()).isEmpty();
+  }
+
+  @Test
+  void acceptsRemovalFromRingThatBeganWithTwo() {
+    ring = Ring.of(RingVersion.first(List.of(Member.of(ANN), Member.of(BOB)), 8, 3));
+
+    assertThat(plan(NAMES, List.of(ANN), new Change.ForceRemove(BOB)).refusals()).isEmpty();
   }
 
   @Test
