@@ -71,7 +71,10 @@ public record FolderInspection(
     List<Path> logs = files.files(LOGS);
     if (kind == EngineKind.ROCKSDB && logs.isEmpty() && hasCurrent)
       return elsewhere("its log is missing");
+    long oldest = manifests.isEmpty() ? 0 : oldestLog(manifests.get(0));
     for (Path log : logs) {
+      // No engine reads an older log. It was never synced, so a loss of power can leave holes.
+      if (Table.numberOf(log) < oldest) continue;
       LogInspection found = repairIfTorn(log);
       if (found.state() != LogInspection.State.WHOLE)
         return Optional.of(
@@ -81,6 +84,15 @@ public record FolderInspection(
                 found.wholeBytes()));
     }
     return Optional.empty();
+  }
+
+  /** The engine reports a malformed manifest when it opens. Until then, all logs count. */
+  private static long oldestLog(Path manifest) throws IOException {
+    try {
+      return LiveTables.oldestLog(manifest);
+    } catch (MalformedBytesException e) {
+      return 0;
+    }
   }
 
   private Optional<Damage> elsewhere(String what) {

@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The files that belong to a database according to its LevelDB manifest (VersionEdit in
@@ -48,6 +50,29 @@ public final class LiveTables {
     LiveTables tables = new LiveTables();
     LogRecords.forEach(manifest, tables::apply);
     return tables;
+  }
+
+  /**
+   * The number of the oldest log with writes that are in no table, by a manifest of either engine;
+   * 0 if it names none. Only the comparator precedes that number in a record. The engines differ in
+   * the later fields.
+   *
+   * @throws MalformedBytesException if the file is not a manifest
+   */
+  static long oldestLog(Path manifest) throws IOException {
+    AtomicLong oldest = new AtomicLong();
+    LogRecords.forEach(manifest, edit -> logOf(ByteReader.of(edit)).ifPresent(oldest::set));
+    return oldest.get();
+  }
+
+  private static OptionalLong logOf(ByteReader edit) {
+    while (!edit.isAtEnd()) {
+      long tag = edit.readVarLong();
+      if (tag == LOG_NUMBER) return OptionalLong.of(edit.readVarLong());
+      if (tag != COMPARATOR) break;
+      edit.readBlob();
+    }
+    return OptionalLong.empty();
   }
 
   /** The numbers of the tables, as a modifiable set. */
