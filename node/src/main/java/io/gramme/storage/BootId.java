@@ -15,7 +15,7 @@ public record BootId(String value) {
 
   private static final Pattern FORM = Pattern.compile("[0-9A-Za-z-]{1,64}");
 
-  /** The id on systems without one. Two unknown ids are equal. */
+  /** The id on systems without one. It does not show whether the machine has restarted. */
   static final BootId UNKNOWN = new BootId("unknown");
 
   /** The file of the id on Linux (random(4)). */

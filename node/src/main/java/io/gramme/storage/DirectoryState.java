@@ -39,6 +39,8 @@ final class DirectoryState implements DamageReporter {
 
   private static final String FORGETFUL = "the memory engine begins empty at every start";
   private static final String RESTARTED = "the machine restarted without a clean stop";
+  private static final String WITHOUT_BOOT_ID =
+      "there was no clean stop, and no boot id shows whether the machine restarted";
   private static final String COPIED =
       "the disk is a copy from before start %d, and may lack what was written then";
 
@@ -114,13 +116,15 @@ final class DirectoryState implements DamageReporter {
     var permitFile = new VoterPermitFile(root, database, identity.startCount());
     this.voterPermit =
         new VoterPermit(permitFile.read(validity.firstValidStart()), permitFile, randomness);
-    if (before.isPresent()
-        && isRestarted(before.get(), start)
-        && new CrashedLogs(database).mayHaveGap()) discardTrees(permitFile);
+    boolean mayHaveGap =
+        before.isPresent()
+            && mayBeRestarted(before.get(), start)
+            && new CrashedLogs(database).mayHaveGap();
+    if (mayHaveGap) discardTrees(permitFile);
     identity.writeTo(file);
     if (aside.isPresent()) outdated.finish();
     this.isEmptied = areEmptied(repairs);
-    this.indexSeries = recordIndexSeries(before, start);
+    this.indexSeries = recordIndexSeries(before, mayHaveGap);
     // A conversion marks damage that the checks of this start may take for the end of a crash.
     if (past == Database.Past.SUSPECT) voterPermit.revoke();
     boolean hasVotes = voterPermit.id() != VoterPermit.NONE;
@@ -141,12 +145,12 @@ final class DirectoryState implements DamageReporter {
    * A machine that stops can lose the end of one log and keep the next log. The terms of the later
    * writes then lack those of the earlier ones.
    */
-  private IndexSeries recordIndexSeries(Optional<Identity> before, Start start) {
+  private IndexSeries recordIndexSeries(Optional<Identity> before, boolean mayHaveGap) {
     DurableFile seriesFile = new DurableFile(root.resolve("index-series"));
     int count = identity.startCount();
     IndexSeries series;
     if (before.isEmpty()) series = IndexSeries.ofEmpty(count);
-    else if (isRestarted(before.get(), start)) series = IndexSeries.beginningAt(count);
+    else if (mayHaveGap) series = IndexSeries.beginningAt(count);
     else series = IndexSeries.continuing(seriesFile, previousStart, count);
     series.writeTo(seriesFile);
     return series;
@@ -208,11 +212,14 @@ final class DirectoryState implements DamageReporter {
   private static Optional<String> repairReason(Optional<Identity> before, Start start) {
     if (before.isEmpty()) return Optional.of(NEW);
     if (!start.isLasting()) return Optional.of(FORGETFUL);
-    return isRestarted(before.get(), start) ? Optional.of(RESTARTED) : Optional.empty();
+    if (!mayBeRestarted(before.get(), start)) return Optional.empty();
+    return Optional.of(before.get().boot().equals(start.boot()) ? WITHOUT_BOOT_ID : RESTARTED);
   }
 
-  private static boolean isRestarted(Identity before, Start start) {
-    return !before.clean() && !before.boot().equals(start.boot());
+  /** Without a boot id, nothing distinguishes a loss of power from the end of the process. */
+  private static boolean mayBeRestarted(Identity before, Start start) {
+    return !before.clean()
+        && (start.boot().equals(BootId.UNKNOWN) || !before.boot().equals(start.boot()));
   }
 
   Database.Past past() {

@@ -38,7 +38,6 @@ class RestartTest {
   @CsvSource({
     "monday, monday, false",
     "monday, tuesday, true",
-    "unknown, unknown, false",
     "unknown, tuesday, true",
     "monday, unknown, true"
   })
@@ -48,6 +47,19 @@ class RestartTest {
     assertThat(directory.repairReasons().containsValue(RESTARTED)).isEqualTo(needsRepair);
     assertThat(directory.pendingRepairs()).hasSize(needsRepair ? 1 : 0);
     assertThat(directory.damageSetAside()).isFalse();
+  }
+
+  @Test
+  void requiresRepairAfterEachCrashWithoutBootId() {
+    Path root = crashed("unknown");
+    DataDirectory directory = reopened(root, "unknown");
+    assertThat(directory.repairReasons().values())
+        .singleElement()
+        .asString()
+        .contains("no boot id");
+    directory.completeRepair(2);
+    closeLast();
+    assertThat(reopened(root, "unknown").pendingRepairs()).isEmpty();
   }
 
   @Test
@@ -80,7 +92,7 @@ class RestartTest {
     Files.writeString(file, body + String.format("checksum=%08x\n", crc.getValue()));
     assertThat(Identity.readFrom(new DurableFile(file)).boot()).isEqualTo(BootId.UNKNOWN);
     Path again = scratch.copyOf(root, "again");
-    assertThat(reopened(root, "unknown").pendingRepairs()).isEmpty();
+    assertThat(reopened(root, "unknown").pendingRepairs()).hasSize(1);
     assertThat(reopened(again, "monday").repairReasons()).containsValue(RESTARTED);
   }
 

@@ -16,7 +16,14 @@ public record CrashedLogs(Path database) {
 
   /** Whether a loss of power can have taken the end of one log, and kept the next. */
   public boolean mayHaveGap() throws IOException {
-    return logs().size() > 1;
+    List<Path> logs = logs();
+    if (logs.size() < 2) return false;
+    var sequence = new LogSequence();
+    LogInspection.of(logs.get(0), sequence);
+    // No earlier record shows how many writes an empty first log had.
+    boolean isFirstEmpty = !sequence.hasRecords();
+    for (Path log : logs.subList(1, logs.size())) LogInspection.of(log, sequence);
+    return sequence.hasGap() || isFirstEmpty && sequence.hasRecords();
   }
 
   /** Whether a log ends with a changed record, which may have been a synced write. */

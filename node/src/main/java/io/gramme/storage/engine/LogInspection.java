@@ -28,6 +28,15 @@ public record LogInspection(long wholeBytes, State state) {
     DAMAGED
   }
 
+  /** Receives the valid fragments of records, in order. The last record can be incomplete. */
+  @FunctionalInterface
+  interface Visitor {
+
+    Visitor NONE = (block, from, to, isFirst, isLast) -> {};
+
+    void onFragment(byte[] block, int from, int to, boolean isFirst, boolean isLast);
+  }
+
   private static final int BLOCK_BYTES = 32 * 1024;
   private static final int HEADER_BYTES = 7;
   private static final int FULL = 1;
@@ -37,8 +46,12 @@ public record LogInspection(long wholeBytes, State state) {
 
   /** Reads the complete log, one block at a time. */
   public static LogInspection of(Path log) throws IOException {
+    return of(log, Visitor.NONE);
+  }
+
+  static LogInspection of(Path log, Visitor visitor) throws IOException {
     try (FileChannel file = FileChannel.open(log, StandardOpenOption.READ)) {
-      return new Walk(file).inspect();
+      return new Walk(file, visitor).inspect();
     }
   }
 
@@ -48,7 +61,7 @@ public record LogInspection(long wholeBytes, State state) {
    */
   public static boolean endsAtChangedFragment(Path log) throws IOException {
     try (FileChannel file = FileChannel.open(log, StandardOpenOption.READ)) {
-      Walk walk = new Walk(file);
+      Walk walk = new Walk(file, Visitor.NONE);
       return walk.inspect().state() != State.WHOLE && walk.endsAtChangedFragment;
     }
   }
@@ -57,12 +70,14 @@ public record LogInspection(long wholeBytes, State state) {
   private static final class Walk {
 
     private final FileChannel file;
+    private final Visitor visitor;
     private final byte[] block = new byte[BLOCK_BYTES];
     private long whole;
     private boolean inRecord;
     private boolean endsAtChangedFragment;
 
-    Walk(FileChannel file) {
+    Walk(FileChannel file, Visitor visitor) {
+      this.visitor = visitor;
       this.file = file;
     }
 
@@ -71,10 +86,12 @@ public record LogInspection(long wholeBytes, State state) {
         int length = read(start);
         int at = 0;
         while (length - at >= HEADER_BYTES) {
+          boolean isFirst = !inRecord;
           if (!isFragment(at, length) || !continues(block[at + 6])) {
             endsAtChangedFragment = fragmentEnd(at) <= length && !isZeroFrom(start + at);
             return ending(start, at);
           }
+          visitor.onFragment(block, at + HEADER_BYTES, fragmentEnd(at), isFirst, !inRecord);
           at = fragmentEnd(at);
           if (!inRecord) whole = start + at;
         }

@@ -105,8 +105,12 @@ class ConversionTest {
         });
     StoppedNode killed = new StoppedNode(scratch.at("killed"));
     Path log = Scratch.newest(killed.root().resolve("db"), FolderInspection.LOGS);
-    if (hasSecondLog) Files.createFile(log.resolveSibling("000099.log"));
-    else Scratch.flip(log, (int) Files.size(log) - 1);
+    if (hasSecondLog) {
+      Files.move(log, log.resolveSibling("000099.log"));
+      Files.createFile(log);
+    } else {
+      Scratch.flip(log, (int) Files.size(log) - 1);
+    }
 
     assertRefused(Conversion.of(killed.root(), SETTINGS), "its logs may lack writes");
 

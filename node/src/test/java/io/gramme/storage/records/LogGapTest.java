@@ -14,9 +14,11 @@ import io.gramme.storage.DataDirectory;
 import io.gramme.storage.LogReader;
 import io.gramme.storage.Naming;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.engine.CrashedLogs;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.FolderInspection;
+import io.gramme.storage.files.DurableFolder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -62,6 +64,7 @@ class LogGapTest {
       Store store = directory.store(0);
       assertThat(store.get(LOST)).isEqualTo(LocalRecord.NONE);
       assertThat(store.get(KEPT)).isEqualTo(Cart.holding(2));
+      assertThat(store.hasCompleteIndexes()).isFalse();
       var roots = store.roots();
       assertThat(store.recount()).isZero();
       assertThat(store.roots()).isEqualTo(roots);
@@ -115,6 +118,51 @@ class LogGapTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"LEVELDB_JNI", "ROCKSDB"})
+  void keepsTreesAndIndexesWhenSeveralLogsHaveNoGap(EngineChoice choice) throws IOException {
+    engine = choice;
+    Path crashed;
+    try (DataDirectory directory = open(scratch.at("data"), "monday")) {
+      put(directory, LOST, 1);
+      put(directory, KEPT, 2);
+      crashed = copyWithSecondLog(false);
+    }
+    assertKeepsTreesAndIndexes(crashed);
+  }
+
+  /** RocksDB keeps the logs of earlier starts. */
+  @Test
+  void keepsTreesAndIndexesAfterSeveralKills() throws IOException {
+    Path crashed = scratch.at("data");
+    for (int start = 0; start < 3; start++) {
+      try (DataDirectory directory = open(crashed, "monday")) {
+        put(directory, LOST, 1);
+        put(directory, KEPT, 2);
+        crashed = scratch.copyOf(crashed, "crashed-" + start);
+      }
+    }
+    assertThat(new DurableFolder(crashed.resolve("db")).files(FolderInspection.LOGS)).hasSize(3);
+    assertKeepsTreesAndIndexes(crashed);
+  }
+
+  private void assertKeepsTreesAndIndexes(Path crashed) {
+    try (DataDirectory directory = open(crashed, "tuesday")) {
+      assertThat(crashed.resolve("failed-writes")).doesNotExist();
+      assertThat(directory.store(0).hasCompleteIndexes()).isTrue();
+      assertThat(directory.store(0).get(LOST)).isEqualTo(Cart.holding(1));
+      assertThat(directory.store(0).get(KEPT)).isEqualTo(Cart.holding(2));
+    }
+  }
+
+  @Test
+  void findsGapBetweenTwoLogsWithRecords() throws IOException {
+    try (DataDirectory directory = open(scratch.at("data"), "monday")) {
+      for (int number = 1; number <= 3; number++) put(directory, KEPT, number);
+      assertThat(new CrashedLogs(copyWithGap().resolve("db")).mayHaveGap()).isTrue();
+    }
+  }
+
   private Path crashedWithGap() throws IOException {
     try (DataDirectory directory = open(scratch.at("data"), "monday")) {
       permit = directory.voterPermit().grant();
@@ -126,6 +174,10 @@ class LogGapTest {
 
   /** Moves the last write to a new log, and drops the write before it. */
   private Path copyWithGap() throws IOException {
+    return copyWithSecondLog(true);
+  }
+
+  private Path copyWithSecondLog(boolean hasGap) throws IOException {
     Path crashed = scratch.copyOf(scratch.at("data"), "crashed");
     Path log = Scratch.newest(crashed.resolve("db"), FolderInspection.LOGS);
     byte[] bytes = Files.readAllBytes(log);
@@ -135,7 +187,7 @@ class LogGapTest {
       start = second;
       second = endOfRecord(bytes, second);
     }
-    Files.write(log, Arrays.copyOf(bytes, start));
+    Files.write(log, Arrays.copyOf(bytes, hasGap ? start : second));
     Files.write(
         log.resolveSibling("000099.log"),
         Arrays.copyOfRange(bytes, second, endOfRecord(bytes, second)));

@@ -113,14 +113,15 @@ class PartitionIndexesTest {
   }
 
   @Test
-  void needsBuildAfterLossOfPowerButNotAfterCleanReboot() {
+  void needsNoBuildAfterLossOfPowerWithoutGapInLogs() {
     put(1, "a");
     boot = new BootId("tuesday");
     restart();
     assertThat(store().hasCompleteIndexes()).isTrue();
     boot = new BootId("wednesday");
     crash();
-    assertThat(store().hasCompleteIndexes()).isFalse();
+    assertThat(store().hasCompleteIndexes()).isTrue();
+    Audit.check(directory, PARTITION);
   }
 
   /** The second write has the terms of the first, and so adds no entries. */
