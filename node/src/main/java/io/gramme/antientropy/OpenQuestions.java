@@ -56,7 +56,13 @@ record OpenQuestions(long last, SortedMap<Long, Entry> open) {
 
   /** The keys of all open questions. */
   Set<Key> keys() {
+    return keysAfter(-1);
+  }
+
+  /** The keys of the questions that have waited for more than this number of ticks. */
+  Set<Key> keysAfter(int ticks) {
     return open.values().stream()
+        .filter(entry -> entry.ticks() > ticks)
         .map(Entry::question)
         .filter(Question.OfKey.class::isInstance)
         .map(question -> ((Question.OfKey) question).key())

@@ -217,12 +217,16 @@ public sealed interface Question {
     Key key();
   }
 
-  /** Asks for the record of a key. */
-  record OfRecord(Key key) implements OfKey {
+  /**
+   * Asks for the record of a key.
+   *
+   * @param digestAboveBytes size above which the replica returns only a digest
+   */
+  record OfRecord(Key key, long digestAboveBytes) implements OfKey {
 
     @Override
     public boolean isAnsweredBy(Reply reply) {
-      return reply instanceof VnodeProtocol.KeyRead;
+      return reply instanceof VnodeProtocol.KeyRead || reply instanceof VnodeProtocol.DigestRead;
     }
   }
 

@@ -149,7 +149,14 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
           deadline,
           replies);
     if (question instanceof OfRecord ask)
-      return new VnodeProtocol.Get(requestNumber, partition, ask.key(), deadline, replies);
+      return new VnodeProtocol.Get(
+          requestNumber,
+          partition,
+          VnodeProtocol.UNFENCED,
+          ask.key(),
+          ask.digestAboveBytes(),
+          deadline,
+          replies);
     if (question instanceof OfMerge ask)
       return new VnodeProtocol.Merge(
           requestNumber,

@@ -9,11 +9,12 @@ import io.gramme.antientropy.SessionEffect.Ask;
 import io.gramme.antientropy.SessionOutcome.Ending;
 import io.gramme.causality.ReplicationPolicy;
 import io.gramme.causality.Siblings;
-import io.gramme.codec.ByteWriter;
 import io.gramme.machine.Step;
 import io.gramme.model.Bucket;
 import io.gramme.model.Key;
 import io.gramme.vnode.TreeProtocol.Roots;
+import io.gramme.vnode.VnodeProtocol.DigestRead;
+import io.gramme.vnode.VnodeProtocol.Get;
 import io.gramme.vnode.VnodeProtocol.KeyRead;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import io.gramme.vnode.VnodeProtocol.Refused;
@@ -23,6 +24,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
@@ -45,7 +47,8 @@ import java.util.function.ToIntFunction;
  * session also finds such records, sends them to the new replicas, and updates their replica count.
  *
  * <p>Questions are idempotent. The session repeats a question without a reply, or one that was
- * rejected for a temporary reason, a limited number of times.
+ * rejected for a temporary reason, a limited number of times. If that question concerns one key, it
+ * continues with the others, but does not end as complete.
  */
 public sealed interface SessionRound {
 
@@ -70,7 +73,8 @@ public sealed interface SessionRound {
    * @param bucketReplicas the current replica count of a bucket, for a thorough session; otherwise
    *     {@link #AS_RECORDED}
    * @param windowKeys maximum number of keys in one slice
-   * @param windowBytes the session starts no further key in a slice after this number of bytes
+   * @param windowBytes the session starts no further key in a slice after this number of bytes; it
+   *     fetches larger records one at a time
    * @param keysAtOnce maximum number of keys in progress at the same time
    * @param keysLimit maximum number of keys in one session
    * @param maxTicks number of timeouts after which the session ends without a reply, at least 2
@@ -121,7 +125,7 @@ public sealed interface SessionRound {
   /** Asks both sides for the roots of their hash trees. */
   static Step<SessionRound, SessionEffect> begin(Bounds bounds) {
     return new SessionProgress(
-            bounds, SessionStats.EMPTY, SessionBacklog.of(new OfRoots(bounds.firstTree())), 0)
+            bounds, SessionStats.EMPTY, SessionBacklog.of(new OfRoots(bounds.firstTree())), 0, 0)
         .next();
   }
 
@@ -197,7 +201,7 @@ public sealed interface SessionRound {
     public Step<SessionRound, SessionEffect> onSlice() {
       SliceWindow window =
           new SliceWindow(
-              progress.bounds().windowKeys(), progress.bounds().windowBytes(), Map.of());
+              progress.bounds().windowKeys(), progress.bounds().windowBytes(), Map.of(), List.of());
       return new Exchanging(progress, window, progress.openQuestions()).advance(List.of());
     }
 
@@ -218,6 +222,9 @@ public sealed interface SessionRound {
   record Exchanging(SessionProgress progress, SliceWindow window, OpenQuestions questions)
       implements SessionRound {
 
+    /** More keys without a reply point to a silent replica, and end the session. */
+    private static final int MAX_UNANSWERED = 16;
+
     @Override
     public Step<SessionRound, SessionEffect> onReply(long number, Reply reply) {
       Optional<OpenQuestions.Entry> open = questions.entry(number);
@@ -226,6 +233,10 @@ public sealed interface SessionRound {
       OfKey question = (OfKey) open.get().question();
       if (reply instanceof Refused refused) return onRefusal(question.key(), refused.why());
       if (!question.isAnsweredBy(reply)) return progress.endedWith(Ending.REFUSED);
+      if (reply instanceof DigestRead)
+        return new Exchanging(
+                progress, window.withLarge(question.key()), questions.without(question.key()))
+            .advance(List.of());
       OpenQuestions remaining = questions.without(number);
       if (reply instanceof KeyRead read) return onKeyRead(question.key(), side, read, remaining);
       SessionStats stats = progress.stats().withMerged(side, ((OfMerge) question).bytes());
@@ -244,7 +255,7 @@ public sealed interface SessionRound {
               .merge(there.policy())
               .withMinReplicas(progress.bounds().bucketReplicas().applyAsInt(key.bucket()));
       Siblings merged = policy.reconciliation().merge(here.siblings(), there.siblings());
-      OfMerge merge = new OfMerge(key, merged, policy, bytes(merged));
+      OfMerge merge = new OfMerge(key, merged, policy, merged.encodedBytes());
       OpenQuestions open = remaining;
       List<SessionEffect> copies = new ArrayList<>();
       for (Side to : Side.values()) {
@@ -252,7 +263,7 @@ public sealed interface SessionRound {
         open = open.ask(to, merge);
         copies.add(new Ask(open.last(), to, merge));
       }
-      long fetched = bytes(there.siblings());
+      long fetched = there.siblings().encodedBytes();
       SliceWindow remainingWindow = window.without(key, fetched + copies.size() * merge.bytes());
       SessionStats compared = progress.stats().compared(fetched);
       return new Exchanging(progress.with(compared), remainingWindow, open).advance(copies);
@@ -275,16 +286,28 @@ public sealed interface SessionRound {
       while (left.hasRoom()
           && backlog.hasKeys()
           && open.keys().size() < progress.bounds().keysAtOnce()) {
-        OfRecord question = new OfRecord(backlog.firstKey());
-        for (Side side : Side.values()) {
-          open = open.ask(side, question);
-          effects.add(new Ask(open.last(), side, question));
-        }
+        open =
+            askBoth(
+                open, new OfRecord(backlog.firstKey(), progress.bounds().windowBytes()), effects);
         backlog = backlog.withoutFirstKey();
         left = left.withKeyStarted();
       }
+      if (open.isEmpty() && !left.large().isEmpty()) {
+        open = askBoth(open, new OfRecord(left.large().get(0), Get.NO_DIGEST), effects);
+        left = left.withoutFirstLarge();
+      }
       SessionProgress now = progress.with(backlog).after(open);
       return open.isEmpty() ? now.next() : Step.to(new Exchanging(now, left, open), effects);
+    }
+
+    private static OpenQuestions askBoth(
+        OpenQuestions before, OfRecord question, List<SessionEffect> effects) {
+      OpenQuestions open = before;
+      for (Side side : Side.values()) {
+        open = open.ask(side, question);
+        effects.add(new Ask(open.last(), side, question));
+      }
+      return open;
     }
 
     @Override
@@ -295,9 +318,17 @@ public sealed interface SessionRound {
     @Override
     public Step<SessionRound, SessionEffect> onTick() {
       OpenQuestions older = questions.afterTick();
-      return older.hasWaited(progress.bounds().maxTicks())
-          ? progress.endedWith(Ending.NO_ANSWER)
-          : Step.to(new Exchanging(progress, window, older), repeated(older));
+      Set<Key> silent = older.keysAfter(progress.bounds().maxTicks());
+      if (silent.isEmpty())
+        return Step.to(new Exchanging(progress, window, older), repeated(older));
+      SessionProgress now = progress.withUnanswered(silent.size());
+      if (now.unanswered() > MAX_UNANSWERED) return now.endedWith(Ending.NO_ANSWER);
+      SliceWindow left = window;
+      for (Key key : silent) {
+        older = older.without(key);
+        left = left.without(key, 0);
+      }
+      return new Exchanging(now, left, older).advance(repeated(older));
     }
 
     @Override
@@ -349,11 +380,5 @@ public sealed interface SessionRound {
               if (entry.isDue()) repeated.add(new Ask(number, entry.side(), entry.question()));
             });
     return repeated;
-  }
-
-  private static long bytes(Siblings siblings) {
-    ByteWriter out = ByteWriter.growing(512);
-    siblings.writeTo(out);
-    return out.size();
   }
 }

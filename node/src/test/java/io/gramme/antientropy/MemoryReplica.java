@@ -101,6 +101,9 @@ final class MemoryReplica {
       merge(key, merge.siblings(), merge.policy());
       return new VnodeProtocol.Stored(0, name);
     }
+    Siblings stored = record(key).siblings();
+    if (stored.memoryBytes() > ((Question.OfRecord) question).digestAboveBytes())
+      return new VnodeProtocol.DigestRead(0, name, VnodeProtocol.DigestRead.of(key, stored));
     return new VnodeProtocol.KeyRead(0, name, record(key).siblings(), record(key).policy(), true);
   }
 

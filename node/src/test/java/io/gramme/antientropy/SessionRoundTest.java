@@ -16,11 +16,14 @@ import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.model.Value;
 import io.gramme.vnode.TreeProtocol.Roots;
+import io.gramme.vnode.VnodeProtocol.KeyRead;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import io.gramme.vnode.VnodeProtocol.Refused;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -132,6 +135,44 @@ class SessionRoundTest {
   }
 
   @Test
+  void fetchesLargeRecordsOneAtATime() {
+    for (int i = 0; i < 5; i++)
+      there.write(Key.of("carts", "k" + i), Value.text("v".repeat(1 << 19)), THREE);
+    begin();
+    while (!(round instanceof SessionRound.Finished)) {
+      assertThat(effects)
+          .filteredOn(each -> each instanceof Ask ask && isLargeResponse(ask))
+          .hasSizeLessThan(2);
+      step();
+    }
+    assertThat(outcome().isComplete()).isTrue();
+    assertThat(here.contents()).isEqualTo(there.contents());
+  }
+
+  private boolean isLargeResponse(Ask ask) {
+    return ask.side() == Side.THERE && there.answer(ask.question()) instanceof KeyRead;
+  }
+
+  @Test
+  void repairsOtherKeysButIsIncompleteWhenSomeGetNoReply() {
+    write(6);
+    Set<Key> silent = new HashSet<>();
+    begin();
+    while (!(round instanceof SessionRound.Finished)) {
+      effects.removeIf(
+          each ->
+              each instanceof Ask ask
+                  && ask.question() instanceof OfMerge merge
+                  && (silent.contains(merge.key())
+                      || silent.size() < 2 && silent.add(merge.key())));
+      if (effects.isEmpty()) apply(round.onTick());
+      else step();
+    }
+    assertThat(outcome().ending()).isEqualTo(Ending.NO_ANSWER);
+    assertThat(there.contents()).hasSize(4);
+  }
+
+  @Test
   void repeatsQuestionWithoutReplyThenEnds() {
     begin();
     effects.clear();
@@ -180,10 +221,12 @@ class SessionRoundTest {
   }
 
   private void runToEnd() {
-    while (effects.stream().noneMatch(Report.class::isInstance)) {
-      if (effects.remove(new AskForSlice())) apply(round.onSlice());
-      else answerAll();
-    }
+    while (effects.stream().noneMatch(Report.class::isInstance)) step();
+  }
+
+  private void step() {
+    if (effects.remove(new AskForSlice())) apply(round.onSlice());
+    else answerAll();
   }
 
   private void runWithoutSlices() {
