@@ -227,7 +227,7 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
 
   /** The usual maximum of the bytes that {@link #writeTo} writes. */
   public int expectedBytes() {
-    return EXPECTED_BYTES_BESIDE_DATA + (int) siblings.dataBytes();
+    return EXPECTED_BYTES_BESIDE_DATA + (int) siblings.memoryBytes();
   }
 
   /** Writes the disk format: a format number, the dot sequence, the policy and the siblings. */

@@ -5,6 +5,7 @@ import io.gramme.codec.ByteWriter;
 import io.gramme.codec.MalformedBytesException;
 import io.gramme.model.DataType;
 import io.gramme.model.DataTypeState;
+import io.gramme.model.Payload;
 import io.gramme.model.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -189,6 +190,13 @@ public record Siblings(List<Version> versions) {
       if (version.payload() instanceof Value value) bytes += value.data().size();
       if (version.payload() instanceof DataTypeState content) bytes += content.state().size();
     }
+    return bytes;
+  }
+
+  /** The sum of {@link Payload#memoryBytes}. */
+  public long memoryBytes() {
+    long bytes = 0;
+    for (Version version : versions) bytes += version.payload().memoryBytes();
     return bytes;
   }
 

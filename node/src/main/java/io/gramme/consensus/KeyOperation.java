@@ -1,7 +1,6 @@
 package io.gramme.consensus;
 
 import io.gramme.model.Payload;
-import io.gramme.model.Value;
 
 /** What a request does with a consistent key. */
 public sealed interface KeyOperation {
@@ -25,7 +24,7 @@ public sealed interface KeyOperation {
   record Write(Condition condition, Payload payload) implements KeyOperation {
     @Override
     public long bytes() {
-      return payload instanceof Value value ? value.data().size() : 0;
+      return payload.memoryBytes();
     }
   }
 }

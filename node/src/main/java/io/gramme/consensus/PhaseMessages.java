@@ -1,6 +1,5 @@
 package io.gramme.consensus;
 
-import io.gramme.causality.Siblings;
 import io.gramme.coordination.Refusal;
 import io.gramme.coordination.RequestEvent;
 import io.gramme.coordination.RequestHost;
@@ -82,7 +81,7 @@ final class PhaseMessages {
   void send(ConsensusEffect.Accept accept) {
     phase = accept.phase();
     long number = request.numberOf(phase);
-    long bytes = Siblings.of(accept.proposal()).dataBytes();
+    long bytes = accept.proposal().payload().memoryBytes();
     for (NodeId to : accept.to()) {
       if (!request.hasRoomFor(to, number, bytes)) {
         host.enqueue(

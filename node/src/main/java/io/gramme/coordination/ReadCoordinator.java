@@ -78,7 +78,7 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
       times.ifPresent(it -> it.responded(reply.from()));
     if (reply instanceof VnodeProtocol.KeyRead read) {
       apply(
-          memory.onValue(read.from(), read.siblings().dataBytes())
+          memory.onValue(read.from(), read.siblings().memoryBytes())
               ? round.onAnswer(read.from(), read.siblings(), read.isVerified())
               : onMemoryLimit(read.from()));
     } else if (reply instanceof VnodeProtocol.DigestRead digested) {
@@ -251,7 +251,7 @@ final class ReadCoordinator implements Coordinator, ReadEffect.Shell {
    */
   @Override
   public void repair(NodeId primary, Siblings siblings, boolean isLate) {
-    long bytes = siblings.dataBytes();
+    long bytes = siblings.memoryBytes();
     if (!router.hasRoomFor(primary, -request.number(), bytes, request.deadlineMillis())) return;
     router.stats().count(Metric.READ_REPAIRS);
     if (isLate) router.stats().count(Metric.READ_REPAIRS_LATE);

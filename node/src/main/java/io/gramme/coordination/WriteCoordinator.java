@@ -254,7 +254,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
   @Override
   public void sendToLearner(NodeId learner, Siblings siblings, Durability durability) {
     long number = -request.number();
-    long bytes = siblings.dataBytes();
+    long bytes = siblings.memoryBytes();
     if (!router.hasRoomFor(learner, number, bytes, request.deadlineMillis())) return;
     sendMerge(learner, number, siblings, durability, router.releasing(bytes));
   }
@@ -264,7 +264,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
    * rejection by the peer.
    */
   private boolean hasRoomFor(NodeId to, Siblings siblings, long untilMillis) {
-    if (router.hasRoomFor(to, request.number(), siblings.dataBytes(), untilMillis)) return true;
+    if (router.hasRoomFor(to, request.number(), siblings.memoryBytes(), untilMillis)) return true;
     var refused = new VnodeProtocol.Refused(request.number(), to, Reason.OVERLOADED);
     host.enqueue(new RequestEvent.Replied(refused));
     return false;

@@ -8,7 +8,6 @@ import io.gramme.model.Durability;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.model.Payload;
-import io.gramme.model.Value;
 import io.gramme.quorum.Requirement;
 import io.gramme.quorum.Tally;
 import io.gramme.quorum.Tally.Need;
@@ -81,8 +80,7 @@ public record WritePlan(
 
   /** The size of the value or the operation. */
   long payloadBytes() {
-    if (payload instanceof DataTypeUpdate update) return update.operation().size();
-    return payload instanceof Value value ? value.data().size() : 0;
+    return payload.memoryBytes();
   }
 
   /**

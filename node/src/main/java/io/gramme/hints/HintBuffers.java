@@ -257,7 +257,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
       getHints
           .replyTo()
           .tell(
-              merged.siblings().dataBytes() > getHints.bytesLimit()
+              merged.siblings().memoryBytes() > getHints.bytesLimit()
                   ? new Refused(getHints.request(), node.id(), Reason.ANSWER_TOO_LARGE)
                   : new KeyRead(
                       getHints.request(), node.id(), merged.siblings(), merged.policy(), false));

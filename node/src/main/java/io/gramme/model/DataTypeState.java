@@ -7,4 +7,10 @@ package io.gramme.model;
  * @param exists whether the key exists; a deleted key may still wait for writes that it removes
  * @param state encoded content
  */
-public record DataTypeState(DataType type, boolean exists, Blob state) implements Payload {}
+public record DataTypeState(DataType type, boolean exists, Blob state) implements Payload {
+
+  @Override
+  public long memoryBytes() {
+    return state.size();
+  }
+}

@@ -9,4 +9,10 @@ package io.gramme.model;
  * @param isRepeatable whether the result is the same if the operation is applied twice
  */
 public record DataTypeUpdate(DataType type, Blob operation, boolean isRepeatable)
-    implements Payload {}
+    implements Payload {
+
+  @Override
+  public long memoryBytes() {
+    return operation.size();
+  }
+}

@@ -14,6 +14,9 @@ import java.util.List;
 public record Value(String contentType, List<Attribute> attributes, Blob data, Expiry expiry)
     implements Payload {
 
+  /** The objects of an attribute and its two texts. A value can have thousands of short ones. */
+  private static final long ATTRIBUTE_BYTES = 112;
+
   /** A named text of a value. */
   public record Attribute(String name, String text) {}
 
@@ -34,5 +37,15 @@ public record Value(String contentType, List<Attribute> attributes, Blob data, E
   /** The value with another expiry. */
   public Value expiring(Expiry other) {
     return expiry.equals(other) ? this : new Value(contentType, attributes, data, other);
+  }
+
+  @Override
+  public long memoryBytes() {
+    long bytes = data.size() + contentType.length();
+    for (int i = 0; i < attributes.size(); i++) {
+      Attribute each = attributes.get(i);
+      bytes += ATTRIBUTE_BYTES + each.name().length() + each.text().length();
+    }
+    return bytes;
   }
 }

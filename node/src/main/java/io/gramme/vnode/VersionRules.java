@@ -100,6 +100,8 @@ record VersionRules(
     if (after.dataBytes() > limits.objectBytesLimit() && after.dataBytes() > before.dataBytes())
       return true;
     long recordLimit = limits.objectBytesLimit() + BYTES_BESIDE_VALUES;
+    // Many short attributes are far larger in memory than on disk.
+    if (after.memoryBytes() > Math.max(2 * recordLimit, before.memoryBytes())) return true;
     return after.maxEncodedBytes() > recordLimit
         && after.encodedBytes() > Math.max(recordLimit, before.encodedBytes());
   }

@@ -198,7 +198,7 @@ public final class Vnode extends AbstractBehavior<Command> {
         get.request(),
         node.id(),
         DigestRead.of(get.key(), record.siblings()),
-        record.siblings().dataBytes());
+        record.siblings().memoryBytes());
   }
 
   private Behavior<Command> onCreateVersion(CreateVersion create) {

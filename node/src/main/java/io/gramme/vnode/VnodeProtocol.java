@@ -118,14 +118,9 @@ public interface VnodeProtocol {
       return new Get(request, partition, stamp, key, digestAboveBytes, deadlineMillis, other);
     }
 
-    /**
-     * Whether a digest of these versions is sufficient. It never is for tombstones, because a
-     * digest does not distinguish an expired value from the tombstone that replaces it.
-     */
+    /** Whether a digest of these versions is sufficient. */
     public boolean acceptsDigestOf(Siblings siblings) {
-      return digestAboveBytes != NO_DIGEST
-          && siblings.dataBytes() > digestAboveBytes
-          && siblings.versions().stream().noneMatch(Version::isTombstone);
+      return digestAboveBytes != NO_DIGEST && siblings.memoryBytes() > digestAboveBytes;
     }
   }
 
@@ -343,7 +338,7 @@ public interface VnodeProtocol {
    * larger than the request's limit.
    *
    * @param digest digest of the key and its siblings, see {@link #of}
-   * @param bytes size of all values; 0 from a released node, which does not send it
+   * @param bytes size of all values in memory; 0 from a released node, which does not send it
    */
   record DigestRead(long request, NodeId from, long digest, long bytes) implements Reply {
 
@@ -353,11 +348,15 @@ public interface VnodeProtocol {
     }
 
     /**
-     * The digest that hash trees use too. Equal digests mean equal versions with equal pasts and
-     * times, see {@link EntryDigest}. 0 without versions.
+     * Equal digests mean equal versions with equal pasts and times; 0 without versions. An {@link
+     * EntryDigest} does not distinguish an expired value from the tombstone that replaces it, so
+     * the tombstones count a second time. Released nodes send no digest of them.
      */
     public static long of(Key key, Siblings siblings) {
-      return EntryDigest.of(key, siblings).digest();
+      EntryDigest all = EntryDigest.of(key, siblings);
+      var deleted =
+          new Siblings(siblings.versions().stream().filter(Version::isTombstone).toList());
+      return all.digest() + all.with(deleted).digest();
     }
   }
 

@@ -138,20 +138,11 @@ public interface VoteProtocol {
 
     /** The response to a command, without the content of values that are too large for it. */
     static Promised of(Prepare prepare, NodeId from, Siblings stored, boolean isVoted) {
-      long bytes = 0;
-      for (Version version : stored.versions())
-        if (version.payload() instanceof Value value) bytes += bytesOf(value);
+      long bytes = stored.memoryBytes();
       if (bytes <= prepare.omitAboveBytes())
         return new Promised(prepare.request(), from, stored, isVoted, 0);
       var emptied = new Siblings(stored.versions().stream().map(Promised::emptied).toList());
       return new Promised(prepare.request(), from, emptied, isVoted, bytes);
-    }
-
-    private static long bytesOf(Value value) {
-      long bytes = value.data().size();
-      for (Value.Attribute each : value.attributes())
-        bytes += each.name().length() + each.text().length();
-      return bytes;
     }
 
     private static Version emptied(Version version) {

@@ -28,6 +28,7 @@ import io.gramme.vnode.RecordRules.Change;
 import io.gramme.vnode.RecordRules.VersionSource;
 import io.gramme.vnode.VnodeProtocol.Reason;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
@@ -61,6 +62,16 @@ class ProductsOfLimitsTest {
     assertThat(record.siblings().encodedBytes())
         .isEqualTo(out.size())
         .isBetween(RULES.objectBytesLimit(), FRAME_BYTES / 2);
+  }
+
+  @Test
+  void limitsMemoryOfRecordWhenSiblingsHaveManyShortAttributes() {
+    var attributes = Collections.nCopies(5_000, new Value.Attribute("m", "1"));
+    Value value = new Value("text/plain", attributes, Blob.EMPTY);
+    for (int i = 0; i < 20; i++) write(NONE, value);
+
+    assertThat(write(NONE, value)).isEqualTo(new Change.Refuse(Reason.OBJECT_TOO_LARGE));
+    assertThat(record.siblings().memoryBytes()).isLessThan(FRAME_BYTES);
   }
 
   @Test

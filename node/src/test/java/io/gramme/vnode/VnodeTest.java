@@ -58,23 +58,28 @@ class VnodeTest extends VnodeFixture {
   @Test
   void returnsDigestOfLargeValueWhenAccepted() {
     Siblings milk = ((VersionCreated) answerTo(create("milk", VersionVector.EMPTY))).siblings();
-    assertThat(answerTo(getUpTo(4))).isInstanceOf(KeyRead.class);
-    assertThat(answerTo(getUpTo(3)))
-        .isEqualTo(new DigestRead(1, ANN, DigestRead.of(CART, milk), 4));
+    int bytes = "text/plain".length() + "milk".length();
+    assertThat(answerTo(getUpTo(bytes))).isInstanceOf(KeyRead.class);
+    assertThat(answerTo(getUpTo(bytes - 1)))
+        .isEqualTo(new DigestRead(1, ANN, DigestRead.of(CART, milk), bytes));
     assertThat(answerTo(get(NOW))).isInstanceOf(KeyRead.class);
     Siblings both = ((VersionCreated) answerTo(create("e", VersionVector.EMPTY))).siblings();
-    assertThat(answerTo(getUpTo(4)))
-        .isEqualTo(new DigestRead(1, ANN, DigestRead.of(CART, both), 5));
+    assertThat(answerTo(getUpTo(bytes)))
+        .isEqualTo(new DigestRead(1, ANN, DigestRead.of(CART, both), 25));
     assertThat(DigestRead.of(CART, both)).isNotEqualTo(DigestRead.of(CART, milk));
   }
 
-  /** The digest would equal that of the expired value on another replica. */
   @Test
-  void returnsValueInsteadOfDigestWhenTombstoneExists() {
+  void distinguishesDigestOfExpiredValueFromThatOfItsTombstone() {
+    Siblings value = Siblings.of(expiring(NOW));
+    assertThat(DigestRead.of(CART, value.asOf(NOW))).isNotEqualTo(DigestRead.of(CART, value));
+  }
+
+  @Test
+  void returnsDigestWhenLargeValueHasDeletedSibling() {
     answerTo(create("milk", VersionVector.EMPTY));
     answerTo(mergeOf(CART, Siblings.of(tombstone())));
-    KeyRead read = (KeyRead) answerTo(getUpTo(1));
-    assertThat(read.siblings().size()).isEqualTo(2);
+    assertThat(answerTo(getUpTo(1))).isInstanceOf(DigestRead.class);
   }
 
   @Test

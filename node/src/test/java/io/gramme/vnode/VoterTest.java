@@ -249,7 +249,7 @@ class VoterTest extends VoterFixture {
     answerTo(accept(proposal(5, Value.text("x".repeat(100)).expiring(expiry))));
     Version empty = proposal(5, new Value("", List.of(), Blob.EMPTY, expiry));
     assertThat(answerTo(new Prepare(1, PARTITION, STAMP, NAME, 0, 99, NOW, replyTo)))
-        .isEqualTo(new Promised(1, ANN, Siblings.of(empty), true, 100));
+        .isEqualTo(new Promised(1, ANN, Siblings.of(empty), true, 110));
   }
 
   @Test

@@ -72,7 +72,7 @@ final class TermCheck {
 
   private SortedMap<IndexTerm, Long> termsOf(Key key, LocalRecord record) {
     SortedMap<IndexTerm, Long> terms = RecordTerms.of(record.siblings());
-    if (!terms.isEmpty()) workBytes += record.siblings().dataBytes();
+    if (!terms.isEmpty()) workBytes += record.siblings().memoryBytes();
     for (IndexTerm term : terms.keySet()) workBytes += RecordTerms.storedBytes(key, term);
     return terms;
   }
