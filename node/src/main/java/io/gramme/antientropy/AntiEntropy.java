@@ -251,14 +251,14 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
                 Session.create(
                     new Session.Request(
                         number * QUESTIONS_PER_SESSION,
-                        pair.partition(),
+                        pair,
                         bounds,
                         dependencies.vnodes(),
                         peerVnodes.on(pair.peer(), peers),
                         replies,
                         dependencies.admission(),
                         dependencies.settings().timeout(),
-                        node.wallMillis(),
+                        node,
                         outcome -> self.tell(new SessionEnded(number, outcome)))));
     getContext().watchWith(session, new SessionEnded(number, failed()));
     node.stats().count(Metric.ANTI_ENTROPY_SESSIONS);

@@ -7,11 +7,14 @@ import io.gramme.antientropy.Question.OfLeaves;
 import io.gramme.antientropy.Question.OfMerge;
 import io.gramme.antientropy.Question.OfRecord;
 import io.gramme.model.Durability;
+import io.gramme.stats.FailingKeys.Work;
+import io.gramme.vnode.KeyAttempts;
+import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.TreeProtocol;
 import io.gramme.vnode.VnodeProtocol;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -43,25 +46,25 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
    * @param there ref of the peer's vnodes
    * @param replies ref to which both reply
    * @param timeout time after which a question is repeated
-   * @param wallMillis the wall clock, for deadlines
    * @param ended receives the outcome
    */
   record Request(
       long firstRequest,
-      int partition,
+      ReplicaPair pair,
       SessionRound.Bounds bounds,
       ActorRef<VnodeProtocol.Command> here,
       ActorRef<VnodeProtocol.Command> there,
       ActorRef<VnodeProtocol.Reply> replies,
       ActorRef<Admission.Command> admission,
       Duration timeout,
-      LongSupplier wallMillis,
+      ThisNode node,
       Consumer<SessionOutcome> ended) {}
 
   private final Request request;
   private final TimerScheduler<Command> timers;
   private final ActorRef<Admission.Answer> admissionResponses;
   private final SessionRunner runner;
+  private final KeyAttempts attempts = new KeyAttempts();
 
   static Behavior<Command> create(Request request) {
     return Behaviors.setup(
@@ -92,6 +95,7 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
   }
 
   private Behavior<Command> onReplied(Replied message) {
+    attempts.onReply(message.reply());
     runner.onReply(message.number(), message.reply());
     return next();
   }
@@ -117,13 +121,18 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
 
   @Override
   public void ask(long number, Side side, Question question, Duration validFor) {
-    long deadline = request.wallMillis().getAsLong() + validFor.toMillis();
+    long deadline = request.node().nowMillis() + validFor.toMillis();
+    if (question instanceof Question.OfKey about)
+      attempts.onSent(
+          request.firstRequest() + number,
+          about.key(),
+          side == Side.HERE ? request.node().id() : request.pair().peer());
     (side == Side.HERE ? request.here() : request.there())
         .tell(
             command(
                 question,
                 request.firstRequest() + number,
-                request.partition(),
+                request.pair().partition(),
                 deadline,
                 request.replies()));
   }
@@ -183,6 +192,14 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
 
   @Override
   public void report(SessionOutcome outcome) {
+    ThisNode node = request.node();
+    node.stats()
+        .failingKeys()
+        .onPass(
+            Work.REPAIR,
+            request.pair(),
+            outcome.isComplete() ? List.of() : attempts.end(),
+            node.nowMillis());
     request.ended().accept(outcome);
   }
 }

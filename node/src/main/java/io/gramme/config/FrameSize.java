@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The size of the largest message to another node. The transport drops larger ones.
+ * The size of the largest frame to another node. A larger message travels in parts, which is slow,
+ * and which earlier versions cannot receive.
  *
  * <p>If the operator does not set it, it follows the limits of values and objects, up to an eighth
  * of the largest heap: the transport keeps some buffers of this size.

@@ -227,10 +227,14 @@ public sealed interface DeliveryRound {
       Delivering next = this;
       var late = window.matching(sent -> nowMillis >= sent.deadlineMillis());
       for (Map.Entry<Long, Sent> each : late.entrySet()) {
-        NodeId to = each.getValue().hint().to().node();
+        AddressedHint hint = each.getValue().hint();
+        String detail = hint.to().node() + " did not respond within the timeout";
+        next = next.with(next.window.without(each.getKey()));
+        // A hint that may be too large for its recipient must not hold up those behind it.
         next =
-            next.with(next.window.without(each.getKey()))
-                .stopping(Ending.TIMED_OUT, to + " did not respond within the timeout");
+            hint.bytes() > window.bounds().windowBytes()
+                ? next.with(new StopReason(next.stopReason.ending(), detail))
+                : next.stopping(Ending.TIMED_OUT, detail);
       }
       boolean hasTimedOut =
           awaited != Awaited.NOTHING && nowMillis - sinceMillis >= window.bounds().timeoutMillis();

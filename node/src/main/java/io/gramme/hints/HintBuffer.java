@@ -114,7 +114,13 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
                 self,
                 context.messageAdapter(Admission.Answer.class, AdmissionAnswered::new),
                 context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new)));
-    delivery = new HintDelivery(dependencies.rules(), target, ports, count());
+    delivery =
+        new HintDelivery(
+            dependencies.rules(),
+            target,
+            ports,
+            dependencies.node().stats().failingKeys(),
+            count());
   }
 
   /**

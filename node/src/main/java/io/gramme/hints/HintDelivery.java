@@ -10,13 +10,18 @@ import io.gramme.hints.HintRules.ClusterView;
 import io.gramme.machine.Step;
 import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
+import io.gramme.stats.FailingKeys;
+import io.gramme.stats.FailingKeys.Failure;
+import io.gramme.stats.FailingKeys.Work;
 import io.gramme.storage.engine.StorageClosedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.HintStore.Hint;
 import io.gramme.storage.records.HintStore.HintVisitor;
+import io.gramme.vnode.KeyAttempts;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.MergeCause;
+import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -67,6 +72,8 @@ public final class HintDelivery implements DeliveryEffect.Shell {
   private final HintRules rules;
   private final NodeId target;
   private final Ports ports;
+  private final FailingKeys failingKeys;
+  private final KeyAttempts attempts = new KeyAttempts();
   private Optional<ClusterView> view = Optional.empty();
   private DeliveryPlan plan;
   private DeliveryRound round =
@@ -78,10 +85,12 @@ public final class HintDelivery implements DeliveryEffect.Shell {
   /**
    * @param oldestMillis the earliest time at which a hint may have been stored
    */
-  public HintDelivery(HintRules rules, NodeId target, Ports ports, long oldestMillis) {
+  public HintDelivery(
+      HintRules rules, NodeId target, Ports ports, FailingKeys failingKeys, long oldestMillis) {
     this.rules = rules;
     this.target = target;
     this.ports = ports;
+    this.failingKeys = failingKeys;
     this.oldestMillis = oldestMillis;
     this.oldestOfPass = oldestMillis;
     this.plan =
@@ -147,6 +156,7 @@ public final class HintDelivery implements DeliveryEffect.Shell {
   }
 
   public void onReply(VnodeProtocol.Reply reply) {
+    attempts.onReply(reply);
     if (reply instanceof VnodeProtocol.Stored) apply(round.onStored(reply.request()));
     if (reply instanceof VnodeProtocol.Refused refused)
       apply(round.onRefused(refused.request(), refused.why()));
@@ -188,6 +198,10 @@ public final class HintDelivery implements DeliveryEffect.Shell {
     plan =
         plan.onEnded(ending, finished.progress().confirmed(), ports.steadyMillis(), ports.chance());
     if (ending == Ending.COMPLETE) oldestMillis = oldestOfPass;
+    // A pass that ends early has met a fault of the recipient, and none of a key.
+    List<Failure> failures = attempts.end();
+    failingKeys.onPass(
+        Work.HINTS, target, ending == Ending.COMPLETE ? failures : List.of(), ports.wallMillis());
     updateNextAttempt();
   }
 
@@ -218,6 +232,7 @@ public final class HintDelivery implements DeliveryEffect.Shell {
 
   @Override
   public void send(long request, AddressedHint hint) {
+    attempts.onSent(request, hint.position().key(), hint.to().node());
     ports.send(
         hint.to().node(),
         new VnodeProtocol.Merge(

@@ -8,6 +8,7 @@ import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
 import io.gramme.changes.LogServer;
+import io.gramme.config.FrameSize;
 import io.gramme.config.NodeSettings;
 import io.gramme.consensus.ConsensusInbox;
 import io.gramme.consensus.ConsensusRequests;
@@ -39,6 +40,9 @@ import io.gramme.transfer.Transfers;
 import io.gramme.vnode.Fences;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.Vnodes;
+import io.gramme.wire.PartLimits;
+import io.gramme.wire.PartReceiver;
+import io.gramme.wire.PartSender;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -184,7 +188,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     var queries =
         start(actors.queries(context.getSystem(), vnodes, coordinators), QueryCoordinator.PATH);
     var feeds = startFeeds(actors.feeds(), admission);
-    start(OversizedMessages.create(dependencies.stats()), "oversized-messages");
+    startParts();
     buckets = start(actors.bucketKeeper(catalogs, fences), BucketKeeper.PATH);
     access = start(actors.accessKeeper(catalogs), AccessKeeper.PATH);
     ring = start(actors.ringKeeper(), RingKeeper.PATH);
@@ -235,6 +239,14 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     var logs = start(actors.logServer(), LogServer.PATH, boundedAndBlocking);
     start(actors.logUpkeep(admission), "log-upkeep");
     return start(actors.coordinator(getContext().getSystem(), logs), FeedCoordinator.PATH);
+  }
+
+  /** Both actors copy many megabytes in one turn, so they stay off the threads of requests. */
+  private void startParts() {
+    long frameBytes = getContext().getSystem().settings().config().getBytes(FrameSize.SETTING);
+    PartLimits limits = PartLimits.of(frameBytes, Runtime.getRuntime().maxMemory());
+    startBlocking(PartSender.create(limits, dependencies.stats()), "part-sender");
+    startBlocking(PartReceiver.create(limits), PartReceiver.PATH);
   }
 
   private static DamageWatch.Dependencies damageWatch(Dependencies node) {
@@ -289,6 +301,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private Behavior<Command> onRingPublished(RingPublished message) {
     fences.adopt(message.ring());
     dependencies.view().publishRing(message.ring());
+    if (message.ring().isSettled()) dependencies.stats().failingKeys().onRingSettled();
     Set<NodeId> others = new HashSet<>(message.ring().participants());
     others.remove(dependencies.self().id());
     tellCatalogs(new CatalogKeeper.RingKnown(Set.copyOf(others)));

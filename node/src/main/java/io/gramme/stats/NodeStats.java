@@ -16,6 +16,7 @@ public final class NodeStats {
   private final SlowRequests slow;
   private final ReplicaSamples replicas = new ReplicaSamples();
   private final FailedRequests failed = new FailedRequests();
+  private final FailingKeys failingKeys = new FailingKeys();
   private final History history;
 
   /** Statistics with the default threshold for slow requests. */
@@ -88,6 +89,11 @@ public final class NodeStats {
   /** The requests that failed. */
   public FailedRequests failed() {
     return failed;
+  }
+
+  /** The keys at which background work fails. */
+  public FailingKeys failingKeys() {
+    return failingKeys;
   }
 
   /** The latest slow requests. */

@@ -12,6 +12,8 @@ import io.gramme.model.Blob;
 import io.gramme.model.Durability;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
+import io.gramme.stats.FailingKeys.Work;
+import io.gramme.vnode.KeyAttempts;
 import io.gramme.vnode.TransferProtocol;
 import io.gramme.vnode.TransferProtocol.MatchingFound;
 import io.gramme.vnode.TransferProtocol.RecordCopy;
@@ -77,6 +79,7 @@ final class PartitionCleanup extends AbstractBehavior<PartitionCleanup.Command>
   private final ActorRef<Admission.Answer> admissionResponses;
   private final NodeRefs<VnodeProtocol.Command> vnodes;
   private final CleanupPlan plan;
+  private final KeyAttempts attempts = new KeyAttempts();
   private Optional<Ring> ring = Optional.empty();
   private Peers peers = Peers.NONE;
   private boolean isPaused;
@@ -145,6 +148,7 @@ final class PartitionCleanup extends AbstractBehavior<PartitionCleanup.Command>
   }
 
   private void stopRound() {
+    attempts.end();
     check++;
     current = Optional.empty();
     round = new CleanupRound.Finished();
@@ -186,6 +190,7 @@ final class PartitionCleanup extends AbstractBehavior<PartitionCleanup.Command>
   private Behavior<Command> onReplicaReplied(ReplicaReplied message) {
     VnodeProtocol.Reply reply = message.reply();
     if (current.isEmpty() || reply.request() / CALLS_PER_CHECK != check) return this;
+    attempts.onReply(reply);
     long call = reply.request() % CALLS_PER_CHECK;
     if (reply instanceof Roots roots) return onRoots(roots);
     if (reply instanceof RecordPage page)
@@ -230,6 +235,11 @@ final class PartitionCleanup extends AbstractBehavior<PartitionCleanup.Command>
 
   private Behavior<Command> end(long remaining, String lastError) {
     Current checked = current.orElseThrow();
+    dependencies
+        .node()
+        .stats()
+        .failingKeys()
+        .onPass(Work.CLEANUP, checked.partition(), attempts.end(), now());
     plan.onChecked(checked.partition(), remaining > 0, lastError, now());
     stopRound();
     view.accept(plan.view(cleanedUp));
@@ -268,6 +278,7 @@ final class PartitionCleanup extends AbstractBehavior<PartitionCleanup.Command>
 
   @Override
   public void push(long call, NodeId replica, RecordCopy copy) {
+    attempts.onSent(request(call), copy.key(), replica);
     send(
         replica,
         call,

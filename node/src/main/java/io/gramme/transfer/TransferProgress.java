@@ -40,6 +40,12 @@ record TransferProgress(
 
   private static final int MAX_DOUBLINGS = 5;
 
+  /**
+   * A fetch cannot pass a record that does not arrive. A comparison copies the other records, and
+   * names its key. The round ignores the result of that comparison.
+   */
+  private static final int FAILURES_BEFORE_COMPARISON = 3;
+
   TransferProgress {
     reachable = Set.copyOf(reachable);
   }
@@ -83,7 +89,9 @@ record TransferProgress(
             failures + 1,
             why,
             hasConsistentType);
-    return Step.to(new Pausing(next), awaitBackOff());
+    return next.failures == FAILURES_BEFORE_COMPARISON
+        ? Step.to(new Pausing(next), new TransferEffect.Compare(number), awaitBackOff())
+        : Step.to(new Pausing(next), awaitBackOff());
   }
 
   Await awaitBackOff() {

@@ -7,6 +7,7 @@ import io.gramme.config.NodeSettings.ScrubSettings;
 import io.gramme.hints.HintProtocol;
 import io.gramme.model.Key;
 import io.gramme.scanning.ScrubPlan;
+import io.gramme.stats.FailingKeys;
 import io.gramme.stats.Metric;
 import io.gramme.vnode.MemoryVnodes;
 import io.gramme.vnode.VerifiedReplicas;
@@ -47,6 +48,22 @@ class AntiEntropyTest extends TwoReplicasFixture {
     assertThat(view.get().totals().keysSent()).isEqualTo(1);
     assertThat(view.get().totals().keysReceived()).isEqualTo(100);
     assertThat(view.get().totals().bytesReceived()).isPositive();
+  }
+
+  @Test
+  void namesKeyAtWhichSessionsFailAgainAndAgain() {
+    create(bob, 3, CART, "milk");
+    MemoryVnodes.damage(bobsDisk, 3);
+    startAntiEntropy();
+    setPeers(true);
+
+    FailingKeys failing = comparingNode.stats().failingKeys();
+    Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !failing.repeated().isEmpty());
+
+    assertThat(failing.repeated())
+        .extracting(FailingKeys.Series::failure)
+        .contains(new FailingKeys.Failure(CART, BOB, true));
+    assertThat(verified.isVerified(3)).isFalse();
   }
 
   @Test

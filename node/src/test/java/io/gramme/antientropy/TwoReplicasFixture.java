@@ -26,6 +26,7 @@ import io.gramme.storage.DataDirectory;
 import io.gramme.vnode.Fences;
 import io.gramme.vnode.MemoryVnodes;
 import io.gramme.vnode.TestNodes;
+import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.VerifiedReplicas;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.vnode.VnodeProtocol.CreateVersion;
@@ -71,6 +72,7 @@ public abstract class TwoReplicasFixture {
               ConfigFactory.parseResources("gramme-node.conf")
                   .withOnlyPath("gramme.vnode-dispatcher")));
   protected final TestProbe<VnodeProtocol.Reply> replies = kit.createTestProbe();
+  protected final ThisNode comparingNode = TestNodes.of(ANN);
   protected final VerifiedReplicas verified = VerifiedReplicas.noneVerified();
   protected final AtomicReference<AntiEntropyView> view =
       new AtomicReference<>(AntiEntropyView.NONE);
@@ -109,7 +111,7 @@ public abstract class TwoReplicasFixture {
         kit.spawn(
             AntiEntropy.create(
                 new AntiEntropy.Dependencies(
-                    TestNodes.of(ANN),
+                    comparingNode,
                     ann,
                     kit.spawn(FreeAdmission.create()),
                     verified,

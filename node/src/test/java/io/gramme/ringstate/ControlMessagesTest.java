@@ -19,6 +19,8 @@ import io.gramme.ringstate.RingProtocol.Introduce;
 import io.gramme.ringstate.RingProtocol.IntroductionReply;
 import io.gramme.wire.ControlMessage;
 import io.gramme.wire.Implementations;
+import io.gramme.wire.PartReceiver;
+import io.gramme.wire.PartSender;
 import io.gramme.wire.ShippedConfig;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,15 @@ class ControlMessagesTest {
             new Introduce(
                 Nodes.descriptor(ANN, 1L << 40), kit.<IntroductionReply>createTestProbe().getRef()),
             new IntroductionReply(BOB, "no"),
+            new PartReceiver.Offer(
+                -1,
+                9,
+                33,
+                "m",
+                kit.<Void>createTestProbe().getRef(),
+                kit.<PartSender.Command>createTestProbe().getRef()),
+            new PartSender.GetPart(-1, 8, kit.<PartReceiver.Part>createTestProbe().getRef()),
+            new PartSender.Declined(-1),
             new StoreMark(7, 1L << 40, 2, kit.<MarkStored>createTestProbe().getRef()),
             new MarkStored(7, BOB, 1L << 40, 2));
     for (ControlMessage message : all) {
@@ -106,6 +117,8 @@ class ControlMessagesTest {
             encoded,
             new StorageReport(new TreeMap<>(Map.of(3, 1L << 40)), 7, 9));
     assertThat(wired(inputs)).usingRecursiveComparison().isEqualTo(inputs);
+    var part = new PartReceiver.Part(-1, 8, new byte[] {0, -1});
+    assertThat(wired(part)).usingRecursiveComparison().isEqualTo(part);
     assertThat(Implementations.of(ControlMessage.class))
         .containsExactlyInAnyOrder(
             Compare.class.getName(),
@@ -122,6 +135,10 @@ class ControlMessagesTest {
             PlanInputsReply.class.getName(),
             Introduce.class.getName(),
             IntroductionReply.class.getName(),
+            PartReceiver.Offer.class.getName(),
+            PartReceiver.Part.class.getName(),
+            PartSender.GetPart.class.getName(),
+            PartSender.Declined.class.getName(),
             StoreMark.class.getName(),
             MarkStored.class.getName());
   }

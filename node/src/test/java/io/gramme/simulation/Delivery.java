@@ -7,6 +7,7 @@ import io.gramme.hints.HintDelivery;
 import io.gramme.hints.HintPosition;
 import io.gramme.hints.RangeRepairPlan.Range;
 import io.gramme.model.NodeId;
+import io.gramme.stats.FailingKeys;
 import io.gramme.storage.records.HintStore.Hint;
 import io.gramme.storage.records.HintStore.HintVisitor;
 import io.gramme.vnode.VnodeProtocol;
@@ -34,7 +35,7 @@ final class Delivery implements HintDelivery.Ports {
     this.process = process;
     this.hints = hints;
     this.target = target;
-    this.delivery = new HintDelivery(hints.rules(), target, this, 0);
+    this.delivery = new HintDelivery(hints.rules(), target, this, new FailingKeys(), 0);
   }
 
   void onStored(long sinceMillis) {

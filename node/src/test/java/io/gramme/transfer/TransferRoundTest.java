@@ -123,6 +123,17 @@ class TransferRoundTest {
   }
 
   @Test
+  void requestsComparisonButKeepsFetchingAfterThreeFailures() {
+    for (int failures = 1; failures <= 4; failures++) {
+      long number = fetching();
+      step = step.next().onFailed(number, "no");
+      assertThat(step.effects().contains(new Compare(number))).isEqualTo(failures == 3);
+      step = step.next().onCompared(number).next().onTimer();
+      assertThat(step.effects()).containsExactly(new RequestFetch());
+    }
+  }
+
+  @Test
   void publishesReadyAfterComparison() {
     comparing();
     step = step.next().onTimer();

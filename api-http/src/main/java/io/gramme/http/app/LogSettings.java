@@ -93,6 +93,7 @@ record LogSettings(LoggerContext context, ConfigReader log) {
     }
     if (!current("level").isEmpty()) log.choice("level", current("level"), Level.class);
     if (!current("format").isEmpty()) applyFormat();
+    context.addTurboFilter(new OversizedFilter());
   }
 
   /** Logback finds the encoder by the exact name of the format. */

@@ -32,6 +32,7 @@ public record MemberReport(
     boolean isReadingRing,
     List<String> unreachable,
     @JsonInclude(Include.NON_EMPTY) List<RejectedProcess> rejected,
+    @JsonInclude(Include.NON_EMPTY) List<FailingKey> failingKeys,
     MemberFigures figures,
     Optional<DiskSpace> disk,
     StoredHints hints,
@@ -62,6 +63,7 @@ public record MemberReport(
           false,
           List.of(),
           List.of(),
+          List.of(),
           MemberFigures.NONE,
           Optional.empty(),
           new StoredHints(0, 0, Map.of(), 0),
@@ -86,6 +88,7 @@ public record MemberReport(
   public MemberReport {
     unreachable = List.copyOf(unreachable);
     rejected = List.copyOf(rejected);
+    failingKeys = List.copyOf(failingKeys);
     partitionBytes = Map.copyOf(partitionBytes);
     raisedBuckets = List.copyOf(raisedBuckets);
   }
@@ -99,6 +102,7 @@ public record MemberReport(
         isReadingRing,
         unreachable,
         rejected,
+        failingKeys,
         figures,
         disk,
         hints,

@@ -1,7 +1,9 @@
 package io.gramme.service.overview;
 
+import io.gramme.codec.PercentCode;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.overview.DiskSpace;
+import io.gramme.documents.overview.FailingKey;
 import io.gramme.documents.overview.IncomingMoves;
 import io.gramme.documents.overview.IndexBuild;
 import io.gramme.documents.overview.Installation;
@@ -16,6 +18,7 @@ import io.gramme.documents.overview.UnverifiedPartitions;
 import io.gramme.documents.overview.WriteFault;
 import io.gramme.hints.HintsView;
 import io.gramme.model.BuildVersion;
+import io.gramme.model.Key;
 import io.gramme.model.NodeId;
 import io.gramme.ring.Ring;
 import io.gramme.service.NodeView;
@@ -23,6 +26,7 @@ import io.gramme.service.ProtobufPort;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.status.Admin;
 import io.gramme.service.status.RingReport;
+import io.gramme.stats.FailingKeys;
 import io.gramme.stats.Latency;
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
@@ -209,6 +213,7 @@ public final class NodeReport {
         view.rejected().stream()
             .map(it -> new RejectedProcess(it.id().value(), it.http()))
             .toList(),
+        sources.stats().failingKeys().repeated().stream().map(NodeReport::failingKey).toList(),
         figures(now, nanos),
         space,
         hints(view.hints()),
@@ -229,6 +234,17 @@ public final class NodeReport {
         writeFault(sources.directory(), WRITE_FAULT),
         writeFault(sources.hints(), HINT_FAULT),
         0);
+  }
+
+  private static FailingKey failingKey(FailingKeys.Series series) {
+    Key key = series.failure().key();
+    return new FailingKey(
+        key.bucket().type(),
+        PercentCode.encode(key.bucket().name()) + "/" + PercentCode.encode(key.name()),
+        name(series.work()),
+        series.failure().node().value(),
+        series.failure().isDamaged(),
+        series.sinceMillis());
   }
 
   private List<String> unreachable() {

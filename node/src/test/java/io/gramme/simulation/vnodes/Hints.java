@@ -18,6 +18,7 @@ import io.gramme.hints.HintRules;
 import io.gramme.hints.HintRules.Decision;
 import io.gramme.model.Key;
 import io.gramme.model.NodeId;
+import io.gramme.stats.FailingKeys;
 import io.gramme.storage.records.HintStore.Hint;
 import io.gramme.storage.records.HintStore.HintVisitor;
 import io.gramme.vnode.RecordRules.VersionSource;
@@ -147,7 +148,7 @@ final class Hints {
 
   private HintDelivery delivery(NodeId target) {
     return deliveries.computeIfAbsent(
-        target, first -> new HintDelivery(rules, target, new Ports(target), 0));
+        target, first -> new HintDelivery(rules, target, new Ports(target), new FailingKeys(), 0));
   }
 
   private long now() {
