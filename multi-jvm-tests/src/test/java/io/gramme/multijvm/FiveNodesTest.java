@@ -88,6 +88,43 @@ class FiveNodesTest {
     }
   }
 
+  /** Each side of a split fills the key to its limit. Hints and repair then merge the siblings. */
+  @Test
+  void movesReadsAndReplacesRecordThatMergesHaveGrownBeyondAFrame() {
+    ObjectPath path = ObjectPath.siblings("carts", "grown");
+    Replicas replicas = new Replicas(JVMS.all());
+    List<NodeProcess> inOrder = replicas.inOrder(path);
+    JVMS.network()
+        .split(Network.Delivery.LOST, Set.of(1), Set.of(2), Set.of(3), Set.of(4), Set.of(5));
+    try {
+      for (NodeProcess node : inOrder.subList(0, 3)) {
+        JVMS.awaitNoticed(node, 1);
+        for (int i = 0; i < 4; i++) {
+          NodeResponse written =
+              node.client().put(path.with("w", 1).with("dw", 0), (node.id() + i).repeat(333_333));
+          assertThat(written.isAcknowledged()).as("%s", written).isTrue();
+        }
+      }
+    } finally {
+      JVMS.network().heal();
+    }
+    JVMS.awaitSettled();
+    replicas.awaitEqual(Set.of(path));
+
+    NodeProcess wiped = inOrder.get(0);
+    wiped.kill();
+    wiped.disk().wipe();
+    JVMS.startAll();
+    wiped.awaitVerified();
+    replicas.awaitEqual(Set.of(path));
+
+    StoreClient outsider = inOrder.get(4).client();
+    NodeResponse read = StoreClient.retrying(() -> outsider.get(path));
+    assertThat(read.values().size()).isEqualTo(12);
+    assertThat(outsider.put(path.with("w", 3), "merged", read.context()).isAcknowledged()).isTrue();
+    assertThat(outsider.get(path).values()).containsExactly("merged");
+  }
+
   /** Nodes also list and query partitions that they do not replicate. */
   @Test
   void findsAllKeysAtEveryNodeForEachNumberOfReplicas() {
