@@ -1,7 +1,9 @@
 package io.gramme.http.route;
 
+import io.gramme.api.datatypes.DataTypeRead;
 import io.gramme.api.waiting.Poll;
 import io.gramme.api.waiting.WatchPause;
+import io.gramme.causality.Siblings;
 import io.gramme.coordination.ReadOutcome;
 import io.gramme.coordination.Refusal;
 import io.gramme.http.exchange.DeferredResponse;
@@ -11,7 +13,9 @@ import io.gramme.http.exchange.Status;
 import io.gramme.http.metrics.MeasuredRequest;
 import io.gramme.model.Key;
 import io.gramme.service.data.KeyValue;
+import io.gramme.service.data.KeyValue.ChangeCheck;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +39,7 @@ final class Watch implements Poll<Supplier<Response>> {
   private volatile boolean isOverloaded;
 
   private volatile OptionalLong expiresMillis = OptionalLong.empty();
+  private volatile ChangeCheck check = ChangeCheck.NONE;
 
   /**
    * @param read the ordinary read, from a store
@@ -78,20 +83,36 @@ final class Watch implements Poll<Supplier<Response>> {
         .stage()
         .thenApply(
             outcome -> {
-              isOverloaded =
-                  outcome instanceof ReadOutcome.Refused refused
-                      && refused.why() instanceof Refusal.Overloaded;
-              expiresMillis =
-                  outcome instanceof ReadOutcome.Found found
-                      ? found.siblings().firstExpiryMillis()
-                      : OptionalLong.empty();
+              Optional<Siblings> found = siblingsOf(outcome);
+              isOverloaded = isOverload(outcome);
+              expiresMillis = found.map(Siblings::firstExpiryMillis).orElse(OptionalLong.empty());
+              check = found.map(it -> store.changeCheck(key, it)).orElse(ChangeCheck.NONE);
               return later.then().apply(outcome);
             });
+  }
+
+  private static Optional<Siblings> siblingsOf(Object outcome) {
+    if (outcome instanceof DataTypeRead.Found found) return Optional.of(found.siblings());
+    return outcome instanceof ReadOutcome.Found found
+        ? Optional.of(found.siblings())
+        : Optional.empty();
+  }
+
+  private static boolean isOverload(Object outcome) {
+    if (outcome instanceof DataTypeRead.Refused refused)
+      return refused.why() instanceof Refusal.Overloaded;
+    return outcome instanceof ReadOutcome.Refused refused
+        && refused.why() instanceof Refusal.Overloaded;
   }
 
   private boolean isFinal(Response response) {
     return response.status() != Status.NOT_MODIFIED
         && !(awaitsValue && response.status() == Status.NOT_FOUND);
+  }
+
+  @Override
+  public CompletionStage<Boolean> isUnchanged() {
+    return check.isUnchanged();
   }
 
   @Override

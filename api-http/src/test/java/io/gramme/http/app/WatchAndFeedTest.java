@@ -16,12 +16,14 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Watches and change feeds of all kinds of keys, on a whole node. */
@@ -88,6 +90,39 @@ class WatchAndFeedTest {
     assertThat(Duration.ofNanos(System.nanoTime() - startNanos).toMillis()).isGreaterThan(299);
     assertThat(metric(timed)).isEqualTo(before + 1);
     assertThat(coordinatedReads()).isEqualTo(reads + 1);
+  }
+
+  @Test
+  void readsUnchangedLargeRecordOnlyAtBothEndsOfWait() throws Exception {
+    String large = "x".repeat(100_000);
+    String set = "/types/largesets/buckets/b/datatypes/k";
+    node.post("/types/largesets", "{\"props\":{\"datatype\":\"set\"}}");
+    node.post(set, "{\"add\":\"" + large + "\"}");
+    node.put(KEYS + "large", large);
+
+    for (String key : List.of(KEYS + "large", set)) {
+      String tag = tag(node.get(key));
+      // On a busy machine a check can time out, and a read follows.
+      until(
+          () -> {
+            double before = metric("gramme_vnode_reads_total");
+            assertThat(node.get(key + "?wait=1000", KNOWN, tag).statusCode()).isEqualTo(304);
+            return metric("gramme_vnode_reads_total") == before + 2;
+          });
+    }
+  }
+
+  @Test
+  @Timeout(50)
+  void returnsChangeAndExpiryOfLargeValueBeforeEndOfWait() throws Exception {
+    String key = KEYS + "large-lease";
+    String large = "x".repeat(100_000);
+    String first = tag(node.put(key + "?returnbody=true", large));
+    assertThat(after(() -> node.put(key, "egg"), "GET", key + WAIT, KNOWN, first).body())
+        .isEqualTo("egg");
+
+    var lease = node.put(key + "?returnbody=true", large, "X-Gramme-Expires-In", "1");
+    assertThat(node.get(key + WAIT, KNOWN, tag(lease)).statusCode()).isEqualTo(404);
   }
 
   @Test

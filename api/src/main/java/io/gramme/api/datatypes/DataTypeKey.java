@@ -50,7 +50,7 @@ public record DataTypeKey(KeyValue store, Buckets buckets, Key key, BucketProper
     if (siblings.isDeleted()) return new DataTypeRead.Deleted(context);
     if (isOldCounter() && siblings.dataType().isEmpty())
       return new DataTypeRead.Refused(new Refusal.WrongDataType());
-    return new DataTypeRead.Found(DataValue.of(type(), siblings.state().root()), context);
+    return new DataTypeRead.Found(DataValue.of(type(), siblings.state().root()), context, siblings);
   }
 
   /** Updates the key. */

@@ -1,6 +1,7 @@
 package io.gramme.api.waiting;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -22,6 +23,14 @@ public interface Poll<T> {
 
   /** Makes an attempt, which ends within the timeout of the request. */
   CompletionStage<Result<T>> attempt();
+
+  /**
+   * Whether a check that costs less than an attempt finds no change. The next pause then follows at
+   * once. The attempt at the end of the wait is always made.
+   */
+  default CompletionStage<Boolean> isUnchanged() {
+    return CompletableFuture.completedStage(false);
+  }
 
   /**
    * The limit of the next pause.

@@ -81,18 +81,29 @@ final class Wait<T> {
     pause();
   }
 
+  private void onChecked(boolean isUnchanged) {
+    if (isUnchanged) ifPermitted(this::pause);
+    else run(poll::attempt, this::onResult);
+  }
+
   private void onResult(Result<T> result) {
-    run(
-        waiter::refusal,
-        refusal -> {
-          if (refusal.isPresent()) end(refusal.get());
-          else if (isLast(result)) end(result.response());
+    ifPermitted(
+        () -> {
+          if (isLast(result)) end(result.response());
           else pause();
         });
   }
 
+  private void ifPermitted(Runnable next) {
+    run(waiter::refusal, refusal -> refusal.ifPresentOrElse(this::end, next));
+  }
+
   private boolean isLast(Result<T> result) {
-    return result.isFinal() || timer.nanos() - endNanos >= 0;
+    return result.isFinal() || isOver();
+  }
+
+  private boolean isOver() {
+    return timer.nanos() - endNanos >= 0;
   }
 
   /** An attempt may miss the change, so the pauses also begin again with the shortest one. */
@@ -132,7 +143,8 @@ final class Wait<T> {
       if (number != timers) return;
       isPausing = false;
     }
-    run(poll::attempt, this::onResult);
+    if (isOver()) run(poll::attempt, this::onResult);
+    else run(poll::isUnchanged, this::onChecked);
   }
 
   /** Runs a step unless the request has ended. An exception is a bug, and fails the request. */

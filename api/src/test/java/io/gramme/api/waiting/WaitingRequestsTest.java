@@ -32,6 +32,15 @@ class WaitingRequestsTest {
   }
 
   @Test
+  void attemptsOnlyFirstAndLastWhileChecksFindNoChange() {
+    request.isUnchanged = true;
+    CompletableFuture<String> response = request.await(1_000);
+    timer.advance(5_000);
+    assertThat(request.attemptMillis).containsExactly(0L, 1_000L);
+    assertThat(response).isCompletedWithValue("unchanged");
+  }
+
+  @Test
   void leavesNoTimerThatHoldsTheResponse() {
     request.hasSigns = true;
     CompletableFuture<String> response = request.await(60_000);
@@ -144,6 +153,7 @@ class WaitingRequestsTest {
         CompletableFuture.completedFuture(new Result<>("unchanged", false));
     Optional<String> refusal = Optional.empty();
     boolean hasSigns;
+    boolean isUnchanged;
 
     CompletableFuture<String> await(long millis) {
       return waiting.await(this, Duration.ofMillis(millis), this).toCompletableFuture();
@@ -157,6 +167,11 @@ class WaitingRequestsTest {
     public CompletionStage<Result<String>> attempt() {
       attemptMillis.add(Duration.ofNanos(timer.nanos()).toMillis());
       return next;
+    }
+
+    @Override
+    public CompletionStage<Boolean> isUnchanged() {
+      return CompletableFuture.completedStage(isUnchanged);
     }
 
     @Override

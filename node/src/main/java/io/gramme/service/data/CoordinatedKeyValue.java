@@ -10,6 +10,7 @@ import io.gramme.consensus.ConsensusRequests;
 import io.gramme.consensus.Decision;
 import io.gramme.consensus.KeyOperation;
 import io.gramme.coordination.Coordinators;
+import io.gramme.coordination.DigestCheck;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOutcome;
 import io.gramme.coordination.ReadPlan;
@@ -18,6 +19,7 @@ import io.gramme.coordination.Refusal;
 import io.gramme.coordination.RequestPlanner;
 import io.gramme.coordination.RequestPlanner.Impossible;
 import io.gramme.coordination.RequestPlanner.Plan;
+import io.gramme.coordination.RequestScope;
 import io.gramme.coordination.Trace;
 import io.gramme.coordination.WriteOptions;
 import io.gramme.coordination.WriteOutcome;
@@ -25,6 +27,7 @@ import io.gramme.coordination.WritePlan;
 import io.gramme.datatypes.Operation;
 import io.gramme.datatypes.OperationFormat;
 import io.gramme.datatypes.StateAsValue;
+import io.gramme.merkle.EntryDigest;
 import io.gramme.model.DataType;
 import io.gramme.model.DataTypeUpdate;
 import io.gramme.model.Expiry;
@@ -53,6 +56,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * consistent type, only a vote expires a value.
  */
 public final class CoordinatedKeyValue implements KeyValue {
+
+  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
 
   private final NodeView view;
   private final ActorRef<Coordinators.Command> coordinators;
@@ -108,6 +113,42 @@ public final class CoordinatedKeyValue implements KeyValue {
   @Override
   public KeyValue sharingReads() {
     return new CoordinatedKeyValue(this, true);
+  }
+
+  @Override
+  public ChangeCheck changeCheck(Key key, Siblings read) {
+    if (read.memoryBytes() <= RequestScope.LARGE_BYTES) return ChangeCheck.NONE;
+    EntryDigest known = EntryDigest.of(key, read);
+    long expiryMillis = read.firstExpiryMillis().orElse(Long.MAX_VALUE);
+    return () ->
+        checkPlan(key, known)
+            .filter(plan -> nowMillis() < expiryMillis)
+            .map(this::check)
+            .orElseGet(ChangeCheck.NONE::isUnchanged);
+  }
+
+  private Optional<DigestCheck.Plan> checkPlan(Key key, EntryDigest known) {
+    Optional<RequestPlanner> planner = planner(key);
+    if (planner.isEmpty()) return Optional.empty();
+    int replicas = planner.get().bucket().replicas();
+    int primaries = Math.min(replicas, planner.get().ring().participants().size());
+    return targets(key)
+        .filter(it -> it.primaries().size() > primaries / 2)
+        .map(it -> new DigestCheck.Plan(key, known, replicas, it));
+  }
+
+  private CompletionStage<Boolean> check(DigestCheck.Plan plan) {
+    return awaited.ask(
+        CHECK_TIMEOUT,
+        false,
+        replyTo ->
+            coordinators.tell(
+                new Coordinators.Run(
+                    CHECK_TIMEOUT,
+                    0,
+                    Trace.NONE,
+                    (host, scope) -> new DigestCheck(host, scope, plan, replyTo),
+                    refusal -> replyTo.accept(false))));
   }
 
   @Override

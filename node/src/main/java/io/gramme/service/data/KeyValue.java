@@ -1,6 +1,7 @@
 package io.gramme.service.data;
 
 import io.gramme.causality.Context;
+import io.gramme.causality.Siblings;
 import io.gramme.consensus.Condition;
 import io.gramme.coordination.ReadOptions;
 import io.gramme.coordination.ReadOutcome;
@@ -11,6 +12,7 @@ import io.gramme.datatypes.Operation;
 import io.gramme.model.Key;
 import io.gramme.model.Value;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -47,6 +49,22 @@ public interface KeyValue {
    */
   default KeyValue sharingReads() {
     return unmeasured();
+  }
+
+  /** Tests whether a key has changed. It holds no value. */
+  @FunctionalInterface
+  interface ChangeCheck {
+
+    /** For a key that must be read. */
+    ChangeCheck NONE = () -> CompletableFuture.completedStage(false);
+
+    /** True if all reachable primaries, and at least a majority, store the same versions. */
+    CompletionStage<Boolean> isUnchanged();
+  }
+
+  /** A check against the versions of a read; {@link ChangeCheck#NONE} if a read costs no more. */
+  default ChangeCheck changeCheck(Key key, Siblings read) {
+    return ChangeCheck.NONE;
   }
 
   /** Whether this node is a primary of a key. */
