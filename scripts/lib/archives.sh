@@ -17,13 +17,20 @@ is_current() {
   [ -z "$changed" ]
 }
 
+# Prints the size of a class archive, and the options with which this script creates one: archive_label FILE
+archive_label() {
+  local JVM_FLAGS
+  common_flags
+  say "$(($(wc -c <"$1"))) ${JVM_FLAGS[*]}"
+}
+
 # Whether a complete class archive exists. The JVM ignores an archive of another JVM, but it crashes on an incomplete one,
-# for example after a power failure. A file beside the archive therefore contains its size.
+# for example after a power failure. A file beside the archive therefore contains its label.
 has_archive() {
-  local archive size
+  local archive label
   archive=$(archive)
   is_current "$archive" || return 1
-  size=$(cat "${archive%.jsa}.size" 2>/dev/null) && [ "$(($(wc -c <"$archive")))" = "$size" ]
+  label=$(cat "${archive%.jsa}.size" 2>/dev/null) && [ "$(archive_label "$archive")" = "$label" ]
 }
 
 # Creates the class archive: a separate process runs the first seconds of a node, and for profiles thousands of requests.
@@ -52,7 +59,7 @@ make_archive() {
   if [ "$code" -eq 0 ] && [ -s "$unfinished" ] && is_current "$folder/begun"; then
     # The content must be on disk before the name. Some versions of sync do not accept a file.
     sync "$unfinished" 2>/dev/null || true
-    if say "$(($(wc -c <"$unfinished")))" >"${archive%.jsa}.size"; then mv -f "$unfinished" "$archive" || code=1; else code=1; fi
+    if archive_label "$unfinished" >"${archive%.jsa}.size"; then mv -f "$unfinished" "$archive" || code=1; else code=1; fi
   else
     code=1
   fi

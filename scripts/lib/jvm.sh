@@ -38,8 +38,8 @@ common_flags() {
     # Pekko and LevelDB call methods about which newer JDKs print warnings.
     JVM_FLAGS+=(--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
   fi
-  # An archive is only valid for JVMs with the same object headers.
-  if stores_profiles; then JVM_FLAGS+=(-XX:+UseCompactObjectHeaders); fi
+  # The archive would otherwise contain machine code that another processor may not run (JDK-8388703).
+  if stores_profiles; then JVM_FLAGS+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching); fi
 }
 
 # Replaces this shell by a command of the measuring program: exec_measure HEAP COMMAND ARGUMENT...

@@ -64,6 +64,22 @@ final class PreparedStartTest {
 
   @Test
   @Order(3)
+  void ignoresArchiveThatWasCreatedWithOtherOptions() throws Exception {
+    Path archive = installation.archives().get(0);
+    Path label = Path.of(archive.toString().replaceFirst("jsa$", "size"));
+    String current = Files.readString(label);
+    String check = ". scripts/lib/node.sh; find_java; DIST=$PWD; has_archive && echo used";
+    assertThat(type(check)).contains("used");
+
+    Files.writeString(label, Files.size(archive) + "\n");
+    String withoutOptions = type(check);
+    Files.writeString(label, current);
+
+    assertThat(withoutOptions).doesNotContain("used");
+  }
+
+  @Test
+  @Order(4)
   void ignoresArchiveOfOtherJarsWithSameTimesAndSizes() throws Exception {
     rebuild();
     installation.preventArchive();
