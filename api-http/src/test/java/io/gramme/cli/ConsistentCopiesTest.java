@@ -57,7 +57,7 @@ class ConsistentCopiesTest {
 
   @Test
   void importOfExportRecreatesOnlyConsistentTypesAsConsistent() throws Exception {
-    source.createType("leases", CONSISTENT + ",'gramme_expires_in':60");
+    source.createType("leases", "'consistent':true,'gramme_expires_in':60");
     source.createType("legacy", "'allow_mult':false");
     source.configure("/types/legacy", "'consistent':true");
     String lease = "/types/leases/buckets/b/keys/lease";
@@ -73,6 +73,7 @@ class ConsistentCopiesTest {
     assertThat(copy(selected).out()).contains("3 keys: 3 copied.");
 
     assertThat(isConsistent(target, "leases")).isTrue();
+    assertThat(target.read("/types/leases").at("/props/gramme_put_once").asBoolean()).isTrue();
     assertThat(isConsistent(target, "legacy")).isFalse();
     assertThat(target.get(lease).header(REVISION)).isPresent();
     assertThat(target.get("/types/leases/buckets/b/index/a_bin/x").text()).contains("lease");
@@ -164,6 +165,7 @@ class ConsistentCopiesTest {
 
     assertThat(run.out()).contains("1 copied", "1 deleted", "1 kept");
     assertThat(isConsistent(target, "riak")).isTrue();
+    assertThat(target.read("/types/riak").at("/props/gramme_put_once").asBoolean()).isTrue();
     assertThat(target.get(keys + "changed").text()).isEqualTo("2");
     assertThat(target.get(keys + "deleted").status()).isEqualTo(404);
   }

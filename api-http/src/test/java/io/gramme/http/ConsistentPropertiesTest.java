@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.buckets.BucketProperties;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +28,7 @@ class ConsistentPropertiesTest {
 
   @AfterEach
   void settle() {
+    server.buckets.overwritingMembers = List.of();
     server.buckets.earlierMembers = List.of();
     server.buckets.hasMovingPartitions = false;
   }
@@ -43,11 +45,15 @@ class ConsistentPropertiesTest {
   }
 
   @Test
-  void createsTheSameTypeByEitherName() {
+  void putsOnceOnlyInTypeThatRiaksNameCreates() {
     RawResponse response = send("POST /types/riak", "'consistent':true,'n_val':3");
 
     assertThat(response.find(WARNING)).isEmpty();
-    assertThat(type("riak")).isEqualTo(type("names")).matches(BucketProperties::isConsistent);
+    assertThat(type("riak")).isEqualTo(type("names").with(Map.of("gramme_put_once", true)));
+    assertThat(type("names")).matches(BucketProperties::isConsistent).matches(it -> !it.putsOnce());
+    assertThat(send("PUT /types/names/props", "'gramme_put_once':true").status()).isEqualTo(400);
+    assertThat(send("PUT /types/riak/buckets/b/props", "'gramme_put_once':false").status())
+        .isEqualTo(400);
     assertThat(type("plain")).isEqualTo(BucketProperties.NEW_TYPE);
   }
 
@@ -112,5 +118,33 @@ class ConsistentPropertiesTest {
     assertThat(unsupported.body()).contains("without consistent types", "cat");
     assertThat(moving.body()).contains("partitions are moving");
     assertThat(send("POST /types/later", "").status()).isEqualTo(204);
+  }
+
+  @Test
+  void keepsRuleForPutsInCopyOfStoredDocument() {
+    send(
+        "POST /types/copy",
+        "'consistent':true,'gramme_consistent':true,'gramme_consensus':'paxos'");
+
+    assertThat(type("copy")).isEqualTo(type("names"));
+  }
+
+  @Test
+  void rejectsOnlyRiaksNameWhileAMemberWouldOverwrite() {
+    server.buckets.overwritingMembers = List.of("cat");
+
+    assertThat(send("POST /types/mixed", "'consistent':true").status()).isEqualTo(409);
+    assertThat(send("POST /types/mixed", "'gramme_consistent':true").status()).isEqualTo(204);
+  }
+
+  @Test
+  void acceptsRiaksOtherFormsOfBooleans() {
+    send(
+        "POST /types/quoted",
+        "'consistent':'True','allow_mult':'false','basic_quorum':1,'notfound_ok':0,'x':'true'");
+
+    assertThat(type("quoted").putsOnce()).isTrue();
+    assertThat(type("quoted").asMap())
+        .containsAllEntriesOf(Map.of("basic_quorum", true, "notfound_ok", false, "x", "true"));
   }
 }

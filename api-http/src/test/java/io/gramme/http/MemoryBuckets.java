@@ -21,6 +21,8 @@ final class MemoryBuckets implements Buckets {
   /** The members without consistent types and change feeds. */
   volatile List<String> earlierMembers = List.of();
 
+  volatile List<String> overwritingMembers = List.of();
+
   volatile boolean hasMovingPartitions;
   volatile int members = 3;
 
@@ -88,6 +90,11 @@ final class MemoryBuckets implements Buckets {
   @Override
   public List<String> membersWithoutConsistentTypes() {
     return earlierMembers;
+  }
+
+  @Override
+  public List<String> membersWithoutPutOnce() {
+    return overwritingMembers;
   }
 
   @Override

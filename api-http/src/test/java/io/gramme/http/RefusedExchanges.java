@@ -76,7 +76,7 @@ final class RefusedExchanges {
         refused("\"n_val\":\"2\"", "n_val accepts 1 to 100, without quotes\""),
         refused("\"n_val\":\"200\"", "n_val accepts 1 to 100\""),
         refused("\"w\":2.0", "quorum, all, without a decimal point\""),
-        refused("\"allow_mult\":\"true\"", "accepts true or false, without quotes\""),
+        refused("\"gramme_changes\":\"true\"", "accepts true or false, without quotes\""),
         refused("\"r\":4", "\"error\":\"r accepts 0 to 3 (n_val), one, quorum, all\""),
         refused("\"allow_mult\":\"yes\"", "\"allow_mult\":\"not_boolean\""),
         refused("\"x\":null", "\"x\":\"not_a_value\""),

@@ -59,6 +59,9 @@ public final class BucketProperties {
    */
   public static final String CONSENSUS = "gramme_consensus";
 
+  /** The mark of a consistent type that {@linkplain #putsOnce puts once}. It has no default. */
+  public static final String PUT_ONCE = "gramme_put_once";
+
   private static final String PAXOS = "paxos";
 
   /** The stored values that make a type consistent. */
@@ -136,6 +139,15 @@ public final class BucketProperties {
   public static boolean requestsConsistent(Map<String, Object> change) {
     return Boolean.TRUE.equals(change.get(CONSISTENT))
         || Boolean.TRUE.equals(change.get(RIAK_CONSISTENT));
+  }
+
+  /**
+   * Whether the request for a consistent type asks that it {@linkplain #putsOnce puts once}. Riak's
+   * name does, except in the stored values of another type, which always have both names.
+   */
+  public static boolean requestsPutOnce(Map<String, Object> change) {
+    return Boolean.TRUE.equals(change.get(PUT_ONCE))
+        || Boolean.TRUE.equals(change.get(RIAK_CONSISTENT)) && !isConsistent(change);
   }
 
   /** Whether these stored values are those of a consistent type. */
@@ -225,6 +237,11 @@ public final class BucketProperties {
   /** Whether the keys are linearizable: each request for one is a consensus round. */
   public boolean isConsistent() {
     return isConsistent;
+  }
+
+  /** Whether a put over Protocol Buffers without a context only creates a key, as in Riak. */
+  public boolean putsOnce() {
+    return isConsistent && Boolean.TRUE.equals(values.get(PUT_ONCE));
   }
 
   /** Whether consumers can follow the changes of the keys. */

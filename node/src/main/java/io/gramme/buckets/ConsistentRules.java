@@ -29,6 +29,7 @@ final class ConsistentRules {
 
   private static Set<String> fixed() {
     Set<String> names = new HashSet<>(BucketProperties.ownOfConsistent(1).keySet());
+    names.add(BucketProperties.PUT_ONCE);
     names.add(BucketProperties.DATA_TYPE);
     names.add(BucketProperties.EFFECTIVE_DATA_TYPE);
     return Set.copyOf(names);

@@ -27,7 +27,8 @@ public record PropertyComparison(Side backup, Side ring) {
           BucketProperties.DATA_TYPE,
           BucketProperties.EFFECTIVE_DATA_TYPE,
           BucketProperties.CONSISTENT,
-          BucketProperties.CONSENSUS);
+          BucketProperties.CONSENSUS,
+          BucketProperties.PUT_ONCE);
 
   private static final Set<String> OF_SIBLINGS = Set.of("allow_mult", "last_write_wins");
   private static final String NOT_SET = "not set";
@@ -161,6 +162,7 @@ public record PropertyComparison(Side backup, Side ring) {
   public SortedMap<String, Object> creation(Set<String> kept) {
     SortedMap<String, Object> values = change(kept);
     if (backup.effective().isConsistent()) values.putAll(BucketProperties.CONSISTENT_MARKS);
+    if (backup.effective().putsOnce()) values.put(BucketProperties.PUT_ONCE, true);
     Optional<DataType> dataType = backup.effective().dataType();
     dataType.ifPresent(type -> values.put(BucketProperties.DATA_TYPE, type.text()));
     if (dataType.equals(Optional.of(DataType.HLL)))

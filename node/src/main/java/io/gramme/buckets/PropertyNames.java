@@ -52,6 +52,7 @@ final class PropertyNames {
     return REAL.contains(name)
         || name.equals(BucketProperties.EFFECTIVE_DATA_TYPE)
         || name.equals(BucketProperties.CONSENSUS)
+        || name.equals(BucketProperties.PUT_ONCE)
         || name.equals(ChangeFeeds.MARK);
   }
 

@@ -19,6 +19,8 @@ public enum Feature {
   OLD_COUNTERS("counters", 1, "counters under ordinary keys"),
   /** Earlier versions would serve such keys without a consensus round. */
   CONSISTENT_TYPES("consistent", 3, "consistent bucket types"),
+  /** Earlier versions store such a type, so the format stays. Their puts would overwrite. */
+  PUT_ONCE("put_once", 1, "consistent types in which a put without a context only creates"),
   /** Earlier versions would store records without logging them. */
   CHANGE_FEEDS("changes", 4, "change feeds"),
   /** The only feature that depends on the settings of a node: it needs a certificate. */

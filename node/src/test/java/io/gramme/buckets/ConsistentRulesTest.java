@@ -80,6 +80,15 @@ class ConsistentRulesTest {
   }
 
   @Test
+  void restoresRuleForPutsOnlyInANewType() {
+    BucketProperties once = CONSISTENT.with(Map.of(BucketProperties.PUT_ONCE, true));
+
+    assertThat(BucketProperties.requestsPutOnce(creationOf(once))).isTrue();
+    assertThat(BucketProperties.requestsPutOnce(creationOf(CONSISTENT))).isFalse();
+    assertThat(comparison(once, CONSISTENT).change(Set.of())).isEmpty();
+  }
+
+  @Test
   void conflictsWhenOnlyOneSideIsConsistent() {
     BucketProperties ordinary = BucketProperties.DEFAULT_TYPE.with(WITHOUT_EFFECT);
 

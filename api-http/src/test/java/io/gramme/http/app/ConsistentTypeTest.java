@@ -203,6 +203,21 @@ class ConsistentTypeTest {
   }
 
   @Test
+  void putWithoutContextOnlyCreatesInTypeWithRiaksProperty() throws Exception {
+    node.post("/types/riak", "{\"props\":{\"consistent\":true}}");
+    PbKeys once = new PbKeys(pb, "riak", "b");
+
+    once.send(once.toPut("ann", "a"));
+    assertThat(once.error(once.toPut("ann", "b"))).isEqualTo("match_found");
+    once.send(once.toPut("ann", "c").setVclock(once.get("ann").getVclock()));
+    once.send(once.toDelete("ann"));
+    once.send(once.toPut("ann", "d"));
+
+    keys.send(keys.toPut("overwritten", "a"));
+    keys.send(keys.toPut("overwritten", "b"));
+  }
+
+  @Test
   void storesEveryConcurrentUpdateOnce() {
     Bucket<Integer> stock = bucket(Codec.json(Integer.class));
     List<CompletableFuture<Integer>> updates =

@@ -6,6 +6,7 @@ import io.gramme.api.datatypes.DataTypeRules;
 import io.gramme.api.keys.ConsistentChange;
 import io.gramme.api.keys.KeyChange;
 import io.gramme.api.metrics.RequestOutcome;
+import io.gramme.buckets.BucketProperties;
 import io.gramme.causality.Context;
 import io.gramme.coordination.ReadOutcome;
 import io.gramme.coordination.WriteOutcome;
@@ -32,12 +33,12 @@ public final class KeyWrites {
 
   private final PutRequest request;
   private final KeyChange change;
-  private final boolean isConsistent;
+  private final BucketProperties properties;
 
-  private KeyWrites(PutRequest request, KeyChange change, boolean isConsistent) {
+  private KeyWrites(PutRequest request, KeyChange change, BucketProperties properties) {
     this.request = request;
     this.change = change;
-    this.isConsistent = isConsistent;
+    this.properties = properties;
   }
 
   /** What the sender of a put needs. */
@@ -52,8 +53,7 @@ public final class KeyWrites {
     NamedBucket bucket =
         new Names(call.services().buckets())
             .bucket(request.hasType(), request.getType(), request.getBucket());
-    KeyWrites write =
-        new KeyWrites(request, change(request, bucket, call), bucket.properties().isConsistent());
+    KeyWrites write = new KeyWrites(request, change(request, bucket, call), bucket.properties());
     if (request.getContent().getDeleted()) return write.delete();
     Optional<DataType> dataType = bucket.properties().dataType();
     if (dataType.isPresent())
@@ -80,14 +80,14 @@ public final class KeyWrites {
   }
 
   private CompletionStage<Reply> store(Value value) {
-    if (isConsistent) return consistent().put(value).thenApply(this::replyAfterVote);
+    if (properties.isConsistent()) return consistent().put(value).thenApply(this::replyAfterVote);
     return hasCondition()
         ? change.putIf(this::failure, value).thenApply(this::replyAfterCondition)
         : change.put(value).thenApply(this::reply);
   }
 
   private CompletionStage<Reply> delete() {
-    if (isConsistent) return consistent().delete().thenApply(this::replyAfterVote);
+    if (properties.isConsistent()) return consistent().delete().thenApply(this::replyAfterVote);
     return hasCondition()
         ? change.deleteIf(this::failure).thenApply(this::replyAfterCondition)
         : change.delete().thenApply(this::reply);
@@ -97,9 +97,13 @@ public final class KeyWrites {
     return new ConsistentChange<>(
         change.store(),
         change.key(),
-        ConsistentReplies.requirements(
-            change.own(), request.getIfNoneMatch(), request.getIfNotModified()),
+        ConsistentReplies.requirements(change.own(), onlyCreates(), request.getIfNotModified()),
         change.writing());
+  }
+
+  private boolean onlyCreates() {
+    return request.getIfNoneMatch()
+        || properties.putsOnce() && change.own().isEmpty() && !hasCondition();
   }
 
   private Reply replyAfterVote(ConsistentChange.Outcome<String> outcome) {
@@ -144,7 +148,7 @@ public final class KeyWrites {
       return Reply.of(response.build());
     response.setVclock(Contexts.of(written.context()));
     if (written.siblings().isDeleted()) return Reply.of(response.build());
-    return new Contents(written.siblings(), request.getReturnBody(), isConsistent)
+    return new Contents(written.siblings(), request.getReturnBody(), properties.isConsistent())
         .reply(contents -> response.addAllContent(contents).build());
   }
 

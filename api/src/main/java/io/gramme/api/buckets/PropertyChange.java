@@ -1,5 +1,7 @@
 package io.gramme.api.buckets;
 
+import io.gramme.buckets.BucketProperties;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -9,4 +11,27 @@ import java.util.Map;
  * @param values JSON values by name; they are not checked yet, and can be null
  * @param warnings a sentence for each other part of the request that has no effect
  */
-public record PropertyChange(Map<String, Object> values, List<String> warnings) {}
+public record PropertyChange(Map<String, Object> values, List<String> warnings) {
+
+  /** Riak accepts these flags also as a text in any case, and as an integer. */
+  private static final List<String> FLAGS_OF_RIAK =
+      List.of(
+          "allow_mult",
+          "last_write_wins",
+          "basic_quorum",
+          "notfound_ok",
+          BucketProperties.RIAK_CONSISTENT);
+
+  public PropertyChange {
+    values = new HashMap<>(values);
+    for (String name : FLAGS_OF_RIAK) values.computeIfPresent(name, (key, value) -> asFlag(value));
+  }
+
+  /** The boolean that a value states, or else the value. */
+  private static Object asFlag(Object value) {
+    if (value instanceof Integer number) return number > 0;
+    return value instanceof String text && text.matches("(?i)true|false")
+        ? Boolean.valueOf(text)
+        : value;
+  }
+}

@@ -110,19 +110,26 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
   }
 
   private CompletionStage<PropertyOutcome> createConsistent(String type, PropertyChange change) {
-    int replicas = buckets.ringReplicas();
+    Map<String, Object> own =
+        new HashMap<>(BucketProperties.ownOfConsistent(buckets.ringReplicas()));
+    if (BucketProperties.requestsPutOnce(change.values())) own.put(BucketProperties.PUT_ONCE, true);
+    BucketProperties before = BucketProperties.NEW_TYPE.with(own);
     return checked(
         subject(type),
-        BucketProperties.newConsistentType(replicas),
+        before,
         change,
         values -> {
           List<String> others = buckets.membersWithoutConsistentTypes();
           if (!others.isEmpty()) return lacking("consistent types", others);
+          List<String> overwriting =
+              before.putsOnce() ? buckets.membersWithoutPutOnce() : List.of();
+          if (!overwriting.isEmpty())
+            return lacking("Riak's rule for puts in consistent types", overwriting);
           if (buckets.hasMovingPartitions())
             return conflict(
                 "partitions are moving; create a consistent type after the command transfers"
                     + " shows none");
-          return create(type, BucketProperties.ownOfConsistent(replicas), values);
+          return create(type, own, values);
         });
   }
 

@@ -65,6 +65,9 @@ final class SourceProperties {
     List<Conflict> conflicts = harmless(comparison);
     for (Conflict conflict : conflicts)
       notes.accept(difference(conflict.property()) + ", which keeps its value.");
+    if (scope.isType() && wanted.putsOnce() && !existing.orElse(wanted).putsOnce())
+      notes.accept(
+          difference(BucketProperties.PUT_ONCE) + ", where a put without a context overwrites.");
     Set<String> kept = conflicts.stream().map(Conflict::property).collect(Collectors.toSet());
     if (existing.isEmpty()) ring.create(scope, comparison.creation(kept));
     else if (!comparison.change(kept).isEmpty()) ring.change(scope, comparison.change(kept));

@@ -175,6 +175,7 @@ public final class RiakSource implements LiveSource {
   /** Riak's name has its effect in Riak, so such a type is consistent here too. */
   private Item.Properties declared(String name) {
     Map<String, Object> values = new HashMap<>(typeProperties.get(name));
+    if (BucketProperties.requestsPutOnce(values)) values.put(BucketProperties.PUT_ONCE, true);
     if (BucketProperties.requestsConsistent(values))
       values.putAll(BucketProperties.CONSISTENT_MARKS);
     return new Item.Properties("", Scope.ofType(name), values);

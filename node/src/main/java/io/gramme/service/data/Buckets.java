@@ -85,6 +85,9 @@ public interface Buckets {
   /** The other members that prevent a new change feed. */
   List<String> membersWithoutFeeds();
 
+  /** The members that are not known to follow {@link BucketProperties#putsOnce}. */
+  List<String> membersWithoutPutOnce();
+
   /** The number of members of the ring. */
   int members();
 

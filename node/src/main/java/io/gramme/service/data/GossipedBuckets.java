@@ -95,6 +95,11 @@ public final class GossipedBuckets implements Buckets {
   }
 
   @Override
+  public List<String> membersWithoutPutOnce() {
+    return membersLacking(Feature.PUT_ONCE, false);
+  }
+
+  @Override
   public List<String> membersWithoutFeeds() {
     return membersLacking(Feature.CHANGE_FEEDS, catalog().hasHadFeeds());
   }
