@@ -91,6 +91,7 @@ public record HttpServer(
             settings.listener(),
             handler,
             shared.tls(),
+            shared.memory().connections(),
             shared.plain(),
             slow,
             shared.files());

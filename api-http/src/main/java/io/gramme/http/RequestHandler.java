@@ -100,7 +100,7 @@ final class RequestHandler implements Responder {
         request,
         () -> {
           Optional<Response> refusal = misdirected(request);
-          if (refusal.isPresent()) return done(responses.response(request, refusal.get()));
+          if (refusal.isPresent()) return rejectWhole(request, refusal.get());
           return access.isOff() ? respondTo(request) : respondIfAllowed(request);
         });
   }
@@ -128,7 +128,7 @@ final class RequestHandler implements Responder {
         .thenCompose(
             checked ->
                 checked.refusal().isPresent()
-                    ? done(responses.response(request, checked.refusal().get()))
+                    ? rejectWhole(request, checked.refusal().get())
                     : respondTo(checked.request()))
         .exceptionally(failure -> failed(request, failure));
   }
@@ -246,6 +246,11 @@ final class RequestHandler implements Responder {
     return Response.text(400, "the body is incomplete, or its chunks are malformed or too large\n");
   }
 
+  private CompletionStage<HttpResponse> rejectWhole(Request request, Response response) {
+    request.client().rejected();
+    return done(responses.response(request, response));
+  }
+
   /**
    * Rejects a request. The server first reads the body, because a client that does not read while
    * it sends would otherwise find a closed connection instead of the reason. A client that awaits
@@ -254,6 +259,7 @@ final class RequestHandler implements Responder {
    */
   private CompletionStage<HttpResponse> rejectAfterBody(
       Request head, RequestEntity entity, Response response) {
+    head.client().rejected();
     HttpResponse rejection = responses.small(response.adaptedTo(head));
     boolean isTooLargeToRead =
         entity.getContentLengthOption().orElse(0) > settings.maxDrainedBytes();

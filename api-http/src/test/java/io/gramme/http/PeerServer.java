@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.api.access.Peer;
 import io.gramme.api.access.PlainRequests;
+import io.gramme.api.limits.MemoryBudget;
 import io.gramme.api.socket.OpenFiles;
 import io.gramme.api.socket.ServerTls;
 import io.gramme.http.connection.Binding;
@@ -47,6 +48,7 @@ final class PeerServer implements Responder, AutoCloseable {
                 HttpSettings.from(config).listener(),
                 this,
                 certificates.map(ServerTls::new),
+                MemoryBudget.of(16 << 20).connections(),
                 plainRequests,
                 new SlowRequests(Duration.ofMillis(30)),
                 OpenFiles.dividedAmong())

@@ -80,6 +80,8 @@ class PipeliningTest {
         "GET /types HTTP/1.1\r\nHost: localhost\r\nX: " + "x".repeat(1_000) + "\r\n\r\n";
     try (RunningServer small = RunningServer.with("gramme.http.bytes-in-flight-limit = 2 KiB");
         RawConnection connection = small.connect()) {
+      // Only an idle stream reads so many requests at once.
+      connection.send("GET /types HTTP/1.1");
       connection.write(padded.repeat(60));
       RawResponse response;
       do {

@@ -9,6 +9,7 @@ import io.gramme.pb.connection.Connections;
 import io.gramme.pb.exchange.PortServices;
 import io.gramme.stats.FailedRequests;
 import io.gramme.stats.Metric;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,8 @@ public record PbServer(
     ConnectionSettings settings,
     PortServices services,
     BooleanSupplier isRestarting) {
+
+  private static final Duration CHECK_EVERY = Duration.ofMillis(500);
 
   /**
    * Starts to serve, if the process has the port. At shutdown, the server stops to accept
@@ -63,6 +66,13 @@ public record PbServer(
               var connections =
                   new Connections(acceptor, settings, services, sockets, materializer);
               acceptor.serve(connections);
+              system
+                  .scheduler()
+                  .scheduleWithFixedDelay(
+                      CHECK_EVERY,
+                      CHECK_EVERY,
+                      connections::checkLogins,
+                      system.executionContext());
               endWithSystem(acceptor, connections);
               return Done.getInstance();
             });

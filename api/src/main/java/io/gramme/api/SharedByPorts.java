@@ -101,6 +101,7 @@ public record SharedByPorts(
 
   private void reportTo(Admin admin) {
     admin.failedRequests().include(Cause.OVERLOAD, memory::rejected);
+    admin.failedRequests().include(Cause.OVERLOAD, memory.connections()::displaced);
     admin.failedRequests().include(Cause.OVERLOAD, waiting::rejected);
     admin.failedRequests().include(Cause.INTERNAL, inFlight::internalErrors);
     metrics.add(

@@ -16,6 +16,8 @@ import java.util.List;
  *   <li>1/16 for writes that wait for the disk ({@code gramme.storage.queue-bytes})
  * </ul>
  *
+ * <p>Connections that wait for their client can take another 1/16.
+ *
  * @param part the divisor: 8 for an eighth of the heap
  */
 public record HeapFraction(int part) {

@@ -38,4 +38,9 @@ record CheckedClient(Client client, Decision.Allowed decision) implements Client
   public Peer peer() {
     return client.peer();
   }
+
+  @Override
+  public void rejected() {
+    client.rejected();
+  }
 }

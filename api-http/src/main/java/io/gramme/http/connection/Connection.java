@@ -14,7 +14,8 @@ import org.apache.pekko.stream.stage.AsyncCallback;
 
 /**
  * The state of one connection. Only the thread of its stream changes the state. Other threads read
- * it and send {@link Order}s; they also begin and end the wait of a request.
+ * it and send {@link Order}s; they also begin and end the wait of a request, and report its
+ * rejection.
  */
 final class Connection implements Client, Order.Receiver {
 
@@ -42,6 +43,9 @@ final class Connection implements Client, Order.Receiver {
 
   /** The time in which the socket accepts no more of a response. */
   final SocketWait forRoom = new SocketWait("send");
+
+  /** Whether bytes of a further request have arrived with the last one. */
+  boolean isPipelining;
 
   private final ConnectionLimits limits;
   private final PlainRequests plainRequests;
@@ -216,9 +220,18 @@ final class Connection implements Client, Order.Receiver {
     if (!isHttps && !isProtected) plainRequests.add(address, System.nanoTime());
   }
 
-  private void endRequest() {
+  @Override
+  public void rejected() {
+    uncountRequest();
+  }
+
+  private synchronized void uncountRequest() {
     if (hasRequest) limits.endRequest(this);
     hasRequest = false;
+  }
+
+  private void endRequest() {
+    uncountRequest();
     record(forBytes);
     removeWatchers();
     limits.release(heldBytes);

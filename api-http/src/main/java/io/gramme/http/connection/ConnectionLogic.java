@@ -159,6 +159,7 @@ final class ConnectionLogic extends GraphStageLogic {
   private void perform(Event event) {
     if (event instanceof Event.Whole whole) {
       if (!isAccepted(whole.head())) return;
+      connection.isPipelining = reader.waitingBytes() > 0;
       requests.add(whole);
       push(PlainRequest.whole(whole.head()));
       if (!connection.hold(reader.waitingBytes())) dropWaiting();
@@ -244,6 +245,7 @@ final class ConnectionLogic extends GraphStageLogic {
         drop(bytes);
       } else {
         if (connection.forBytes.isWaiting()) connection.forBytes.end(System.nanoTime());
+        connection.isPipelining = false;
         reader.add(bytes);
         readOn();
         if (isWatching && !connection.hold(reader.waitingBytes())) dropWaiting();

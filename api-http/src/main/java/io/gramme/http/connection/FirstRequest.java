@@ -31,6 +31,9 @@ record FirstRequest(Kind kind, Optional<Head> head) {
   /** The maximum size of a health check. */
   static final int MAX_BYTES = 4096;
 
+  /** Thousands of connections without a stream can each hold this much. */
+  private static final int MAX_INCOMPLETE_BYTES = 512;
+
   private static final List<String> STARTS =
       List.of("GET /ping", "GET /health/", "HEAD /ping", "HEAD /health/");
   private static final FirstRequest INCOMPLETE =
@@ -43,7 +46,7 @@ record FirstRequest(Kind kind, Optional<Head> head) {
     input.set(bytes);
     try {
       Optional<Head> head = new HeadReader(limits, any -> true).read(input);
-      if (head.isEmpty()) return bytes.size() < MAX_BYTES ? INCOMPLETE : OTHER;
+      if (head.isEmpty()) return bytes.size() < MAX_INCOMPLETE_BYTES ? INCOMPLETE : OTHER;
       return input.isEmpty() && isHealthCheck(head.get(), responder)
           ? new FirstRequest(Kind.HEALTH_CHECK, head)
           : OTHER;

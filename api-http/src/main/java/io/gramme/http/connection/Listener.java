@@ -1,6 +1,7 @@
 package io.gramme.http.connection;
 
 import io.gramme.api.access.PlainRequests;
+import io.gramme.api.limits.ConnectionBudget;
 import io.gramme.api.socket.OpenFiles;
 import io.gramme.api.socket.ServerTls;
 import io.gramme.api.socket.SocketStage;
@@ -50,6 +51,7 @@ public final class Listener {
   private final ConnectionLimits limits;
   private final PlainRequests plainRequests;
   private final Optional<ServerTls> tls;
+  private final ConnectionBudget budget;
   private final SlowRequests slow;
   private final OpenFiles files;
   private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> library;
@@ -57,6 +59,7 @@ public final class Listener {
   /**
    * @param tls accepts encrypted connections besides plain ones; empty for a node without a
    *     certificate
+   * @param budget limits the memory of handshakes
    * @param plainRequests counts the requests that are not encrypted
    * @param slow receives the slow requests that waited for their socket
    */
@@ -65,6 +68,7 @@ public final class Listener {
       ListenerSettings settings,
       Responder responder,
       Optional<ServerTls> tls,
+      ConnectionBudget budget,
       PlainRequests plainRequests,
       SlowRequests slow,
       OpenFiles files) {
@@ -75,6 +79,7 @@ public final class Listener {
     this.limits = new ConnectionLimits(settings, files);
     this.plainRequests = plainRequests;
     this.tls = tls;
+    this.budget = budget;
     this.slow = slow;
     this.files = files;
     // The parser of the library takes long to create. Each connection gets a copy.
@@ -185,7 +190,8 @@ public final class Listener {
       TlsChannel channel,
       ByteString first,
       Flow<ByteString, ByteString, NotUsed> bytes) {
-    return BidiFlow.fromGraph(new TlsStage(connection, tls.orElseThrow(), channel, first))
+    ConnectionBudget.Share memory = budget.share(() -> connection.order(Order.RESET));
+    return BidiFlow.fromGraph(new TlsStage(connection, tls.orElseThrow(), channel, memory, first))
         .join(bytes);
   }
 }

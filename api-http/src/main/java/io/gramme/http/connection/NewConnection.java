@@ -112,6 +112,7 @@ final class NewConnection {
       return false;
     }
     isRejected = true;
+    bytes = ByteString.emptyByteString();
     sinceNanos = System.nanoTime();
     return true;
   }

@@ -1,5 +1,6 @@
 package io.gramme.http.connection;
 
+import io.gramme.api.limits.ConnectionBudget;
 import io.gramme.api.socket.ConnectionAbortedException;
 import io.gramme.api.socket.ServerTls;
 import io.gramme.api.socket.TlsChannel;
@@ -19,6 +20,7 @@ final class TlsLogic extends GraphStageLogic {
   private final Connection connection;
   private final ServerTls tls;
   private final TlsChannel channel;
+  private final ConnectionBudget.Share memory;
   private final AsyncCallback<Done> computed = createAsyncCallback(done -> onComputed());
   private boolean isComputing;
 
@@ -32,12 +34,18 @@ final class TlsLogic extends GraphStageLogic {
   private ByteString first;
 
   TlsLogic(
-      TlsStage ports, Connection connection, ServerTls tls, TlsChannel channel, ByteString first) {
+      TlsStage ports,
+      Connection connection,
+      ServerTls tls,
+      TlsChannel channel,
+      ConnectionBudget.Share memory,
+      ByteString first) {
     super(ports.shape());
     this.ports = ports;
     this.connection = connection;
     this.tls = tls;
     this.channel = channel;
+    this.memory = memory;
     this.first = first;
     setHandler(ports.fromClient, new FromClient());
     setHandler(ports.toServer, new ToServer());
@@ -47,6 +55,7 @@ final class TlsLogic extends GraphStageLogic {
 
   @Override
   public void postStop() {
+    memory.resize(0);
     isAbandoned = true;
   }
 
@@ -55,6 +64,8 @@ final class TlsLogic extends GraphStageLogic {
       ByteString plain = channel.decrypt(bytes);
       if (channel.isOpen() && connection.phase() == Phase.HANDSHAKE)
         connection.encrypted(tls.identity(channel.session()));
+      // A request in flight has its own limits, and does not give way.
+      memory.resize(connection.hasRequest() ? 0 : channel.pendingBytes());
       if (plain.nonEmpty()) push(ports.toServer, plain);
       isEnded = channel.isEnded();
       if (channel.hasTask()) compute();

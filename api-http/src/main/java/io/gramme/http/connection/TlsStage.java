@@ -1,5 +1,6 @@
 package io.gramme.http.connection;
 
+import io.gramme.api.limits.ConnectionBudget;
 import io.gramme.api.socket.ServerTls;
 import io.gramme.api.socket.TlsChannel;
 import org.apache.pekko.stream.Attributes;
@@ -30,16 +31,23 @@ final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteSt
   private final Connection connection;
   private final ServerTls tls;
   private final TlsChannel channel;
+  private final ConnectionBudget.Share memory;
   private final ByteString first;
 
   /**
    * @param channel a new one, or that of an earlier stream of the connection
    * @param first the bytes of the client that the {@link Acceptor} has read
    */
-  TlsStage(Connection connection, ServerTls tls, TlsChannel channel, ByteString first) {
+  TlsStage(
+      Connection connection,
+      ServerTls tls,
+      TlsChannel channel,
+      ConnectionBudget.Share memory,
+      ByteString first) {
     this.connection = connection;
     this.tls = tls;
     this.channel = channel;
+    this.memory = memory;
     this.first = first;
   }
 
@@ -50,6 +58,6 @@ final class TlsStage extends GraphStage<BidiShape<ByteString, ByteString, ByteSt
 
   @Override
   public GraphStageLogic createLogic(Attributes attributes) {
-    return new TlsLogic(this, connection, tls, channel, first);
+    return new TlsLogic(this, connection, tls, channel, memory, first);
   }
 }

@@ -29,6 +29,12 @@ public interface Client {
   }
 
   /**
+   * Reports, before the response, that the request is not performed. Its connection then counts as
+   * idle, and gives way to new ones.
+   */
+  default void rejected() {}
+
+  /**
    * Whether the connection uses https. Behind a proxy that terminates TLS it does not, although the
    * {@link #peer} can count as encrypted.
    */

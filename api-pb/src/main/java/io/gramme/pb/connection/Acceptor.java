@@ -34,6 +34,9 @@ public final class Acceptor {
   private static final int FIRST_REQUEST_BYTES = 16 << 10;
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(500);
 
+  /** The connections above the limit that have given way, and are not closed yet. */
+  private static final int MAX_CLOSING = 64;
+
   private final ServerSocketChannel server;
   private final int maxConnections;
   private final AtomicInteger count = new AtomicInteger();
@@ -131,7 +134,7 @@ public final class Acceptor {
   private void add(SocketChannel channel) {
     try {
       channel.configureBlocking(false);
-      if (count.get() >= maxConnections) {
+      if (count.get() >= maxConnections && !makeRoom()) {
         reject(channel);
         return;
       }
@@ -143,6 +146,12 @@ public final class Acceptor {
       // The client has closed the connection.
       Sockets.close(channel);
     }
+  }
+
+  private synchronized boolean makeRoom() {
+    return count.get() - maxConnections < MAX_CLOSING
+        && streams.isPresent()
+        && streams.get().makeRoom();
   }
 
   private void reject(SocketChannel channel) throws IOException {

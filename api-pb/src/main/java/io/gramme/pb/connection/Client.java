@@ -1,5 +1,6 @@
 package io.gramme.pb.connection;
 
+import io.gramme.api.access.Credentials;
 import io.gramme.pb.exchange.ConnectionState;
 import io.gramme.pb.frame.FrameReader;
 import java.net.InetAddress;
@@ -20,5 +21,15 @@ final class Client {
   Client(SocketChannel channel) {
     this.channel = channel;
     this.address = channel.socket().getInetAddress();
+  }
+
+  /** Whether the client has named a user. While users are enforced, a wrong login names none. */
+  boolean hasLogin() {
+    return !(state.credentials() instanceof Credentials.None) || transport.hasCertificate();
+  }
+
+  /** Whether the client has requested TLS, and has not completed the handshake. */
+  boolean isInHandshake() {
+    return state.isEncrypted() && !transport.isOpen();
   }
 }

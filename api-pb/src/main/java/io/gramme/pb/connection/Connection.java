@@ -19,10 +19,11 @@ import java.util.function.Consumer;
  */
 final class Connection implements SocketOwner {
 
-  /** The bytes beyond a message that one read takes. They occupy memory outside of the budget. */
-  private static final int READ_AHEAD_BYTES = 8 << 10;
+  /** The bytes beyond a message that one read takes. */
+  static final int READ_AHEAD_BYTES = 8 << 10;
 
   final Client client;
+  final Place place;
   final ConnectionSettings settings;
 
   /** The time in which the client sends nothing inside a frame. */
@@ -40,6 +41,7 @@ final class Connection implements SocketOwner {
 
   Connection(Client client, Connections all, ConnectionSettings settings, PortServices services) {
     this.client = client;
+    this.place = new Place(client, services.shared(), () -> order(Order.RESET));
     this.all = all;
     this.settings = settings;
     this.services = services;

@@ -36,6 +36,7 @@ final class ConnectionLogic extends TimerGraphStageLogic implements Conversation
   @Override
   public void postStop() {
     conversation.onStopped();
+    connection.place.release();
   }
 
   @Override
@@ -56,6 +57,7 @@ final class ConnectionLogic extends TimerGraphStageLogic implements Conversation
     } catch (SSLException e) {
       abort();
     }
+    connection.place.update(conversation.isServed());
     // The conversation drops what the client still sends.
     if (isClosed(ports.toClient) && !isAtEnd()) read();
   }

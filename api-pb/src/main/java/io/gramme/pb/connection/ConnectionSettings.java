@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * The settings of {@code gramme.http} that apply to the connections of this port too.
  *
- * @param headTimeout the time for the length and code of a begun frame, and for a TLS handshake
+ * @param headTimeout the time for the length and code of a begun frame, for a TLS handshake, and
+ *     for a required login
  * @param bodyTimeout the time in which a client must send a message, or receive 32 KiB
  * @param shutdownTimeout the time that requests in flight have at shutdown
  * @param maxDrainedBytes the size of a rejected message that the node reads and drops

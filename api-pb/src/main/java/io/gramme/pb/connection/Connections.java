@@ -3,6 +3,8 @@ package io.gramme.pb.connection;
 import io.gramme.api.socket.SocketStage;
 import io.gramme.api.socket.Sockets;
 import io.gramme.pb.exchange.PortServices;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -67,6 +69,23 @@ public final class Connections {
     else acceptor.onClosed();
     open.remove(connection);
     checkEnded();
+  }
+
+  /** Closes the oldest connection in a handshake or without a required login, if there is one. */
+  boolean makeRoom() {
+    Optional<Place> oldest =
+        open.stream()
+            .map(connection -> connection.place)
+            .filter(Place::canGiveWay)
+            .min(Comparator.comparingLong(Place::openedNanos));
+    oldest.ifPresent(Place::vacate);
+    return oldest.isPresent();
+  }
+
+  /** Closes the connections whose time for a login is over. */
+  public void checkLogins() {
+    long now = System.nanoTime();
+    open.forEach(connection -> connection.place.checkLogin(settings.headTimeout(), now));
   }
 
   /** Closes each connection after its request in flight. Completes when all are closed. */

@@ -117,6 +117,11 @@ final class Conversation {
     };
   }
 
+  /** Whether the node performs a request, or has reserved the memory for its message. */
+  boolean isServed() {
+    return phase == Phase.WAITING || phase == Phase.MESSAGE && exchange.orElseThrow().isLarge();
+  }
+
   private boolean enter(Phase next) {
     phase = next;
     deadline.clear();
@@ -290,6 +295,7 @@ final class Conversation {
   void onOrder(Order order) {
     switch (order) {
       case FINISH -> isFinishing = true;
+      case RESET -> shell.abort();
       case LEAVE -> leaveIfIdle();
       case GIVE_UP -> {
         if (phase == Phase.WAITING) sendLast(GIVEN_UP);

@@ -1,11 +1,13 @@
 package io.gramme.pb.connection;
 
-/** What a server that stops requires of a connection. Each order can arrive more than once. */
+/** What a server requires of a connection. Each order can arrive more than once. */
 enum Order {
   /** Close after the request in flight. */
   FINISH,
   /** Leave the actor system between two requests, and stay open. */
   LEAVE,
   /** Close now, with an error for the request in flight. */
-  GIVE_UP
+  GIVE_UP,
+  /** Close now without an error, for which the client could make the node wait. */
+  RESET
 }

@@ -18,6 +18,7 @@ final class Transport {
 
   private Optional<TlsChannel> tls = Optional.empty();
   private Supplier<Optional<String>> certificate = Optional::empty;
+  private boolean hasCertificate;
   private ByteString unsent = ByteString.emptyByteString();
 
   /** Expects a handshake next. All plain bytes are sent. */
@@ -37,8 +38,25 @@ final class Transport {
   /** Returns whether the handshake is complete, and then finds the certificate of the client. */
   boolean finishHandshake(ServerTls server) {
     TlsChannel channel = tls.orElseThrow();
-    if (channel.isOpen()) certificate = server.identity(channel.session());
-    return channel.isOpen();
+    if (!channel.isOpen()) return false;
+    certificate = server.identity(channel.session());
+    hasCertificate = certificate().isPresent();
+    return true;
+  }
+
+  /** Whether the client had a valid certificate at its handshake. */
+  boolean hasCertificate() {
+    return hasCertificate;
+  }
+
+  /** Whether the handshake is complete. */
+  boolean isOpen() {
+    return tls.isPresent() && tls.get().isOpen();
+  }
+
+  /** The memory of an incomplete handshake or record. */
+  long pendingBytes() {
+    return tls.isPresent() ? tls.get().pendingBytes() : 0;
   }
 
   /** The identity in the certificate of the client, if it is valid now. */

@@ -94,6 +94,11 @@ public final class FrameReader {
     return missingBytes;
   }
 
+  /** The memory of the bytes that are not consumed, and of an incomplete message. */
+  public int heldBytes() {
+    return input.length + gathered.length;
+  }
+
   private int nextByte() {
     int next = Byte.toUnsignedInt(input[position]);
     consume(1);

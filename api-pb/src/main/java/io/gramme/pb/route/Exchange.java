@@ -83,8 +83,7 @@ public final class Exchange {
         row.isPresent()
             ? limits.sizeError(head, row.get())
             : Optional.of(Reply.refused("Unknown message code: " + head.code()));
-    boolean isLarge = head.messageBytes() > ByteBudget.LARGE_BYTES;
-    if (error.isEmpty() && !(isLarge && shared.access().isEnforced()))
+    if (error.isEmpty() && !(isLarge() && shared.access().isEnforced()))
       return CompletableFuture.completedFuture(new Admission.Read());
     return refusalOfAnyUser()
         .exceptionally(failure -> Optional.of(failed(failure)))
@@ -104,6 +103,11 @@ public final class Exchange {
                 decision instanceof Decision.Refused refused
                     ? Optional.of(Sender.reply(refused))
                     : Optional.empty());
+  }
+
+  /** Whether the message needs a reservation. */
+  public boolean isLarge() {
+    return head.messageBytes() > ByteBudget.LARGE_BYTES;
   }
 
   /** Reserves the memory for the message before it arrives. Returns false above the budget. */

@@ -22,15 +22,23 @@ package io.gramme.api.limits;
  *
  * @param requests the half for requests
  * @param responses the half for responses
+ * @param connections a further half, for connections that wait for their client
  */
-public record MemoryBudget(ByteBudget requests, ByteBudget responses) {
+public record MemoryBudget(
+    ByteBudget requests, ByteBudget responses, ConnectionBudget connections) {
 
-  /** A budget with a limit of {@code bytes} in total. */
+  /** Some handshakes must fit, whatever the limit is. */
+  private static final long MIN_CONNECTION_BYTES = 1 << 20;
+
+  /** A budget with a limit of {@code bytes} for requests and responses together. */
   public static MemoryBudget of(long bytes) {
-    return new MemoryBudget(new ByteBudget(bytes / 2), new ByteBudget(bytes / 2));
+    return new MemoryBudget(
+        new ByteBudget(bytes / 2),
+        new ByteBudget(bytes / 2),
+        new ConnectionBudget(Math.max(MIN_CONNECTION_BYTES, bytes / 2)));
   }
 
-  /** The number of reserved bytes. */
+  /** The bytes that requests and responses have reserved. */
   public long taken() {
     return requests.taken() + responses.taken();
   }

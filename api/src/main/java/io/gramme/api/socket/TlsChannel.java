@@ -23,6 +23,9 @@ import org.apache.pekko.util.ByteString;
  */
 public final class TlsChannel {
 
+  /** The memory of an engine with its keys, about. */
+  public static final int ENGINE_BYTES = 12 << 10;
+
   /** The largest record of TLS 1.2, with its header (RFC 5246, section 6.2.3). */
   private static final int MAX_RECORD_BYTES = 5 + (1 << 14) + 2048;
 
@@ -40,6 +43,7 @@ public final class TlsChannel {
   private byte[] incomplete = NO_BYTES;
   private ByteString output = ByteString.emptyByteString();
   private boolean isOpen;
+  private long receivedBytes;
 
   /**
    * @param engine a new engine in server mode
@@ -56,6 +60,7 @@ public final class TlsChannel {
    *     output then contains the reason
    */
   public ByteString decrypt(ByteString arrived) throws SSLException {
+    receivedBytes += arrived.size();
     byte[] bytes = joined(arrived.toArrayUnsafe());
     ByteBuffer from = ByteBuffer.wrap(bytes);
     ByteBuffer to = ByteBuffer.allocate(bytes.length);
@@ -152,6 +157,11 @@ public final class TlsChannel {
           next != null;
           next = engine.getDelegatedTask()) next.run();
     };
+  }
+
+  /** The memory of an incomplete record, or of a handshake, which keeps all of its messages. */
+  public long pendingBytes() {
+    return isOpen ? incomplete.length : ENGINE_BYTES + receivedBytes;
   }
 
   /** Whether the handshake is complete. */
