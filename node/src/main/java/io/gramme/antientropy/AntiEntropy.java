@@ -20,6 +20,7 @@ import io.gramme.vnode.Vnodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -45,6 +46,9 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
 
   /** The range of request numbers of one session. */
   private static final long QUESTIONS_PER_SESSION = 1L << 32;
+
+  /** One session may hold large records for this much heap. */
+  private static final long HEAP_BYTES_PER_TURN = 256 << 20;
 
   public sealed interface Command {}
 
@@ -107,6 +111,8 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
 
   private final Dependencies dependencies;
   private final ThisNode node;
+  private final Semaphore turns =
+      new Semaphore((int) Math.max(1, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_TURN));
   private final NodeRefs<VnodeProtocol.Command> peerVnodes;
   private final ActorRef<VnodeProtocol.Reply> replies;
   private final RunningSessions<ActorRef<Session.Command>> sessions;
@@ -258,6 +264,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
                         replies,
                         dependencies.admission(),
                         dependencies.settings().timeout(),
+                        turns,
                         node,
                         outcome -> self.tell(new SessionEnded(number, outcome)))));
     getContext().watchWith(session, new SessionEnded(number, failed()));

@@ -14,9 +14,11 @@ import io.gramme.vnode.TreeProtocol;
 import io.gramme.vnode.VnodeProtocol;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -46,6 +48,7 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
    * @param there ref of the peer's vnodes
    * @param replies ref to which both reply
    * @param timeout time after which a question is repeated
+   * @param turns limits the sessions of this node that hold large records
    * @param ended receives the outcome
    */
   record Request(
@@ -57,6 +60,7 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
       ActorRef<VnodeProtocol.Reply> replies,
       ActorRef<Admission.Command> admission,
       Duration timeout,
+      Semaphore turns,
       ThisNode node,
       Consumer<SessionOutcome> ended) {}
 
@@ -76,7 +80,7 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
     this.request = request;
     this.timers = timers;
     this.admissionResponses = context.messageAdapter(Admission.Answer.class, SliceAnswered::new);
-    this.runner = new SessionRunner(this, request.timeout());
+    this.runner = new SessionRunner(this, request.timeout(), request.turns());
   }
 
   @Override
@@ -86,6 +90,7 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
         .onMessage(PeerLost.class, this::onPeerLost)
         .onMessage(SliceAnswered.class, this::onSliceAnswered)
         .onMessage(TimerFired.class, this::onTimerFired)
+        .onSignal(PostStop.class, this::onPostStop)
         .build();
   }
 
@@ -113,6 +118,11 @@ final class Session extends AbstractBehavior<Session.Command> implements Session
   private Behavior<Command> onTimerFired(TimerFired message) {
     runner.onTimer(message.timer());
     return next();
+  }
+
+  private Behavior<Command> onPostStop(PostStop signal) {
+    runner.endTurn();
+    return this;
   }
 
   private Behavior<Command> next() {

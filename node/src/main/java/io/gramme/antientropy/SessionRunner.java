@@ -1,18 +1,26 @@
 package io.gramme.antientropy;
 
 import io.gramme.machine.Step;
+import io.gramme.vnode.VnodeProtocol.Get;
 import io.gramme.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
 
 /** Runs one {@link SessionRound}, and decides on its timers and deadlines. Not thread-safe. */
 public final class SessionRunner {
+
+  private static final Duration TURN_PAUSE = Duration.ofMillis(50);
 
   /** The timers of a session. */
   public enum Timer {
     /** The timeout for a reply has passed once more. */
     TICK,
     /** Admission control has refused a slice, and is asked again. */
-    SLICE
+    SLICE,
+    /** The session asks again for a turn with large records. */
+    TURN
   }
 
   /** The messages and timers of a session: an actor, or a simulation. */
@@ -37,14 +45,22 @@ public final class SessionRunner {
   private final Host host;
   private final Duration timeout;
   private final Effects effects = new Effects();
+  private final Semaphore turns;
+
+  /** The questions that wait for a turn. No other question is open meanwhile. */
+  private final List<SessionEffect.Ask> postponed = new ArrayList<>();
+
+  private boolean hasTurn;
   private SessionRound round;
 
   /**
    * @param timeout time after which a question is repeated
+   * @param turns limits the sessions of a node that hold large records
    */
-  public SessionRunner(Host host, Duration timeout) {
+  public SessionRunner(Host host, Duration timeout, Semaphore turns) {
     this.host = host;
     this.timeout = timeout;
+    this.turns = turns;
   }
 
   /** Precedes all other inputs. */
@@ -70,9 +86,11 @@ public final class SessionRunner {
     if (isFinished()) return;
     if (timer == Timer.SLICE) {
       host.askForSlice();
+    } else if (timer == Timer.TURN) {
+      askInTurn();
     } else {
       host.startTimer(Timer.TICK, timeout);
-      apply(round.onTick());
+      if (postponed.isEmpty()) apply(round.onTick());
     }
   }
 
@@ -82,15 +100,41 @@ public final class SessionRunner {
 
   private void apply(Step<SessionRound, SessionEffect> step) {
     round = step.next();
+    if (!(round instanceof SessionRound.Exchanging)) endTurn();
     for (SessionEffect effect : step.effects()) effect.performOn(effects);
+  }
+
+  private void askInTurn() {
+    hasTurn = hasTurn || turns.tryAcquire();
+    if (!hasTurn) {
+      host.startTimer(Timer.TURN, TURN_PAUSE);
+      return;
+    }
+    for (SessionEffect.Ask ask : postponed) send(ask.number(), ask.side(), ask.question());
+    postponed.clear();
+  }
+
+  /** A host that stops before the report must call it. */
+  void endTurn() {
+    if (hasTurn) turns.release();
+    hasTurn = false;
+  }
+
+  /** A question is repeated after at most two ticks. */
+  private void send(long number, Side side, Question question) {
+    host.ask(number, side, question, timeout.multipliedBy(2));
   }
 
   private final class Effects implements SessionEffect.Shell {
 
-    /** A question is repeated after at most two ticks. */
     @Override
     public void ask(long number, Side side, Question question) {
-      host.ask(number, side, question, timeout.multipliedBy(2));
+      if (question instanceof Question.OfRecord ask && ask.digestAboveBytes() == Get.NO_DIGEST) {
+        postponed.add(new SessionEffect.Ask(number, side, question));
+        if (postponed.size() == 1) askInTurn();
+      } else {
+        send(number, side, question);
+      }
     }
 
     @Override

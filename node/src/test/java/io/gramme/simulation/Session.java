@@ -7,6 +7,7 @@ import io.gramme.antientropy.SessionRunner;
 import io.gramme.antientropy.Side;
 import io.gramme.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /** The messages and timers of a real {@link SessionRunner} between two simulated replicas. */
@@ -22,7 +23,7 @@ final class Session implements SessionRunner.Host {
     this.process = process;
     this.pair = pair;
     this.callback = callback;
-    this.runner = new SessionRunner(this, timeout);
+    this.runner = new SessionRunner(this, timeout, new Semaphore(1));
   }
 
   SessionRunner runner() {

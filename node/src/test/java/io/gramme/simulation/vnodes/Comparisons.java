@@ -14,6 +14,7 @@ import io.gramme.config.NodeSettings.AntiEntropySettings;
 import io.gramme.model.Bucket;
 import io.gramme.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
+import java.util.concurrent.Semaphore;
 import java.util.function.ToIntFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -74,7 +75,7 @@ final class Comparisons implements RunningSessions.Host<SessionRunner> {
 
     private final long number;
     private final ReplicaPair pair;
-    private final SessionRunner runner = new SessionRunner(this, TIMEOUT);
+    private final SessionRunner runner = new SessionRunner(this, TIMEOUT, new Semaphore(1));
     private final ActorRef<Reply> replies =
         process.replyTo(reply -> runner.onReply(reply.request(), reply));
 
