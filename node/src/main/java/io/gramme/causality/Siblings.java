@@ -207,15 +207,9 @@ public record Siblings(List<Version> versions) {
     return bytes;
   }
 
-  /** The size that {@link #writeTo} writes. It copies all versions, one at a time. */
+  /** The size that {@link #writeTo} writes. */
   public long encodedBytes() {
-    long bytes = ByteWriter.growing(Long.BYTES).writeVarLong(versions.size()).size();
-    for (Version version : versions) {
-      ByteWriter out = ByteWriter.growing((int) version.maxEncodedBytes());
-      version.writeTo(out);
-      bytes += out.size();
-    }
-    return bytes;
+    return ByteWriter.sizeOf(this::writeTo);
   }
 
   public boolean isEmpty() {

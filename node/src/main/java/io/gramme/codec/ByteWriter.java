@@ -21,6 +21,11 @@ public final class ByteWriter {
   private final boolean growable;
   private ByteBuffer out;
 
+  /** Whether it only counts the bytes of arrays, for {@link #sizeOf}. */
+  private boolean isMeasuring;
+
+  private long countedBytes;
+
   private ByteWriter(ByteBuffer out, boolean growable) {
     this.out = out;
     this.growable = growable;
@@ -38,6 +43,24 @@ public final class ByteWriter {
   /** A writer that fills {@code target} from its position. */
   public static ByteWriter into(ByteBuffer target) {
     return new ByteWriter(target, false);
+  }
+
+  /** The number of bytes that {@code content} writes. It copies no blob. */
+  public static long sizeOf(Consumer<ByteWriter> content) {
+    ByteWriter measuring = growing(128);
+    measuring.isMeasuring = true;
+    content.accept(measuring);
+    return measuring.size() + measuring.countedBytes;
+  }
+
+  /**
+   * The bytes that {@code content} writes. It runs twice, and needs the memory of its result only,
+   * where a growing writer can need four times as much.
+   */
+  public static byte[] bytesOf(Consumer<ByteWriter> content) {
+    byte[] bytes = new byte[Math.toIntExact(sizeOf(content))];
+    content.accept(into(ByteBuffer.wrap(bytes)));
+    return bytes;
   }
 
   public ByteWriter writeByte(int value) {
@@ -93,6 +116,10 @@ public final class ByteWriter {
 
   /** Writes the bytes without their length. */
   public ByteWriter writeRaw(byte[] bytes) {
+    if (isMeasuring) {
+      countedBytes += bytes.length;
+      return this;
+    }
     reserve(bytes.length);
     out.put(bytes);
     return this;

@@ -89,8 +89,6 @@ final class RecordPageReader implements Store.RecordVisitor {
   }
 
   private static long bytes(Key key, LocalRecord record) {
-    ByteWriter out = ByteWriter.growing(256 + (int) record.siblings().dataBytes());
-    new RecordCopy(key, record.siblings(), record.policy()).writeTo(out);
-    return out.size();
+    return ByteWriter.sizeOf(new RecordCopy(key, record.siblings(), record.policy())::writeTo);
   }
 }

@@ -42,9 +42,7 @@ public abstract class BinarySerializer extends SerializerWithStringManifest
 
   @Override
   public final byte[] toBinary(Object message) {
-    ByteWriter out = ByteWriter.growing(512);
-    formats.write((WireMessage) message, out);
-    return out.toByteArray();
+    return ByteWriter.bytesOf(out -> formats.write((WireMessage) message, out));
   }
 
   @Override

@@ -2,11 +2,9 @@ package io.gramme.wire;
 
 import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
-import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Queue;
 import java.util.UUID;
 import org.apache.pekko.actor.Dropped;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -35,9 +33,6 @@ public final class PartSender extends AbstractBehavior<PartSender.Command> {
   /** The word in the transport's reason for a message above the frame size. */
   private static final String OVERSIZED = "oversized";
 
-  /** Enough for a write to five replicas. The senders of further messages retry. */
-  private static final int MAX_WAITING = 4;
-
   public sealed interface Command {}
 
   /** Requests the part of an offered message that begins at this offset. */
@@ -62,7 +57,6 @@ public final class PartSender extends AbstractBehavior<PartSender.Command> {
   private final PartLimits limits;
   private final NodeStats stats;
   private final Map<Long, Outgoing> outgoing = new HashMap<>();
-  private final Queue<Dropped> waiting = new ArrayDeque<>();
 
   private PartSender(
       ActorContext<Command> context,
@@ -95,7 +89,7 @@ public final class PartSender extends AbstractBehavior<PartSender.Command> {
     get.replyTo().tell(new PartReceiver.Part(get.id(), get.offset(), part));
     if (end == message.bytes().length) outgoing.remove(get.id());
     else awaitPeer(get.id());
-    return offerWaiting();
+    return this;
   }
 
   private Behavior<Command> onDeclined(Declined declined) {
@@ -104,9 +98,9 @@ public final class PartSender extends AbstractBehavior<PartSender.Command> {
 
   private Behavior<Command> onMessageDropped(MessageDropped message) {
     if (!message.dropped().reason().contains(OVERSIZED)) return this;
-    if (waiting.size() < MAX_WAITING) waiting.add(message.dropped());
-    else report(describe(message.dropped()), "too many such messages wait");
-    return offerWaiting();
+    if (outgoingBytes() < limits.totalBytes() / 2) offer(message.dropped());
+    else report(describe(message.dropped()), "others fill the memory for such messages");
+    return this;
   }
 
   private Behavior<Command> onTimeoutPassed(TimeoutPassed timeout) {
@@ -117,11 +111,6 @@ public final class PartSender extends AbstractBehavior<PartSender.Command> {
     Outgoing message = outgoing.remove(id);
     if (message != null)
       report(message.description() + " of " + message.bytes().length + " bytes", reason);
-    return offerWaiting();
-  }
-
-  private Behavior<Command> offerWaiting() {
-    while (!waiting.isEmpty() && outgoingBytes() < limits.totalBytes() / 2) offer(waiting.remove());
     return this;
   }
 

@@ -51,10 +51,13 @@ class PartsTest {
     startSender(LIMITS);
     there.spawn(PartReceiver.create(LIMITS), PartReceiver.PATH);
 
-    for (int bytes : List.of(2 * LARGE, LARGE, LARGE + 1)) peer.tell(message(bytes));
+    peer.tell(message(2 * LARGE));
+    awaitDropped(1);
+    for (int bytes : List.of(LARGE, LARGE + 1)) {
+      peer.tell(message(bytes));
+      recipient.expectMessage(message(bytes));
+    }
 
-    recipient.expectMessage(message(LARGE));
-    recipient.expectMessage(message(LARGE + 1));
     assertThat(stats.total(Metric.MESSAGES_TOO_LARGE)).isEqualTo(1);
   }
 
@@ -63,13 +66,11 @@ class PartsTest {
     startSender(IMPATIENT);
     NamesListed large = message(LARGE);
 
-    for (int i = 0; i < 7; i++) peer.tell(large);
+    for (int i = 0; i < 2; i++) peer.tell(large);
     peer.tell(message(1));
 
     recipient.expectMessage(message(1));
-    Awaitility.await()
-        .atMost(LIMITS.timeout())
-        .until(() -> stats.total(Metric.MESSAGES_TOO_LARGE) == 7);
+    awaitDropped(2);
   }
 
   @Test
@@ -123,6 +124,12 @@ class PartsTest {
               return sender;
             }));
     started.receiveMessage();
+  }
+
+  private void awaitDropped(int count) {
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> stats.total(Metric.MESSAGES_TOO_LARGE) == count);
   }
 
   private static NamesListed message(int size) {

@@ -43,9 +43,7 @@ public record RecordBatch(List<Item> items, List<Long> revisions) {
 
     /** The encoded size in a batch. */
     public long bytes() {
-      ByteWriter out = ByteWriter.growing(64 + (int) siblings.dataBytes());
-      writeTo(out);
-      return out.size();
+      return ByteWriter.sizeOf(this::writeTo);
     }
 
     void writeTo(ByteWriter out) {

@@ -31,7 +31,6 @@ public record ReplicaView(
     NodeView view, ActorRef<VnodeProtocol.Command> vnodes, Scheduler scheduler) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final int MIN_BUFFER_BYTES = 256;
 
   /** Reads the key. The stage completes within seconds, never exceptionally. */
   public CompletionStage<Replica> read(Key key) {
@@ -70,11 +69,9 @@ public record ReplicaView(
   }
 
   private static String digest(Siblings siblings) {
-    ByteWriter bytes = ByteWriter.growing(MIN_BUFFER_BYTES + (int) siblings.dataBytes());
-    siblings.writeTo(bytes);
+    byte[] bytes = ByteWriter.bytesOf(siblings::writeTo);
     try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes.toByteArray()));
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java platform has SHA-256", e);
     }

@@ -3,6 +3,7 @@ package io.gramme.storage.engine;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
@@ -17,15 +18,19 @@ final class RocksBatch {
   private static final byte DELETE = 0;
   private static final byte PUT = 1;
 
+  /** A larger batch is not copied in the heap. */
+  private static final int MAX_COPIED_BYTES = 2 << 20;
+
   private RocksBatch() {}
 
   /** A batch with the changes, which the caller closes. */
-  static WriteBatch of(List<EntryChange> changes) {
+  static WriteBatch of(List<EntryChange> changes) throws RocksDBException {
     int size = HEADER_BYTES;
     for (EntryChange change : changes) {
       size += 1 + sizeOf(change.key());
       if (change instanceof EntryChange.Put put) size += sizeOf(put.value());
     }
+    if (size > MAX_COPIED_BYTES) return changeByChange(changes);
     ByteBuffer batch = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
     batch.putLong(0).putInt(changes.size());
     for (EntryChange change : changes) {
@@ -33,6 +38,20 @@ final class RocksBatch {
       if (change instanceof EntryChange.Put put) append(put.value(), batch);
     }
     return new WriteBatch(batch.array());
+  }
+
+  private static WriteBatch changeByChange(List<EntryChange> changes) throws RocksDBException {
+    WriteBatch batch = new WriteBatch();
+    try {
+      for (EntryChange change : changes) {
+        if (change instanceof EntryChange.Put put) batch.put(put.key(), put.value());
+        else batch.delete(change.key());
+      }
+      return batch;
+    } catch (RocksDBException e) {
+      batch.close();
+      throw e;
+    }
   }
 
   private static int sizeOf(byte[] bytes) {

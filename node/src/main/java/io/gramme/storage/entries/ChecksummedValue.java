@@ -20,6 +20,9 @@ public record ChecksummedValue(int expectedBytes, Consumer<ByteWriter> content) 
 
   private static final int CHECKSUM_BYTES = Integer.BYTES;
 
+  /** Above this size, a second pass costs less than a copy. */
+  private static final int LARGE_BYTES = 64 << 10;
+
   /** The value of an entry whose key contains all information. */
   public static final ChecksummedValue NOTHING = new ChecksummedValue(0, out -> {});
 
@@ -29,11 +32,17 @@ public record ChecksummedValue(int expectedBytes, Consumer<ByteWriter> content) 
 
   /** The change that stores this value under a key. */
   public EntryChange.Put under(byte[] key) {
-    ByteWriter out = ByteWriter.growing(CHECKSUM_BYTES + expectedBytes).writeInt(0);
-    content.accept(out);
-    byte[] stored = out.toByteArray();
+    byte[] stored = withoutChecksum();
     ByteBuffer.wrap(stored).putInt(checksum(key, stored));
     return new EntryChange.Put(key, stored);
+  }
+
+  private byte[] withoutChecksum() {
+    if (expectedBytes > LARGE_BYTES)
+      return ByteWriter.bytesOf(out -> content.accept(out.writeInt(0)));
+    ByteWriter out = ByteWriter.growing(CHECKSUM_BYTES + expectedBytes).writeInt(0);
+    content.accept(out);
+    return out.toByteArray();
   }
 
   /**

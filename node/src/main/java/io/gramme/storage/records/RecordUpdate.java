@@ -119,10 +119,7 @@ record RecordUpdate(
 
   /** The size of a record on disk, with its metadata. */
   static long storedBytes(LocalRecord record) {
-    if (record.siblings().isEmpty()) return 0;
-    ByteWriter out = ByteWriter.growing(record.expectedBytes());
-    record.writeTo(out);
-    return out.size();
+    return record.siblings().isEmpty() ? 0 : ByteWriter.sizeOf(record::writeTo);
   }
 
   private static EntryChange record(StoredKey key, LocalRecord after) {
