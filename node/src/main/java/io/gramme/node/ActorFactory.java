@@ -13,6 +13,7 @@ import io.gramme.buckets.BucketCatalog;
 import io.gramme.buckets.BucketKeeper;
 import io.gramme.catalog.CatalogKeeper;
 import io.gramme.causality.SteadyClock;
+import io.gramme.config.HeapFraction;
 import io.gramme.config.NodeSettings;
 import io.gramme.consensus.ConsensusInbox;
 import io.gramme.consensus.ConsensusLimits;
@@ -156,7 +157,8 @@ final class ActorFactory {
             dependencies.view(),
             NodeRefs.of(Vnodes.PATH, system, node.id(), vnodes),
             coordinators,
-            dependencies.settings().requests().timeout()));
+            dependencies.settings().requests().timeout(),
+            new HeapFraction(8).ofThisProcess()));
   }
 
   FeedActors feeds() {

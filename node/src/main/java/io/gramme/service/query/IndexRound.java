@@ -131,6 +131,10 @@ public final class IndexRound {
     return withTick(advance(nowMillis), nowMillis);
   }
 
+  PageMemory.Use memory() {
+    return new PageMemory.Use(merge.heldBytes() + entries.heldBytes(), merge.awaited());
+  }
+
   private void planAgain(QueryPlan current) {
     plan = current;
     pausedBy = Optional.empty();

@@ -46,6 +46,10 @@ final class PageEntries {
     return position;
   }
 
+  long heldBytes() {
+    return bytes + (long) (results.size() + waiting.size()) * Source.ENTRY_OVERHEAD_BYTES;
+  }
+
   boolean isDecided() {
     return waiting.isEmpty();
   }

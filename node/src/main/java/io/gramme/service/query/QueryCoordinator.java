@@ -3,6 +3,7 @@ package io.gramme.service.query;
 import io.gramme.coordination.Coordinators;
 import io.gramme.coordination.ReadOutcome;
 import io.gramme.coordination.ReadPlan;
+import io.gramme.coordination.Refusal;
 import io.gramme.liveness.NodeRefs;
 import io.gramme.model.NodeId;
 import io.gramme.service.NodeView;
@@ -32,7 +33,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * The actor that runs the {@link IndexRound} of each page in progress. The upper half of a request
- * number names the page, so that all responses go to one ref, which peers cache.
+ * number names the page, so that all responses go to one ref, which peers cache. A page waits until
+ * the {@link PageMemory} has room for it.
  */
 public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Command> {
 
@@ -69,16 +71,22 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
    *
    * @param vnodes the vnodes of all nodes
    * @param replicaTimeout time after which the next primary is asked
+   * @param memoryBytes the memory for all pages
    */
   public record Dependencies(
       NodeView view,
       NodeRefs<VnodeProtocol.Command> vnodes,
       ActorRef<Coordinators.Command> coordinators,
-      Duration replicaTimeout) {}
+      Duration replicaTimeout,
+      long memoryBytes) {}
+
+  private record WaitingPage(CreatePage create, long deadlineMillis) {}
 
   private final Dependencies node;
   private final TimerScheduler<Command> timers;
   private final ActorRef<Reply> replies;
+  private final PageMemory memory;
+  private final Map<Integer, WaitingPage> waiting = new HashMap<>();
   private final Map<Integer, RunningPage> pages = new HashMap<>();
 
   /** After a failure the actor restarts, and the pages in progress reach their timeouts. */
@@ -96,6 +104,7 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
     super(context);
     this.timers = timers;
     this.node = node;
+    memory = new PageMemory(node.memoryBytes());
     replies = context.messageAdapter(Reply.class, reply -> new ReplicasReplied(List.of(reply)));
     // All adapters of an actor have the same ref, so batches for "replies" arrive here.
     context.messageAdapter(ReplyBatch.class, batch -> new ReplicasReplied(batch.replies()));
@@ -113,12 +122,19 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
   }
 
   private Behavior<Command> onCreatePage(CreatePage create) {
-    pages.put(create.page(), new RunningPage(create));
-    return apply(create.page(), (page, now) -> page.round.begin(now));
+    long nowMillis = node.view().nowMillis();
+    Duration timeout = create.request().timeout();
+    waiting.put(create.page(), new WaitingPage(create, nowMillis + timeout.toMillis()));
+    memory.add(create.page(), create.request().query().bucket());
+    followMemory(nowMillis);
+    if (waiting.containsKey(create.page()))
+      timers.startSingleTimer(new TickDue(create.page()), timeout);
+    return this;
   }
 
   private Behavior<Command> onCancelPage(CancelPage cancel) {
     remove(cancel.page());
+    followMemory(node.view().nowMillis());
     return this;
   }
 
@@ -137,19 +153,43 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
   }
 
   private Behavior<Command> onTickDue(TickDue tick) {
+    if (waiting.containsKey(tick.page())) refuse(waiting.get(tick.page()).create());
     return apply(tick.page(), (page, now) -> page.round.onTick(page.currentPlan(), now));
   }
 
   private Behavior<Command> apply(
       int number, BiFunction<RunningPage, Long, List<QueryEffect>> input) {
     RunningPage page = pages.get(number);
-    if (page != null)
-      for (QueryEffect effect : input.apply(page, node.view().nowMillis())) effect.perform(page);
+    if (page == null) return this;
+    long nowMillis = node.view().nowMillis();
+    page.perform(input.apply(page, nowMillis));
+    followMemory(nowMillis);
     return this;
   }
 
+  private void followMemory(long nowMillis) {
+    for (var page = memory.excess(); page.isPresent(); page = memory.excess())
+      refuse(pages.get(page.get()).create);
+    for (var page = memory.takeNext(); page.isPresent(); page = memory.takeNext())
+      begin(waiting.remove(page.get()), nowMillis);
+  }
+
+  private void begin(WaitingPage next, long nowMillis) {
+    Duration left = Duration.ofMillis(next.deadlineMillis() - nowMillis);
+    RunningPage page = new RunningPage(next.create(), left);
+    pages.put(next.create().page(), page);
+    page.perform(page.round.begin(nowMillis));
+  }
+
+  private void refuse(CreatePage create) {
+    remove(create.page());
+    create.replyTo().tell(new Queries.Refused(new Refusal.Overloaded(memory.refusal())));
+  }
+
   private void remove(int page) {
+    waiting.remove(page);
     pages.remove(page);
+    memory.remove(page);
     timers.cancel(new TickDue(page));
   }
 
@@ -163,12 +203,20 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
     private final IndexRound round;
     private long nextRequest;
 
-    RunningPage(CreatePage create) {
+    RunningPage(CreatePage create, Duration timeout) {
       this.create = create;
       nextRequest = (long) create.page() << Integer.SIZE;
       round =
           new IndexRound(
-              create.request(), create.plan(), node.replicaTimeout(), () -> nextRequest++);
+              create.request().withTimeout(timeout),
+              currentPlan(),
+              node.replicaTimeout(),
+              () -> nextRequest++);
+    }
+
+    void perform(List<QueryEffect> effects) {
+      for (QueryEffect effect : effects) effect.perform(this);
+      memory.update(create.page(), round.memory());
     }
 
     QueryPlan currentPlan() {

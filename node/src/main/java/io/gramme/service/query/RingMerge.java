@@ -59,6 +59,7 @@ final class RingMerge {
   private final Shortage shortage = new Shortage();
   private int awaited;
   private int sources;
+  private long heldBytes;
 
   RingMerge(PageRequest request, QueryPlan plan, NodeStandings nodes, TermEntry start) {
     this.start = start;
@@ -74,6 +75,15 @@ final class RingMerge {
   /** The number of replicas that may each have a response in memory. */
   int sources() {
     return sources;
+  }
+
+  /** The memory of the last responses of all replicas. */
+  long heldBytes() {
+    return heldBytes;
+  }
+
+  int awaited() {
+    return awaited;
   }
 
   boolean isEnd() {
@@ -103,8 +113,10 @@ final class RingMerge {
     if (it == null) return;
     if (it.source().request() == Request.AWAITED) awaited--;
     nodes.onResponse(it.source().node(), nowMillis);
+    heldBytes -= it.source().heldBytes();
     if (reply instanceof TermsFound found) it.source().onPage(found.page());
     else it.source().onRefusal(Obstacle.of(((Refused) reply).why()));
+    heldBytes += it.source().heldBytes();
     update(it.partition());
   }
 

@@ -8,6 +8,8 @@ import java.util.Optional;
 
 /** One replica of one partition during a page: its request, and its last response. */
 final class Source {
+  /** The objects around the bytes of an entry. */
+  static final int ENTRY_OVERHEAD_BYTES = 112;
 
   /** A position up to which all entries are known. The end of the range follows all others. */
   record Reach(TermEntry position, boolean isEnd) implements Comparable<Reach> {
@@ -47,6 +49,7 @@ final class Source {
   private Reach reach = Reach.at(TermEntry.START);
   private List<TermEntry> entries = List.of();
   private int taken;
+  private long heldBytes;
 
   Source(NodeId node) {
     this.node = node;
@@ -68,6 +71,11 @@ final class Source {
     return reach;
   }
 
+  /** The memory of the last response. Its entries stay in memory as candidates of the partition. */
+  long heldBytes() {
+    return heldBytes;
+  }
+
   void onAsked() {
     request = Request.AWAITED;
   }
@@ -78,9 +86,19 @@ final class Source {
 
   void onPage(IndexPage page) {
     request = Request.NONE;
-    reach = page.isEnd() ? Reach.END : Reach.at(page.last());
     entries = page.entries();
     taken = 0;
+    heldBytes = 0;
+    for (TermEntry entry : entries) heldBytes += entry.size() + ENTRY_OVERHEAD_BYTES;
+    if (page.isEnd()) {
+      reach = Reach.END;
+    } else if (!entries.isEmpty() && entries.get(entries.size() - 1).equals(page.last())) {
+      // A decoded position is a second copy of the term.
+      reach = Reach.at(entries.get(entries.size() - 1));
+    } else {
+      reach = Reach.at(page.last());
+      heldBytes += page.last().size();
+    }
   }
 
   void onRefusal(Obstacle why) {

@@ -9,10 +9,12 @@ import io.gramme.buckets.BucketCatalog;
 import io.gramme.coordination.Refusal;
 import io.gramme.index.IndexPage;
 import io.gramme.index.Query;
+import io.gramme.index.Term;
 import io.gramme.index.TermEntry;
 import io.gramme.index.TermRange;
 import io.gramme.liveness.NodeRefs;
 import io.gramme.liveness.Peers;
+import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import io.gramme.model.NodeId;
 import io.gramme.quorum.Quorum;
@@ -48,7 +50,7 @@ class CoordinatedQueriesTest {
 
   private static final NodeId ANN = QueriedRing.NODES.get(0);
   private static final NodeId BOB = QueriedRing.NODES.get(1);
-  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration LONG = Duration.ofMinutes(10);
 
   @AutoClose("shutdownTestKit")
   private static final ActorTestKit KIT =
@@ -68,7 +70,8 @@ class CoordinatedQueriesTest {
                       view,
                       NodeRefs.of(Vnodes.PATH, KIT.system(), ANN, vnodes.ref().narrow()),
                       KIT.system().ignoreRef(),
-                      Duration.ofSeconds(1)))),
+                      LONG,
+                      PageMemory.MIN_BYTES))),
           admission.ref(),
           KIT.scheduler(),
           failed);
@@ -136,16 +139,62 @@ class CoordinatedQueriesTest {
     assertThat(page(Turn.FIRST, LONG).join()).isEqualTo(new Refused(new Refusal.NotReady("twice")));
   }
 
+  @Test
+  void beginsPageOfAnotherBucketWhilePageWaitsForMemory() {
+    view.publishRing(QueriedRing.settled(1, 128));
+    CompletableFuture<Outcome> first = page(Turn.FIRST, LONG);
+    vnodes.receiveMessage();
+    CompletableFuture<Outcome> second = page(Turn.FIRST, LONG);
+    CompletableFuture<Outcome> other = page("orders", Turn.FIRST, LONG);
+
+    respond();
+    CompletableFuture.anyOf(second, other).join();
+    assertThat(second).isNotCompleted();
+
+    first.cancel(false);
+    respond();
+    assertThat(second.join()).isEqualTo(new Page(List.of(), true));
+  }
+
+  @Test
+  void rejectsLatestPageOfLargestBucketWhenResponsesExceedMemory() {
+    CompletableFuture<Outcome> oldest = page(Turn.FIRST, LONG);
+    CompletableFuture<Outcome> latest = page(Turn.FIRST, LONG);
+    CompletableFuture<Outcome> other = page("orders", Turn.FIRST, LONG);
+    List<VnodeProtocol.Input> searches = vnodes.receiveSeveralMessages(3);
+    TermEntry third =
+        new TermEntry(
+            new Term(Blob.wrap(new byte[(int) PageMemory.MIN_BYTES / 3])), Blob.utf8("k"));
+    IndexPage large = new IndexPage(List.of(third), third, true);
+
+    for (VnodeProtocol.Input input : searches) {
+      SearchPartitions search = (SearchPartitions) input;
+      search.replyTo().tell(new TermsFound(search.targets().get(0).request(), ANN, large));
+    }
+    searches.forEach(search -> respond((SearchPartitions) search));
+
+    assertThat(latest.join().getClass()).isEqualTo(Refused.class);
+    assertThat(latest.join()).asString().contains("more than their 16777216 bytes");
+    assertThat(List.of(oldest.join(), other.join())).hasOnlyElementsOfType(Page.class);
+  }
+
   private CompletableFuture<Outcome> page(Turn turn, Duration timeout) {
-    Query query = new Query(Bucket.of("carts"), TermRange.ALL_KEYS);
+    return page("carts", turn, timeout);
+  }
+
+  private CompletableFuture<Outcome> page(String bucket, Turn turn, Duration timeout) {
+    Query query = new Query(Bucket.of(bucket), TermRange.ALL_KEYS);
     return queries
         .page(new PageRequest(query, TermEntry.START, 10, Quorum.DEFAULT, timeout, turn))
         .toCompletableFuture();
   }
 
-  /** Sends the first response alone, and the others in a batch. */
   private void respond() {
-    SearchPartitions search = vnodes.expectMessageClass(SearchPartitions.class);
+    respond(vnodes.expectMessageClass(SearchPartitions.class));
+  }
+
+  /** Sends the first response alone, and the others in a batch. */
+  private void respond(SearchPartitions search) {
     IndexPage end = new IndexPage(List.of(), TermEntry.START, true);
     List<Reply> replies =
         search.targets().stream().<Reply>map(it -> new TermsFound(it.request(), ANN, end)).toList();
