@@ -17,6 +17,9 @@ import java.util.function.Predicate;
  */
 public record SortedEntries<K extends Comparable<K>, V>(List<K> keys, List<V> values) {
 
+  private static final SortedEntries<?, ?> NONE =
+      new SortedEntries<Dot, Object>(List.of(), List.of());
+
   /** Receives the values that two maps have for a key. */
   @FunctionalInterface
   interface PairVisitor<K, V, W> {
@@ -34,13 +37,15 @@ public record SortedEntries<K extends Comparable<K>, V>(List<K> keys, List<V> va
       values = new ArrayList<>(expectedSize);
     }
 
+    /** Equal neighbours share one object. The elements that one write adds have equal nodes. */
     void add(K key, V value) {
+      V previous = values.isEmpty() ? value : values.get(values.size() - 1);
       keys.add(key);
-      values.add(value);
+      values.add(previous.equals(value) ? previous : value);
     }
 
     SortedEntries<K, V> build() {
-      return new SortedEntries<>(keys, values);
+      return keys.isEmpty() ? none() : new SortedEntries<>(keys, values);
     }
   }
 
@@ -55,8 +60,9 @@ public record SortedEntries<K extends Comparable<K>, V>(List<K> keys, List<V> va
     }
   }
 
+  @SuppressWarnings("unchecked") // It contains no key and no value.
   public static <K extends Comparable<K>, V> SortedEntries<K, V> none() {
-    return new SortedEntries<K, V>(List.of(), List.of());
+    return (SortedEntries<K, V>) NONE;
   }
 
   public static <K extends Comparable<K>, V> SortedEntries<K, V> of(K key, V value) {

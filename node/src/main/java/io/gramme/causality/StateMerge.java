@@ -25,6 +25,8 @@ record StateMerge(VersionVector seenByOne, VersionVector seenByTwo, VersionVecto
   private StateNode merge(StateNode one, StateNode two, VersionVector removedAbove) {
     VersionVector pending = one.pending().join(two.pending());
     VersionVector removed = removedAbove.join(pending);
+    // Most elements of a large set are the same in both states, and need no copy.
+    if (removed.isEmpty() && one.below().isEmpty() && one.equals(two)) return one;
     SortedEntries<Dot, Blob> dots =
         current(one, two, seenByTwo, removed).with(current(two, one, seenByOne, removed));
     Builder<Blob, StateNode> below = new Builder<>(one.below().size() + two.below().size());

@@ -98,7 +98,9 @@ public final class ByteReader {
   }
 
   public Blob readBlob() {
-    byte[] bytes = new byte[readCount(1)];
+    int size = readCount(1);
+    if (size == 0) return Blob.EMPTY;
+    byte[] bytes = new byte[size];
     in.get(bytes);
     return Blob.wrap(bytes);
   }

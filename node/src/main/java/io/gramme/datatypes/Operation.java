@@ -72,9 +72,11 @@ public sealed interface Operation {
     @Override
     public StateEdit toEdit(VersionVector seen) {
       SortedMap<Blob, StateEdit> elements = new TreeMap<>();
-      for (Blob element : removed) elements.put(element, StateEdit.remove(seen));
+      StateEdit remove = StateEdit.remove(seen);
+      StateEdit put = StateEdit.put(Blob.EMPTY);
+      for (Blob element : removed) elements.put(element, remove);
       for (Blob element : added)
-        elements.merge(element, StateEdit.put(Blob.EMPTY), (remove, put) -> put.removing(seen));
+        elements.merge(element, put, (first, second) -> put.removing(seen));
       return StateEdit.below(SortedEntries.copyOf(elements));
     }
 
