@@ -219,7 +219,10 @@ final class RequestHandler implements Responder {
   /** Responds to a request whose body occupies a reservation until the response exists. */
   private CompletionStage<HttpResponse> respondTo(
       Request request, ByteBudget.Reservation reservation) {
-    CompletionStage<HttpResponse> response = respondTo(request);
+    CompletionStage<HttpResponse> response =
+        reservation.resize(BodyMemory.of(request).bytes())
+            ? respondTo(request)
+            : done(responses.small(overloaded().adaptedTo(request)));
     response.whenComplete((done, failure) -> reservation.release());
     return response;
   }

@@ -68,15 +68,18 @@ public record DataTypeKey(KeyValue store, Buckets buckets, Key key, BucketProper
         : new UpdateOutcome.NotPermitted(obstacle.sentence());
   }
 
+  /** The parsed operation is many times larger than its bytes, so no later step refers to it. */
   private CompletionStage<UpdateOutcome> apply(RequestedUpdate update) {
+    boolean isRepeatable = update.operation().isRepeatable();
+    boolean returnsValue = update.returnsValue();
+    ReadOptions reading = update.reading();
     return send(update)
         .thenCompose(
             outcome -> {
               if (outcome instanceof WriteOutcome.Refused refused)
-                return now(
-                    new UpdateOutcome.Refused(refused.why(), update.operation().isRepeatable()));
-              return outcome instanceof WriteOutcome.Written written && update.returnsValue()
-                  ? value(written, update.reading())
+                return now(new UpdateOutcome.Refused(refused.why(), isRepeatable));
+              return outcome instanceof WriteOutcome.Written written && returnsValue
+                  ? value(written, reading)
                   : now(new UpdateOutcome.Applied());
             });
   }

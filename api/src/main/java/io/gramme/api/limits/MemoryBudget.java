@@ -7,7 +7,7 @@ package io.gramme.api.limits;
  *
  * <ul>
  *   <li>the body of a request, until the response exists: a value, properties, a document about the
- *       ring, records of a restore;
+ *       ring, records of a restore, the update of a data type with its parsed elements;
  *   <li>a response, until the client has received it: a value, siblings, properties, a document of
  *       {@code /admin}, a list;
  *   <li>a list that is sent in one piece, from its first name, as JSON text;
