@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * A fraction of the maximum heap size, as the default of a limit in bytes.
  *
- * <p>These limits permit five eighths of the heap for values and lists in flight:
+ * <p>These limits permit about two thirds of the heap for values and lists in flight:
  *
  * <ul>
  *   <li>1/8 for requests and responses of clients ({@code gramme.http.bytes-in-flight-limit}), and
@@ -14,7 +14,7 @@ import java.util.List;
  *   <li>1/8 for coordinators ({@code gramme.requests.bytes-in-flight-limit})
  *   <li>1/8 for messages to other nodes ({@code gramme.requests.bytes-to-peers-limit})
  *   <li>1/16 for writes that wait for the disk ({@code gramme.storage.queue-bytes})
- *   <li>1/8 for the pages of queries
+ *   <li>1/8 for the pages of queries, and 1/16 for those of change feeds
  * </ul>
  *
  * <p>Connections that wait for their client can take another 1/16.

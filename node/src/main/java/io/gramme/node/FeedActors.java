@@ -5,6 +5,7 @@ import io.gramme.antientropy.Compactor;
 import io.gramme.changes.ChangeProtocol.ReadChanges;
 import io.gramme.changes.LogResponder;
 import io.gramme.changes.LogServer;
+import io.gramme.config.HeapFraction;
 import io.gramme.liveness.NodeRefs;
 import io.gramme.model.Bucket;
 import io.gramme.service.feed.FeedCoordinator;
@@ -68,7 +69,8 @@ final class FeedActors {
             dependencies.view(),
             NodeRefs.of(LogServer.PATH, system, node.id(), logs),
             dependencies.settings().requests().timeout(),
-            dependencies.settings().repair().tombstones().reapDelay());
+            dependencies.settings().repair().tombstones().reapDelay(),
+            new HeapFraction(16).ofThisProcess());
     return Behaviors.setup(
         context -> {
           started = Optional.of(context.getSelf());

@@ -48,9 +48,6 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
   /** The name of the actor. */
   public static final String PATH = "feeds";
 
-  /** The size of the values in all pages in progress above which pages end early, 64 MiB. */
-  static final long MAX_HELD_BYTES = 64 << 20;
-
   private static final int SEQUENCE_BITS = 16;
 
   public sealed interface Command {}
@@ -81,13 +78,15 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
    *
    * @param logs the change logs of all nodes
    * @param replicaTimeout the shortest time after which a page continues without a member
+   * @param memoryBytes the size of the values in all pages in progress above which pages end early
    */
   public record Dependencies(
       NodeId self,
       NodeView view,
       NodeRefs<ReadChanges> logs,
       Duration replicaTimeout,
-      Duration reapDelay) {}
+      Duration reapDelay,
+      long memoryBytes) {}
 
   private final Dependencies node;
   private final TimerScheduler<Command> timers;
@@ -186,7 +185,7 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
 
   private Behavior<Command> onKeyRead(KeyRead read) {
     apply(read.page(), (round, now) -> round.onRead(read.key(), read.outcome(), now));
-    if (heldBytes <= MAX_HELD_BYTES) return this;
+    if (heldBytes <= node.memoryBytes()) return this;
     return apply(read.page(), (round, now) -> round.onMemoryShortage());
   }
 

@@ -146,7 +146,7 @@ class CoordinatedFeedsTest {
 
   @Test
   void firstCursorHasPlaceInLogThatOnlySurveyHasSeen() {
-    var node = new FeedCoordinator.Dependencies(ANN, view, logs, LONG, LONG);
+    var node = new FeedCoordinator.Dependencies(ANN, view, logs, LONG, LONG, 64 << 20);
     ActorRef<FeedCoordinator.Command> coordinator = KIT.spawn(FeedCoordinator.create(node));
     feeds = service(coordinator);
     coordinator.tell(new FeedCoordinator.Survey(ORDERS));
@@ -226,7 +226,7 @@ class CoordinatedFeedsTest {
   }
 
   private Feeds service(Duration replicaTimeout) {
-    var node = new FeedCoordinator.Dependencies(ANN, view, logs, replicaTimeout, LONG);
+    var node = new FeedCoordinator.Dependencies(ANN, view, logs, replicaTimeout, LONG, 64 << 20);
     return service(KIT.spawn(FeedCoordinator.create(node)));
   }
 
