@@ -24,7 +24,9 @@ import io.gramme.vnode.VnodeProtocol.Reason;
 import io.gramme.vnode.VnodeProtocol.Refused;
 import io.gramme.vnode.VnodeProtocol.Reply;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Answers the requests that concern many keys: hash trees, tombstones, expired keys. Throws the
@@ -36,6 +38,12 @@ record PartitionReader(Store store, NodeId self) {
   private static final int ENTRY_BYTES = 16;
 
   private static final int MAX_NODES = 64;
+
+  /** The size of the records after which a slice of the expiry ends: 4 MiB. */
+  private static final long MAX_EXPIRED_BYTES = 4 << 20;
+
+  /** The records of one slice of the expiry, and whether others follow. */
+  record Due(Map<Key, LocalRecord> records, boolean hasMore) {}
 
   Reply roots(GetRoots get) {
     return new Roots(get.request(), self, store.roots());
@@ -86,12 +94,16 @@ record PartitionReader(Store store, NodeId self) {
         store.oldestTombstoneMillis().orElse(Long.MAX_VALUE));
   }
 
-  /**
-   * The keys with an expired value, by the index. One more than the limit, which shows whether
-   * there are others.
-   */
-  List<Key> expired(Expire expire) {
-    return store.expiringBefore(expire.beforeMillis(), expire.limit() + 1);
+  /** The first records with an expired value, by the index. */
+  Due expired(Expire expire) {
+    Map<Key, LocalRecord> records = new LinkedHashMap<>();
+    long bytes = 0;
+    for (Key key : store.expiringBefore(expire.beforeMillis(), expire.limit() + 1)) {
+      if (records.size() == expire.limit() || bytes >= MAX_EXPIRED_BYTES)
+        return new Due(records, true);
+      bytes += records.computeIfAbsent(key, store::get).siblings().memoryBytes();
+    }
+    return new Due(records, false);
   }
 
   Reply page(FetchRecords fetch) {

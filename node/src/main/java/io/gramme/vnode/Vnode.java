@@ -322,23 +322,21 @@ public final class Vnode extends AbstractBehavior<Command> {
     ifCurrent(
         expire,
         () -> {
-          List<Key> due = reader.expired(expire);
-          boolean hasMore = due.size() > expire.limit();
+          PartitionReader.Due due = reader.expired(expire);
+          boolean hasMore = due.hasMore();
           var group =
               new WriteGroup(
                   expired ->
                       expire
                           .replyTo()
                           .tell(new Expired(expire.request(), node.id(), expired.size(), hasMore)));
-          for (Key key : due.subList(0, Math.min(due.size(), expire.limit())))
-            expire(key, expire.beforeMillis(), group);
+          due.records().forEach((key, record) -> expire(key, record, expire.beforeMillis(), group));
           group.close();
         });
     return this;
   }
 
-  private void expire(Key key, long beforeMillis, WriteGroup group) {
-    LocalRecord record = store.get(key);
+  private void expire(Key key, LocalRecord record, long beforeMillis, WriteGroup group) {
     LocalRecord after = dependencies.rules().expire(record, beforeMillis).record();
     if (after == record) return;
     long expired = record.siblings().values().count() - after.siblings().values().count();

@@ -249,6 +249,29 @@ class VnodeMaintenanceTest extends VnodeFixture {
     assertThat(answerTo(expire(Long.MAX_VALUE, 0))).isEqualTo(new Expired(1, ANN, 0, false));
   }
 
+  @Test
+  void endsSliceOfExpiryAtLargeRecords() {
+    Value value = Value.text("x".repeat(2 << 20)).expiring(new Expiry.At(NOW / 2));
+    Siblings large =
+        Siblings.of(new Version(new Dot(1, 1), HybridTime.ofMillis(1), VersionVector.EMPTY, value));
+    var policy = new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS);
+    for (String name : List.of("a", "b", "c"))
+      answerTo(
+          new VnodeProtocol.Merge(
+              1,
+              7,
+              Key.of("carts", name),
+              large,
+              policy,
+              VnodeProtocol.MergeCause.WRITE,
+              Durability.OS,
+              NOW,
+              replies.getRef()));
+
+    assertThat(answerTo(expire(NOW, 10))).isEqualTo(new Expired(1, ANN, 2, true));
+    assertThat(answerTo(expire(NOW, 10))).isEqualTo(new Expired(1, ANN, 1, false));
+  }
+
   private static Siblings fading(long actor) {
     Value value = Value.text("egg").expiring(new Expiry.At(NOW / 2));
     return Siblings.of(

@@ -28,6 +28,9 @@ import java.util.Optional;
  */
 final class ScrubPass {
 
+  /** The size of the records after which a slice ends: 4 MiB. Requests of the partition wait. */
+  private static final long MAX_RECORD_BYTES = 4 << 20;
+
   private final PartitionEntries entries;
   private final PartitionTrees trees;
   private final PartitionIndexes indexes;
@@ -36,6 +39,7 @@ final class ScrubPass {
 
   private final List<String> removed = new ArrayList<>();
   private int checked;
+  private long recordBytes;
   private int repaired;
   private boolean hasMore;
   private byte[] last = {};
@@ -71,7 +75,8 @@ final class ScrubPass {
             from,
             partitionStart(entries.partition() + 1),
             (key, value) -> {
-              hasMore = checked == limit || terms.hasWorkedEnough();
+              hasMore =
+                  checked == limit || recordBytes >= MAX_RECORD_BYTES || terms.hasWorkedEnough();
               if (hasMore) return false;
               checked++;
               last = key;
@@ -128,7 +133,7 @@ final class ScrubPass {
     long position = (long) at.replicas() << Integer.SIZE | leaf;
     if (position != lastPosition) checkLeaf(new LeafKey(at.partition(), at.replicas(), leaf));
     lastPosition = position;
-    Optional<LocalRecord> record = entries.readable(at.key());
+    Optional<LocalRecord> record = readable(at.key());
     if (record.isEmpty()) return;
     EntryDigest digest = EntryDigest.of(at.key(), record.get().siblings());
     boolean belongs =
@@ -136,6 +141,12 @@ final class ScrubPass {
     long correct = belongs ? digest.digest() : EntryDigest.ABSENT;
     long found = PartitionEntries.digestOrAbsent(key, value);
     if (correct == EntryDigest.ABSENT || found != correct) repairIndex(at, found, correct);
+  }
+
+  private Optional<LocalRecord> readable(Key key) {
+    Optional<LocalRecord> record = entries.readable(key);
+    record.ifPresent(found -> recordBytes += found.siblings().memoryBytes());
+    return record;
   }
 
   private void checkLeaf(LeafKey at) {
@@ -152,6 +163,7 @@ final class ScrubPass {
   }
 
   private void checkRecord(byte[] key, byte[] value) {
+    recordBytes += value.length;
     Key name;
     LocalRecord record;
     try {
@@ -214,7 +226,7 @@ final class ScrubPass {
 
   private void checkTimeIndex(EntryKind kind, byte[] key, byte[] value) {
     TimeIndexKey at = PartitionEntries.decodedTimeIndexKey(kind, key);
-    Optional<LocalRecord> record = entries.readable(at.key());
+    Optional<LocalRecord> record = readable(at.key());
     if (record.isEmpty()) return;
     boolean correct = at.asOf(record.get()).filter(at::equals).isPresent();
     if (!correct) repair(new EntryChange.Delete(key));

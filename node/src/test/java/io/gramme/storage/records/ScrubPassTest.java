@@ -205,6 +205,19 @@ class ScrubPassTest {
         .isInstanceOf(IllegalArgumentException.class);
   }
 
+  @Test
+  void endsSliceAtLargeRecordAndAtItsIndexEntry() {
+    Answer answer = new Answer();
+    store.put(key(50), LocalRecord.NONE, holding(50, "x".repeat(4 << 20)), Durability.OS, answer);
+    assertThat(answer.await()).isEqualTo(Answer.STORED);
+
+    ScrubResult first = store.scrub(Optional.empty(), 1_000);
+    ScrubResult second = store.scrub(first.last(), 1_000);
+
+    assertThat(second.last()).isPresent();
+    assertThat(store.scrub(second.last(), 1_000).last()).isEmpty();
+  }
+
   private ScrubResult scrubAll(int limit) {
     ScrubResult slice = store.scrub(Optional.empty(), limit);
     int entries = slice.entries();
