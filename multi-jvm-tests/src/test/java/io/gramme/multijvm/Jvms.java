@@ -102,9 +102,13 @@ final class Jvms
    * @param heapMebibytes the heap of each node; a node that needs more ends
    */
   static Jvms small(String name, int heapMebibytes, String... settings) {
-    Jvms jvms = three(name, settings);
-    jvms.options = List.of("-Xmx" + heapMebibytes + "m", "-XX:+ExitOnOutOfMemoryError");
-    return jvms;
+    return three(name, settings).withHeap(heapMebibytes);
+  }
+
+  /** This cluster with another heap for each node. A node that needs more ends. */
+  Jvms withHeap(int heapMebibytes) {
+    options = List.of("-Xmx" + heapMebibytes + "m", "-XX:+ExitOnOutOfMemoryError");
+    return this;
   }
 
   /** This cluster with a zone for each node. */

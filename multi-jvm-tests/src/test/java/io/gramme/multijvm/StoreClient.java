@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -149,9 +150,13 @@ record StoreClient(String host, int port, Optional<User> user) {
 
   /** Sends a request. */
   NodeResponse send(HttpRequest.Builder request) {
+    return send(request, BodyHandlers.ofByteArray());
+  }
+
+  NodeResponse send(HttpRequest.Builder request, BodyHandler<byte[]> body) {
     try {
       HttpClient http = user.map(User::http).orElse(HTTP);
-      return NodeResponse.of(http.send(request.build(), BodyHandlers.ofByteArray()));
+      return NodeResponse.of(http.send(request.build(), body));
     } catch (IOException e) {
       throw new UncheckedIOException(host + ":" + port + ": " + e, e);
     } catch (InterruptedException e) {

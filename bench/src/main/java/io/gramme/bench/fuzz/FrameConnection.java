@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** A connection that sends arbitrary bytes to a Protocol Buffers port, and receives frames. */
-final class FrameConnection implements AutoCloseable {
+public final class FrameConnection implements AutoCloseable {
 
   /** Longer than the maximum timeout of a request, which a mutated field can ask for. */
   private static final int SILENCE_MILLIS = 130_000;
@@ -34,7 +34,7 @@ final class FrameConnection implements AutoCloseable {
   }
 
   /** Sends one request over a new connection, and returns its response. */
-  static Frame ask(Node port, Frame request) throws IOException {
+  public static Frame ask(Node port, Frame request) throws IOException {
     try (FrameConnection connection = new FrameConnection(port)) {
       connection.send(request.bytes());
       return connection.responseTo(request);
