@@ -232,7 +232,8 @@ public record Siblings(List<Version> versions) {
       isState |= version.payload() instanceof DataTypeState content && content.exists();
     }
     // One state can remove what another contains, so several states are merged first.
-    return !isEmpty() && !(isState && (versions.size() == 1 || state().exists()));
+    return !isEmpty()
+        && !(isState && (versions.size() == 1 || Twins.existsByRoots(this) || state().exists()));
   }
 
   /** The convergent data type of the key; empty for ordinary values and tombstones alone. */

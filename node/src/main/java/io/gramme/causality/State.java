@@ -3,6 +3,7 @@ package io.gramme.causality;
 import io.gramme.codec.ByteReader;
 import io.gramme.codec.ByteWriter;
 import io.gramme.codec.MalformedBytesException;
+import java.util.Optional;
 
 /**
  * The content of a key with a convergent data type: an observed-remove set without tombstones, on a
@@ -67,10 +68,23 @@ public record State(VersionVector seen, StateNode root) {
    */
   static State decode(byte[] bytes, VersionVector seen) {
     ByteReader in = ByteReader.of(bytes);
-    int format = in.readByte();
-    if (format != FORMAT) throw new MalformedBytesException("unknown state format " + format);
-    StateNode root = StateNode.readFrom(in, WriterTable.readFrom(in), 0);
+    StateNode root = StateNode.readFrom(in, readWriters(in), 0);
     in.expectEnd();
     return new State(seen, root);
+  }
+
+  /** Reads only the root. Empty if a remove below it may have marks, which name further twins. */
+  static Optional<State> decodeRoot(byte[] bytes, VersionVector seen) {
+    ByteReader in = ByteReader.of(bytes);
+    WriterTable writers = readWriters(in);
+    return writers.isWithin(seen.withoutMarks())
+        ? Optional.of(new State(seen, StateNode.readAlone(in, writers)))
+        : Optional.empty();
+  }
+
+  private static WriterTable readWriters(ByteReader in) {
+    int format = in.readByte();
+    if (format != FORMAT) throw new MalformedBytesException("unknown state format " + format);
+    return WriterTable.readFrom(in);
   }
 }

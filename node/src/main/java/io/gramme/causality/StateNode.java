@@ -83,7 +83,15 @@ public record StateNode(
 
   static StateNode readFrom(ByteReader in, WriterTable writers, int depth) {
     if (depth > MAX_DEPTH) throw new MalformedBytesException("a state of too many levels");
-    long head = in.readVarLong();
+    return read(in.readVarLong(), in, writers, depth);
+  }
+
+  /** Reads a node without those below it. */
+  static StateNode readAlone(ByteReader in, WriterTable writers) {
+    return read(in.readVarLong() & ~1L, in, writers, 0);
+  }
+
+  private static StateNode read(long head, ByteReader in, WriterTable writers, int depth) {
     try {
       return new StateNode(
           readDots(in, writers, head >>> 2),

@@ -4,10 +4,12 @@ import io.gramme.causality.SortedEntries.Builder;
 import io.gramme.causality.VersionVector.Entry;
 import io.gramme.model.Blob;
 import io.gramme.model.DataType;
+import io.gramme.model.DataTypeState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -48,6 +50,22 @@ record Twins(Map<Dot, Set<Dot>> copies) {
     current.removeIf(
         it -> versions.stream().anyMatch(other -> twins.isBehind(it.seen(), other.seen())));
     return new State(seen, merged(current.isEmpty() ? versions : current).root());
+  }
+
+  /**
+   * Whether the roots alone prove that the {@linkplain #merged(Siblings) merged} state exists. The
+   * nodes below can only keep more dots of the root.
+   */
+  static boolean existsByRoots(Siblings siblings) {
+    State merged = State.EMPTY;
+    for (Version version : siblings.versions()) {
+      if (!(version.payload() instanceof DataTypeState content) || isSketch(content.type()))
+        return false;
+      Optional<State> root = State.decodeRoot(content.state().bytes(), version.seen());
+      if (root.isEmpty()) return false;
+      merged = merged.merge(root.get());
+    }
+    return of(merged).withoutRemoved(merged).exists();
   }
 
   private static State merged(List<Version> versions) {
@@ -125,7 +143,8 @@ record Twins(Map<Dot, Set<Dot>> copies) {
             });
     SortedEntries<Blob, StateNode> children = below.build();
     SortedEntries<Dot, Blob> dots =
-        node.dots().only(dot -> twinsOf(dot).stream().noneMatch(isGone));
+        node.dots()
+            .only(dot -> !copies.containsKey(dot) || twinsOf(dot).stream().noneMatch(isGone));
     // The dot also stands for the updates that have created the nodes below.
     boolean isNeeded = dots.isEmpty() && children.values().stream().anyMatch(StateNode::exists);
     return new StateNode(isNeeded ? node.dots() : dots, node.pending(), children);

@@ -56,6 +56,11 @@ final class WriterTable {
     return writerIds[(int) index];
   }
 
+  /** Whether a vector has an entry for each writer id. */
+  boolean isWithin(VersionVector vector) {
+    return Arrays.stream(writerIds).allMatch(id -> vector.counterOf(id) > 0);
+  }
+
   void writeTo(ByteWriter out) {
     out.writeVarLong(writerIds.length);
     for (long writerId : writerIds) out.writeLong(writerId);

@@ -3,11 +3,36 @@ package io.gramme.causality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.model.Blob;
+import io.gramme.model.DataType;
+import io.gramme.model.DataTypeState;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A set can have more than 100,000 elements, so its decoded states share their objects. */
+/** A set can have more than 100,000 elements, so no step copies or reads them without need. */
 class SharedNodesTest {
+  @Test
+  void decidesThatConcurrentStatesExistWithoutReadingElements() {
+    assertThat(
+            new Siblings(List.of(withUnreadableElement(1), withUnreadableElement(2))).isDeleted())
+        .isFalse();
+  }
+
+  private static Version withUnreadableElement(long writer) {
+    Dot dot = new Dot(writer, 1);
+    var dots = SortedEntries.of(dot, Blob.EMPTY);
+    StateNode element = new StateNode(dots, VersionVector.EMPTY, SortedEntries.none());
+    StateNode root =
+        new StateNode(dots, VersionVector.EMPTY, SortedEntries.of(Blob.utf8("a"), element));
+    byte[] bytes = new State(VersionVector.EMPTY, root).encoded();
+    Blob cut = Blob.wrap(Arrays.copyOf(bytes, bytes.length - 1));
+    return new Version(
+        dot,
+        HybridTime.ofMillis(1),
+        VersionVector.EMPTY,
+        new DataTypeState(DataType.SET, true, cut));
+  }
+
   @Test
   void elementsOfOneWriteShareOneNodeAfterDecodingAndMerging() {
     Dot dot = new Dot(1, 1);
