@@ -128,6 +128,39 @@ class ExportTest {
   }
 
   @Test
+  void returnsImportedTableAndReportsKeysThatAreNoRows() throws Exception {
+    String table = "id,name,note\n1,\"Ann \"\"A\"\"\",\"a,\nb\"\n2,Bj\u00f8rn,=1+1\n3,,-007\n";
+    Path file = Files.writeString(directory.resolve("people.csv"), table);
+    Path exported = directory.resolve("exported.csv");
+    source.createType("tables", "'allow_mult':true");
+    assertDone(
+        run(
+            source,
+            "import",
+            file,
+            "--type=tables",
+            "--bucket=people",
+            "--key=id",
+            "--state=" + directory.resolve("of-table")));
+
+    assertDone(run(source, "export", "--type=tables", "people", "--format=csv", "-o", exported));
+    assertThat(Files.readString(exported)).isEqualTo(table.replace("=1", "'=1"));
+
+    String keys = "/types/tables/buckets/people/keys/";
+    source.change(LocalRing.put(keys + "1", "{}"));
+    source.change(LocalRing.put(keys + "2a", "milk"));
+    source.change(LocalRing.put(keys + "4", "{\r\n  \"id\": 4.0\n}\n"));
+    Path objects = directory.resolve("objects.jsonl");
+    RestoreRun run =
+        run(source, "export", "--type=tables", "people", "--format=objects", "-o", objects);
+
+    assertThat(run.exit()).isEqualTo(1);
+    assertThat(run.err())
+        .contains("people/1: it has 2 siblings", "people/2a: its value is no JSON", "2 of 5 keys");
+    assertThat(Files.readAllLines(objects)).hasSize(3).endsWith("{\"id\": 4.0}");
+  }
+
+  @Test
   void continuesAfterFailureAndLeavesNoFileUntilThen() throws Exception {
     source.createType("large", "");
     for (int i = 0; i < 25; i++)

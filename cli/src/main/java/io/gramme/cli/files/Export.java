@@ -2,14 +2,16 @@ package io.gramme.cli.files;
 
 import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.cli.files.ExportTarget.Position;
-import io.gramme.cli.lines.ExportLines;
+import io.gramme.cli.importing.RejectedKeyException;
 import io.gramme.cli.records.Content;
+import io.gramme.cli.records.KeyText;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import io.gramme.model.Excerpt;
 import io.gramme.model.Key;
+import io.gramme.model.PrintableText;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -24,31 +26,38 @@ final class Export {
   private static final int PART_BYTES = 1 << 20;
   private static final int KEYS_PER_REPORT = 100;
 
+  /** The numbers of keys that an export has written and left out, in all its runs. */
+  record Result(long keys, long leftOut) {}
+
   private final ExportedRing ring;
+  private final ExportFormat format;
   private final ExportTarget target;
   private final Console console;
   private final ProgressMeter meter;
   private final Optional<Key> start;
   private final ByteArrayOutputStream part = new ByteArrayOutputStream();
   private long keys;
+  private long leftOut;
 
-  Export(ExportedRing ring, ExportTarget target, Console console) {
+  Export(ExportedRing ring, ExportFormat format, ExportTarget target, Console console) {
     this.ring = ring;
+    this.format = format;
     this.target = target;
     this.console = console;
     this.meter = console.meter();
     this.start = target.start().map(Position::lastKey);
     this.keys = target.start().map(Position::keys).orElse(0L);
+    this.leftOut = target.start().map(Position::leftOut).orElse(0L);
   }
 
-  /** Writes all lines, and returns the number of keys. */
-  long run() {
+  /** Writes all lines. */
+  Result run() {
     try (KeyCount total = KeyCount.begin(ring)) {
-      if (start.isEmpty()) add(ExportLines.first());
+      if (start.isEmpty()) add(format.head());
       ring.types().forEach((type, properties) -> addType(type, properties, total));
-      add(ExportLines.last(keys));
+      add(format.tail(keys));
       target.finish(part.toByteArray());
-      return keys;
+      return new Result(keys, leftOut);
     } finally {
       meter.end();
       console.endProgress();
@@ -57,7 +66,7 @@ final class Export {
 
   private void addType(String type, Map<String, Object> properties, KeyCount total) {
     if (start.isEmpty() || type.compareTo(start.get().bucket().type()) > 0)
-      add(ExportLines.of(Scope.ofType(type), properties));
+      add(format.of(Scope.ofType(type), properties));
     for (Bucket bucket : ring.buckets()) {
       if (!bucket.type().equals(type)) continue;
       int order = start.map(key -> ExportedRing.ORDER.compare(bucket, key.bucket())).orElse(1);
@@ -68,10 +77,10 @@ final class Export {
 
   private void addBucket(Bucket bucket, KeyCount total) {
     Map<String, Object> properties = ring.ownProperties(bucket);
-    if (!properties.isEmpty()) add(ExportLines.of(Scope.of(bucket), properties));
-    long before = keys;
+    if (!properties.isEmpty()) add(format.of(Scope.of(bucket), properties));
+    long before = keys + leftOut;
     addKeys(bucket, Optional.empty(), total);
-    if (keys > before || !ring.hasNamedBuckets()) return;
+    if (keys + leftOut > before || !ring.hasNamedBuckets()) return;
     console.endProgress();
     console.errorLine(
         "Warning: the bucket %s of the type %s has no keys."
@@ -88,22 +97,29 @@ final class Export {
   }
 
   private void addKey(Key key, Content content, KeyCount total) {
-    add(ExportLines.of(key, content));
-    keys++;
+    try {
+      add(format.of(key, content));
+      keys++;
+    } catch (RejectedKeyException e) {
+      leftOut++;
+      console.endProgress();
+      console.errorLine(
+          "Left out " + PrintableText.of(new KeyText(key).arguments() + ": " + e.getMessage()));
+    }
     if (part.size() >= PART_BYTES) {
-      target.write(part.toByteArray(), new Position(key, keys));
+      target.write(part.toByteArray(), new Position(key, keys, leftOut));
       part.reset();
     }
-    if (keys % KEYS_PER_REPORT != 0) return;
+    long done = keys + leftOut;
+    if (done % KEYS_PER_REPORT != 0) return;
     total
         .result()
         .ifPresentOrElse(
-            all -> meter.show("", keys, Math.max(keys, all), "keys"),
-            () -> console.progress(keys + " keys"));
+            all -> meter.show("", done, Math.max(done, all), "keys"),
+            () -> console.progress(done + " keys"));
   }
 
-  private void add(String line) {
-    part.writeBytes(line.getBytes(StandardCharsets.UTF_8));
-    part.write('\n');
+  private void add(String lines) {
+    part.writeBytes(lines.getBytes(StandardCharsets.UTF_8));
   }
 }

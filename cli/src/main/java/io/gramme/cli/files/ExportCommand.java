@@ -34,6 +34,7 @@ final class ExportCommand {
   private final boolean isJson;
   private final Optional<Path> path;
   private final Selection selection;
+  private final FormatChoice choice;
 
   ExportCommand(NodeSession session, ParsedArguments parsed) {
     this.session = session;
@@ -45,10 +46,11 @@ final class ExportCommand {
     boolean isDefaultType = !buckets.isEmpty() && !parsed.has(TYPE.name());
     this.selection =
         new Selection(isDefaultType ? List.of(Bucket.DEFAULT_TYPE) : parsed.values(TYPE), buckets);
+    this.choice = new FormatChoice(new GivenOptions(parsed), selection);
   }
 
   NodeResponse run() {
-    if (!isVerifying) path.map(ExportPath::new).ifPresent(ExportPath::check);
+    if (!isVerifying) path.ifPresent(it -> new ExportPath(it, choice.kind()).check());
     try {
       ExportedRing ring = new ExportedRing(session, selection);
       return isVerifying ? verify(ring) : export(ring);
@@ -61,12 +63,13 @@ final class ExportCommand {
   }
 
   private NodeResponse export(ExportedRing ring) {
-    try (ExportTarget target = target(ring)) {
-      long keys;
+    ExportFormat format = choice.create(ring, console);
+    try (ExportTarget target = target(ring, format)) {
+      Export.Result result;
       try {
-        keys =
+        result =
             InterruptNotice.during(
-                new Export(ring, target, console)::run,
+                new Export(ring, format, target, console)::run,
                 target.advice(),
                 console,
                 isJson && path.isPresent());
@@ -74,24 +77,37 @@ final class ExportCommand {
         throw new StoppedException(
             e.exit(), e.getMessage() + System.lineSeparator() + target.advice());
       }
-      report(keys);
-      return NodeResponse.printed();
+      format.warnings().forEach(it -> console.errorLine("Warning: " + it));
+      report(result);
+      return result.leftOut() == 0
+          ? NodeResponse.printed()
+          : NodeResponse.printed(NodeResponse.Exit.REFUSED);
     }
   }
 
-  private ExportTarget target(ExportedRing ring) {
+  private ExportTarget target(ExportedRing ring, ExportFormat format) {
     if (path.isEmpty()) return new ExportStream(console);
     return ExportFile.open(
-        path.get(), new ExportFile.Subject(ring.versions(), selection.toString()), console);
+        path.get(),
+        new ExportFile.Subject(ring.versions(), selection + choice.describe(format)),
+        console);
   }
 
   /** Without a file, the standard output has only the lines. */
-  private void report(long keys) {
+  private void report(Export.Result result) {
+    long keys = result.keys();
     String sentence = "Exported %d %s".formatted(keys, keys == 1 ? "key" : "keys");
     if (path.isEmpty()) console.errorLine(sentence + ".");
     else if (isJson)
-      console.document(NodeSession.document("file", path.get().toString()).put("keys", keys));
+      console.document(
+          NodeSession.document("file", path.get().toString())
+              .put("keys", keys)
+              .put("left_out", result.leftOut()));
     else console.line(sentence + " to " + path.get() + ".");
+    if (result.leftOut() > 0)
+      console.errorLine(
+          "Incomplete: %d of %d keys are left out. An export without --format contains every key."
+              .formatted(result.leftOut(), keys + result.leftOut()));
   }
 
   /** The buckets of the ring follow the items of the file, so that a missing bucket shows too. */

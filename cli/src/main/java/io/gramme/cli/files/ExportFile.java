@@ -39,7 +39,7 @@ final class ExportFile implements ExportTarget {
    * What an export contains. A run continues only an export of the same subject.
    *
    * @param ringVersions the ids of the ring's versions, the current one first
-   * @param selection the types and buckets as a text
+   * @param selection the types, the buckets and the format as a text
    */
   record Subject(List<String> ringVersions, String selection) {}
 
@@ -50,13 +50,16 @@ final class ExportFile implements ExportTarget {
       String began,
       long bytes,
       long keys,
+      long leftOut,
       String type,
       String bucket,
       String key) {
 
     Position position() {
       return new Position(
-          new Key(new Bucket(type, PercentCode.decode(bucket)), PercentCode.decode(key)), keys);
+          new Key(new Bucket(type, PercentCode.decode(bucket)), PercentCode.decode(key)),
+          keys,
+          leftOut);
     }
   }
 
@@ -142,6 +145,7 @@ final class ExportFile implements ExportTarget {
               began,
               channel.position(),
               position.keys(),
+              position.leftOut(),
               key.bucket().type(),
               PercentCode.encode(key.bucket().name()),
               PercentCode.encode(key.name()));

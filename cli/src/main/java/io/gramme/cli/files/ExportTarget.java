@@ -10,9 +10,10 @@ interface ExportTarget extends AutoCloseable {
   /**
    * The end of the written lines.
    *
-   * @param keys the number of keys up to there
+   * @param keys the number of written keys up to there
+   * @param leftOut the number of keys up to there that the format cannot hold
    */
-  record Position(Key lastKey, long keys) {}
+  record Position(Key lastKey, long keys, long leftOut) {}
 
   /** The position that an earlier run has reached; empty for a new export. */
   Optional<Position> start();

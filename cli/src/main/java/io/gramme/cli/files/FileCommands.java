@@ -93,12 +93,19 @@ public final class FileCommands {
   private static Action exportAction() {
     return Action.printing(
             "export",
-            "Writes keys and properties as JSON Lines, with every byte. With -o, the same"
-                + " command continues after an interruption.",
+            "Writes keys and properties as JSON Lines, with every byte, or a bucket as a table."
+                + " With -o, the same command continues after an interruption.",
             "export -o all.jsonl.gz",
             List.of(Argument.any("BUCKET", "Default: all buckets with keys.")),
             (session, parsed) -> new ExportCommand(session, parsed).run())
         .withExample("export --type siblings carts")
-        .with(OUTPUT, TYPE, VERIFY);
+        .withExample("export people --format csv -o people.csv")
+        .with(
+            OUTPUT, TYPE, VERIFY, FormatChoice.FORMAT, FormatChoice.SEPARATOR, FormatChoice.COLUMNS)
+        .with(
+            FormatChoice.KEY_COLUMN,
+            FormatChoice.NULL,
+            FormatChoice.KEEP_FORMULAS,
+            FormatChoice.BOM);
   }
 }

@@ -33,6 +33,18 @@ record GivenOptions(ParsedArguments parsed) {
                     .orElseThrow(() -> invalid(option, "a whole number of at least " + min)));
   }
 
+  /** The character between the cells of a table. */
+  Optional<Character> separator(Option option) {
+    return text(option)
+        .map(
+            text -> {
+              if (text.equals("tab") || text.equals("\\t")) return '\t';
+              if (!text.matches("[^\"\r\n]") || text.length() > 1)
+                throw invalid(option, "one character, or tab");
+              return text.charAt(0);
+            });
+  }
+
   /** Rejects options that would have no effect on a source. */
   void reject(String source, Option... options) {
     for (Option option : options)

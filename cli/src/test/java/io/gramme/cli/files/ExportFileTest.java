@@ -25,7 +25,7 @@ class ExportFileTest {
 
   private static final Subject SUBJECT = new Subject(List.of("v1"), "all");
   private static final Position POSITION =
-      new Position(new Key(Bucket.of("a b"), Blob.wrap(new byte[] {-1, '+'})), 7);
+      new Position(new Key(Bucket.of("a b"), Blob.wrap(new byte[] {-1, '+'})), 7, 2);
 
   @TempDir private Path folder;
   private Path path;

@@ -23,7 +23,7 @@ class ExportPathTest {
   @ParameterizedTest
   @ValueSource(strings = {"a.csv", "a.TSV", "a.xlsx", "a.csv.gz"})
   void rejectsNameOfTable(String name) {
-    assertThatThrownBy(new ExportPath(folder.resolve(name))::check)
+    assertThatThrownBy(new ExportPath(folder.resolve(name), FormatChoice.Kind.LINES)::check)
         .hasMessageContaining("writes JSON Lines");
   }
 
@@ -40,7 +40,7 @@ class ExportPathTest {
   @ParameterizedTest
   @ValueSource(strings = {"a.csv.jsonl", "a.gz"})
   void acceptsMissingFileEmptyFileAndExport(String name) throws IOException {
-    ExportPath target = new ExportPath(folder.resolve(name));
+    ExportPath target = new ExportPath(folder.resolve(name), FormatChoice.Kind.LINES);
     assertThatCode(target::check).doesNotThrowAnyException();
     Files.createFile(target.path());
     assertThatCode(target::check).doesNotThrowAnyException();
@@ -49,5 +49,16 @@ class ExportPathTest {
       file.finish((ExportLines.first() + "\n" + ExportLines.last(0) + "\n").getBytes(UTF_8));
     }
     assertThatCode(target::check).doesNotThrowAnyException();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"csv", "objects"})
+  void replacesNoFileWithTable(String format) throws IOException {
+    Path path = Files.writeString(folder.resolve("people"), ExportLines.first());
+    CommandRunner runner = new CommandRunner();
+
+    assertThat(runner.run("export", "people", "--format", format, "-o", path.toString()))
+        .isEqualTo(2);
+    assertThat(runner.err()).contains("replaces no file");
   }
 }
