@@ -59,13 +59,14 @@ final class Watch implements Poll<Supplier<Response>> {
   }
 
   /**
-   * Repeated reads would hide the slow requests of clients from admission control. Those of one key
-   * begin together, so they share one copy of the value.
+   * Repeated reads would hide the slow requests of clients from admission control. The reads of one
+   * key often begin together, so they share one copy of the value.
    */
   @Override
   public CompletionStage<Result<Supplier<Response>>> attempt() {
     MeasuredRequest measured = measurements.get();
-    DeferredResponse deferred = read.apply(isRepeated ? store.sharingReads() : store);
+    DeferredResponse deferred =
+        read.apply((isRepeated ? store.unmeasured() : store).sharingReads());
     boolean mayRetry = isRepeated && deferred instanceof DeferredResponse.Later;
     isRepeated = true;
     CompletionStage<Response> response =

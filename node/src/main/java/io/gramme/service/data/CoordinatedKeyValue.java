@@ -68,7 +68,8 @@ public final class CoordinatedKeyValue implements KeyValue {
   private final LongSupplier wallMillis;
   private final boolean isMeasured;
   private final boolean sharesReads;
-  private final SharedReads shared;
+  private final SharedReads sharedMeasured;
+  private final SharedReads sharedUnmeasured;
 
   /**
    * @param wallMillis the wall clock, for the expiry of values
@@ -89,30 +90,32 @@ public final class CoordinatedKeyValue implements KeyValue {
     this.wallMillis = wallMillis;
     this.isMeasured = true;
     this.sharesReads = false;
-    this.shared = new SharedReads((key, options) -> unmeasured().getState(key, options));
+    this.sharedMeasured = new SharedReads(this::getState);
+    this.sharedUnmeasured = new SharedReads((key, options) -> unmeasured().getState(key, options));
   }
 
-  private CoordinatedKeyValue(CoordinatedKeyValue measured, boolean sharesReads) {
-    this.view = measured.view;
-    this.coordinators = measured.coordinators;
-    this.consensus = measured.consensus;
-    this.figures = measured.figures;
-    this.awaited = measured.awaited;
-    this.stats = measured.stats;
-    this.wallMillis = measured.wallMillis;
-    this.isMeasured = false;
+  private CoordinatedKeyValue(CoordinatedKeyValue other, boolean isMeasured, boolean sharesReads) {
+    this.view = other.view;
+    this.coordinators = other.coordinators;
+    this.consensus = other.consensus;
+    this.figures = other.figures;
+    this.awaited = other.awaited;
+    this.stats = other.stats;
+    this.wallMillis = other.wallMillis;
+    this.isMeasured = isMeasured;
     this.sharesReads = sharesReads;
-    this.shared = measured.shared;
+    this.sharedMeasured = other.sharedMeasured;
+    this.sharedUnmeasured = other.sharedUnmeasured;
   }
 
   @Override
   public KeyValue unmeasured() {
-    return new CoordinatedKeyValue(this, false);
+    return new CoordinatedKeyValue(this, false, sharesReads);
   }
 
   @Override
   public KeyValue sharingReads() {
-    return new CoordinatedKeyValue(this, true);
+    return new CoordinatedKeyValue(this, isMeasured, true);
   }
 
   @Override
@@ -190,7 +193,7 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public CompletionStage<ReadOutcome> getState(Key key, ReadOptions options) {
-    if (sharesReads) return shared.read(key, options);
+    if (sharesReads) return (isMeasured ? sharedMeasured : sharedUnmeasured).read(key, options);
     long startNanos = System.nanoTime();
     Optional<RequestPlanner> planner = planner(key);
     if (planner.isEmpty()) return readRefused(figures.failed(key, notReady()));

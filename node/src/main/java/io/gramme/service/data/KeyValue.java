@@ -44,11 +44,11 @@ public interface KeyValue {
   KeyValue unmeasured();
 
   /**
-   * An {@link #unmeasured} store in which concurrent reads of a key with equal options share their
-   * work. A read can wait for an earlier one, but never returns a state from before its call.
+   * The same store, in which concurrent reads of a key with equal options share their work. A read
+   * can wait for an earlier one, but never returns a state from before its call.
    */
   default KeyValue sharingReads() {
-    return unmeasured();
+    return this;
   }
 
   /** Tests whether a key has changed. It holds no value. */
