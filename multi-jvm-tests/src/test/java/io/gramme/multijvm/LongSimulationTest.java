@@ -13,7 +13,7 @@ class LongSimulationTest {
   @Test
   void keepsInvariantsIn200Histories() throws IOException, InterruptedException {
     Process simulation =
-        new ProcessBuilder("scripts/simulate", "--seed", "51", "--seeds", "200", "--stop")
+        new ProcessBuilder("scripts/simulate", "--seed", "65", "--seeds", "200", "--stop")
             .directory(Path.of("..").toFile())
             .redirectErrorStream(true)
             .start();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ClusterSimulationTest {
 
   private static final int OPERATIONS = 200;
-  private static final int SEEDS = Integer.getInteger("gramme.simulation.seeds", 50);
+  private static final int SEEDS = Integer.getInteger("gramme.simulation.seeds", 64);
 
   /** The counts show that the histories test something. */
   @Test
