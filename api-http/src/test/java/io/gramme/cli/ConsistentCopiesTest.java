@@ -23,6 +23,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups, exports and imports of consistent types, with real nodes. */
 @Tag("cluster")
@@ -113,6 +115,39 @@ class ConsistentCopiesTest {
     assertThat(target.get(keys + "changed").text()).contains("2");
     assertThat(target.get(keys + "written").text()).isEqualTo("client");
     assertThat(target.get(keys + "deleted").status()).isEqualTo(404);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"default", "rows"})
+  void importAddsToOrOverwritesABucketWithKeys(String type) throws Exception {
+    String keys = "/types/" + type + "/buckets/used/keys/";
+    target.change(put(keys + "ann", "client"));
+    target.change(put(keys + "bob", "client"));
+    target.change(ObjectRequest.of("DELETE", keys + "bob"));
+
+    assertThat(twoRows(LocalRing.CLIENT, type, "used", "--add-missing").out())
+        .contains("2 keys: 1 copied; 1 kept with another value.");
+    assertThat(target.get(keys + "ann").text()).isEqualTo("client");
+    assertThat(twoRows(LocalRing.CLIENT, type, "used").err())
+        .contains("is not empty", "--add-missing", "--overwrite");
+    assertThat(twoRows(LocalRing.CLIENT, type, "used", "--overwrite").out())
+        .contains("2 keys: 1 copied; 1 equal.");
+    assertDone(twoRows(LocalRing.CLIENT, type, "used", "--verify"));
+  }
+
+  @Test
+  void overwriteUndoesNoChangeThatFollowsItsUnknownOutcome() throws Exception {
+    String keys = "/types/rows/buckets/twice/keys/";
+    NodeClient client =
+        new FirstBatch(
+            batch -> {
+              target.change(batch);
+              target.change(put(keys + "ann", "client"));
+              target.change(ObjectRequest.of("DELETE", keys + "bob"));
+              return new ObjectResponse(503, Map.of(), new byte[0]);
+            });
+
+    assertThat(twoRows(client, "rows", "twice", "--overwrite").out()).contains("2 rejected.");
   }
 
   @Test
@@ -237,6 +272,13 @@ class ConsistentCopiesTest {
   private RestoreRun rows(NodeClient client, String bucket, String... rows) throws Exception {
     Path file = Files.writeString(folder.resolve("rows.csv"), "id,n\n" + String.join("\n", rows));
     return copyWith(client, file, "--type", "rows", "--bucket", bucket, "--key", "id");
+  }
+
+  private RestoreRun twoRows(NodeClient client, String type, String bucket, String... options)
+      throws Exception {
+    Path file = Files.writeString(folder.resolve("rows.csv"), "id,n\nann,1\nbob,1\n");
+    Stream<Object> first = Stream.of(file, "--type", type, "--bucket", bucket, "--key", "id");
+    return copyWith(client, Stream.concat(first, Stream.of(options)).toArray());
   }
 
   private static RestoreRun run(LocalRing ring, Object... words) {

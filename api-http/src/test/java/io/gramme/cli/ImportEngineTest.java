@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gramme.buckets.BucketCatalog.Scope;
+import io.gramme.cli.importing.ExistingKeys;
 import io.gramme.cli.importing.ImportOptions;
 import io.gramme.cli.importing.Item;
 import io.gramme.cli.importing.Source;
@@ -123,6 +124,68 @@ class ImportEngineTest {
             line -> assertThat(line).contains("key-7.", "more than once"));
     assertThat(copy("a", items).out()).isEqualTo("400 keys: 398 equal; 2 rejected.");
     assertThat(ring.get("/buckets/continued/keys/key-7.").text()).isEqualTo("7");
+  }
+
+  @Test
+  void continuesOnlyWithTheSameTreatmentOfExistingKeys() throws Exception {
+    ring.change(LocalRing.put("/buckets/used/keys/key-1.", "client"));
+    List<Item> items = lines("used", 200);
+    var adding = new ImportOptions(state, OptionalInt.empty(), false, false, ExistingKeys.KEEP);
+    var replacing =
+        new ImportOptions(state, OptionalInt.empty(), false, false, ExistingKeys.OVERWRITE);
+    run(new Refusing("key-130."), adding, "a", items);
+
+    assertThat(run(new Refusing("key-130."), adding, "a", items).err()).contains("Continuing");
+    assertThat(run(LocalRing.CLIENT, replacing, "a", items).exit()).isZero();
+    assertThat(ring.get("/buckets/used/keys/key-1.").text()).isEqualTo("1");
+  }
+
+  @Test
+  void keepsTheRejectedRowsOfEarlierImports() {
+    copy("a", List.of(new Item.Rejected("line 1", "first")));
+    copy("b", List.of(new Item.Rejected("line 1", "second")));
+
+    assertThat(copy("c", List.of()).err()).contains("rejected-2.jsonl");
+    assertThat(state.resolve("rejected-1.jsonl")).content().contains("first");
+    assertThat(state.resolve("rejected-2.jsonl")).content().contains("second");
+  }
+
+  @Test
+  void storesAnExportUnderAnotherName(@TempDir Path folder) throws Exception {
+    String lines =
+        "{'bucket':'old','props':{'n_val':2}}\n{'bucket':'old','key':'k','siblings':[{'value':{}}]}";
+    Path file = Files.writeString(folder.resolve("e.jsonl"), lines.replace('\'', '"'));
+
+    RestoreRun.run(
+        new Gramme(LocalRing.CLIENT, ring.address()),
+        List.of("import", "" + file, "--into", "new", "--state", "" + state));
+
+    assertThat(ring.get("/buckets/new/keys/k").text()).isEqualTo("{}");
+    assertThat(ring.read("/buckets/new/props").at("/props/n_val").asInt()).isEqualTo(2);
+    assertThat(ring.get("/buckets/old/keys/k").status()).isEqualTo(404);
+  }
+
+  @Test
+  void dryRunShowsRowsAndRejectionsAndStoresNothing(@TempDir Path folder) throws Exception {
+    Path file = Files.writeString(folder.resolve("t.csv"), "id;city\n1;Oslo\n1;Rome\n");
+
+    RestoreRun run =
+        RestoreRun.run(
+            new Gramme(new Refusing(""), ring.address()),
+            List.of(
+                "import",
+                "" + file,
+                "--bucket=dry",
+                "--key=id",
+                "--index=city",
+                "--dry-run",
+                "--state=" + state));
+
+    assertThat(run.exit()).isEqualTo(1);
+    assertThat(run.out())
+        .contains("--separator ';'", "'id', 'city'", "line 2: dry/1", "city_bin=Oslo")
+        .contains("Rejected: line 3", "accept 1 and reject 1.");
+    assertThat(state).isEmptyDirectory();
   }
 
   @Test

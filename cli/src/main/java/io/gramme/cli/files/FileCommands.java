@@ -23,7 +23,7 @@ public final class FileCommands {
       Option.repeated(
           "--key",
           "COLUMN",
-          "Column or field with the key of a row. Several are joined by colons.");
+          "Column, field or path (a.b) with the key of a row. Several are joined by colons.");
   static final Option INDEX =
       Option.repeated(
           "--index",
@@ -46,6 +46,32 @@ public final class FileCommands {
           "--columns", "A,B,C", "CSV: names of all columns, in place of those of the header.");
   static final Option RAGGED =
       Option.flag("--ragged", "CSV: rows can lack empty cells at their end, or have more.");
+  static final Option QUOTES =
+      new Option("--quotes", "on|off", "CSV: whether quotes enclose cells (default: on).");
+  static final Option ESCAPE =
+      new Option(
+          "--escape", "backslash|none", "CSV: what escapes a quote or separator (default: none).");
+  static final Option SPACES =
+      new Option(
+          "--spaces",
+          "trim|keep",
+          "CSV: spaces outside quotes (default: trim if the header has them).");
+  static final Option NULL =
+      new Option("--null", "TEXT", "CSV: the text of a missing value, such as NULL or NA.");
+  static final Option ROWS =
+      new Option("--rows", "PATH", "JSON: the array with the rows inside a document.");
+  static final Option UNWRAP =
+      new Option("--unwrap", "STORE", "JSON: make the typed values of dynamodb or mongodb plain.");
+  static final Option NUMBER_ROWS =
+      Option.flag("--number-rows", "In place of --key: the key is the number of the row, from 1.");
+  static final Option INTO =
+      new Option("--into", "BUCKET", "Store one bucket of an export under this name.");
+  static final Option ADD_MISSING =
+      Option.flag("--add-missing", "The bucket can have keys. Store only those that it lacks.");
+  static final Option OVERWRITE =
+      Option.flag("--overwrite", "The bucket can have keys. Replace their values.");
+  static final Option DRY_RUN =
+      Option.flag("--dry-run", "Needs no node: show how the file is read, and what is rejected.");
   static final Option STATE =
       new Option(
           "--state",
@@ -85,8 +111,10 @@ public final class FileCommands {
             (session, parsed) -> new ImportCommand(session, parsed).run())
         .withExample("import all.jsonl.gz --verify")
         .withExample("import --from-riak riak1:8087 --type carts")
-        .with(BUCKETS, TYPES, KEY, INDEX, VERIFY, STATE, RATE)
+        .with(BUCKETS, TYPES, KEY, NUMBER_ROWS, INDEX, INTO)
+        .with(DRY_RUN, ADD_MISSING, OVERWRITE, VERIFY, STATE, RATE)
         .with(FORMAT, ENCODING, SEPARATOR, HEADER_LINE, COLUMNS, RAGGED)
+        .with(QUOTES, ESCAPE, SPACES, NULL, ROWS, UNWRAP)
         .with(FROM_RIAK, RIAK_CA, RIAK_USER, RIAK_PASSWORD);
   }
 

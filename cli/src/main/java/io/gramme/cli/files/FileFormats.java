@@ -3,28 +3,44 @@ package io.gramme.cli.files;
 import static io.gramme.cli.files.FileCommands.BUCKETS;
 import static io.gramme.cli.files.FileCommands.COLUMNS;
 import static io.gramme.cli.files.FileCommands.ENCODING;
+import static io.gramme.cli.files.FileCommands.ESCAPE;
 import static io.gramme.cli.files.FileCommands.FORMAT;
 import static io.gramme.cli.files.FileCommands.HEADER_LINE;
 import static io.gramme.cli.files.FileCommands.INDEX;
+import static io.gramme.cli.files.FileCommands.INTO;
 import static io.gramme.cli.files.FileCommands.KEY;
+import static io.gramme.cli.files.FileCommands.NULL;
+import static io.gramme.cli.files.FileCommands.NUMBER_ROWS;
+import static io.gramme.cli.files.FileCommands.QUOTES;
 import static io.gramme.cli.files.FileCommands.RAGGED;
+import static io.gramme.cli.files.FileCommands.ROWS;
 import static io.gramme.cli.files.FileCommands.SEPARATOR;
+import static io.gramme.cli.files.FileCommands.SPACES;
 import static io.gramme.cli.files.FileCommands.TYPES;
+import static io.gramme.cli.files.FileCommands.UNWRAP;
 
 import io.gramme.cli.input.CsvOptions;
 import io.gramme.cli.input.CsvTable;
+import io.gramme.cli.input.Findings;
 import io.gramme.cli.input.InputFile;
 import io.gramme.cli.input.InvalidFileException;
+import io.gramme.cli.input.JsonOptions;
 import io.gramme.cli.input.JsonRows;
 import io.gramme.cli.input.Row;
+import io.gramme.cli.input.TypedJson;
 import io.gramme.cli.lines.ExportReader;
+import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.terminal.Console;
+import io.gramme.cli.terminal.ProgressBar;
+import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.model.Blob;
 import io.gramme.model.Bucket;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +49,28 @@ import java.util.stream.Stream;
  */
 record FileFormats(GivenOptions given, Console console) {
 
+  /** The options that only files have. Their order is a part of stored fingerprints. */
+  static final List<Option> OPTIONS =
+      List.of(
+          KEY,
+          INDEX,
+          FORMAT,
+          ENCODING,
+          SEPARATOR,
+          HEADER_LINE,
+          COLUMNS,
+          RAGGED,
+          QUOTES,
+          ESCAPE,
+          SPACES,
+          NULL,
+          ROWS,
+          UNWRAP,
+          NUMBER_ROWS,
+          INTO);
+
   private static final int HEAD_CHARACTERS = 4_096;
+  private static final int ROWS_PER_REPORT = 1_000;
   private static final Set<String> CSV_EXTENSIONS = Set.of("csv", "tsv", "tab");
   private static final Set<String> JSON_EXTENSIONS = Set.of("json", "jsonl", "ndjson");
 
@@ -41,17 +78,7 @@ record FileFormats(GivenOptions given, Console console) {
   FileSource open(String argument) {
     InputFile file = InputFile.open(argument, console.in(), encoding());
     String options =
-        Stream.of(
-                TYPES,
-                BUCKETS,
-                KEY,
-                INDEX,
-                FORMAT,
-                ENCODING,
-                SEPARATOR,
-                HEADER_LINE,
-                COLUMNS,
-                RAGGED)
+        Stream.concat(Stream.of(TYPES, BUCKETS), OPTIONS.stream())
             .filter(given::has)
             .map(option -> option.name() + given.all(option))
             .toList()
@@ -60,26 +87,59 @@ record FileFormats(GivenOptions given, Console console) {
   }
 
   private FileSource.Items items(InputFile file) {
-    if (!isJson(file)) {
-      RowMapping mapping = mapping(file);
-      CsvTable table = new CsvTable(file, csvOptions(), mapping.columns());
-      table.skippedTitle().ifPresent(console::errorLine);
-      return items(table.rows(mapping.keyColumns()), mapping);
+    if (!isJson(file)) return csvItems(file);
+    given.reject("JSON", SEPARATOR, HEADER_LINE, COLUMNS, RAGGED, QUOTES, ESCAPE, SPACES, NULL);
+    if (Stream.of(KEY, NUMBER_ROWS, ROWS).noneMatch(given::has) && ExportReader.isExport(file)) {
+      given.reject("an export", INDEX, UNWRAP);
+      Selection selection = new Selection(given.all(TYPES), given.all(BUCKETS));
+      if (given.all(INTO).contains("")) throw given.invalid(INTO, "the name of a bucket");
+      return checked(
+          file,
+          onProgress ->
+              ImportedExport.open(file, selection, given.text(INTO).map(Blob::utf8), onProgress));
     }
-    given.reject("JSON", SEPARATOR, HEADER_LINE, COLUMNS, RAGGED);
-    if (!given.has(KEY) && ExportReader.isExport(file)) {
-      given.reject("an export", INDEX);
-      return new Selection(given.all(TYPES), given.all(BUCKETS)).itemsOf(file);
-    }
-    RowMapping mapping = mapping(file);
-    JsonRows.requireFields(file, mapping.keyColumns());
-    return items(new JsonRows(file, mapping.columns()), mapping);
+    RowMapping mapping = mapping(file, false);
+    JsonOptions options =
+        new JsonOptions(
+            given.text(ROWS),
+            given
+                .choice(UNWRAP, "dynamodb", "mongodb")
+                .map(isFirst -> isFirst ? TypedJson.DYNAMODB : TypedJson.MONGODB));
+    Findings findings = checked(file, new JsonRows(file, options, mapping.columns())::check);
+    return items(new JsonRows(file, options, mapping.columns()), mapping, findings);
   }
 
-  private FileSource.Items items(Row.Reader rows, RowMapping mapping) {
+  private FileSource.Items csvItems(InputFile file) {
+    given.reject("CSV", ROWS, UNWRAP);
+    RowMapping mapping = mapping(file, true);
+    CsvTable table = new CsvTable(file, csvOptions(), mapping.columns());
+    Findings findings = checked(file, onProgress -> table.check(mapping.keyColumns(), onProgress));
+    table.skippedTitle().ifPresent(console::errorLine);
+
+    return items(table.rows(mapping.keyColumns()), mapping, findings);
+  }
+
+  /** Runs a check of the rows, and shows its progress. */
+  private <T> T checked(InputFile file, Function<Runnable, T> check) {
+    ProgressMeter meter = console.meter();
+    long size = file.size();
+    AtomicLong rows = new AtomicLong();
+    try {
+      return check.apply(
+          () -> {
+            if (rows.incrementAndGet() % ROWS_PER_REPORT == 0)
+              meter.show("checking rows", file.position(), size, ProgressBar.BYTES);
+          });
+    } finally {
+      meter.end();
+    }
+  }
+
+  private FileSource.Items items(Row.Reader rows, RowMapping mapping, Findings findings) {
+    findings.warnings().forEach(console::errorLine);
     for (IndexColumn index : mapping.indexes())
       console.errorLine("The index %s has the column %s.".formatted(index.name(), index.column()));
-    return new RowItems(rows, mapping);
+    return new RowItems(rows, mapping, findings);
   }
 
   private boolean isJson(InputFile file) {
@@ -97,16 +157,21 @@ record FileFormats(GivenOptions given, Console console) {
         || head.matches("(?s)\\s*(\\{|\\[\\s*[{\\]]).*");
   }
 
-  private RowMapping mapping(InputFile file) {
-    if (!given.has(BUCKETS) || !given.has(KEY))
+  private RowMapping mapping(InputFile file, boolean isCsv) {
+    given.reject("rows, whose bucket --bucket names", INTO);
+    if (given.has(NUMBER_ROWS)) given.reject("numbered rows", KEY);
+    if (!given.has(BUCKETS) || !given.has(KEY) && !given.has(NUMBER_ROWS))
       throw new InvalidFileException(
-          file, "is no export, so its rows need --bucket BUCKET and --key COLUMN.");
+          file,
+          "is no export, so its rows need --bucket BUCKET and --key COLUMN."
+              + " If no column is unique, --number-rows takes the number of each row as its key.");
     return new RowMapping(
         new Bucket(
             given.text(TYPES).orElse(Bucket.DEFAULT_TYPE),
             Blob.utf8(given.text(BUCKETS).orElseThrow())),
         given.all(KEY),
-        given.all(INDEX).stream().map(IndexColumn::parse).toList());
+        given.all(INDEX).stream().map(IndexColumn::parse).toList(),
+        isCsv && !given.has(NULL));
   }
 
   private CsvOptions csvOptions() {
@@ -114,7 +179,11 @@ record FileFormats(GivenOptions given, Console console) {
         given.text(SEPARATOR).map(this::separator),
         given.number(HEADER_LINE, 0),
         given.text(COLUMNS).map(names -> List.of(names.split(",", -1))).orElse(List.of()),
-        given.has(RAGGED));
+        given.has(RAGGED),
+        given.choice(QUOTES, "on", "off"),
+        given.choice(ESCAPE, "backslash", "none"),
+        given.choice(SPACES, "trim", "keep"),
+        given.text(NULL));
   }
 
   private char separator(String text) {

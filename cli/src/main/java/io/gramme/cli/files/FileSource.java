@@ -25,6 +25,16 @@ final class FileSource implements Source {
       return List.of();
     }
 
+    /** Sentences on how the file is read. */
+    default List<String> form() {
+      return List.of();
+    }
+
+    /** The end of the fingerprint; empty if all versions read the same items from the file. */
+    default String reading() {
+      return "";
+    }
+
     /** See {@link Source#notes}. */
     default List<String> notes() {
       return List.of();
@@ -65,6 +75,11 @@ final class FileSource implements Source {
     }
   }
 
+  /** Sentences on how the file is read. */
+  List<String> form() {
+    return items.form();
+  }
+
   @Override
   public String name() {
     return file.name();
@@ -72,7 +87,7 @@ final class FileSource implements Source {
 
   @Override
   public Optional<String> fingerprint() {
-    return Optional.of(fingerprint);
+    return Optional.of(fingerprint + items.reading());
   }
 
   @Override

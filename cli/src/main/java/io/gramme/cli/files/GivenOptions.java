@@ -45,6 +45,14 @@ record GivenOptions(ParsedArguments parsed) {
             });
   }
 
+  /** Whether an option with two possible values has the first. */
+  Optional<Boolean> choice(Option option, String first, String second) {
+    Optional<String> text = text(option);
+    if (text.isPresent() && !List.of(first, second).contains(text.get()))
+      throw invalid(option, first + " or " + second);
+    return text.map(first::equals);
+  }
+
   /** Rejects options that would have no effect on a source. */
   void reject(String source, Option... options) {
     for (Option option : options)

@@ -1,23 +1,20 @@
 package io.gramme.cli.files;
 
+import static io.gramme.cli.files.FileCommands.ADD_MISSING;
 import static io.gramme.cli.files.FileCommands.BUCKETS;
-import static io.gramme.cli.files.FileCommands.COLUMNS;
-import static io.gramme.cli.files.FileCommands.ENCODING;
-import static io.gramme.cli.files.FileCommands.FORMAT;
+import static io.gramme.cli.files.FileCommands.DRY_RUN;
 import static io.gramme.cli.files.FileCommands.FROM_RIAK;
-import static io.gramme.cli.files.FileCommands.HEADER_LINE;
-import static io.gramme.cli.files.FileCommands.INDEX;
-import static io.gramme.cli.files.FileCommands.KEY;
-import static io.gramme.cli.files.FileCommands.RAGGED;
+import static io.gramme.cli.files.FileCommands.OVERWRITE;
 import static io.gramme.cli.files.FileCommands.RATE;
 import static io.gramme.cli.files.FileCommands.RIAK_CA;
 import static io.gramme.cli.files.FileCommands.RIAK_PASSWORD;
 import static io.gramme.cli.files.FileCommands.RIAK_USER;
-import static io.gramme.cli.files.FileCommands.SEPARATOR;
 import static io.gramme.cli.files.FileCommands.STATE;
 import static io.gramme.cli.files.FileCommands.TYPES;
 import static io.gramme.cli.files.FileCommands.VERIFY;
 
+import io.gramme.cli.importing.DryRun;
+import io.gramme.cli.importing.ExistingKeys;
 import io.gramme.cli.importing.Import;
 import io.gramme.cli.importing.ImportOptions;
 import io.gramme.cli.riak.RiakOptions;
@@ -40,17 +37,29 @@ record ImportCommand(NodeSession session, ParsedArguments parsed) {
             parsed.path(STATE).orElse(ImportOptions.DEFAULT_STATE),
             given.number(RATE, 1).map(OptionalInt::of).orElse(OptionalInt.empty()),
             given.has(VERIFY),
-            parsed.has(Program.JSON));
+            parsed.has(Program.JSON),
+            existingKeys(given));
+    if (given.has(VERIFY)) given.reject(VERIFY.name(), DRY_RUN);
     if (given.has(FROM_RIAK)) {
-      given.reject("Riak", KEY, INDEX, FORMAT, ENCODING, SEPARATOR, HEADER_LINE, COLUMNS, RAGGED);
+      given.reject("Riak", DRY_RUN);
+      FileFormats.OPTIONS.forEach(option -> given.reject("Riak", option));
       RiakOptions riak = riakOptions(given);
       return Import.run(
           session, options, folder -> RiakSource.open(riak, folder, session.console()));
     }
     given.reject("a file", RIAK_CA, RIAK_USER, RIAK_PASSWORD);
     try (FileSource source = new FileFormats(given, session.console()).open(parsed.first())) {
+      if (given.has(DRY_RUN)) return DryRun.run(session, source, source.form(), options.isJson());
       return Import.run(session, options, folder -> source);
     }
+  }
+
+  private static ExistingKeys existingKeys(GivenOptions given) {
+    if (!given.has(ADD_MISSING))
+      return given.has(OVERWRITE) ? ExistingKeys.OVERWRITE : ExistingKeys.PROTECT;
+    if (given.has(OVERWRITE))
+      throw new IllegalArgumentException("give either --add-missing or --overwrite");
+    return ExistingKeys.KEEP;
   }
 
   private RiakOptions riakOptions(GivenOptions given) {

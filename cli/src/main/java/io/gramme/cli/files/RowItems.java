@@ -1,6 +1,7 @@
 package io.gramme.cli.files;
 
 import io.gramme.cli.importing.Item;
+import io.gramme.cli.input.Findings;
 import io.gramme.cli.input.Row;
 import io.gramme.model.Excerpt;
 import java.util.ArrayList;
@@ -13,8 +14,11 @@ final class RowItems implements FileSource.Items {
   private final Row.Reader rows;
   private final RowMapping mapping;
   private final long[] withoutTerm;
+  private final Findings findings;
+  private long number;
 
-  RowItems(Row.Reader rows, RowMapping mapping) {
+  RowItems(Row.Reader rows, RowMapping mapping, Findings findings) {
+    this.findings = findings;
     this.rows = rows;
     this.mapping = mapping;
     this.withoutTerm = new long[mapping.indexes().size()];
@@ -25,8 +29,18 @@ final class RowItems implements FileSource.Items {
     return rows.next().map(this::item);
   }
 
+  @Override
+  public List<String> form() {
+    return findings.form();
+  }
+
+  @Override
+  public String reading() {
+    return findings.differsFromEarlierVersions() ? " 2" : "";
+  }
+
   private Item item(Row row) {
-    Item item = mapping.item(row);
+    Item item = mapping.item(row, ++number);
     if (item instanceof Item.Entry && row instanceof Row.Valid valid)
       for (int i = 0; i < withoutTerm.length; i++)
         if (valid.textsOf(mapping.indexes().get(i).column()).isEmpty()) withoutTerm[i]++;

@@ -19,9 +19,11 @@ import java.util.stream.Stream;
 /**
  * The rule that turns a row into a key with a JSON value and index entries.
  *
- * @param keyColumns the columns whose cells form the key, at least one
+ * @param keyColumns the columns whose cells form the key; none to take the number of the row
+ * @param canNameMissing whether {@code --null} can still name the text of a missing value
  */
-record RowMapping(Bucket bucket, List<String> keyColumns, List<IndexColumn> indexes) {
+record RowMapping(
+    Bucket bucket, List<String> keyColumns, List<IndexColumn> indexes, boolean canNameMissing) {
 
   private static final String KEY_SEPARATOR = ":";
   private static final ContentType JSON =
@@ -34,19 +36,23 @@ record RowMapping(Bucket bucket, List<String> keyColumns, List<IndexColumn> inde
         .toList();
   }
 
-  Item item(Row row) {
+  /**
+   * @param number counts from 1, with the invalid rows, so that their repair moves no key
+   */
+  Item item(Row row, long number) {
     String origin = "line " + row.line();
     if (row instanceof Row.Invalid invalid) return new Item.Rejected(origin, invalid.cause());
     Row.Valid valid = (Row.Valid) row;
     try {
       Metadata metadata = new Metadata(JSON, Blob.EMPTY, List.of(), List.of(), entries(valid));
-      return Item.Entry.of(origin, key(valid), Content.of(metadata.toValue(valid.json())));
+      return Item.Entry.of(origin, key(valid, number), Content.of(metadata.toValue(valid.json())));
     } catch (IllegalArgumentException invalid) {
       return new Item.Rejected(origin, invalid.getMessage());
     }
   }
 
-  private Key key(Row.Valid row) {
+  private Key key(Row.Valid row, long number) {
+    if (keyColumns.isEmpty()) return new Key(bucket, Blob.utf8(Long.toString(number)));
     StringJoiner name = new StringJoiner(KEY_SEPARATOR);
     for (String column : keyColumns) {
       List<String> texts = row.textsOf(column);
@@ -67,11 +73,21 @@ record RowMapping(Bucket bucket, List<String> keyColumns, List<IndexColumn> inde
             new IndexEntry(Blob.utf8(index.name()), JsonObjects.bytesOf(index.termOf(term)));
         if (entry.problem().isPresent())
           throw new IllegalArgumentException(
-              ("'%s' in '%s' is no integer, which the index %s needs. An index of the kind"
+              ("'%s' in '%s' is no integer, which the index %s needs.%s An index of the kind"
                       + " bin accepts any text")
-                  .formatted(new Excerpt(term), new Excerpt(index.column()), index.name()));
+                  .formatted(
+                      new Excerpt(term),
+                      new Excerpt(index.column()),
+                      index.name(),
+                      missingAdvice(term)));
         entries.add(entry);
       }
     return entries;
+  }
+
+  private String missingAdvice(String term) {
+    if (!canNameMissing || term.chars().anyMatch(Character::isDigit)) return "";
+    return " If it is a missing value without quotes, add --null '%s'."
+        .formatted(new Excerpt(term));
   }
 }

@@ -3,6 +3,7 @@ package io.gramme.cli.importing;
 import io.gramme.cli.importing.StateDirectory.Position;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Stores how far a run has come, and the keys that it has rejected. Not thread-safe. */
 final class Checkpoints implements AutoCloseable {
@@ -23,10 +24,13 @@ final class Checkpoints implements AutoCloseable {
 
   /**
    * Returns where this run begins. A position is valid only for the same items and the same data
-   * directory: another ring can have the address, and lack what was sent.
+   * directory: another ring can have the address, and lack what was sent. Another treatment of
+   * existing keys begins at the start too.
    */
-  Position begin(Source source, String nodeDirectory) throws IOException {
-    subject = source.fingerprint().map(it -> nodeDirectory + " " + it).orElse("");
+  Position begin(Source source, String nodeDirectory, ExistingKeys existing, Consumer<String> notes)
+      throws IOException {
+    String treatment = existing == ExistingKeys.PROTECT ? "" : " " + existing;
+    subject = source.fingerprint().map(it -> nodeDirectory + " " + it + treatment).orElse("");
     boolean continues =
         !subject.isEmpty()
             && subject.equals(reached.subject())
@@ -34,6 +38,12 @@ final class Checkpoints implements AutoCloseable {
             && reached.rejectedBytes() <= rejected.size()
             && source.resume();
     if (!continues) {
+      rejected
+          .archive()
+          .ifPresent(
+              copy ->
+                  notes.accept(
+                      "The keys that the previous import rejected are now in " + copy + "."));
       reached = Position.START;
       store();
     }

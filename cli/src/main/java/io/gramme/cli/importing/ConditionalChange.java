@@ -19,7 +19,8 @@ import java.util.OptionalLong;
 record ConditionalChange(Kind kind, Siblings versions, long revision) {
 
   /**
-   * Decides. The result replaces only a value of this import, or no value.
+   * Decides. With {@link ExistingKeys#PROTECT}, the result replaces only a value of this import, or
+   * no value.
    *
    * @param source the content in the source, with at most one value
    * @param here the version in the ring
@@ -27,7 +28,8 @@ record ConditionalChange(Kind kind, Siblings versions, long revision) {
    * @throws RejectedKeyException if a copy can undo a client's write
    * @throws StoppedException if a later run has written the key
    */
-  static ConditionalChange of(Content source, Siblings here, long claimedMillis, KeyVersions run) {
+  static ConditionalChange of(
+      Content source, Siblings here, long claimedMillis, ExistingKeys existing, KeyVersions run) {
     ImportMark mark = new ImportMark(run.writer());
     Optional<Version> current = Ballots.current(here);
     Optional<Value> stored = current.flatMap(ConditionalChange::valueOf);
@@ -37,16 +39,21 @@ record ConditionalChange(Kind kind, Siblings versions, long revision) {
     Content wanted = run.asRead(run.of(source, Siblings.NONE, false));
     if (wanted.equals(Content.ABSENT)) {
       if (stored.isEmpty()) return unchanged(Kind.ABSENT);
+      if (existing == ExistingKeys.KEEP) return unchanged(Kind.PRESENT);
       return author.isPresent()
           ? new ConditionalChange(Kind.DELETED, run.tombstone(Siblings.NONE), revision)
           : unchanged(Kind.KEPT);
     }
     if (ContentDifference.isEqual(wanted, stored.map(Content::of).orElse(Content.ABSENT)))
       return unchanged(Kind.EQUAL);
-    if (stored.isPresent() && author.isEmpty())
+    if (stored.isPresent() && existing == ExistingKeys.KEEP) return unchanged(Kind.PRESENT);
+    boolean protects = existing == ExistingKeys.PROTECT;
+    if (protects && stored.isPresent() && author.isEmpty())
       throw new RejectedKeyException(
           "a client has changed the key in this ring, and the bucket keeps only one version");
-    if (stored.isEmpty() && current.filter(it -> it.time().millis() > claimedMillis).isPresent())
+    if (protects
+        && stored.isEmpty()
+        && current.filter(it -> it.time().millis() > claimedMillis).isPresent())
       throw new RejectedKeyException(
           "the key was deleted or has expired in this ring since the first import, and a copy can"
               + " undo the delete of a client");

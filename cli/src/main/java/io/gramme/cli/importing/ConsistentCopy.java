@@ -1,6 +1,8 @@
 package io.gramme.cli.importing;
 
+import io.gramme.causality.Ballots;
 import io.gramme.causality.ImportWriter;
+import io.gramme.causality.Siblings;
 import io.gramme.cli.importing.Mode.Loaded;
 import io.gramme.cli.importing.Outcome.Kind;
 import io.gramme.cli.records.RecordSender;
@@ -21,6 +23,7 @@ import java.util.Optional;
 record ConsistentCopy(
     Target target,
     long claimedMillis,
+    ExistingKeys existing,
     ImportWriter writer,
     RingRecords records,
     RecordSender sender)
@@ -32,7 +35,7 @@ record ConsistentCopy(
   @Override
   public List<Outcome> onKeys(List<Loaded> keys) {
     List<Outcome> outcomes = new ArrayList<>();
-    new Attempts(keys.stream().map(key -> new OpenKey(key, Optional.empty())).toList(), outcomes)
+    new Attempts(keys.stream().map(key -> new OpenKey(key, Optional.empty(), 0)).toList(), outcomes)
         .run();
     return outcomes;
   }
@@ -41,11 +44,20 @@ record ConsistentCopy(
    * A key without an outcome.
    *
    * @param sent the latest change, which may have taken effect
+   * @param readMillis the ring's clock at the read before that change
    */
-  private record OpenKey(Loaded loaded, Optional<ConditionalChange> sent) {
+  private record OpenKey(Loaded loaded, Optional<ConditionalChange> sent, long readMillis) {
 
     Outcome outcome(Kind kind, String reason) {
       return Outcome.of(loaded.entry(), kind, reason);
+    }
+
+    /** Whether a change would undo a write or delete that has followed the previous read. */
+    boolean undoesLaterWrite(ConditionalChange next, Siblings here) {
+      if (sent.isEmpty() || next.versions().isEmpty()) return false;
+      return next.revision() != sent.get().revision()
+          || next.revision() == 0
+              && Ballots.current(here).filter(it -> it.time().millis() > readMillis).isPresent();
     }
 
     RecordBatch.Item item() {
@@ -105,11 +117,15 @@ record ConsistentCopy(
         KeyVersions run = new KeyVersions(writer, page.nowMillis());
         ConditionalChange change =
             ConditionalChange.of(
-                loaded.content(), page.records().get(position), claimedMillis, run);
+                loaded.content(), page.records().get(position), claimedMillis, existing, run);
+        if (existing != ExistingKeys.PROTECT
+            && key.undoesLaterWrite(change, page.records().get(position)))
+          throw new RejectedKeyException("a client has changed the key while the import wrote it");
         if (!change.versions().isEmpty())
-          return Optional.of(new OpenKey(loaded, Optional.of(change)));
+          return Optional.of(new OpenKey(loaded, Optional.of(change), page.nowMillis()));
         // A key that now agrees with the source shows that the write before has taken effect.
-        Kind kind = change.kind() == Kind.KEPT ? Kind.KEPT : key.sent().orElse(change).kind();
+        boolean agrees = change.kind() != Kind.KEPT && change.kind() != Kind.PRESENT;
+        Kind kind = agrees ? key.sent().orElse(change).kind() : change.kind();
         outcomes.add(key.outcome(kind, ""));
       } catch (RejectedKeyException e) {
         outcomes.add(key.outcome(Kind.REJECTED, e.getMessage()));

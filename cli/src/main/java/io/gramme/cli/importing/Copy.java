@@ -38,6 +38,7 @@ final class Copy implements Mode {
   private final BucketClaims claims;
   private final Checkpoints checkpoints;
   private final Report report;
+  private final ExistingKeys existing;
   private final long finished;
 
   /**
@@ -50,7 +51,8 @@ final class Copy implements Mode {
       RecordSender sender,
       StateDirectory state,
       Checkpoints checkpoints,
-      Report report)
+      Report report,
+      ExistingKeys existing)
       throws IOException {
     this.source = source;
     this.claimant = source instanceof LiveSource ? source.name() : FILES;
@@ -61,7 +63,9 @@ final class Copy implements Mode {
     this.claims = state.claims();
     this.checkpoints = checkpoints;
     this.report = report;
-    StateDirectory.Position position = checkpoints.begin(source, sender.directory());
+    this.existing = existing;
+    StateDirectory.Position position =
+        checkpoints.begin(source, sender.directory(), existing, report::note);
     this.finished = position.items();
     report.resume(Counts.of(position.counts()));
   }
@@ -106,26 +110,30 @@ final class Copy implements Mode {
     Target target = new Target(bucket, effective, ring.maxValueBytes(), ring.maxMetadataBytes());
     if (effective.isConsistent())
       return new ConsistentCopy(
-          target, claims.millisOf(ring.ring(), bucket), state.writer(), records, sender);
+          target, claims.millisOf(ring.ring(), bucket), existing, state.writer(), records, sender);
     var situation =
-        new KeyChange.Situation(effective.keepsSiblings(), !(source instanceof LiveSource));
+        new KeyChange.Situation(
+            effective.keepsSiblings(), !(source instanceof LiveSource), existing);
     return new BucketCopy(target, situation, state.writer(), records, sender);
   }
 
-  /** In a bucket that others have filled, each key would get a sibling, or count twice. */
+  /**
+   * In a bucket that others have filled, each key would get a sibling, or count twice. An option
+   * permits one run there, and claims nothing for later ones.
+   */
   private void claim(String ring, Bucket bucket, long nowMillis) {
     Optional<String> earlier = claims.sourceOf(ring, bucket);
     if (earlier.equals(Optional.of(claimant))) return;
     Scope scope = Scope.of(bucket);
-    if (properties.hasKeys(scope))
+    if (!properties.hasKeys(scope)) onFiles(() -> claims.add(ring, bucket, claimant, nowMillis));
+    else if (existing == ExistingKeys.PROTECT)
       throw refused(
-          "The %s is not empty, and %s. Name the state directory of its import with --state, or use an empty bucket."
+          "The %s is not empty, and %s. Name the state directory of its import with --state, or use an empty bucket. To import into it as it is, add --add-missing, which keeps its values, or --overwrite, which replaces them."
               .formatted(
                   RingProperties.nameOf(scope),
                   earlier
                       .map(other -> state.path() + " has filled it from " + other)
                       .orElse("no import with " + state.path() + " has filled it")));
-    onFiles(() -> claims.add(ring, bucket, claimant, nowMillis));
   }
 
   @Override

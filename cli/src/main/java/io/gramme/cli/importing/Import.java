@@ -86,7 +86,8 @@ public final class Import {
         Checkpoints checkpoints = new Checkpoints(state)) {
       pass(
           source,
-          new Copy(source, session, records, sender, state, checkpoints, report),
+          new Copy(
+              source, session, records, sender, state, checkpoints, report, options.existing()),
           state.path());
       checkpoints.complete();
     }

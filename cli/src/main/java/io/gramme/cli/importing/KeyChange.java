@@ -23,11 +23,12 @@ record KeyChange(Kind kind, Siblings versions) {
    * @param keepsSiblings whether the bucket keeps concurrent versions
    * @param canBeOwnExport whether the source can contain the writes of this ring's clients
    */
-  record Situation(boolean keepsSiblings, boolean canBeOwnExport) {}
+  record Situation(boolean keepsSiblings, boolean canBeOwnExport, ExistingKeys existing) {}
 
   /**
-   * Decides. The result supersedes no version of a client, except the tombstones of a key that the
-   * import has never written, as a write without a context does.
+   * Decides. With {@link ExistingKeys#PROTECT}, the result supersedes no version of a client,
+   * except the tombstones of a key that the import has never written, as a write without a context
+   * does.
    *
    * @param source the content in the source
    * @param here the versions in the ring
@@ -40,15 +41,23 @@ record KeyChange(Kind kind, Siblings versions) {
     if (writer.isOvertakenIn(seen)) throw overtaken();
     Siblings own = new Siblings(here.versions().stream().filter(writer::hasCreated).toList());
     boolean isAlone = own.size() == here.size() || here.isDeleted() && !writer.isIn(seen);
-    Siblings versions = run.of(source, isAlone ? here : own, situation.keepsSiblings());
-    Content wanted = run.asRead(versions);
     Content stored = Content.of(here);
+    boolean replacesAll = isAlone || situation.existing() != ExistingKeys.PROTECT;
+    boolean stays = situation.existing() == ExistingKeys.KEEP && !stored.equals(Content.ABSENT);
+    Siblings versions = run.of(source, replacesAll ? here : own, situation.keepsSiblings());
+    Content wanted = run.asRead(versions);
+
     if (wanted.equals(Content.ABSENT)) {
       if (stored.equals(Content.ABSENT)) return unchanged(Kind.ABSENT);
+      if (stays) return unchanged(Kind.PRESENT);
       return isAlone ? new KeyChange(Kind.DELETED, run.tombstone(here)) : unchanged(Kind.KEPT);
     }
     if (ContentDifference.isEqual(wanted, stored)) return unchanged(Kind.EQUAL);
-    if (isAlone) return new KeyChange(Kind.COPIED, versions);
+    if (stays) return unchanged(Kind.PRESENT);
+    if (replacesAll && !isAlone && canCount(stored))
+      throw new RejectedKeyException(
+          "another writer has changed this counter or map, and a concurrent increment would add its old count to the copy. Delete the key first");
+    if (replacesAll) return new KeyChange(Kind.COPIED, versions);
     if (ContentDifference.isEqual(wanted, Content.of(own))) return unchanged(Kind.EQUAL);
     if (!situation.keepsSiblings())
       throw new RejectedKeyException(

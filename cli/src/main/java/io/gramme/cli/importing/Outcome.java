@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  *
  * @param origin its place in the source, or empty
  * @param key empty if the item has no valid key
- * @param reason the cause of a {@linkplain Kind#isProblem problem}, else empty
+ * @param reason the cause of a {@linkplain Kind#isProblem problem}, or the content that a dry run
+ *     shows; else empty
  */
 record Outcome(String origin, Optional<Key> key, Kind kind, String reason) {
 
@@ -25,6 +26,7 @@ record Outcome(String origin, Optional<Key> key, Kind kind, String reason) {
     CONCURRENT("copied beside writes of clients"),
     DELETED("deleted, because the source no longer has them"),
     EQUAL("equal"),
+    PRESENT("kept with another value"),
     ABSENT("deleted or expired in the source"),
     KEPT("kept, which only clients of this ring have"),
     MISSING("only in the source"),

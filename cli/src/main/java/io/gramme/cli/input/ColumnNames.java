@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  *
  * @param names in the order of the columns; empty for a column without a name
  */
-record ColumnNames(List<String> names) {
+public record ColumnNames(List<String> names) {
 
   private static final int MAX_SHOWN = 20;
   private static final CharMatcher SPACES =
@@ -68,7 +68,7 @@ record ColumnNames(List<String> names) {
   }
 
   /** Names for a message. */
-  static String shown(List<String> names) {
+  public static String shown(List<String> names) {
     return names.stream()
         .limit(MAX_SHOWN)
         .map(name -> "'" + new Excerpt(name) + "'")

@@ -11,42 +11,75 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The way in which a file separates cells.
  *
  * @param isPadded whether spaces outside quotes are decoration, and no part of a cell
+ * @param hasEscapes whether a backslash escapes the next character
+ * @param missing the text of a cell without quotes that has no value
  */
-record CsvDialect(char separator, boolean isPadded) {
+record CsvDialect(
+    char separator,
+    boolean isPadded,
+    boolean hasQuotes,
+    boolean hasEscapes,
+    Optional<String> missing) {
 
   private static final CsvFactory EXACT = new CsvFactory();
   private static final CsvFactory TRIMMING =
       CsvFactory.builder().enable(CsvParser.Feature.TRIM_SPACES).build();
 
   JsonParser parser(Reader text) throws IOException {
-    CsvParser parser = (isPadded ? TRIMMING : EXACT).createParser(text);
-    parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
+    CsvParser parser =
+        (isPadded ? TRIMMING : EXACT).createParser(hasEscapes ? new EscapedText(text) : text);
+    CsvSchema.Builder schema = CsvSchema.builder().setColumnSeparator(separator);
+    if (!hasQuotes) schema.disableQuoteChar();
+    if (hasEscapes) schema.setEscapeChar('\\');
+    missing.ifPresent(schema::setNullValue);
+    parser.enable(CsvParser.Feature.ONLY_UNQUOTED_NULL_VALUES_AS_NULL);
+    parser.setSchema(schema.build());
     return parser;
   }
 
-  /** Reads the cells of the next row; none at the end. An empty line has one empty cell. */
-  static List<String> nextRow(JsonParser parser) throws IOException {
+  CsvCells nextRow(JsonParser parser) throws IOException {
     List<String> cells = new ArrayList<>();
+    BitSet nulls = new BitSet();
+    long lines = 1;
     if (parser.nextToken() == JsonToken.START_ARRAY)
-      while (parser.nextToken() == JsonToken.VALUE_STRING) cells.add(parser.getText());
-    return cells;
+      while (parser.nextToken().isScalarValue()) {
+        boolean isMissing = parser.hasToken(JsonToken.VALUE_NULL);
+        String cell = isMissing ? missing.orElseThrow() : parser.getText();
+        nulls.set(cells.size(), isMissing);
+        lines += LineCount.breaksIn(cell);
+        cells.add(hasEscapes ? EscapedText.resolved(cell) : cell);
+      }
+    return new CsvCells(cells, nulls, lines);
   }
 
   /** The cells of the first row of a text; none if its quotes are invalid. */
   List<String> firstRow(String text) {
     try (JsonParser parser = parser(new StringReader(text))) {
-      return nextRow(parser);
+      return nextRow(parser).texts();
     } catch (JsonProcessingException e) {
       return List.of();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** The options that select this dialect. */
+  String asOptions() {
+    return "--separator %s --quotes %s --escape %s --spaces %s%s"
+        .formatted(
+            shown(),
+            hasQuotes ? "on" : "off",
+            hasEscapes ? "backslash" : "none",
+            isPadded ? "trim" : "keep",
+            missing.map(text -> " --null '" + text + "'").orElse(""));
   }
 
   /** The separator as the value of {@code --separator}. */

@@ -9,6 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One pass over the rows of a CSV file. Each becomes a JSON object of texts.
@@ -19,30 +22,53 @@ import java.util.Optional;
 final class CsvRows implements Row.Reader {
 
   private static final JsonStringEncoder ENCODER = JsonStringEncoder.getInstance();
+  private static final Pattern RULE = Pattern.compile("(?=.*(--|==))[-=+:| ]+");
+  private static final Pattern ROW_COUNT =
+      Pattern.compile("\\(\\d+ (rows?|row\\(s\\))( affected)?\\)");
 
   /**
    * A row that is not empty.
    *
    * @param isBelowGap whether an empty row precedes it, or a title below one
    */
-  private record Cells(long line, List<String> texts, boolean isBelowGap) {}
+  private record Cells(long line, CsvCells row, boolean isBelowGap) {
+    List<String> texts() {
+      return row.texts();
+    }
+  }
 
   private final InputFile file;
   private final ColumnNames columns;
   private final boolean isRagged;
+  private final CsvDialect dialect;
+  private final Consumer<CsvCells> observer;
   private final Map<String, Integer> wanted = new HashMap<>();
   private final RetainedText text;
   private final JsonParser parser;
   private final Optional<LaterHeaders> headers;
   private Optional<Cells> ahead = Optional.empty();
-  private long repeatedHeaders;
-  private long firstRepeatedHeader;
+  private final SkippedLines repeatedHeaders =
+      new SkippedLines("repeats the header", "repeat the header");
+  private final SkippedLines rules =
+      new SkippedLines("underlines the header", "underline a header");
+  private final SkippedLines rowCounts = new SkippedLines("counts the rows", "count the rows");
+  private long lineBelowHeader;
   private long line;
   private long nextLine;
   private int width;
 
+  /**
+   * @param observer receives all rows, also the header and empty ones
+   */
   CsvRows(
-      InputFile file, CsvLayout layout, List<String> keys, List<String> names, boolean isRagged) {
+      InputFile file,
+      CsvLayout layout,
+      List<String> keys,
+      List<String> names,
+      boolean isRagged,
+      Consumer<CsvCells> observer) {
+    this.dialect = layout.dialect();
+    this.observer = observer;
     this.file = file;
     this.columns = layout.columns();
     this.isRagged = isRagged;
@@ -58,8 +84,9 @@ final class CsvRows implements Row.Reader {
     List<Integer> keyColumns = keys.stream().map(wanted::get).toList();
     this.headers =
         layout.hasHeader()
-            ? Optional.of(new LaterHeaders(nextCells(), columns, keyColumns))
+            ? Optional.of(new LaterHeaders(nextCells().texts(), columns, keyColumns))
             : Optional.empty();
+    if (layout.hasHeader()) lineBelowHeader = nextLine;
   }
 
   @Override
@@ -67,19 +94,27 @@ final class CsvRows implements Row.Reader {
     for (Optional<Cells> next = nextUsed(false); next.isPresent(); next = nextUsed(false)) {
       Cells cells = next.get();
       if (isRepeatedHeader(cells)) {
-        if (repeatedHeaders++ == 0) firstRepeatedHeader = cells.line();
+        repeatedHeaders.add(cells.line());
+        lineBelowHeader = cells.line() + cells.row().lines();
+      } else if (cells.line() == lineBelowHeader
+          && RULE.matcher(String.join(" ", cells.texts())).matches()) {
+        rules.add(cells.line());
+      } else if (cells.row().usedWidth() == 1 && ROW_COUNT.matcher(cells.row().text(0)).matches()) {
+        rowCounts.add(cells.line());
       } else if (namesKey(cells)) {
         throw new InvalidFileException(
             file,
             cells.line(),
             "another table begins: the row has the name of the key column, and differs from the"
-                + " header. Save each table in its own file. If it is a row of this table, give"
+                + " header. If the lines above it are a title, add --header-line "
+                + cells.line()
+                + ". Otherwise save each table in its own file. If it is a row of this table, give"
                 + " the key column another name with --columns.");
       } else {
         return Optional.of(
             isTitle(cells)
                 ? new Row.Invalid(cells.line(), "the row is a title above another header")
-                : row(cells.line(), cells.texts()));
+                : row(cells.line(), cells.row()));
       }
     }
     return Optional.empty();
@@ -87,12 +122,14 @@ final class CsvRows implements Row.Reader {
 
   @Override
   public List<String> notes() {
-    if (repeatedHeaders == 0) return List.of();
-    return List.of(
-        repeatedHeaders == 1
-            ? "Line %d repeats the header, and is not imported.".formatted(firstRepeatedHeader)
-            : "%d lines repeat the header, and are not imported. The first one is line %d."
-                .formatted(repeatedHeaders, firstRepeatedHeader));
+    return Stream.of(rules, repeatedHeaders, rowCounts)
+        .flatMap(it -> it.sentence().stream())
+        .toList();
+  }
+
+  /** Whether it has left out a rule or a count of rows. */
+  boolean hasSkippedDecoration() {
+    return rules.sentence().or(rowCounts::sentence).isPresent();
   }
 
   private boolean isRepeatedHeader(Cells cells) {
@@ -105,7 +142,7 @@ final class CsvRows implements Row.Reader {
 
   /** A title is a single cell between an empty row and a header, as Numbers writes it. */
   private boolean isTitle(Cells cells) {
-    if (!cells.isBelowGap() || usedWidth(cells.texts()) > 1 || columns.namedWidth() == 1)
+    if (!cells.isBelowGap() || cells.row().usedWidth() > 1 || columns.namedWidth() == 1)
       return false;
     ahead = nextUsed(true);
     return ahead.filter(next -> isRepeatedHeader(next) || namesKey(next)).isPresent();
@@ -118,42 +155,48 @@ final class CsvRows implements Row.Reader {
       return next;
     }
     boolean isBelowGap = isBelowTitle;
-    for (List<String> cells = nextCells(); !cells.isEmpty(); cells = nextCells()) {
-      if (usedWidth(cells) > 0) return Optional.of(new Cells(line, cells, isBelowGap));
+    for (CsvCells cells = nextCells(); !cells.texts().isEmpty(); cells = nextCells()) {
+      if (cells.usedWidth() > 0) return Optional.of(new Cells(line, cells, isBelowGap));
       isBelowGap = true;
     }
     return Optional.empty();
   }
 
-  private List<String> nextCells() {
-    line = nextLine++;
+  private CsvCells nextCells() {
+    line = nextLine;
     text.begin(text.end(), line);
     try {
-      List<String> cells = CsvDialect.nextRow(parser);
-      for (String cell : cells) nextLine += LineCount.breaksIn(cell);
+      CsvCells cells = dialect.nextRow(parser);
+      nextLine += cells.lines();
+      observer.accept(cells);
       return cells;
     } catch (JsonProcessingException e) {
       throw new InvalidFileException(
           file,
           line,
-          "a cell begins with a quote, and does not end with one. Inside quotes, write a"
+          "a cell begins with a quote, and does not end with one. If quotes are ordinary text"
+              + " in this file, add --quotes off. If it writes a quote as \\\", add"
+              + " --escape backslash. Otherwise, inside quotes, write a"
               + " quote twice: \"a \"\"b\"\" c\".");
     } catch (IOException e) {
       throw file.unreadable(e);
     }
   }
 
-  private Row row(long firstLine, List<String> cells) {
+  private Row row(long firstLine, CsvCells cells) {
     Optional<String> problem = problem(cells);
     if (problem.isPresent()) return new Row.Invalid(firstLine, problem.get());
     Map<String, List<String>> texts = new HashMap<>();
-    wanted.forEach((name, column) -> texts.put(name, Row.trimmed(cell(cells, column))));
+    wanted.forEach(
+        (name, column) ->
+            texts.put(
+                name, cells.missing().get(column) ? List.of() : Row.trimmed(cells.text(column))));
     return new Row.Valid(firstLine, texts, json(cells));
   }
 
-  private Optional<String> problem(List<String> cells) {
-    int size = cells.size();
-    if (usedWidth(cells) > columns.names().size())
+  private Optional<String> problem(CsvCells cells) {
+    int size = cells.texts().size();
+    if (cells.usedWidth() > columns.names().size())
       return Optional.of(
           ("the row has %d cells, and the table has %d columns. Put a cell that contains"
                   + " the separator in quotes")
@@ -166,25 +209,18 @@ final class CsvRows implements Row.Reader {
                 size, size == 1 ? "cell" : "cells", width == 0 ? columns.namedWidth() : width));
   }
 
-  /** The number of cells up to the last one that is not blank. */
-  private static int usedWidth(List<String> cells) {
-    int used = cells.size();
-    while (used > 0 && cells.get(used - 1).isBlank()) used--;
-    return used;
-  }
-
-  private static String cell(List<String> cells, int column) {
-    return column < cells.size() ? cells.get(column) : "";
-  }
-
   /** An empty cell of a column without a name is the trace of a separator, and is left out. */
-  private Blob json(List<String> cells) {
+  private Blob json(CsvCells cells) {
     StringBuilder json = new StringBuilder("{");
     for (int column = 0; column < columns.names().size(); column++) {
-      String cell = cell(cells, column);
+      String cell = cells.text(column);
       if (!columns.isNamed(column) && cell.isBlank()) continue;
       json.append(json.length() == 1 ? "\"" : ",\"");
       ENCODER.quoteAsString(columns.nameOf(column), json);
+      if (cells.missing().get(column)) {
+        json.append("\":null");
+        continue;
+      }
       json.append("\":\"");
       ENCODER.quoteAsString(cell, json);
       json.append('"');

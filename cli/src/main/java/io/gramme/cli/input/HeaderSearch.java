@@ -20,6 +20,7 @@ final class HeaderSearch {
 
   private static final int MAX_CHARACTERS = 1 << 18;
   private static final int MAX_LINES = 100;
+  private static final int MAX_TITLE_LINES = 10;
   private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
   private static final Pattern LINE = Pattern.compile("([^\r\n]*)(?:\r\n?|\n|\\z)");
 
@@ -27,6 +28,8 @@ final class HeaderSearch {
   private static final Pattern SEPARATOR_LINE = Pattern.compile("(?i)\"?sep=([^\"])\"?[,;\t ]*");
 
   private static final Pattern EMPTY_ROW = Pattern.compile("[\\s,;|\"]*");
+
+  private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9][-0-9.,:/ ]*");
 
   private final InputFile file;
   private final CsvOptions options;
@@ -62,13 +65,58 @@ final class HeaderSearch {
       if (given == 0 || line == given) {
         List<CsvLayout> readings = readings(line, lines.start());
         List<CsvLayout> fitting = readings.stream().filter(this::fits).toList();
-        if (!fitting.isEmpty()) return checked(only(fitting));
+        if (!fitting.isEmpty()) {
+          CsvLayout found = only(fitting);
+          if (isSearch) requireNoTitle(found, lines);
+          return checked(found);
+        }
         tried.addAll(readings);
         if (!isSearch) break;
       }
       title.add(line);
     }
     throw notFound(tried);
+  }
+
+  /** A title can have the name of a column. The header below it then has more names. */
+  private void requireNoTitle(CsvLayout found, Matcher lines) {
+    int width = found.columns().namedWidth();
+    boolean isBelowGap = false;
+    for (int line = found.line() + 1;
+        line <= found.line() + MAX_TITLE_LINES && lines.find();
+        line++) {
+      if (EMPTY_ROW.matcher(lines.group(1)).matches()) {
+        isBelowGap = true;
+        continue;
+      }
+      boolean isUncertain = isBelowGap || wanted.isEmpty();
+      ColumnNames below =
+          readings(line, lines.start()).stream()
+              .filter(
+                  it ->
+                      isUncertain && width == 1
+                          || it.dialect().separator() == found.dialect().separator())
+              .map(CsvLayout::columns)
+              .max(Comparator.comparingInt(ColumnNames::namedWidth))
+              .orElseThrow();
+      if (below.namedWidth() > width
+          && (isUncertain || width == 1)
+          && canBeHeader(below, isBelowGap))
+        throw new InvalidFileException(
+            file,
+            found.line(),
+            ("the line looks like a title, because line %d has more columns: %s. If those are the"
+                    + " header, add --header-line %d. Otherwise add --header-line %d.")
+                .formatted(line, ColumnNames.shown(below.names()), line, found.line()));
+      if (below.namedWidth() > 1 && !(wanted.isEmpty() && below.namedWidth() <= width)) return;
+    }
+  }
+
+  /** Years can be the names of columns, but only an empty row above them makes that likely. */
+  private static boolean canBeHeader(ColumnNames line, boolean isBelowGap) {
+    return line.names().stream()
+        .limit(isBelowGap ? 1 : line.namedWidth())
+        .noneMatch(NUMBER.asMatchPredicate());
   }
 
   private boolean readsSeparator(String text) {
@@ -84,7 +132,7 @@ final class HeaderSearch {
     String text = head.substring(offset);
     List<CsvLayout> readings = new ArrayList<>();
     for (char separator : separators) {
-      CsvDialect dialect = new CsvDialect(separator, hasHeader && isPadded(text, separator));
+      CsvDialect dialect = options.dialect(separator, hasHeader && isPadded(text, separator));
       List<String> cells = dialect.firstRow(text);
       ColumnNames columns =
           ColumnNames.of(hasHeader ? cells : Collections.nCopies(cells.size(), ""));
@@ -94,8 +142,8 @@ final class HeaderSearch {
   }
 
   /** A header with a space beside each separator shows that the author has aligned all cells. */
-  private static boolean isPadded(String text, char separator) {
-    List<String> cells = new CsvDialect(separator, false).firstRow(text);
+  private boolean isPadded(String text, char separator) {
+    List<String> cells = options.dialect(separator, false).firstRow(text);
     for (int i = 1; i < cells.size(); i++)
       if (!cells.get(i).startsWith(" ")
           && !cells.get(i - 1).endsWith(" ")
@@ -171,7 +219,7 @@ final class HeaderSearch {
     return new InvalidFileException(
         file,
         layout.line(),
-        ("no column has the name '%s'. %s %s. See the options --separator, --header-line"
+        ("no column has the name '%s'. %s %s. See the options --separator, --quotes, --header-line"
                 + " and --columns.")
             .formatted(
                 new Excerpt(missing),

@@ -1,13 +1,12 @@
 package io.gramme.cli.input;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.gramme.model.Blob;
 import io.gramme.model.Excerpt;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,88 +15,99 @@ import java.util.Set;
 /** The objects of a JSON file as rows. Each keeps its text, so that no number is rounded. */
 public final class JsonRows implements Row.Reader {
 
-  private static final int FIRST_OBJECTS = 1_000;
-
   private final InputFile file;
   private final JsonObjects objects;
+  private final Optional<TypedJson> typed;
   private final List<String> columns;
   private final Set<String> missingColumns;
-  private final List<String> firstNames = new ArrayList<>();
+  private final Map<String, Row.Invalid> firstProblems = new HashMap<>();
+  private Optional<JsonFields> first = Optional.empty();
   private long count;
 
   /**
-   * @param columns the requested fields; at least one object must have each
+   * @param columns the requested paths
    */
-  public JsonRows(InputFile file, List<String> columns) {
+  public JsonRows(InputFile file, JsonOptions options, List<String> columns) {
     this.file = file;
-    this.objects = new JsonObjects(file);
+    this.objects = new JsonObjects(file, options.array());
+    this.typed = options.typed();
     this.columns = columns;
-    this.missingColumns = new HashSet<>(columns);
+    this.missingColumns = new LinkedHashSet<>(columns);
   }
 
-  /** Requires that the first objects of a file have these fields, so that a typo stores nothing. */
-  public static void requireFields(InputFile file, List<String> fields) {
-    JsonRows rows = new JsonRows(file, fields);
-    while (!rows.missingColumns.isEmpty() && rows.next().isPresent())
-      if (rows.count == FIRST_OBJECTS) fields.forEach(rows::requireSeen);
+  /**
+   * Reads until each requested field has appeared, so that a typo stores nothing. It ends this
+   * pass.
+   *
+   * @param onProgress runs after each row
+   * @throws InvalidFileException if no object has one of the fields
+   */
+  public Findings check(Runnable onProgress) {
+    while ((first.isEmpty() || !missingColumns.isEmpty()) && next().isPresent()) onProgress.run();
+    if (first.isPresent() && !missingColumns.isEmpty())
+      throw lacks(missingColumns.iterator().next(), first.get());
+    List<String> form = new ArrayList<>(List.of("Format: JSON"));
+    first.ifPresent(it -> form.add("Fields of the first object: " + ColumnNames.shown(it.names())));
+    return new Findings(form, List.of(), columns.stream().anyMatch(it -> it.contains(".")));
+  }
+
+  private InvalidFileException lacks(String column, JsonFields example) {
+    if (firstProblems.containsKey(column)) {
+      Row.Invalid row = firstProblems.get(column);
+      return new InvalidFileException(file, row.line(), row.cause() + "." + example.advice(column));
+    }
+    return new InvalidFileException(
+        file,
+        "has no field '%s' in %s. The first one has %s.%s"
+            .formatted(
+                new Excerpt(column),
+                count == 1 ? "its object" : count + " objects",
+                ColumnNames.shown(example.names()),
+                example.advice(column)));
   }
 
   @Override
   public Optional<Row> next() {
-    Optional<Row> row = objects.next(this::read);
-    if (row.isPresent()) count++;
-    else if (count > 0) columns.forEach(this::requireSeen);
-    return row;
-  }
-
-  private void requireSeen(String column) {
-    if (missingColumns.contains(column))
-      throw new InvalidFileException(
-          file,
-          "has no field '%s' in %s. The first one has %s."
-              .formatted(
-                  new Excerpt(column),
-                  count == 1 ? "its object" : count + " objects",
-                  ColumnNames.shown(firstNames)));
+    return objects.next(
+        typed.isPresent() ? this::readTyped : this::read, Optional.of(this::invalid));
   }
 
   private Row read(JsonParser parser) throws IOException {
     long start = objects.offset();
-    Map<String, List<String>> texts = new HashMap<>();
-    Optional<String> problem = Optional.empty();
-    while (parser.nextToken() == JsonToken.FIELD_NAME) {
-      String name = parser.currentName();
-      if (count == 0) firstNames.add(name);
-      parser.nextToken();
-      if (!columns.contains(name)) {
-        parser.skipChildren();
-        continue;
-      }
-      missingColumns.remove(name);
-      if (!addTexts(parser, texts.computeIfAbsent(name, none -> new ArrayList<>())))
-        problem = Optional.of(name);
-    }
-    Optional<String> ambiguity = objects.ambiguity();
-    if (ambiguity.isPresent()) return new Row.Invalid(objects.line(), ambiguity.get());
-    if (problem.isEmpty())
-      return new Row.Valid(objects.line(), texts, Blob.utf8(objects.textFrom(start)));
-    return new Row.Invalid(
-        objects.line(),
-        "the field '%s' contains an object, and no text or number"
-            .formatted(new Excerpt(problem.get())));
+    Row row = row(new JsonFields(parser, columns, first.isEmpty()), objects.textFrom(start));
+    return objects.ambiguity().<Row>map(this::invalid).orElse(row);
   }
 
-  /** Reads a whole value, and returns whether it is free of objects. */
-  private static boolean addTexts(JsonParser parser, List<String> texts) throws IOException {
-    JsonToken token = parser.currentToken();
-    if (token == JsonToken.START_OBJECT) {
-      parser.skipChildren();
-      return false;
+  private Row readTyped(JsonParser parser) throws IOException {
+    long start = objects.offset();
+    parser.skipChildren();
+    if (objects.ambiguity().isPresent()) return invalid(objects.ambiguity().get());
+    try {
+      String json = typed.orElseThrow().unwrap(objects.textFrom(start));
+      try (JsonParser plain = JsonObjects.MAPPER.createParser(json)) {
+        plain.nextToken();
+        return row(new JsonFields(plain, columns, first.isEmpty()), json);
+      }
+    } catch (IllegalArgumentException otherForm) {
+      return invalid(otherForm.getMessage());
     }
-    boolean isValid = true;
-    if (token == JsonToken.START_ARRAY)
-      while (parser.nextToken() != JsonToken.END_ARRAY) isValid &= addTexts(parser, texts);
-    else if (token != JsonToken.VALUE_NULL) texts.addAll(Row.trimmed(parser.getText()));
-    return isValid;
+  }
+
+  private Row row(JsonFields fields, String json) {
+    if (count++ == 0) first = Optional.of(fields);
+    Row row = new Row.Valid(objects.line(), fields.texts(), Blob.utf8(json));
+    for (String column : fields.texts().keySet()) {
+      Optional<Row.Invalid> problem = fields.problem(column).map(this::invalid);
+      if (problem.isEmpty()) missingColumns.remove(column);
+      else {
+        firstProblems.putIfAbsent(column, problem.get());
+        row = problem.get();
+      }
+    }
+    return row;
+  }
+
+  private Row.Invalid invalid(String cause) {
+    return new Row.Invalid(objects.line(), cause);
   }
 }

@@ -23,7 +23,12 @@ final class NameCheckingParser extends JsonParserDelegate {
     super(parser.disable(Feature.STRICT_DUPLICATE_DETECTION));
   }
 
-  /** A repeated name in the latest outermost object. */
+  /** Forgets the repeated name of earlier records. */
+  void beginRecord() {
+    repeatedName = Optional.empty();
+  }
+
+  /** A repeated name in the latest record. */
   Optional<String> repeatedName() {
     return repeatedName;
   }
@@ -32,7 +37,7 @@ final class NameCheckingParser extends JsonParserDelegate {
   public JsonToken nextToken() throws IOException {
     JsonToken token = delegate.nextToken();
     if (token == JsonToken.START_OBJECT) {
-      if (openObjects.isEmpty()) repeatedName = Optional.empty();
+
       openObjects.push(new HashSet<>());
     } else if (token == JsonToken.END_OBJECT) {
       openObjects.pop();

@@ -1,5 +1,6 @@
 package io.gramme.cli.input;
 
+import com.google.common.base.CharMatcher;
 import java.io.IOException;
 import java.io.Reader;
 
@@ -14,11 +15,15 @@ final class RetainedText extends Reader {
       Math.min(1 << 29, Runtime.getRuntime().maxMemory() / 12);
 
   private static final int MIN_DISCARD = 1 << 15;
+  private static final int PART_CHARACTERS = 4_000;
 
   private final InputFile file;
   private final Reader text;
   private final StringBuilder retained = new StringBuilder();
+  private final char[] part = new char[PART_CHARACTERS];
   private long start;
+  private long position;
+  private boolean isAtEnd;
   private long line = 1;
 
   RetainedText(InputFile file) {
@@ -36,7 +41,28 @@ final class RetainedText extends Reader {
 
   /** The offset behind the last character that the parser has received. */
   long end() {
-    return start + retained.length();
+    return position;
+  }
+
+  /** Continues at an offset of the current record, for a new parser. */
+  void seek(long offset) {
+    position = offset;
+  }
+
+  /** The character at an offset in or behind the current record; -1 behind the last one. */
+  int charAt(long offset) throws IOException {
+    while (offset - start >= retained.length()) {
+      if (isAtEnd) return -1;
+      readPart();
+    }
+    return retained.charAt((int) (offset - start));
+  }
+
+  /** The first offset from this one on whose character does not match, or the end of the text. */
+  long behind(CharMatcher skipped, long offset) throws IOException {
+    long next = offset;
+    while (charAt(next) >= 0 && skipped.matches((char) charAt(next))) next++;
+    return next;
   }
 
   /** The characters of the current record from one offset to before another. */
@@ -46,16 +72,27 @@ final class RetainedText extends Reader {
 
   @Override
   public int read(char[] target, int from, int length) throws IOException {
+    if (charAt(position) < 0) return -1;
+    int first = (int) (position - start);
+    int count = Math.min(length, retained.length() - first);
+    retained.getChars(first, first + count, target, from);
+    position += count;
+    return count;
+  }
+
+  private void readPart() throws IOException {
     if (retained.length() > MAX_CHARACTERS)
       throw new InvalidFileException(
           file,
           line,
           "the record has more than %d characters. A closing quote or brace is missing, or the"
                   .formatted(MAX_CHARACTERS)
-              + " command needs more memory, for example GRAMME_CLI_HEAP=1g.");
-    int count = text.read(target, from, length);
-    if (count > 0) retained.append(target, from, count);
-    return count;
+              + " command needs more memory, for example GRAMME_CLI_HEAP=1g."
+              + " For CSV without quoting, add --quotes off. For rows inside a document of JSON,"
+              + " add --rows PATH.");
+    int count = text.read(part);
+    isAtEnd = count < 0;
+    if (count > 0) retained.append(part, 0, count);
   }
 
   @Override

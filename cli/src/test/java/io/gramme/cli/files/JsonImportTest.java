@@ -3,6 +3,7 @@ package io.gramme.cli.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gramme.cli.input.InvalidFileException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -61,16 +62,114 @@ class JsonImportTest {
       delimiter = '|',
       quoteCharacter = '"',
       value = {
-        "{'id':1,'tag':1}~{'id':2~{'id':3} | line 3: invalid JSON, in the object that begins in line 2",
-        "{'id':1,'tag':1}~{'id':2,'a':'x | line 2: the file ends inside",
+        "{'id':1,'tag':1}~{'id':2~  {'id':3} | line 3: invalid JSON, in the object that begins in line 2",
+        "[{'id':1,'tag':1},~{'id':2,'a':'x | line 2: the file ends inside",
         "[{'id':1,'tag':1}~ | the file ends inside",
-        "{'id':1,'tag':1}~7~ | line 2: a record must be a JSON object",
+        "[{'id':1,'tag':1},~7] | line 2: a record must be a JSON object",
         "{'id':1,'tag':1,'a':[{'b':1 | line 1: the file ends inside",
         "{'ID':1} | has no field 'id' in its object. The first one has 'ID'",
         "{'id':1}~{'id':2} | has no field 'tag' in 2 objects"
       })
   void stopsWithLineAndCause(String file, String error) {
     assertThatThrownBy(() -> objects(file.replace('~', '\n'))).hasMessageContaining(error);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'id':2,'a':'cut",
+        "{'id':2,'a':",
+        "{'id':2,'a':[",
+        "{'id':2,'a':NaN}",
+        "{'id':2},'a':1}",
+        "null",
+        "[1]",
+        "done"
+      })
+  void rejectsOneBadLineAndContinues(String bad) {
+    String good = "{'id':1,'tag':null,'a':'" + "x".repeat(40_000) + "'}";
+    assertThat(objects(String.join("\r\n", good, bad, good, "", bad, good, bad)))
+        .map(row -> row.equals("1 " + good) ? "good" : row.split(":")[0])
+        .containsExactly("good", "line 2", "good", "line 5", "good", "line 7");
+  }
+
+  @Test
+  void rejectsBadFirstLine() {
+    assertThat(objects("{'id':1\n{'id':2,'tag':1}")).hasSize(2).last().asString().startsWith("2 ");
+  }
+
+  @Test
+  void readsJoinedFilesWithByteOrderMarks() {
+    assertThat(objects("\uFEFF{'id':1,'tag':1}\n\uFEFF[{'id':2}]\uFEFF{}"))
+        .containsExactly(
+            "1 {'id':1,'tag':1} tag_bin=1", "2 {'id':2}", "line 2: the key 'id' is empty");
+  }
+
+  @Test
+  void followsPathsAndPrefersFieldWithTheWholeName() {
+    String file =
+        "{'_id':{'$oid':'a'},'to':{'city':'Oslo'}}\n{'_id':{'$oid':'b'},'to':{'city':'x'},'to.city':'Rome'}\n"
+            + "{'_id.$oid':'c','_id':{'$oid':'x'},'to':[{'city':1},{'city':2}]}";
+    assertThat(read(file, "--bucket b", "--key _id.$oid", "--index to.city"))
+        .map(row -> row.replaceFirst(" \\{.*}", ""))
+        .containsExactly(
+            "a to.city_bin=Oslo", "b to.city_bin=Rome", "c to.city_bin=1 to.city_bin=2");
+    assertThatThrownBy(() -> read(file, "--bucket b", "--key _id"))
+        .hasMessageContainingAll("line 1", "'_id.$oid'", "--unwrap mongodb");
+  }
+
+  @Test
+  void reportsMisspelledIndexBeforeTheFirstRowAndAcceptsRareOne() {
+    assertThatThrownBy(() -> objects("{'id':1,'tags':1}"))
+        .isInstanceOf(InvalidFileException.class)
+        .hasMessageContaining("no field 'tag'");
+    assertThat(objects("{'id':1}\n".repeat(2_000) + "{'id':2,'tag':1}")).hasSize(2_001);
+  }
+
+  @Test
+  void selectsArrayInsideEachDocument() {
+    String file =
+        "{'page':{'data':[{'id':1,'a':1,'a':2},{'id':2}]},'other':[{'id':9}]}\n{'page':{'data':[{'id':3}]}}";
+    assertThatThrownBy(() -> objects(file)).hasMessageContaining("--rows page.data");
+    assertThatThrownBy(() -> read(file, "--bucket b", "--key id", "--rows data"))
+        .hasMessageContaining("'page.data', 'other'");
+    assertThat(read(file, "--bucket b", "--key id", "--rows page.data"))
+        .containsExactly(
+            "line 1: an object has the field 'a' more than once", "2 {'id':2}", "3 {'id':3}");
+  }
+
+  @Test
+  void unwrapsDynamoDbWithAllDigits() {
+    String row =
+        "{'id':{'S':'a'},'n':{'NS':['12345678901234567890.10','+.5']},"
+            + "'m':{'M':{'S':{'L':[{'NULL':true},{'BOOL':false},{'S':'\\ud800'}]}}}}";
+    String plain =
+        "a {'id':'a','n':[12345678901234567890.10,0.5],'m':{'S':[null,false,'\\ud800']}}";
+    String file = "{'Item':" + row + "}\n" + row + "\n{'id':{'N':'x'}}";
+    assertThatThrownBy(() -> objects(file)).hasMessageContaining("--unwrap dynamodb");
+    assertThat(read(file, "--bucket b", "--key id", "--unwrap dynamodb"))
+        .containsExactly(
+            plain, plain, "line 3: the field 'id.N' does not have the form that --unwrap names");
+  }
+
+  @Test
+  void unwrapsMongoDbWithAllDigits() {
+    String file =
+        "{'id':{'$oid':'a'},'n':[{'$numberLong':'9007199254740993'},1.10,"
+            + "{'$numberDouble':'NaN'},{}],'at':{'$date':{'$numberLong':'1'}},'o':{'$minKey':1}}";
+    assertThat(read(file, "--bucket b", "--key id", "--unwrap mongodb"))
+        .containsExactly(
+            "a {'id':'a','n':[9007199254740993,1.10,'NaN',{}],"
+                + "'at':'1970-01-01T00:00:00.001Z','o':{'$minKey':1}}");
+  }
+
+  @Test
+  void namesTheBucketsOfAnExportThatLacksTheSelectedOne() {
+    assertThatThrownBy(() -> read(KEY, "--bucket c"))
+        .hasMessageContainingAll("It has 'b'", "--into 'c'");
+    assertThatThrownBy(() -> read(KEY, "--type t")).hasMessageContaining("It has 'default'");
+    assertThatThrownBy(() -> read(KEY + KEY.replace("'b'", "'c'"), "--into d"))
+        .hasMessageContainingAll("'b', 'c'", "--bucket");
   }
 
   @Test

@@ -30,6 +30,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs of an import and writes of clients, on the record of one key. */
 class KeyChangeTest {
@@ -42,6 +44,7 @@ class KeyChangeTest {
   private boolean keepsSiblings = true;
   private boolean isFile;
   private long nowMillis = 1_800_000_000_000L;
+  private ExistingKeys existing = ExistingKeys.PROTECT;
 
   @Test
   void replacesAllSiblingsOfAnEarlierRun() {
@@ -49,6 +52,57 @@ class KeyChangeTest {
     assertThat(copy(values("c", "a", "b"))).isEqualTo(Kind.EQUAL);
     assertThat(copy(values("d"))).isEqualTo(Kind.COPIED);
     assertThat(texts()).containsExactly("d");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void overwritesWhatItHasReadAndNoLaterWrite(boolean siblings) {
+    keepsSiblings = siblings;
+    existing = ExistingKeys.OVERWRITE;
+    put(Value.text("before"));
+    assertThat(copy(values("a"))).isEqualTo(Kind.COPIED);
+    assertThat(texts()).containsExactly("a");
+    KeyChange late = decide(values("b"));
+    put(Value.text("meanwhile"));
+    merge(late);
+    assertThat(texts()).contains("meanwhile").hasSize(siblings ? 2 : 1);
+    copy(values("b"));
+    assertThat(texts()).containsExactly("b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void addsOnlyKeysWithoutValue(boolean siblings) {
+    keepsSiblings = siblings;
+    existing = ExistingKeys.KEEP;
+    assertThat(copy(values("a"))).isEqualTo(Kind.COPIED);
+    assertThat(copy(values("b"))).isEqualTo(Kind.PRESENT);
+    assertThat(copy(Content.ABSENT)).isEqualTo(Kind.PRESENT);
+    put(new Tombstone());
+    assertThat(copy(values("c"))).isEqualTo(Kind.COPIED);
+    assertThat(Content.of(record.siblings()).siblings()).hasSize(1);
+  }
+
+  @Test
+  void overwritesCounterOfAClientOnlyAfterItsDelete() {
+    existing = ExistingKeys.OVERWRITE;
+    update(DataType.COUNTER, new Operation.Increment(2));
+    assertThat(copy(counter(2))).isEqualTo(Kind.EQUAL);
+    assertRejected(counter(5), "Delete the key first");
+    put(new Tombstone());
+    copy(counter(5));
+    update(DataType.COUNTER, new Operation.Increment(1));
+    assertThat(Content.of(record.siblings())).isEqualTo(counter(6));
+  }
+
+  @Test
+  void overwritesSetAndKeepsConcurrentAddition() {
+    existing = ExistingKeys.OVERWRITE;
+    update(DataType.SET, new Operation.UpdateSet(blobs("old"), blobs()));
+    KeyChange late = decide(set("a"));
+    update(DataType.SET, new Operation.UpdateSet(blobs("new"), blobs()));
+    merge(late);
+    assertThat(Content.of(record.siblings())).isEqualTo(set("a", "new"));
   }
 
   @Test
@@ -169,7 +223,7 @@ class KeyChangeTest {
   }
 
   private KeyChange.Situation situation() {
-    return new KeyChange.Situation(keepsSiblings, isFile);
+    return new KeyChange.Situation(keepsSiblings, isFile, existing);
   }
 
   private Kind copy(Content source) {
