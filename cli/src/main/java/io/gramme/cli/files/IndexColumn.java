@@ -3,6 +3,8 @@ package io.gramme.cli.files;
 import com.google.common.base.Ascii;
 import io.gramme.model.Attributes;
 import io.gramme.model.Excerpt;
+import java.math.BigDecimal;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,6 +17,9 @@ record IndexColumn(String column, String name) {
 
   /** pandas writes 7.0 in a column with empty cells. Three zeros can be a group of thousands. */
   private static final Pattern WHOLE_NUMBER = Pattern.compile("(-?[0-9]+)\\.00?");
+
+  private static final Pattern WITH_EXPONENT =
+      Pattern.compile("-?[0-9]\\.[0-9]{1,40}[eE]\\+?[0-9]{1,2}");
 
   /** Parses {@code COLUMN}, {@code COLUMN:bin}, {@code COLUMN:int} or {@code COLUMN:NAME_int}. */
   static IndexColumn parse(String text) {
@@ -38,7 +43,15 @@ record IndexColumn(String column, String name) {
   /** The term for the text of a cell. */
   String termOf(String text) {
     if (!Attributes.hasIntegers(name)) return text;
+    if (WITH_EXPONENT.matcher(text).matches()) return exactInteger(text).orElse(text);
     Matcher number = WHOLE_NUMBER.matcher(text);
     return number.matches() ? number.group(1) : text;
+  }
+
+  /** A spreadsheet drops digits in 1.23E+11, so only a text with all of them counts. */
+  private static Optional<String> exactInteger(String text) {
+    return Optional.of(new BigDecimal(text))
+        .filter(it -> it.scale() >= 0 && it.stripTrailingZeros().scale() <= 0)
+        .map(it -> it.toBigInteger().toString());
   }
 }

@@ -12,6 +12,7 @@ import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.model.Bucket;
 import io.gramme.model.Excerpt;
+import io.gramme.model.PrintableText;
 import io.gramme.model.Value;
 import java.nio.file.Path;
 import java.util.List;
@@ -92,7 +93,7 @@ public final class DryRun implements Mode {
 
   private void print(String line) {
     meter.clear();
-    if (!isJson) console.line(line);
+    if (!isJson) console.line(PrintableText.of(line));
   }
 
   @Override

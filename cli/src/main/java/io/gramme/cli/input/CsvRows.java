@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.gramme.model.Blob;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 final class CsvRows implements Row.Reader {
 
   private static final JsonStringEncoder ENCODER = JsonStringEncoder.getInstance();
+  private static final int ADVICE_LINES = 100;
   private static final Pattern RULE = Pattern.compile("(?=.*(--|==))[-=+:| ]+");
   private static final Pattern ROW_COUNT =
       Pattern.compile("\\(\\d+ (rows?|row\\(s\\))( affected)?\\)");
@@ -174,13 +176,25 @@ final class CsvRows implements Row.Reader {
       throw new InvalidFileException(
           file,
           line,
-          "a cell begins with a quote, and does not end with one. If quotes are ordinary text"
-              + " in this file, add --quotes off. If it writes a quote as \\\", add"
-              + " --escape backslash. Otherwise, inside quotes, write a"
+          "a cell begins with a quote, and does not end with one. "
+              + quoteAdvice()
+              + " Otherwise, inside quotes, write a"
               + " quote twice: \"a \"\"b\"\" c\".");
     } catch (IOException e) {
       throw file.unreadable(e);
     }
+  }
+
+  private String quoteAdvice() {
+    boolean hasEscapedQuote =
+        new BufferedReader(file.text())
+            .lines()
+            .skip(line - 1)
+            .limit(ADVICE_LINES)
+            .anyMatch(it -> it.contains("\\\""));
+    String escape = "If this file writes a quote as \\\", add --escape backslash. ";
+    return (hasEscapedQuote && !dialect.hasEscapes() ? escape : "")
+        + "If quotes are ordinary text in this file, add --quotes off.";
   }
 
   private Row row(long firstLine, CsvCells cells) {

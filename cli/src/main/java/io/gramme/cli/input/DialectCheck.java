@@ -30,6 +30,7 @@ final class DialectCheck {
     QUOTED_CELL,
     NEEDED_QUOTES,
     QUOTE_AS_TEXT,
+    DOUBLED_QUOTE,
     LIKELY_ESCAPE,
     POSSIBLE_ESCAPE,
     BACKSLASH_AS_TEXT,
@@ -45,6 +46,8 @@ final class DialectCheck {
   private final Iterator<String> source;
   private final Map<Sign, Long> firstLines = new EnumMap<>(Sign.class);
   private long line;
+  private long joinedRows;
+  private long otherRowsWithBreaks;
 
   DialectCheck(InputFile file, CsvOptions options, CsvLayout layout) {
     this.file = file;
@@ -71,8 +74,10 @@ final class DialectCheck {
             || dialect.isPadded() && raw.contains(" \""))) addQuoted(row, lines);
     for (String cell : row.texts()) {
       if (cell.equals("NULL") && !isQuoted(cell, raw)) see(Sign.NULL_AS_TEXT);
-      if (dialect.hasQuotes() && cell.contains("\"") && raw.contains(cell) && !isQuoted(cell, raw))
-        addQuoteAsText(cell);
+      if (dialect.hasQuotes() && cell.contains("\"")) {
+        if (!isQuoted(cell, raw) && raw.contains(cell)) addQuoteAsText(cell);
+        else if (!cell.contains("\\")) see(Sign.DOUBLED_QUOTE);
+      }
       if (options.hasEscapes().isEmpty() && cell.contains("\\"))
         addBackslashes(cell, isQuoted(cell, raw), row.texts().size() == width);
     }
@@ -89,10 +94,14 @@ final class DialectCheck {
     List<String> used = lines.stream().filter(it -> !it.isBlank()).toList();
     long whole = used.stream().filter(it -> looksLikeRow(it, row)).count();
     // A few of many joined rows can have faults of their own.
-    if (whole > 1 && whole * 4 >= used.size() * 3L) see(Sign.JOINED_ROWS);
-    else if (row.texts().size() == width
-        && (lines.size() > 1 || row.texts().stream().anyMatch(separator::matchesAnyOf)))
-      see(Sign.NEEDED_QUOTES);
+    if (whole > 1 && whole * 4 >= used.size() * 3L) {
+      see(Sign.JOINED_ROWS);
+      joinedRows++;
+    } else if (row.texts().size() == width) {
+      if (lines.size() > 1) otherRowsWithBreaks++;
+      if (lines.size() > 1 || row.texts().stream().anyMatch(separator::matchesAnyOf))
+        see(Sign.NEEDED_QUOTES);
+    }
   }
 
   private boolean looksLikeRow(String text, CsvCells row) {
@@ -142,11 +151,14 @@ final class DialectCheck {
    */
   List<String> finish() {
     List<String> warnings = new ArrayList<>();
-    // In a table of two columns, any line of prose with one comma looks like a row.
-    if (width > 2 || !has(Sign.NEEDED_QUOTES)) stopAt(Sign.JOINED_ROWS, JOINED_ROWS);
+    // Prose looks like rows by chance: among many cells with lines, or with one comma in two
+    // columns.
+    boolean isChance = otherRowsWithBreaks > joinedRows || width <= 2 && has(Sign.NEEDED_QUOTES);
+    if (!isChance) stopAt(Sign.JOINED_ROWS, JOINED_ROWS);
     warning(Sign.JOINED_ROWS, JOINED_ROWS).ifPresent(warnings::add);
     if (!has(Sign.BACKSLASH_AS_TEXT)) {
-      stopAt(Sign.LIKELY_ESCAPE, ESCAPES);
+      if (!has(Sign.DOUBLED_QUOTE)) stopAt(Sign.LIKELY_ESCAPE, ESCAPES);
+      warning(Sign.LIKELY_ESCAPE, ESCAPES).ifPresent(warnings::add);
       if (has(Sign.MISSING_OF_DUMP)) stopAt(Sign.POSSIBLE_ESCAPE, ESCAPES);
       warning(
               Sign.POSSIBLE_ESCAPE,

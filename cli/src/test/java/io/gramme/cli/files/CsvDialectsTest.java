@@ -38,6 +38,22 @@ class CsvDialectsTest {
   }
 
   @Test
+  void onlyWarnsWhenOtherRowsShowTheUsualDialect() {
+    ReadFile file = read("id,a,b\n1,x,'a\nb'\n2,x,'a\n''b'' c'\n3,x,'a\nb, c, d'\n4,x,a\\\\b\n");
+    assertThat(file.shown()).hasSize(4);
+    assertThat(file.notes()).contains("Warning: line 6", "Warning: line 8");
+  }
+
+  @Test
+  void readsExponentAsIntegerOnlyWithAllDigits() {
+    assertThat(read("id,n\n1,1.9840E+03\n2,1.98E+03\n3,1.9845e3\n", "--index n:int").shown())
+        .satisfiesExactly(
+            row -> assertThat(row).endsWith("n_int=1984"),
+            row -> assertThat(row).contains("no integer"),
+            row -> assertThat(row).contains("no integer"));
+  }
+
+  @Test
   void readsQuotesAsText() {
     assertThat(advised("id\ta\n1\t'Al' Y\n", 2, "--quotes off"))
         .containsExactly("1 {'id':'1','a':'\\'Al\\' Y'}");
