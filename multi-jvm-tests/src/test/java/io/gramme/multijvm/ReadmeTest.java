@@ -163,6 +163,11 @@ class ReadmeTest {
     assertThat(last(imported).lines()).containsExactly("1", "3");
     assertThat(run.typed(page.block("scripts/gramme export")).get(1).text())
         .contains("\"born_int\":[\"1979\"]", "{\"end\":true,\"keys\":3}");
+    List<Outcome> table = run.typed(page.block("rm -f target/people-again.csv"));
+    assertThat(table.get(2).text().lines())
+        .containsExactly(
+            "id,name,city,born", "1,Ann,Oslo,1984", "2,Bob,Rome,1979", "3,Cat,Oslo,1991");
+    assertThat(last(table).lines()).contains(imported.get(2).text());
   }
 
   @Test
