@@ -176,7 +176,7 @@ record FileFormats(GivenOptions given, Console console) {
 
   private CsvOptions csvOptions() {
     return new CsvOptions(
-        given.text(SEPARATOR).map(this::separator),
+        given.separator(SEPARATOR),
         given.number(HEADER_LINE, 0),
         given.text(COLUMNS).map(names -> List.of(names.split(",", -1))).orElse(List.of()),
         given.has(RAGGED),
@@ -184,13 +184,6 @@ record FileFormats(GivenOptions given, Console console) {
         given.choice(ESCAPE, "backslash", "none"),
         given.choice(SPACES, "trim", "keep"),
         given.text(NULL));
-  }
-
-  private char separator(String text) {
-    if (text.equals("tab") || text.equals("\\t")) return '\t';
-    if (!text.matches("[^\"\r\n]") || text.length() > 1)
-      throw given.invalid(SEPARATOR, "one character, or tab");
-    return text.charAt(0);
   }
 
   private Optional<Charset> encoding() {

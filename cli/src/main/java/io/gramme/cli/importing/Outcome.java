@@ -1,5 +1,6 @@
 package io.gramme.cli.importing;
 
+import io.gramme.cli.records.KeyText;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.codec.PercentCode;
@@ -66,12 +67,12 @@ record Outcome(String origin, Optional<Key> key, Kind kind, String reason) {
 
   /** The problem as one line, with the key as {@code get} and {@code put} take it. */
   String line() {
-    return line(key.map(Outcome::arguments));
+    return line(key.map(it -> new KeyText(it).arguments()));
   }
 
   /** The line of a comparison. Programs read it, so the key is always {@code TYPE/BUCKET/KEY}. */
   String difference() {
-    return line(key.map(it -> it.bucket().type() + "/" + path(it)));
+    return line(key.map(it -> it.bucket().type() + "/" + new KeyText(it).path()));
   }
 
   private String line(Optional<String> name) {
@@ -90,19 +91,5 @@ record Outcome(String origin, Optional<Key> key, Kind kind, String reason) {
                 .put("bucket", PercentCode.encode(it.bucket().name()))
                 .put("key", PercentCode.encode(it.name())));
     return tree.put("reason", reason);
-  }
-
-  private static String arguments(Key key) {
-    String type = key.bucket().type();
-    return type.equals("default") ? path(key) : "--type " + type + " " + path(key);
-  }
-
-  private static String path(Key key) {
-    return shown(key.bucket().name()) + "/" + shown(key.name());
-  }
-
-  /** A name that is no UTF-8 would look like others. */
-  private static String shown(Blob name) {
-    return Blob.utf8(name.text()).equals(name) ? name.text() : PercentCode.encode(name);
   }
 }
