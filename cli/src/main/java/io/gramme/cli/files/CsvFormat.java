@@ -46,8 +46,12 @@ final class CsvFormat implements ExportFormat {
   private static final Pattern NUMBER =
       Pattern.compile("\\s*+[-+][.,]?\\d[\\d.,]*+([eE][-+]?\\d++)?%?\\s*+");
 
-  /** Readers trim such a cell, split it at another separator, or find a line end, an escape or a missing value in it. */
-  private static final Pattern NEEDS_QUOTES = Pattern.compile("^[\\s\\uFEFF]|\\s\\z|[\\r\\t,;|\\\\]|^NULL\\z");
+  /**
+   * Readers trim such a cell, split it at another separator, or find a line end, an escape or a
+   * missing value in it.
+   */
+  private static final Pattern NEEDS_QUOTES =
+      Pattern.compile("^[\\s\\uFEFF]|\\s\\z|[\\r\\t,;|\\\\]|^NULL\\z");
 
   private final Options options;
   private final List<String> columns;

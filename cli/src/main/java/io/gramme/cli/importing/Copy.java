@@ -133,7 +133,10 @@ final class Copy implements Mode {
                   RingProperties.nameOf(scope),
                   earlier
                       .map(other -> state.path() + " has filled it from " + other)
-                      .orElse("no import with " + state.path() + " has filled it")));
+                      .orElse(
+                          "no import with the state directory "
+                              + state.path()
+                              + " has filled it")));
   }
 
   @Override

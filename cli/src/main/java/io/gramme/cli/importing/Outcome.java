@@ -1,10 +1,9 @@
 package io.gramme.cli.importing;
 
-import io.gramme.cli.records.KeyText;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.records.KeyText;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.codec.PercentCode;
-import io.gramme.model.Blob;
 import io.gramme.model.Key;
 import java.util.Locale;
 import java.util.Optional;
