@@ -51,7 +51,7 @@ public record State(VersionVector seen, StateNode root) {
   }
 
   /** The bytes of the state without {@link #seen}, which its version contains. */
-  byte[] encoded() {
+  public byte[] encoded() {
     WriterTable writers = WriterTable.of(root);
     ByteWriter out = ByteWriter.growing(64 + EXPECTED_NODE_BYTES * root.below().size());
     out.writeByte(FORMAT);

@@ -161,7 +161,8 @@ record VersionRules(
     // A remove can add a writer id, a waiting context, or the fields above the removed node. It has
     // more room, so that a client can reduce a full state.
     long bytesLimit = operation.isAdding() ? states.bytes() : 2 * states.bytes();
-    if (bytes > bytesLimit && bytes > record.siblings().dataBytes())
+    // Concurrent states repeat their elements, so only their merge shows whether an update grows.
+    if (bytes > bytesLimit && bytes > updated.before().encoded().length)
       return new Change.Refuse(Reason.STATE_TOO_LARGE);
     int pending = operation.isRemoving() ? updated.after().pendingRemoves() : 0;
     int added = pending == 0 ? 0 : Math.max(0, pending - updated.before().pendingRemoves());

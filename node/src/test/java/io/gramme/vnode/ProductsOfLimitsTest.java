@@ -108,6 +108,21 @@ class ProductsOfLimitsTest {
   }
 
   @Test
+  void limitsStateThatHasConcurrentCopies() {
+    write(NONE, add("a".repeat(900_000)));
+    Siblings common = record.siblings();
+    write(NONE, add("b"));
+    Siblings one = record.siblings();
+    record = LocalRecord.NONE.merge(common);
+    write(NONE, add("c"));
+    record = record.merge(one);
+    assertThat(record.siblings().size()).isEqualTo(2);
+
+    assertThat(write(NONE, add("d".repeat(200_000))))
+        .isEqualTo(new Change.Refuse(Reason.STATE_TOO_LARGE));
+  }
+
+  @Test
   void limitsStateThatEmptyFieldsEnlarge() {
     var empty = new Operation.UpdateSet(new TreeSet<>(), new TreeSet<>());
     var fields = new TreeMap<Field, Operation>();
@@ -192,6 +207,11 @@ class ProductsOfLimitsTest {
 
   private static Field set(String name) {
     return Field.of(Blob.utf8(name), DataType.SET);
+  }
+
+  private static Payload add(String element) {
+    var added = new TreeSet<>(List.of(Blob.utf8(element)));
+    return OperationFormat.encode(DataType.SET, new Operation.UpdateSet(added, new TreeSet<>()));
   }
 
   private static Payload remove(int count) {
