@@ -29,6 +29,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
@@ -66,6 +67,7 @@ final class Corners {
   List<Corner> all() {
     return List.of(
         new Corner("siblings x metadata x value", 32, this::siblings),
+        new Corner("small writes x large siblings", 64, this::smallWrites),
         new Corner("siblings x index entries", 24, this::entries),
         new Corner("long terms x long keys x queries", 64, this::queries),
         new Corner("term x expression", 6, this::expressions),
@@ -82,6 +84,16 @@ final class Corners {
         put(ObjectPath.siblings("siblings", "full"), content).expecting("all siblings");
     put.complete(node);
     return withReads(put, ObjectPath.siblings("siblings", "full"));
+  }
+
+  private List<CornerRequest> smallWrites() {
+    List<CornerRequest> writes = new ArrayList<>();
+    for (int key = 0; key < 4; key++) {
+      ObjectPath path = ObjectPath.siblings("heavy", "k" + key);
+      for (int sibling = 0; sibling < 2; sibling++) put(path, value(900_000)).complete(node);
+      writes.add(put(path, value(8)));
+    }
+    return writes;
   }
 
   private List<CornerRequest> entries() {

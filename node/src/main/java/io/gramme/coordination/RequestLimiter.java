@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>Requests whose clients wait and answered requests that wait for late replicas have separate
  * limits of the same size. Slow replicas therefore do not block new clients.
  *
- * <p>Large values count in bytes until the request ends: a write holds its value, a read the
- * answers of the replicas. A read reserves the memory before it requests a value, so that
- * undelivered answers are limited too.
+ * <p>Large values count in bytes until the request ends: a write holds its value and then the whole
+ * record, a read the answers of the replicas. A read reserves the memory before it requests a
+ * value, so that undelivered answers are limited too.
  */
 final class RequestLimiter {
 
@@ -77,11 +77,8 @@ final class RequestLimiter {
 
     private volatile Phase phase = Phase.WAITING;
 
-    /**
-     * Used by one thread at a time: the coordinators that start the request, its actor, and the
-     * coordinators when it ends.
-     */
-    private long heldBytes;
+    /** Changed under the lock, because the replica of a write adds to it. */
+    private volatile long heldBytes;
 
     private Runnable onRelease = () -> {};
 
@@ -106,6 +103,20 @@ final class RequestLimiter {
     }
 
     /**
+     * Counts the record of a write in place of its value. A small value can have large siblings.
+     *
+     * @return false, without a change, if the limit is reached
+     */
+    boolean holdRecord(long size) {
+      if (size <= PeerByteBudget.LARGE_BYTES) return true;
+      synchronized (this) {
+        if (phase == Phase.ENDED || size <= heldBytes) return true;
+        boolean isAlone = bytes.get() == heldBytes;
+        return exchange(0, size - heldBytes, isAlone ? Long.MAX_VALUE : bytesLimit);
+      }
+    }
+
+    /**
      * Reserves memory for a response that may be large.
      *
      * @param isOptional whether the request can do without it; half of the limit then stays free
@@ -126,7 +137,7 @@ final class RequestLimiter {
     }
 
     /** A single value is always accepted, whatever its size. */
-    private boolean exchange(long reserved, long size, long max) {
+    private synchronized boolean exchange(long reserved, long size, long max) {
       if (size == reserved) return true;
       long others = bytes.getAndAdd(size - reserved) - reserved;
       boolean fits = size < reserved || others <= 0 || others + size <= max;
@@ -156,8 +167,10 @@ final class RequestLimiter {
     void release() {
       if (phase == Phase.ENDED) return;
       (phase == Phase.WAITING ? waiting : listening).decrementAndGet();
-      if (heldBytes > 0) bytes.addAndGet(-heldBytes);
-      phase = Phase.ENDED;
+      synchronized (this) {
+        if (heldBytes > 0) bytes.addAndGet(-heldBytes);
+        phase = Phase.ENDED;
+      }
       onRelease.run();
     }
   }

@@ -210,6 +210,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
             plan.policy(),
             durability,
             request.deadlineMillis(),
+            request.permit()::holdRecord,
             transport.replies()));
   }
 
@@ -229,6 +230,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
             plan.policy(),
             durability,
             request.deadlineMillis(),
+            request.permit()::holdRecord,
             transport.replies()));
   }
 

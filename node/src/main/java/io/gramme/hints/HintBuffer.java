@@ -5,6 +5,7 @@ import io.gramme.documents.HintStatus;
 import io.gramme.hints.HintProtocol.CreateHintedVersion;
 import io.gramme.hints.HintProtocol.StoreHint;
 import io.gramme.hints.HintRules.ClusterView;
+import io.gramme.hints.HintRules.Decision;
 import io.gramme.liveness.Peers;
 import io.gramme.model.NodeId;
 import io.gramme.stats.Metric;
@@ -12,6 +13,7 @@ import io.gramme.storage.records.DamagedHint;
 import io.gramme.vnode.RecordRules.VersionSource;
 import io.gramme.vnode.ThisNode;
 import io.gramme.vnode.VnodeProtocol;
+import io.gramme.vnode.VnodeProtocol.Reason;
 import io.gramme.vnode.VnodeProtocol.Stored;
 import io.gramme.vnode.VnodeProtocol.VersionCreated;
 import java.util.OptionalLong;
@@ -194,10 +196,15 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
                         node.nowMillis(),
                         dependencies.incarnation().getAsLong(),
                         node.randomness());
-                return dependencies
-                    .rules()
-                    .createVersion(
-                        before, create.seen(), create.payload(), create.policy(), source);
+                Decision decision =
+                    dependencies
+                        .rules()
+                        .createVersion(
+                            before, create.seen(), create.payload(), create.policy(), source);
+                return decision instanceof Decision.Store stored
+                        && !stored.change().fits(create.room())
+                    ? new Decision.Refuse(Reason.OVERLOADED)
+                    : decision;
               },
               stored -> new VersionCreated(create.request(), node.id(), stored.record().siblings()))
           .ifPresent(hint -> delivery.onHintStored(hint.sinceMillis()));

@@ -10,6 +10,7 @@ import io.gramme.model.NodeId;
 import io.gramme.model.Payload;
 import io.gramme.vnode.VnodeProtocol;
 import io.gramme.wire.WireMessage;
+import java.util.function.LongPredicate;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -47,6 +48,8 @@ public interface HintProtocol {
    * same node sends it. The responses are those of {@link VnodeProtocol.CreateVersion}.
    *
    * @param seen the versions that the client had read
+   * @param room reserves memory for a new record of this size, which the coordinator then holds;
+   *     any thread calls it
    */
   record CreateHintedVersion(
       long request,
@@ -59,6 +62,7 @@ public interface HintProtocol {
       ReplicationPolicy policy,
       Durability durability,
       long deadlineMillis,
+      LongPredicate room,
       ActorRef<VnodeProtocol.Reply> replyTo)
       implements Command {}
 

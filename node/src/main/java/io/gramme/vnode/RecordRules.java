@@ -11,6 +11,7 @@ import io.gramme.stats.Metric;
 import io.gramme.stats.NodeStats;
 import io.gramme.vnode.VnodeProtocol.MergeCause;
 import io.gramme.vnode.VnodeProtocol.Reason;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -50,6 +51,11 @@ public record RecordRules(
 
       private Store(LocalRecord record, int discarded) {
         this(record, discarded, 0, 0);
+      }
+
+      /** Whether the memory for the record is granted. */
+      public boolean fits(LongPredicate room) {
+        return room.test(record.siblings().memoryBytes());
       }
 
       /** Counts the change for operators. */

@@ -217,6 +217,8 @@ public final class Vnode extends AbstractBehavior<Command> {
               dependencies
                   .rules()
                   .createVersion(record, create.seen(), create.payload(), create.policy(), source);
+          if (change instanceof Change.Store stored && !stored.fits(create.room()))
+            change = new Change.Refuse(Reason.OVERLOADED);
           applyChange(
               create,
               create.key(),

@@ -17,6 +17,7 @@ import io.gramme.reactor.ShortCommand;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.wire.WireMessage;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -131,6 +132,8 @@ public interface VnodeProtocol {
    *
    * @param seen versions that the client has read
    * @param policy number of replicas and conflict resolution from now on
+   * @param room reserves memory for a new record of this size, which the coordinator then holds;
+   *     any thread calls it
    */
   record CreateVersion(
       long request,
@@ -143,10 +146,11 @@ public interface VnodeProtocol {
       ReplicationPolicy policy,
       Durability durability,
       long deadlineMillis,
+      LongPredicate room,
       ActorRef<Reply> replyTo)
       implements Command, ShortCommand {
 
-    /** A write that every fence accepts. */
+    /** A write that every fence accepts, without a limit of memory. */
     public CreateVersion(
         long request,
         int partition,
@@ -169,6 +173,7 @@ public interface VnodeProtocol {
           policy,
           durability,
           deadlineMillis,
+          bytes -> true,
           replyTo);
     }
   }

@@ -385,6 +385,18 @@ class CoordinatorsTest {
   }
 
   @Test
+  void grantsRoomForRecordOfSmallWriteOnlyWithinByteLimit() {
+    CreateVersion first = write(1, ANN);
+    CreateVersion second = write(1, ANN);
+    assertThat(first.room().test(2L * MAX_BYTES)).isTrue();
+    assertThat(second.room().test(MAX_BYTES)).isFalse();
+
+    first.replyTo().tell(new VersionCreated(first.request(), ANN, MILK));
+
+    writer.awaitAssert(() -> assertThat(second.room().test(MAX_BYTES)).isTrue());
+  }
+
+  @Test
   void rejectsReadAtByteLimit() {
     coordinators.tell(new Coordinators.PeersChanged(peers(true)));
     Get first = read(2, ANN, BOB);

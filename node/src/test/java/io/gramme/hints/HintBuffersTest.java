@@ -424,6 +424,7 @@ class HintBuffersTest {
             policy,
             Durability.SYNC,
             soon(),
+            bytes -> true,
             replies.getRef()));
   }
 

@@ -240,6 +240,7 @@ class VnodeMoveTest {
         policy(3),
         Durability.OS,
         NOW,
+        bytes -> true,
         replies.getRef());
   }
 
