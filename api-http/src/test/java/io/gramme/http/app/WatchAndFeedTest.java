@@ -214,11 +214,12 @@ class WatchAndFeedTest {
   @Test
   void pageHasValueOfDataTypeAndRevisionOfConsistentKey() throws Exception {
     String counts = bucketWithFeed("counts", "\"datatype\":\"counter\"");
-    String ofCounts = counts + "/changes?cursor=" + firstCursor(counts);
+    // A response to a write can overtake its entry in the log, so both pages wait.
+    String ofCounts = counts + "/changes" + WAIT + "&cursor=" + firstCursor(counts);
     node.post(counts + "/datatypes/k", "{\"increment\":5}");
     assertThat(node.get(ofCounts).body()).contains("\"type\":\"counter\",\"value\":5}");
     String names = bucketWithFeed("names", "\"gramme_consistent\":true");
-    String ofNames = names + "/changes?cursor=" + firstCursor(names);
+    String ofNames = names + "/changes" + WAIT + "&cursor=" + firstCursor(names);
     until(() -> node.get(names + "/keys/k").statusCode() == 404);
     var revision = node.put(names + "/keys/k", "ann").headers().firstValue("X-Gramme-Revision");
     assertThat(revision).contains(json(node.get(ofNames)).at("/changes/0/revision").asText());
