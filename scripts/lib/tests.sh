@@ -9,7 +9,7 @@ require_test_classpath() {
   local file=$dir/test-classpath
   for module in "$@"; do
     sources+=("$ROOT/$module/pom.xml" "$ROOT/$module/src")
-    [ -d "$ROOT/$module/target/classes" ] || built=false
+    [ ! -d "$ROOT/$module/src/main" ] || [ -d "$ROOT/$module/target/classes" ] || built=false
   done
   [ -f "$file" ] && [ -d "$dir/test-classes" ] || built=false
   if ! "$built" || [ -n "$(find "${sources[@]}" -newer "$file" -print -quit)" ]; then

@@ -1,8 +1,0 @@
-/**
- * The checker of histories.
- *
- * <p>Main types: {@link io.gramme.bench.soak.check.Verdict}, {@link
- * io.gramme.bench.soak.check.Violation}. Rule: it reports only what no correct store can do. A read
- * with a sloppy quorum can be stale, and a write without an acknowledgement can take effect or not.
- */
-package io.gramme.bench.soak.check;

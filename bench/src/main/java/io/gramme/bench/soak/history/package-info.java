@@ -1,7 +1,0 @@
-/**
- * The record of a soak run: requests, faults and audits.
- *
- * <p>Main types: {@link io.gramme.bench.soak.history.Entry}, {@link
- * io.gramme.bench.soak.history.HistoryFile}. Rule: a history contains all that the checker needs.
- */
-package io.gramme.bench.soak.history;

@@ -1,0 +1,91 @@
+package io.gramme.soak;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The node processes, which {@code scripts/dev-cluster} starts and ends.
+ *
+ * @param script the path of that script
+ * @param state the directory of the cluster
+ * @param log the file for the output of the script
+ */
+record DevCluster(Path script, Path state, Path log) {
+
+  /** The script has short timeouts for a busy machine. */
+  private static final int ATTEMPTS = 3;
+
+  private static final String PAUSE =
+      "seconds=$1; shift; kill -STOP \"$@\" && sleep \"$seconds\" && kill -CONT \"$@\"";
+
+  /** Runs a command that can be repeated, until it succeeds. */
+  void run(String command, Object... arguments) throws InterruptedException {
+    for (int i = 0; i < ATTEMPTS; i++) if (succeeds(begin(command, arguments))) return;
+    throw new RunFailedException("dev-cluster " + command + " failed; see " + log);
+  }
+
+  /** Starts a command, and does not wait. */
+  Process begin(String command, Object... arguments) {
+    List<String> words = new ArrayList<>(List.of(script.toString(), command));
+    for (Object argument : arguments) words.add(argument.toString());
+    return start(words);
+  }
+
+  /** Pauses nodes. Two calls of the script would take longer than a short pause. */
+  void pause(List<Integer> nodes, int millis) throws InterruptedException {
+    String seconds = Double.toString(millis / 1000.0);
+    List<String> words = new ArrayList<>(List.of("bash", "-c", PAUSE, "pause", seconds));
+    for (int node : nodes) words.add(Long.toString(pid(node)));
+    if (!succeeds(start(words))) throw new RunFailedException("a pause failed; see " + log);
+  }
+
+  /** Deletes the data directory of a node that does not run. */
+  void deleteDisk(int node) {
+    try (Stream<Path> files = Files.walk(state.resolve(Nodes.id(node)).resolve("data"))) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The id of a node's process. Another program can have that of a node that has ended. */
+  private long pid(int node) {
+    Path run = state.resolve(Nodes.id(node));
+    try {
+      return ProcessHandle.of(Long.parseLong(Files.readString(run.resolve("pid")).strip()))
+          .filter(process -> process.info().commandLine().orElse("").contains(run.toString()))
+          .orElseThrow(() -> new RunFailedException(Nodes.id(node) + " has ended by itself"))
+          .pid();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Process start(List<String> words) {
+    ProcessBuilder builder =
+        new ProcessBuilder(words)
+            .redirectErrorStream(true)
+            .redirectOutput(Redirect.appendTo(log.toFile()));
+    builder.environment().put("GRAMME_DEV_STATE", state.toString());
+    try {
+      return builder.start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean succeeds(Process process) throws InterruptedException {
+    if (process.waitFor(Deadline.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+      return process.exitValue() == 0;
+    process.destroyForcibly().waitFor();
+    return false;
+  }
+}

@@ -1,0 +1,91 @@
+package io.gramme.soak;
+
+import static java.util.stream.Collectors.joining;
+
+import io.gramme.soak.FaultPlan.Step;
+import io.gramme.soak.history.Entry;
+import io.gramme.soak.history.HistoryFile;
+import io.gramme.soak.history.Span;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Performs the steps of a plan, and appends them to the history. */
+record Faults(DevCluster cluster, Nodes nodes, HistoryFile history) {
+
+  /**
+   * Begins a fault and ends it. The transfers of a join or leave continue afterwards.
+   *
+   * @param members the members at the end of the round
+   */
+  void perform(Step step, List<Integer> members) throws InterruptedException {
+    Thread.sleep(step.delayMillis());
+    int node = step.nodes().get(0);
+    int seed = members.stream().filter(member -> member != node).findFirst().orElseThrow();
+    RingAdmin admin = new RingAdmin(nodes, seed);
+    long beginMicros = history.nowMicros();
+    switch (step.kind()) {
+      case SHORT_PAUSE, LONG_PAUSE -> cluster.pause(step.nodes(), step.lengthMillis());
+      case KILL -> kill(node, step.lengthMillis());
+      case PARTITION -> partition(step);
+      case LEAVE -> admin.leave(node);
+      case JOIN -> join(node, admin);
+      case LOST_DISK -> {
+        loseDisk(step, admin);
+        return;
+      }
+    }
+    record(step, history.since(beginMicros));
+  }
+
+  /** Ends a node that has left the ring, and empties its disk for a later join. */
+  void retire(int node) throws InterruptedException {
+    cluster.run("kill", node);
+    cluster.deleteDisk(node);
+  }
+
+  private void kill(int node, int downMillis) throws InterruptedException {
+    cluster.run("kill", node);
+    Thread.sleep(downMillis);
+    awaitReady(node, cluster.begin("restart", node));
+  }
+
+  private void partition(Step step) throws InterruptedException {
+    Stream<Integer> others = FaultPlan.allNodes().stream().filter(n -> !step.nodes().contains(n));
+    cluster.run("partition", side(step.nodes().stream()) + "|" + side(others));
+    Thread.sleep(step.lengthMillis());
+    cluster.run("heal");
+  }
+
+  private void join(int node, RingAdmin admin) throws InterruptedException {
+    Process start = cluster.begin("restart", node);
+    admin.join(node);
+    awaitReady(node, start);
+  }
+
+  /** The entry ends with the kill: the checker expects all later writes to stay. */
+  private void loseDisk(Step step, RingAdmin admin) throws InterruptedException {
+    int node = step.nodes().get(0);
+    long beginMicros = history.nowMicros();
+    retire(node);
+    record(step, history.since(beginMicros));
+    Thread.sleep(step.lengthMillis());
+    Process start = cluster.begin("restart", node);
+    admin.rejoin(node);
+    awaitReady(node, start);
+  }
+
+  /** On a busy machine, the node can need longer than its start command waits. */
+  private void awaitReady(int node, Process start) throws InterruptedException {
+    start.waitFor();
+    Deadline.await(
+        Nodes.id(node) + " was not ready", () -> nodes.get(node, "/health/ready").obstacle());
+  }
+
+  private void record(Step step, Span span) {
+    history.append(new Entry.Fault(step.kind(), step.nodes(), span));
+  }
+
+  private static String side(Stream<Integer> nodes) {
+    return nodes.map(String::valueOf).collect(joining(","));
+  }
+}

@@ -1,0 +1,56 @@
+package io.gramme.soak;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.soak.history.KeyRange;
+import io.gramme.soak.history.Match;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The pages of one query at one node. */
+record IndexPages(Nodes nodes, int node, KeyRange range) {
+
+  /** The index in which each value has its entry. */
+  static final String INDEX = "value_bin";
+
+  /** Most queries during faults need a second page. */
+  private static final int PAGE_RESULTS = 20;
+
+  /** Greater than each character of a term. */
+  private static final String LAST = "~";
+
+  /**
+   * The end of a query.
+   *
+   * @param last the response for the last page, or the first failure
+   * @param matches the results of all pages; none after a failure
+   */
+  record Result(Response last, List<Match> matches) {}
+
+  /** Requests each page once. */
+  Result fetch() throws InterruptedException {
+    List<Match> matches = new ArrayList<>();
+    String from = "";
+    while (true) {
+      Response response = nodes.get(node, path() + from);
+      if (!response.isSuccess()) return new Result(response, List.of());
+      JsonNode page = response.json();
+      for (JsonNode result : page.path("results"))
+        result
+            .fieldNames()
+            .forEachRemaining(term -> matches.add(new Match(term, result.get(term).asText())));
+      String next = "&continuation=" + page.path("continuation").asText();
+      if (!page.has("continuation") || next.equals(from)) return new Result(response, matches);
+      from = next;
+    }
+  }
+
+  private String path() {
+    return "%s/index/%s/%s/%s?return_terms=true&max_results=%d"
+        .formatted(
+            Buckets.path(range.kind(), range.replicas()),
+            INDEX,
+            range.prefix(),
+            range.prefix() + LAST,
+            PAGE_RESULTS);
+  }
+}

@@ -1,0 +1,36 @@
+package io.gramme.soak.check;
+
+import io.gramme.soak.history.Entry.ConsistentRead;
+import io.gramme.soak.history.Entry.ConsistentWrite;
+import io.gramme.soak.history.Entry.Request;
+import io.gramme.soak.history.Entry.Write;
+import io.gramme.soak.history.Span;
+import java.util.Locale;
+
+/** The words in which violations name requests and times. */
+final class Evidence {
+
+  private Evidence() {}
+
+  static String of(Request request) {
+    return "%s (n%d, %s, %s)"
+        .formatted(
+            subject(request),
+            request.exchange().node(),
+            of(request.span()),
+            request.exchange().outcome());
+  }
+
+  static String of(Span span) {
+    return String.format(
+        Locale.ROOT, "%.3f-%.3f s", span.beginMicros() / 1e6, span.endMicros() / 1e6);
+  }
+
+  private static String subject(Request request) {
+    if (request instanceof Write write) return write.change().toString();
+    if (request instanceof ConsistentRead read) return "the read of " + read.version();
+    if (request instanceof ConsistentWrite write)
+      return write.proposal() + (write.revision() == 0 ? "" : ", as revision " + write.revision());
+    return "the read";
+  }
+}
