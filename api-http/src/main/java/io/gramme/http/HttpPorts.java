@@ -1,8 +1,8 @@
 package io.gramme.http;
 
+import io.gramme.core.model.Host;
 import io.gramme.http.connection.Binding;
 import io.gramme.http.connection.Listener;
-import io.gramme.model.Host;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;

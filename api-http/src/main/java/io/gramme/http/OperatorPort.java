@@ -1,7 +1,7 @@
 package io.gramme.http;
 
 import io.gramme.config.ConfigReader;
-import io.gramme.model.Host;
+import io.gramme.core.model.Host;
 
 /**
  * The port for operators and peers: {@code gramme.operators} in the configuration.

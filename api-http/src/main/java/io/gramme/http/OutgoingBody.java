@@ -1,8 +1,8 @@
 package io.gramme.http;
 
 import io.gramme.api.limits.ByteBudget;
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.Body;
-import io.gramme.model.Blob;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;

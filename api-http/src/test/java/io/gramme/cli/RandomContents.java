@@ -2,10 +2,10 @@ package io.gramme.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.causality.Context;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
+import io.gramme.core.causality.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,11 +2,11 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.access.AccessLevel;
-import io.gramme.access.ClientLevel;
-import io.gramme.access.GrantScope;
-import io.gramme.access.NodeLevel;
-import io.gramme.access.Permission;
+import io.gramme.cluster.access.AccessLevel;
+import io.gramme.cluster.access.ClientLevel;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.NodeLevel;
+import io.gramme.cluster.access.Permission;
 import io.gramme.http.access.Senders;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;

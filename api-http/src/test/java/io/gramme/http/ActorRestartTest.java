@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gramme.cli.TestCertificates;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.model.Key;
+import io.gramme.core.model.Key;
+import io.gramme.request.coordination.ReadOutcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

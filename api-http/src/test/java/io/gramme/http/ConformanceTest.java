@@ -2,10 +2,10 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.coordination.Refusal;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
-import io.gramme.quorum.Requirement;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.quorum.Requirement;
+import io.gramme.request.coordination.Refusal;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;

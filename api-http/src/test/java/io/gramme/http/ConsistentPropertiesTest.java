@@ -2,7 +2,7 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.buckets.BucketProperties;
+import io.gramme.cluster.buckets.BucketProperties;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

@@ -2,12 +2,12 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.coordination.Refusal;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
 import io.gramme.http.app.PbConnection;
 import io.gramme.http.app.PbKeys;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Key;
+import io.gramme.request.coordination.Refusal;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;

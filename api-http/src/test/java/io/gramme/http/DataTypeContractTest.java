@@ -2,11 +2,11 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.coordination.Refusal;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Key;
-import io.gramme.quorum.Requirement;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
+import io.gramme.core.quorum.Requirement;
+import io.gramme.request.coordination.Refusal;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,8 +1,8 @@
 package io.gramme.http;
 
+import io.gramme.core.model.Endpoint;
 import io.gramme.documents.RingExchange;
 import io.gramme.documents.TransferStatus;
-import io.gramme.model.Endpoint;
 import io.gramme.service.AdminResult;
 import io.gramme.service.ring.MembershipRequest;
 import io.gramme.service.ring.RingAdmin;

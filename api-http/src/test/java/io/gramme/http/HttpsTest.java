@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gramme.cli.TestCertificates;
-import io.gramme.coordination.ReadOutcome;
+import io.gramme.core.model.Key;
 import io.gramme.http.app.WholeNode;
-import io.gramme.model.Key;
+import io.gramme.request.coordination.ReadOutcome;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.cert.Certificate;

@@ -1,7 +1,7 @@
 package io.gramme.http;
 
-import io.gramme.buckets.BucketProperties;
-import io.gramme.model.Bucket;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Bucket;
 import io.gramme.service.data.Buckets;
 import java.util.List;
 import java.util.Map;

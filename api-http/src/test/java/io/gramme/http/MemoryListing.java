@@ -1,8 +1,8 @@
 package io.gramme.http;
 
-import io.gramme.coordination.Refusal;
-import io.gramme.model.Blob;
-import io.gramme.model.Key;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
+import io.gramme.request.coordination.Refusal;
 import io.gramme.service.listing.Listing;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gramme.http;
 
-import io.gramme.index.Query;
-import io.gramme.index.TermEntry;
+import io.gramme.core.index.Query;
+import io.gramme.core.index.TermEntry;
 import io.gramme.service.query.Queries;
 import java.util.List;
 import java.util.Map;

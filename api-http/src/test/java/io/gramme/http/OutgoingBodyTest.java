@@ -3,8 +3,8 @@ package io.gramme.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.api.limits.ByteBudget;
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.Body;
-import io.gramme.model.Blob;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,21 +1,21 @@
 package io.gramme.http;
 
-import static io.gramme.access.Permission.DELETE;
-import static io.gramme.access.Permission.GET;
-import static io.gramme.access.Permission.PUT;
+import static io.gramme.cluster.access.Permission.DELETE;
+import static io.gramme.cluster.access.Permission.GET;
+import static io.gramme.cluster.access.Permission.PUT;
 import static io.gramme.http.app.PbKeys.content;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.access.AccessLevel;
-import io.gramme.access.ClientLevel;
-import io.gramme.access.GrantScope;
-import io.gramme.access.NodeLevel;
-import io.gramme.access.Permission;
-import io.gramme.coordination.Refusal;
+import io.gramme.cluster.access.AccessLevel;
+import io.gramme.cluster.access.ClientLevel;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.NodeLevel;
+import io.gramme.cluster.access.Permission;
+import io.gramme.core.model.Key;
 import io.gramme.http.app.PbConnection;
 import io.gramme.http.app.PbKeys;
-import io.gramme.model.Key;
 import io.gramme.pb.wire.PutRequest;
+import io.gramme.request.coordination.Refusal;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;

@@ -8,14 +8,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.gramme.cli.TestCertificates;
-import io.gramme.coordination.ReadOutcome;
+import io.gramme.core.model.Key;
 import io.gramme.http.app.PbConnection;
-import io.gramme.model.Key;
 import io.gramme.pb.wire.Content;
 import io.gramme.pb.wire.GetRequest;
 import io.gramme.pb.wire.GetResponse;
 import io.gramme.pb.wire.Link;
 import io.gramme.pb.wire.PutRequest;
+import io.gramme.request.coordination.ReadOutcome;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;

@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.gramme.access.AccessLevel;
-import io.gramme.access.ClientLevel;
-import io.gramme.access.GrantScope;
-import io.gramme.access.NodeLevel;
 import io.gramme.cli.TestCertificates;
+import io.gramme.cluster.access.AccessLevel;
+import io.gramme.cluster.access.ClientLevel;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.NodeLevel;
+import io.gramme.core.model.Network;
 import io.gramme.http.app.PbConnection;
-import io.gramme.model.Network;
 import io.gramme.pb.wire.ClientId;
 import io.gramme.service.security.Access;
 import java.io.UncheckedIOException;

@@ -2,13 +2,13 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.access.AccessLevel;
-import io.gramme.access.ClientLevel;
-import io.gramme.access.GrantScope;
-import io.gramme.access.NodeLevel;
-import io.gramme.access.Permission;
 import io.gramme.api.access.AccessCheck;
 import io.gramme.api.access.AuditLog;
+import io.gramme.cluster.access.AccessLevel;
+import io.gramme.cluster.access.ClientLevel;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.NodeLevel;
+import io.gramme.cluster.access.Permission;
 import io.gramme.http.access.FixedAccess;
 import io.gramme.http.access.RequestCheck;
 import io.gramme.http.access.Senders;

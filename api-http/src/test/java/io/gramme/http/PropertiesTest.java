@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.gramme.model.Bucket;
+import io.gramme.core.model.Bucket;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gramme.api.limits.ByteBudget;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.model.Key;
+import io.gramme.core.model.Key;
+import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.service.backup.RecordPage;
 import java.util.Base64;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.model.Key;
+import io.gramme.core.model.Key;
+import io.gramme.request.coordination.ReadOutcome;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.stats.SlowRequest;
-import io.gramme.stats.Wait;
+import io.gramme.platform.stats.SlowRequest;
+import io.gramme.platform.stats.Wait;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;

@@ -4,12 +4,12 @@ import static io.gramme.http.app.PbConnection.NO_FIELDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gramme.access.AccessLevel;
-import io.gramme.access.ClientLevel;
-import io.gramme.access.GrantScope;
-import io.gramme.access.NodeLevel;
 import io.gramme.api.limits.ConnectionBudget;
 import io.gramme.cli.TestCertificates;
+import io.gramme.cluster.access.AccessLevel;
+import io.gramme.cluster.access.ClientLevel;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.NodeLevel;
 import io.gramme.http.app.PbConnection;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.causality.HybridTime;
-import io.gramme.coordination.Refusal;
-import io.gramme.model.Key;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.model.Key;
+import io.gramme.request.coordination.Refusal;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,13 +2,13 @@ package io.gramme.pb;
 
 import io.gramme.api.PortShutdown;
 import io.gramme.api.socket.Sockets;
-import io.gramme.metrics.MetricSample;
 import io.gramme.pb.connection.Acceptor;
 import io.gramme.pb.connection.ConnectionSettings;
 import io.gramme.pb.connection.Connections;
 import io.gramme.pb.exchange.PortServices;
-import io.gramme.stats.FailedRequests;
-import io.gramme.stats.Metric;
+import io.gramme.platform.stats.FailedRequests;
+import io.gramme.platform.stats.Metric;
+import io.gramme.service.metrics.MetricSample;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.config.PbSettings;
 import io.gramme.config.SettingRefusedException;
-import io.gramme.model.Host;
+import io.gramme.core.model.Host;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

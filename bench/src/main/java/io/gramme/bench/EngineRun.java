@@ -1,7 +1,7 @@
 package io.gramme.bench;
 
 import io.gramme.bench.process.ProcessFigures;
-import io.gramme.model.Durability;
+import io.gramme.core.model.Durability;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.WriteFailure;

@@ -32,7 +32,7 @@ import io.gramme.cli.session.WatchLoop;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.Program;
 import io.gramme.cli.terminal.TerminalWriter;
-import io.gramme.model.BuildVersion;
+import io.gramme.core.model.BuildVersion;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;

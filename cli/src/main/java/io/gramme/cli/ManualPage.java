@@ -1,7 +1,7 @@
 package io.gramme.cli;
 
 import io.gramme.cli.session.HttpNodeClient;
-import io.gramme.model.BuildVersion;
+import io.gramme.core.model.BuildVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

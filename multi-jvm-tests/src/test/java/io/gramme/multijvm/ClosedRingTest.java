@@ -2,7 +2,7 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.access.NodeLevel;
+import io.gramme.cluster.access.NodeLevel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

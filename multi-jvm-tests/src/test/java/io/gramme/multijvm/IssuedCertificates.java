@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.Gramme;
 import io.gramme.client.Tls;
-import io.gramme.tls.Pem;
+import io.gramme.cluster.tls.Pem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

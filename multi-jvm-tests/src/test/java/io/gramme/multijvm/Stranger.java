@@ -2,10 +2,10 @@ package io.gramme.multijvm;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.gramme.access.NodeLevel;
-import io.gramme.tls.Certificates;
-import io.gramme.tls.NodeTls;
-import io.gramme.tls.RingLevel;
+import io.gramme.cluster.access.NodeLevel;
+import io.gramme.cluster.tls.Certificates;
+import io.gramme.cluster.tls.NodeTls;
+import io.gramme.cluster.tls.RingLevel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.gramme.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import io.gramme.model.Endpoint;
-import io.gramme.model.Excerpt;
-import io.gramme.model.Host;
+import io.gramme.core.model.Endpoint;
+import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.Host;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;

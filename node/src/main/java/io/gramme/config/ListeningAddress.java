@@ -1,7 +1,7 @@
 package io.gramme.config;
 
 import com.typesafe.config.Config;
-import io.gramme.model.Host;
+import io.gramme.core.model.Host;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

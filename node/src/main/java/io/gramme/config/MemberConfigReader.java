@@ -1,8 +1,8 @@
 package io.gramme.config;
 
-import io.gramme.model.Host;
-import io.gramme.model.Member;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Host;
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
 
 /** Reads the settings with which a node joins a ring, and its addresses. */
 record MemberConfigReader(ConfigReader reader) {

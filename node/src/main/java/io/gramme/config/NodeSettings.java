@@ -1,10 +1,10 @@
 package io.gramme.config;
 
 import com.typesafe.config.Config;
-import io.gramme.model.Endpoint;
-import io.gramme.model.NodeId;
-import io.gramme.model.Partitions;
-import io.gramme.ring.claim.Claim;
+import io.gramme.core.model.Endpoint;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Partitions;
+import io.gramme.core.ring.claim.Claim;
 import io.gramme.storage.FirstStart;
 import io.gramme.storage.engine.StorageSettings;
 import java.nio.file.Path;

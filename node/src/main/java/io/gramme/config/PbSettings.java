@@ -1,7 +1,7 @@
 package io.gramme.config;
 
 import com.typesafe.config.Config;
-import io.gramme.model.Host;
+import io.gramme.core.model.Host;
 
 /**
  * The settings of the Protocol Buffers port: {@code gramme.pb} in the configuration.

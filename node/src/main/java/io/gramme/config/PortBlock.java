@@ -1,6 +1,6 @@
 package io.gramme.config;
 
-import io.gramme.model.Host;
+import io.gramme.core.model.Host;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -8,7 +8,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
-import io.gramme.model.Excerpt;
+import io.gramme.core.model.Excerpt;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.gramme.config;
 
-import io.gramme.model.EditDistance;
+import io.gramme.core.model.EditDistance;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

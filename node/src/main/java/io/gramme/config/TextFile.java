@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -1,10 +1,10 @@
 package io.gramme.node;
 
-import io.gramme.access.AccessCatalog;
-import io.gramme.access.AccessLevel;
-import io.gramme.access.ClientLevel;
-import io.gramme.access.LevelFile;
-import io.gramme.access.SecurityLevels;
+import io.gramme.cluster.access.AccessCatalog;
+import io.gramme.cluster.access.AccessLevel;
+import io.gramme.cluster.access.ClientLevel;
+import io.gramme.cluster.access.LevelFile;
+import io.gramme.cluster.access.SecurityLevels;
 import io.gramme.service.NodeView;
 import java.io.IOException;
 import java.util.Map;

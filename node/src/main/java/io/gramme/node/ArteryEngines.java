@@ -1,6 +1,6 @@
 package io.gramme.node;
 
-import io.gramme.tls.NodeTls;
+import io.gramme.cluster.tls.NodeTls;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;

@@ -1,7 +1,7 @@
 package io.gramme.node;
 
-import io.gramme.liveness.OwnDisk;
-import io.gramme.model.ReapMark;
+import io.gramme.cluster.liveness.OwnDisk;
+import io.gramme.core.model.ReapMark;
 import io.gramme.service.NodeView;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.files.StorageFailedException;
@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The data directory, with the effects of {@link io.gramme.liveness.DiskCheck}. Before the
+ * The data directory, with the effects of {@link io.gramme.cluster.liveness.DiskCheck}. Before the
  * comparison ends, the node rejects requests of clients and takes no part in reaping. Thread-safe.
  */
 final class ComparedDisk implements OwnDisk {

@@ -1,6 +1,6 @@
 package io.gramme.node;
 
-import io.gramme.model.NodeId;
+import io.gramme.core.model.NodeId;
 import io.gramme.service.NodeView;
 import io.gramme.storage.DamageRestarts;
 import io.gramme.storage.TableWatch;

@@ -1,17 +1,17 @@
 package io.gramme.node;
 
-import io.gramme.admission.Admission;
-import io.gramme.antientropy.Compactor;
-import io.gramme.changes.ChangeProtocol.ReadChanges;
-import io.gramme.changes.LogResponder;
-import io.gramme.changes.LogServer;
+import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.config.HeapFraction;
-import io.gramme.liveness.NodeRefs;
-import io.gramme.model.Bucket;
+import io.gramme.core.model.Bucket;
+import io.gramme.platform.admission.Admission;
+import io.gramme.repair.antientropy.Compactor;
+import io.gramme.replica.changes.ChangeProtocol.ReadChanges;
+import io.gramme.replica.changes.LogResponder;
+import io.gramme.replica.changes.LogServer;
+import io.gramme.replica.vnode.ThisNode;
 import io.gramme.service.feed.FeedCoordinator;
 import io.gramme.service.feed.Surveys;
 import io.gramme.storage.records.LogUpkeep;
-import io.gramme.vnode.ThisNode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,9 +1,9 @@
 package io.gramme.node;
 
-import io.gramme.liveness.Peers;
-import io.gramme.model.NodeId;
+import io.gramme.cluster.liveness.Peers;
+import io.gramme.cluster.tls.NodeTls;
+import io.gramme.core.model.NodeId;
 import io.gramme.service.NodeView;
-import io.gramme.tls.NodeTls;
 import java.util.HashMap;
 import java.util.Map;
 

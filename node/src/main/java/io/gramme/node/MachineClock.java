@@ -1,8 +1,8 @@
 package io.gramme.node;
 
-import io.gramme.causality.PeerClock;
-import io.gramme.causality.SteadyClock;
 import io.gramme.config.NodeSettings;
+import io.gramme.core.causality.PeerClock;
+import io.gramme.core.causality.SteadyClock;
 import io.gramme.storage.ClockRecord;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.gramme.node;
 
-import io.gramme.liveness.PeerProbe;
-import io.gramme.liveness.Peers;
-import io.gramme.liveness.Peers.Peer;
-import io.gramme.liveness.ProbeAnswer;
-import io.gramme.model.NodeId;
+import io.gramme.cluster.liveness.PeerProbe;
+import io.gramme.cluster.liveness.Peers;
+import io.gramme.cluster.liveness.Peers.Peer;
+import io.gramme.cluster.liveness.ProbeAnswer;
+import io.gramme.core.model.NodeId;
 import io.gramme.service.NodeView;
 import java.util.HashSet;
 import java.util.Optional;

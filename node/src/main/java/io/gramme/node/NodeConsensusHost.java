@@ -1,14 +1,14 @@
 package io.gramme.node;
 
-import io.gramme.causality.HybridClock;
-import io.gramme.consensus.ConsensusHost;
-import io.gramme.consensus.ConsensusProtocol;
-import io.gramme.coordination.Coordinators;
-import io.gramme.coordination.ReplicaSet;
-import io.gramme.liveness.NodeRefs;
-import io.gramme.model.NodeId;
+import io.gramme.cluster.liveness.NodeRefs;
+import io.gramme.core.causality.HybridClock;
+import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.Voters;
+import io.gramme.request.consensus.ConsensusHost;
+import io.gramme.request.consensus.ConsensusProtocol;
+import io.gramme.request.coordination.Coordinators;
+import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.service.NodeView;
-import io.gramme.vnode.Voters;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.pekko.actor.typed.ActorRef;

@@ -1,9 +1,7 @@
 package io.gramme.node;
 
 import io.gramme.config.BackupSettings;
-import io.gramme.metrics.MetricSample;
-import io.gramme.metrics.MetricSource;
-import io.gramme.metrics.PauseMonitor;
+import io.gramme.platform.stats.Metric;
 import io.gramme.service.NodeView;
 import io.gramme.service.ProtobufPort;
 import io.gramme.service.backup.BackupService;
@@ -12,6 +10,9 @@ import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.feed.Feeds;
 import io.gramme.service.listing.Listing;
+import io.gramme.service.metrics.MetricSample;
+import io.gramme.service.metrics.MetricSource;
+import io.gramme.service.metrics.PauseMonitor;
 import io.gramme.service.overview.ClientReport;
 import io.gramme.service.overview.NodeReport;
 import io.gramme.service.overview.Overview;
@@ -21,7 +22,6 @@ import io.gramme.service.ring.RingAdmin;
 import io.gramme.service.security.Access;
 import io.gramme.service.security.NodeLevels;
 import io.gramme.service.status.Admin;
-import io.gramme.stats.Metric;
 import io.gramme.storage.DataDirectory;
 import java.io.File;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.gramme.node;
 
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.Replica;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
 import io.gramme.service.status.NodeAdmin;
 import io.gramme.service.status.ReplicaView;
 import java.util.Optional;

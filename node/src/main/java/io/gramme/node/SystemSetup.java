@@ -2,12 +2,12 @@ package io.gramme.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.gramme.cluster.liveness.NodeStart;
+import io.gramme.cluster.tls.NodeTls;
 import io.gramme.config.FrameSize;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.NodeSettings;
-import io.gramme.liveness.NodeStart;
 import io.gramme.storage.DataDirectory;
-import io.gramme.tls.NodeTls;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

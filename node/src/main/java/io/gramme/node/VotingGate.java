@@ -1,6 +1,6 @@
 package io.gramme.node;
 
-import io.gramme.ring.Ring;
+import io.gramme.core.ring.Ring;
 import io.gramme.service.NodeView;
 import java.util.function.BooleanSupplier;
 

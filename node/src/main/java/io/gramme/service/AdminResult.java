@@ -1,6 +1,6 @@
 package io.gramme.service;
 
-import io.gramme.model.JournalError;
+import io.gramme.core.model.JournalError;
 import java.util.List;
 
 /** The result of an operator's command. */

@@ -1,8 +1,8 @@
 package io.gramme.service;
 
+import io.gramme.cluster.liveness.FormatVersions;
+import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.documents.NodeSelf;
-import io.gramme.liveness.FormatVersions;
-import io.gramme.liveness.NodeDescriptor;
 import java.util.Optional;
 
 /**

@@ -1,9 +1,9 @@
 package io.gramme.service;
 
-import io.gramme.liveness.Peers;
-import io.gramme.model.NodeId;
-import io.gramme.ring.ReplicaAvailability;
-import io.gramme.ring.Ring;
+import io.gramme.cluster.liveness.Peers;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.ReplicaAvailability;
+import io.gramme.core.ring.Ring;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;

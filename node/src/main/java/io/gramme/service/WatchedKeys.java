@@ -1,6 +1,6 @@
 package io.gramme.service;
 
-import io.gramme.model.Key;
+import io.gramme.core.model.Key;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

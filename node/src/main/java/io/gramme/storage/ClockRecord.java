@@ -1,6 +1,6 @@
 package io.gramme.storage;
 
-import io.gramme.causality.SteadyClock;
+import io.gramme.core.causality.SteadyClock;
 import io.gramme.storage.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;

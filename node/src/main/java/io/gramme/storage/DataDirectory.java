@@ -1,9 +1,9 @@
 package io.gramme.storage;
 
-import io.gramme.model.LogPosition;
-import io.gramme.model.NodeId;
-import io.gramme.model.Partitions;
-import io.gramme.model.ReapMark;
+import io.gramme.core.model.LogPosition;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Partitions;
+import io.gramme.core.model.ReapMark;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.SpaceGuard;
 import io.gramme.storage.commit.SpareRoom;
@@ -47,9 +47,9 @@ import org.slf4j.LoggerFactory;
  * of the content.
  *
  * <p>No dot may be used twice, so a writer id is valid only for the incarnation in which it was
- * created (see {@link io.gramme.causality.DotSequence}). The incarnation stays the same only after
- * a clean, synced close. It changes at any other start, when damage is found, and when the engine
- * fails a write.
+ * created (see {@link io.gramme.core.causality.DotSequence}). The incarnation stays the same only
+ * after a clean, synced close. It changes at any other start, when damage is found, and when the
+ * engine fails a write.
  *
  * <p>The order of writes ensures this whenever the process or the machine stops. The clean mark is
  * removed and synced before the engine opens. It is set after the engine is flushed, synced and

@@ -1,6 +1,6 @@
 package io.gramme.storage;
 
-import io.gramme.model.ReapMark;
+import io.gramme.core.model.ReapMark;
 import io.gramme.storage.engine.CrashedLogs;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;

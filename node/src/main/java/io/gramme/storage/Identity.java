@@ -1,8 +1,8 @@
 package io.gramme.storage;
 
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.model.Feature;
-import io.gramme.model.NodeId;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Feature;
+import io.gramme.core.model.NodeId;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.files.DurableFile;
 import java.io.IOException;

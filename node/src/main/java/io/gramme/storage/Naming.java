@@ -1,6 +1,6 @@
 package io.gramme.storage;
 
-import io.gramme.model.NodeId;
+import io.gramme.core.model.NodeId;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import java.nio.file.Path;
 import java.util.HexFormat;

@@ -1,6 +1,6 @@
 package io.gramme.storage;
 
-import io.gramme.model.ReapMark;
+import io.gramme.core.model.ReapMark;
 import io.gramme.storage.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -17,8 +17,8 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import io.gramme.wire.ControlMessage;
-import io.gramme.wire.WireMessage;
+import io.gramme.platform.wire.ControlMessage;
+import io.gramme.platform.wire.WireMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -51,6 +51,10 @@ class ArchitectureTest {
                   .results()
                   .map(stereotype -> stereotype.group(1))
                   .toArray(String[]::new));
+
+  @ArchTest
+  static final ArchRule groupsHaveNoCycles =
+      slices().matching("io.gramme.(*)..").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule packagesHaveNoCycles =
@@ -119,7 +123,9 @@ class ArchitectureTest {
     }
   }
 
-  /** Packages that contain only values and functions of their arguments. */
+  /**
+   * Packages of the group {@code core} that contain only values and functions of their arguments.
+   */
   private static final Set<String> PURE =
       Set.of("model", "codec", "machine", "causality", "ring", "quorum", "merkle");
 
@@ -176,7 +182,7 @@ class ArchitectureTest {
         "are pure",
         type -> {
           String name = fileOf(type).getSimpleName();
-          return PURE.contains(subpackage(type))
+          return PURE.stream().anyMatch(pure -> isIn(type, "core." + pure))
               || name.endsWith("Round")
               || name.endsWith("Plan")
               || PURE_TYPES.contains(name);
@@ -199,10 +205,11 @@ class ArchitectureTest {
                   || name.endsWith("Serializer")
                   || name.endsWith("Migration")
                   || PARTS_OF_ACTORS.contains(name)
-                  || subpackage(type).equals("node")
-                  || subpackage(type).equals("reactor")
-                  || subpackage(type).equals("metrics")
-                  || subpackage(type).equals("service");
+                  || isIn(type, "node")
+                  || isIn(type, "reactor")
+                  || isIn(type, "service")
+                      && !isIn(type, "service.overview.findings")
+                      && !isIn(type, "service.backup.files");
           return !isActorOrAdapter;
         });
   }
@@ -213,9 +220,9 @@ class ArchitectureTest {
     return file;
   }
 
-  private static String subpackage(JavaClass type) {
-    String[] parts = type.getPackageName().split("\\.");
-    return parts.length > 2 ? parts[2] : "";
+  /** Whether a type is in this package below {@code io.gramme}, or in one inside it. */
+  private static boolean isIn(JavaClass type, String name) {
+    return type.getName().startsWith("io.gramme." + name + ".");
   }
 
   private static ArchCondition<JavaClass> handleEveryNestedCommand() {

@@ -2,11 +2,11 @@ package io.gramme.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.access.AccessCatalog;
-import io.gramme.access.AccessLevel;
-import io.gramme.access.ClientLevel;
-import io.gramme.access.LevelFile;
-import io.gramme.access.SecurityLevels;
+import io.gramme.cluster.access.AccessCatalog;
+import io.gramme.cluster.access.AccessLevel;
+import io.gramme.cluster.access.ClientLevel;
+import io.gramme.cluster.access.LevelFile;
+import io.gramme.cluster.access.SecurityLevels;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.gramme.node;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import io.gramme.platform.wire.ShippedConfig;
 import io.gramme.storage.engine.StorageClosedException;
-import io.gramme.wire.ShippedConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.pekko.actor.ActorCell;

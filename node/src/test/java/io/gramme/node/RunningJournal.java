@@ -1,7 +1,7 @@
 package io.gramme.node;
 
 import com.typesafe.config.ConfigFactory;
-import io.gramme.wire.ShippedConfig;
+import io.gramme.platform.wire.ShippedConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.gramme.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.gramme.wire.ShippedConfig;
+import io.gramme.platform.wire.ShippedConfig;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

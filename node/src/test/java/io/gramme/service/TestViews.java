@@ -1,7 +1,7 @@
 package io.gramme.service;
 
-import io.gramme.causality.HybridClock;
-import io.gramme.causality.SteadyClock;
+import io.gramme.core.causality.HybridClock;
+import io.gramme.core.causality.SteadyClock;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

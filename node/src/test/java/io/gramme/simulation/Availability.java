@@ -1,6 +1,6 @@
 package io.gramme.simulation;
 
-import io.gramme.coordination.Refusal;
+import io.gramme.request.coordination.Refusal;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -1,13 +1,13 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.Context;
-import io.gramme.causality.Events;
-import io.gramme.causality.Siblings;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.datatypes.RandomUpdate;
-import io.gramme.model.DataType;
-import io.gramme.model.Tombstone;
-import io.gramme.model.Value;
+import io.gramme.core.causality.Context;
+import io.gramme.core.causality.Events;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.datatypes.RandomUpdate;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.Tombstone;
+import io.gramme.core.model.Value;
+import io.gramme.request.coordination.ReadOutcome;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

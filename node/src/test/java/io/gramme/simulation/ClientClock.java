@@ -1,6 +1,6 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.HybridTime;
+import io.gramme.core.causality.HybridTime;
 
 /** The clock of a client that fixes the times of its writes. It is as wrong as that of a node. */
 final class ClientClock {

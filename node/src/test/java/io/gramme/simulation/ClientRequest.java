@@ -1,7 +1,7 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.Events;
-import io.gramme.datatypes.RandomUpdate;
+import io.gramme.core.causality.Events;
+import io.gramme.core.datatypes.RandomUpdate;
 import java.util.Optional;
 
 /**

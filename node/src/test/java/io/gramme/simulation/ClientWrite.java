@@ -1,10 +1,10 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.WriteIdentity;
-import io.gramme.coordination.Refusal;
-import io.gramme.coordination.WriteOutcome;
-import io.gramme.coordination.WritePlan;
-import io.gramme.coordination.WriteRound;
+import io.gramme.core.causality.WriteIdentity;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.WriteOutcome;
+import io.gramme.request.coordination.WritePlan;
+import io.gramme.request.coordination.WriteRound;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

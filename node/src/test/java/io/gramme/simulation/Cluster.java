@@ -1,17 +1,17 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.ReplicationPolicy;
-import io.gramme.causality.VersionVector;
-import io.gramme.coordination.ReadPlan;
-import io.gramme.coordination.WritePlan;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
-import io.gramme.model.Payload;
-import io.gramme.quorum.Requirement;
-import io.gramme.quorum.Tally.Need;
+import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Payload;
+import io.gramme.core.quorum.Requirement;
+import io.gramme.core.quorum.Tally.Need;
+import io.gramme.platform.stats.NodeStats;
+import io.gramme.request.coordination.ReadPlan;
+import io.gramme.request.coordination.WritePlan;
 import io.gramme.simulation.Item.BucketSettings;
 import io.gramme.simulation.Properties.Setting;
-import io.gramme.stats.NodeStats;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

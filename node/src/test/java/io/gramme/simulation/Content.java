@@ -1,11 +1,11 @@
 package io.gramme.simulation;
 
-import io.gramme.datatypes.OperationFormat;
-import io.gramme.datatypes.RandomUpdate;
-import io.gramme.model.DataType;
-import io.gramme.model.DataTypeUpdate;
-import io.gramme.model.Payload;
-import io.gramme.model.Value;
+import io.gramme.core.datatypes.OperationFormat;
+import io.gramme.core.datatypes.RandomUpdate;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.DataTypeUpdate;
+import io.gramme.core.model.Payload;
+import io.gramme.core.model.Value;
 import java.util.Optional;
 
 /**

@@ -1,16 +1,16 @@
 package io.gramme.simulation;
 
-import io.gramme.admission.Admission;
-import io.gramme.admission.WorkKind;
-import io.gramme.hints.HintCursor;
-import io.gramme.hints.HintDelivery;
-import io.gramme.hints.HintPosition;
-import io.gramme.hints.RangeRepairPlan.Range;
-import io.gramme.model.NodeId;
-import io.gramme.stats.FailingKeys;
+import io.gramme.core.model.NodeId;
+import io.gramme.platform.admission.Admission;
+import io.gramme.platform.admission.WorkKind;
+import io.gramme.platform.stats.FailingKeys;
+import io.gramme.replica.hints.HintCursor;
+import io.gramme.replica.hints.HintDelivery;
+import io.gramme.replica.hints.HintPosition;
+import io.gramme.replica.hints.RangeRepairPlan.Range;
+import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.storage.records.HintStore.Hint;
 import io.gramme.storage.records.HintStore.HintVisitor;
-import io.gramme.vnode.VnodeProtocol;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

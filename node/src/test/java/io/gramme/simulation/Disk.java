@@ -1,6 +1,6 @@
 package io.gramme.simulation;
 
-import io.gramme.model.Durability;
+import io.gramme.core.model.Durability;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
 import java.util.ArrayList;

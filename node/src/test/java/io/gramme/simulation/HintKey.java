@@ -1,6 +1,6 @@
 package io.gramme.simulation;
 
-import io.gramme.model.NodeId;
+import io.gramme.core.model.NodeId;
 import java.util.Comparator;
 
 /**

@@ -1,8 +1,8 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
 import io.gramme.storage.Harmless;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.SpaceGuard;

@@ -1,11 +1,11 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.LocalRecord;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.replica.vnode.QueryProtocol.FindTerms;
+import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.VnodeProtocol.Refused;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import io.gramme.simulation.IndexedStores.IndexedStore;
-import io.gramme.vnode.QueryProtocol.FindTerms;
-import io.gramme.vnode.VnodeProtocol.Reason;
-import io.gramme.vnode.VnodeProtocol.Refused;
-import io.gramme.vnode.VnodeProtocol.Reply;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -1,11 +1,11 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.Reconciliation;
-import io.gramme.causality.ReplicationPolicy;
-import io.gramme.model.DataType;
-import io.gramme.model.Durability;
-import io.gramme.model.Expiry;
-import io.gramme.model.Key;
+import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Key;
 import java.util.Optional;
 
 /**

@@ -1,15 +1,15 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.Context;
-import io.gramme.causality.Dot;
-import io.gramme.causality.Events;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.TrueHistory;
-import io.gramme.causality.Version;
-import io.gramme.causality.VersionVector;
-import io.gramme.coordination.WriteOutcome.Written;
-import io.gramme.model.Durability;
-import io.gramme.model.NodeId;
+import io.gramme.core.causality.Context;
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.Events;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.TrueHistory;
+import io.gramme.core.causality.Version;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.NodeId;
+import io.gramme.request.coordination.WriteOutcome.Written;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;

@@ -1,8 +1,8 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.Events;
-import io.gramme.causality.Siblings;
-import io.gramme.model.NodeId;
+import io.gramme.core.causality.Events;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.gramme.simulation;
 
-import io.gramme.coordination.Reach;
-import io.gramme.liveness.DiskCheck;
-import io.gramme.liveness.PeerEndpoints;
-import io.gramme.liveness.ProbeAnswer;
-import io.gramme.model.NodeId;
-import io.gramme.ring.RingId;
+import io.gramme.cluster.liveness.DiskCheck;
+import io.gramme.cluster.liveness.PeerEndpoints;
+import io.gramme.cluster.liveness.ProbeAnswer;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.RingId;
+import io.gramme.request.coordination.Reach;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

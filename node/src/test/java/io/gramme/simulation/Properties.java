@@ -1,7 +1,7 @@
 package io.gramme.simulation;
 
-import io.gramme.model.Bucket;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

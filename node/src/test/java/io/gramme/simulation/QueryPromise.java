@@ -1,10 +1,10 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.Events;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.Version;
-import io.gramme.model.NodeId;
-import io.gramme.model.Value;
+import io.gramme.core.causality.Events;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,8 +1,8 @@
 package io.gramme.simulation;
 
-import io.gramme.index.TermEntry;
-import io.gramme.index.TermRange;
-import io.gramme.model.Value;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermRange;
+import io.gramme.core.model.Value;
 import java.util.List;
 import java.util.stream.Stream;
 

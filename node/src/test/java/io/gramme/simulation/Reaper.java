@@ -1,16 +1,16 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.causality.Siblings;
 import io.gramme.config.NodeSettings.TombstoneSettings;
-import io.gramme.merkle.EntryDigest;
-import io.gramme.merkle.LeafEntry;
-import io.gramme.model.Blob;
-import io.gramme.model.Key;
-import io.gramme.reaping.ReapEnding;
-import io.gramme.reaping.ReapRunner;
-import io.gramme.reaping.ReapSchedule;
-import io.gramme.vnode.MaintenanceProtocol.DeletedKey;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.merkle.EntryDigest;
+import io.gramme.core.merkle.LeafEntry;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
+import io.gramme.repair.reaping.ReapEnding;
+import io.gramme.repair.reaping.ReapRunner;
+import io.gramme.repair.reaping.ReapSchedule;
+import io.gramme.replica.vnode.MaintenanceProtocol.DeletedKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.gramme.simulation;
 
-import io.gramme.hints.RangeRepairPlan;
-import io.gramme.hints.RangeRepairPlan.Range;
-import io.gramme.hints.RangeRepairs;
-import io.gramme.model.Durability;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.NodeId;
+import io.gramme.replica.hints.RangeRepairPlan;
+import io.gramme.replica.hints.RangeRepairPlan.Range;
+import io.gramme.replica.hints.RangeRepairs;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
 import java.time.Duration;

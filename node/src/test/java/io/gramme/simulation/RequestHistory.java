@@ -1,12 +1,12 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.Events;
-import io.gramme.causality.HybridTime;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.Version;
-import io.gramme.model.Payload;
-import io.gramme.model.Tombstone;
-import io.gramme.model.Value;
+import io.gramme.core.causality.Events;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.model.Payload;
+import io.gramme.core.model.Tombstone;
+import io.gramme.core.model.Value;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.gramme.simulation;
 
-import io.gramme.coordination.CoordinationSettings;
-import io.gramme.coordination.Coordinators;
-import io.gramme.coordination.RequestActors;
-import io.gramme.coordination.RequestEvent;
-import io.gramme.coordination.RequestHost;
-import io.gramme.coordination.RequestRunner;
-import io.gramme.coordination.RunningRequests;
-import io.gramme.coordination.WriteIdentities;
+import io.gramme.request.coordination.CoordinationSettings;
+import io.gramme.request.coordination.Coordinators;
+import io.gramme.request.coordination.RequestActors;
+import io.gramme.request.coordination.RequestEvent;
+import io.gramme.request.coordination.RequestHost;
+import io.gramme.request.coordination.RequestRunner;
+import io.gramme.request.coordination.RunningRequests;
+import io.gramme.request.coordination.WriteIdentities;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.gramme.simulation;
 
-import io.gramme.antientropy.Question;
-import io.gramme.antientropy.ReplicaPair;
-import io.gramme.antientropy.SessionOutcome;
-import io.gramme.antientropy.SessionRunner;
-import io.gramme.antientropy.Side;
-import io.gramme.vnode.VnodeProtocol.Reply;
+import io.gramme.repair.antientropy.Question;
+import io.gramme.repair.antientropy.ReplicaPair;
+import io.gramme.repair.antientropy.SessionOutcome;
+import io.gramme.repair.antientropy.SessionRunner;
+import io.gramme.repair.antientropy.Side;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;

@@ -1,13 +1,13 @@
 package io.gramme.simulation;
 
-import io.gramme.antientropy.AntiEntropy;
-import io.gramme.antientropy.ReplicaPair;
-import io.gramme.antientropy.RunningSessions;
-import io.gramme.antientropy.SessionOutcome;
-import io.gramme.antientropy.SessionRound;
 import io.gramme.config.NodeSettings.AntiEntropySettings;
-import io.gramme.model.Bucket;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.NodeId;
+import io.gramme.repair.antientropy.AntiEntropy;
+import io.gramme.repair.antientropy.ReplicaPair;
+import io.gramme.repair.antientropy.RunningSessions;
+import io.gramme.repair.antientropy.SessionOutcome;
+import io.gramme.repair.antientropy.SessionRound;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.model.Durability;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.Durability;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
 import java.util.Optional;

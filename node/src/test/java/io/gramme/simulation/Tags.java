@@ -1,12 +1,12 @@
 package io.gramme.simulation;
 
-import io.gramme.index.IndexName;
-import io.gramme.index.Term;
-import io.gramme.index.TermEntry;
-import io.gramme.index.TermRange;
-import io.gramme.model.Attributes;
-import io.gramme.model.Blob;
-import io.gramme.model.Value;
+import io.gramme.core.index.IndexName;
+import io.gramme.core.index.Term;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermRange;
+import io.gramme.core.model.Attributes;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Value;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,15 +1,15 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.Events;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.Token;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.ReadPlan;
-import io.gramme.coordination.Refusal;
-import io.gramme.coordination.WriteOutcome;
-import io.gramme.model.NodeId;
-import io.gramme.quorum.Requirement;
-import io.gramme.quorum.Tally.Need;
+import io.gramme.core.causality.Events;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Token;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.quorum.Requirement;
+import io.gramme.core.quorum.Tally.Need;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.ReadPlan;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.WriteOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

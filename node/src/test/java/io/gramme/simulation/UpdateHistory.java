@@ -1,12 +1,12 @@
 package io.gramme.simulation;
 
-import io.gramme.causality.Dot;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.StateNode;
-import io.gramme.causality.Version;
-import io.gramme.datatypes.RandomUpdate;
-import io.gramme.datatypes.TrueUpdates;
-import io.gramme.model.DataType;
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.StateNode;
+import io.gramme.core.causality.Version;
+import io.gramme.core.datatypes.RandomUpdate;
+import io.gramme.core.datatypes.TrueUpdates;
+import io.gramme.core.model.DataType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

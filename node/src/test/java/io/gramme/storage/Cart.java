@@ -1,22 +1,22 @@
 package io.gramme.storage;
 
-import io.gramme.causality.Dot;
-import io.gramme.causality.DotSequence;
-import io.gramme.causality.HybridTime;
-import io.gramme.causality.LocalRecord;
-import io.gramme.causality.Reconciliation;
-import io.gramme.causality.ReplicationPolicy;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.Version;
-import io.gramme.causality.VersionVector;
-import io.gramme.model.Attributes;
-import io.gramme.model.Blob;
-import io.gramme.model.Expiry;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
-import io.gramme.model.Payload;
-import io.gramme.model.Tombstone;
-import io.gramme.model.Value;
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.DotSequence;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.model.Attributes;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Payload;
+import io.gramme.core.model.Tombstone;
+import io.gramme.core.model.Value;
 import java.util.List;
 
 /** Keys and records for tests. Records are equal if and only if their numbers are. */

@@ -1,8 +1,8 @@
 package io.gramme.storage;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.engine.EngineChoice;

@@ -5,11 +5,11 @@ import static io.gramme.storage.Cart.holding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.model.Durability;
-import io.gramme.model.Feature;
-import io.gramme.model.NodeId;
-import io.gramme.model.Partitions;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Feature;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Partitions;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;

@@ -8,8 +8,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.model.Durability;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.Durability;
 import io.gramme.node.RunningJournal;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;

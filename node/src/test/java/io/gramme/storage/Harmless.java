@@ -1,6 +1,6 @@
 package io.gramme.storage;
 
-import io.gramme.model.LogPosition;
+import io.gramme.core.model.LogPosition;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;

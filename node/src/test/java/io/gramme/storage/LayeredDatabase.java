@@ -1,6 +1,6 @@
 package io.gramme.storage;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;

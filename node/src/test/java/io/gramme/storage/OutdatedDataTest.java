@@ -4,9 +4,9 @@ import static io.gramme.storage.Cart.CART;
 import static io.gramme.storage.Cart.holding;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.model.Durability;
-import io.gramme.model.ReapMark;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.ReapMark;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.StorageSettings;

@@ -1,13 +1,13 @@
 package io.gramme.http.admin;
 
 import io.gramme.api.limits.Limits;
-import io.gramme.codec.MalformedBytesException;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.CoverageReport;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.model.NodeId;
 import io.gramme.service.backup.Backups;
 import io.gramme.service.backup.RecordBatch;
 import java.time.Instant;

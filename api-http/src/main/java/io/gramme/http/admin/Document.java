@@ -1,17 +1,17 @@
 package io.gramme.http.admin;
 
-import io.gramme.access.ChangeId;
-import io.gramme.access.GrantScope;
-import io.gramme.access.Level;
-import io.gramme.access.Permission;
-import io.gramme.access.Secret;
+import io.gramme.cluster.access.ChangeId;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.Level;
+import io.gramme.cluster.access.Permission;
+import io.gramme.cluster.access.Secret;
+import io.gramme.core.model.Endpoint;
+import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.Network;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.PrintableText;
 import io.gramme.documents.Documents;
 import io.gramme.http.exchange.Warnings;
-import io.gramme.model.Endpoint;
-import io.gramme.model.Excerpt;
-import io.gramme.model.Network;
-import io.gramme.model.NodeId;
-import io.gramme.model.PrintableText;
 import io.gramme.service.ring.MembershipRequest;
 import io.gramme.service.security.Access;
 import java.util.Arrays;

@@ -1,6 +1,7 @@
 package io.gramme.http.admin;
 
 import io.gramme.api.limits.Limits;
+import io.gramme.core.model.JournalError;
 import io.gramme.documents.Documents;
 import io.gramme.documents.Rejection;
 import io.gramme.http.exchange.DeferredResponse;
@@ -8,7 +9,6 @@ import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Warnings;
-import io.gramme.model.JournalError;
 import io.gramme.service.AdminResult;
 import java.util.Map;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.gramme.http.admin;
 
 import io.gramme.api.access.AuditLog;
 import io.gramme.api.access.PlainRequests;
+import io.gramme.cluster.tls.CertificateKind;
 import io.gramme.documents.AccessCounts;
 import io.gramme.http.exchange.Client;
-import io.gramme.tls.CertificateKind;
 import java.util.Optional;
 
 /**

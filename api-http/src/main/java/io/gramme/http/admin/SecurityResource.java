@@ -1,16 +1,16 @@
 package io.gramme.http.admin;
 
-import io.gramme.access.AccessLevel;
-import io.gramme.access.ClientLevel;
-import io.gramme.access.NodeLevel;
-import io.gramme.access.SecurityLevels;
 import io.gramme.api.limits.Limits;
+import io.gramme.cluster.access.AccessLevel;
+import io.gramme.cluster.access.ClientLevel;
+import io.gramme.cluster.access.NodeLevel;
+import io.gramme.cluster.access.SecurityLevels;
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.MemberStatus;
 import io.gramme.documents.NodeSelf;
 import io.gramme.http.admin.SecurityState.MemberState;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
-import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
 import io.gramme.service.status.Admin;
 import java.util.ArrayList;

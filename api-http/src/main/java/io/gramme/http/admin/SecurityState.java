@@ -1,13 +1,13 @@
 package io.gramme.http.admin;
 
-import io.gramme.access.AccessCatalog;
-import io.gramme.access.AccessLevel;
-import io.gramme.access.ClientLevel;
-import io.gramme.access.GrantScope;
-import io.gramme.access.Level;
-import io.gramme.access.NodeLevel;
-import io.gramme.access.Permission;
-import io.gramme.access.SecurityLevels;
+import io.gramme.cluster.access.AccessCatalog;
+import io.gramme.cluster.access.AccessLevel;
+import io.gramme.cluster.access.ClientLevel;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.Level;
+import io.gramme.cluster.access.NodeLevel;
+import io.gramme.cluster.access.Permission;
+import io.gramme.cluster.access.SecurityLevels;
 import io.gramme.documents.AccessCounts;
 import io.gramme.documents.NodeSelf;
 import io.gramme.documents.SecurityStatus;

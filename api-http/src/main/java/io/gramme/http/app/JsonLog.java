@@ -2,7 +2,7 @@ package io.gramme.http.app;
 
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import io.gramme.model.PrintableText;
+import io.gramme.core.model.PrintableText;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package io.gramme.http.app;
 
 import ch.qos.logback.classic.pattern.ClassicConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import io.gramme.model.PrintableText;
+import io.gramme.core.model.PrintableText;
 
 /**
  * The message of a log line without control characters, because it can contain the input of a

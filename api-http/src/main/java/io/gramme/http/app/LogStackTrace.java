@@ -3,7 +3,7 @@ package io.gramme.http.app;
 import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
-import io.gramme.model.PrintableText;
+import io.gramme.core.model.PrintableText;
 import java.util.stream.Stream;
 
 /**

@@ -1,6 +1,6 @@
 package io.gramme.http.app;
 
-import io.gramme.model.Host;
+import io.gramme.core.model.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.gramme.http.bucket;
 
 import io.gramme.api.buckets.PropertyOutcome;
+import io.gramme.core.model.Excerpt;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Warnings;
-import io.gramme.model.Excerpt;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.gramme.http.bucket;
 
 import io.gramme.api.limits.Limits;
-import io.gramme.buckets.BucketProperties;
+import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;

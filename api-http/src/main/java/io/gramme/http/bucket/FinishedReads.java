@@ -1,8 +1,8 @@
 package io.gramme.http.bucket;
 
 import io.gramme.api.limits.ByteBudget;
-import io.gramme.causality.Siblings;
-import io.gramme.coordination.ReadOutcome;
+import io.gramme.core.causality.Siblings;
+import io.gramme.request.coordination.ReadOutcome;
 import java.util.Iterator;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,7 +1,7 @@
 package io.gramme.http.bucket;
 
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.Json;
-import io.gramme.model.Blob;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.listing.Listing.Page;
 import io.gramme.service.listing.Listing.Subject;

@@ -2,9 +2,9 @@ package io.gramme.http.bucket;
 
 import io.gramme.api.buckets.NamePages;
 import io.gramme.api.keys.RefusalText;
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Json;
-import io.gramme.model.Blob;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.listing.Listing.Outcome;
 import io.gramme.service.listing.Listing.Page;

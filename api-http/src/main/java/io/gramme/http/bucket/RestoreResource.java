@@ -1,6 +1,7 @@
 package io.gramme.http.bucket;
 
-import io.gramme.buckets.BucketProperties;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Bucket;
 import io.gramme.documents.KeyPresence;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
@@ -8,7 +9,6 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Segment;
 import io.gramme.http.object.RefusalResponse;
-import io.gramme.model.Bucket;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.listing.Listing;
 import java.time.Duration;

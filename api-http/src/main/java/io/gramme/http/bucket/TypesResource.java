@@ -1,11 +1,11 @@
 package io.gramme.http.bucket;
 
-import io.gramme.buckets.BucketProperties;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Excerpt;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.model.Bucket;
-import io.gramme.model.Excerpt;
 import io.gramme.service.data.Buckets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

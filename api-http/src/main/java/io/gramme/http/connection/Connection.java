@@ -4,7 +4,7 @@ import io.gramme.api.access.Peer;
 import io.gramme.api.access.PlainRequests;
 import io.gramme.api.socket.SocketWait;
 import io.gramme.http.exchange.Client;
-import io.gramme.stats.SlowRequests;
+import io.gramme.platform.stats.SlowRequests;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.gramme.http.connection;
 
+import io.gramme.core.model.Network;
 import io.gramme.http.parser.HeadLimits;
-import io.gramme.model.Network;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;

@@ -1,9 +1,9 @@
 package io.gramme.http.connection;
 
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.parser.RequestReader.Event;
-import io.gramme.model.Blob;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;

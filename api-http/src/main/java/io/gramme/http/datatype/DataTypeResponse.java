@@ -4,9 +4,9 @@ import io.gramme.api.datatypes.DataTypeDocument;
 import io.gramme.api.datatypes.DataTypeRead;
 import io.gramme.api.datatypes.DataTypeRules;
 import io.gramme.api.datatypes.UpdateOutcome;
+import io.gramme.core.model.DataType;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.RefusalResponse;
-import io.gramme.model.DataType;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,11 +1,11 @@
 package io.gramme.http.datatype;
 
-import io.gramme.causality.Context;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.datatypes.Operation;
+import io.gramme.core.causality.Context;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.datatypes.Operation;
+import io.gramme.core.model.DataType;
 import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Request;
-import io.gramme.model.DataType;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

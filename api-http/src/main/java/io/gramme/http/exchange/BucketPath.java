@@ -1,6 +1,6 @@
 package io.gramme.http.exchange;
 
-import io.gramme.model.Bucket;
+import io.gramme.core.model.Bucket;
 
 /**
  * The path by which a client addresses a bucket. Links in the response use the same form.

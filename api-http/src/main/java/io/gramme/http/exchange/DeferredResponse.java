@@ -1,7 +1,7 @@
 package io.gramme.http.exchange;
 
 import io.gramme.api.waiting.Poll;
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;

@@ -1,6 +1,6 @@
 package io.gramme.http.exchange;
 
-import io.gramme.codec.HeaderText;
+import io.gramme.core.codec.HeaderText;
 
 /**
  * One header line.

@@ -1,8 +1,8 @@
 package io.gramme.http.exchange;
 
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Excerpt;
 import io.gramme.documents.Documents;
-import io.gramme.model.Blob;
-import io.gramme.model.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

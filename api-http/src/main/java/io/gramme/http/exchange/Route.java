@@ -1,7 +1,7 @@
 package io.gramme.http.exchange;
 
+import io.gramme.core.model.Bucket;
 import io.gramme.http.exchange.BucketPath.Form;
-import io.gramme.model.Bucket;
 import java.util.List;
 import java.util.stream.Collectors;
 

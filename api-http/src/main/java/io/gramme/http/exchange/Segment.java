@@ -1,7 +1,7 @@
 package io.gramme.http.exchange;
 
-import io.gramme.codec.PercentCode;
-import io.gramme.model.Blob;
+import io.gramme.core.codec.PercentCode;
+import io.gramme.core.model.Blob;
 
 /**
  * One decoded part of a path or a query. {@code .} and {@code ..} have no special meaning.

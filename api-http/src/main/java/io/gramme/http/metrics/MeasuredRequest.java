@@ -4,10 +4,10 @@ import io.gramme.api.metrics.Operation;
 import io.gramme.api.metrics.RequestMetrics;
 import io.gramme.api.metrics.RequestMetrics.Measurement;
 import io.gramme.api.metrics.RequestOutcome;
-import io.gramme.coordination.ReadOutcome;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Status;
+import io.gramme.request.coordination.ReadOutcome;
 
 /** Ends the measurement of a request with the outcome of its response. */
 public record MeasuredRequest(RequestMetrics metrics, Measurement measurement) {

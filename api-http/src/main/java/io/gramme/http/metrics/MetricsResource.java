@@ -1,10 +1,10 @@
 package io.gramme.http.metrics;
 
 import io.gramme.api.metrics.Metrics;
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.model.Blob;
 import java.util.List;
 
 /** {@code /metrics}. Thread-safe. */

@@ -1,6 +1,7 @@
 package io.gramme.http.object;
 
 import io.gramme.api.text.Tag;
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.Body;
 import io.gramme.http.exchange.EntityTags;
 import io.gramme.http.exchange.GzipEncoding;
@@ -9,7 +10,6 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Status;
 import io.gramme.http.object.Conditions.Field;
-import io.gramme.model.Blob;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,13 +2,13 @@ package io.gramme.http.object;
 
 import io.gramme.api.keys.ConsistentChange.Required;
 import io.gramme.api.keys.Revision;
-import io.gramme.consensus.Condition;
 import io.gramme.http.exchange.EntityTags;
 import io.gramme.http.exchange.GzipEncoding;
 import io.gramme.http.exchange.HttpDate;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.Conditions.Field;
+import io.gramme.request.consensus.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.gramme.http.object;
 
-import io.gramme.coordination.Trace;
-import io.gramme.coordination.Trace.Event;
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.model.Blob;
+import io.gramme.request.coordination.Trace;
+import io.gramme.request.coordination.Trace.Event;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

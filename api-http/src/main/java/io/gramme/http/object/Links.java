@@ -1,8 +1,8 @@
 package io.gramme.http.object;
 
 import io.gramme.api.metadata.LinkText;
+import io.gramme.core.model.Bucket;
 import io.gramme.http.exchange.BucketPath;
-import io.gramme.model.Bucket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

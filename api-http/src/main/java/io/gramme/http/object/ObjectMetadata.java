@@ -1,11 +1,11 @@
 package io.gramme.http.object;
 
 import io.gramme.api.keys.KeyRules;
+import io.gramme.core.model.Attributes;
+import io.gramme.core.model.Value.Attribute;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;
-import io.gramme.model.Attributes;
-import io.gramme.model.Value.Attribute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

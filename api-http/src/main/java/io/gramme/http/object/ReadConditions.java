@@ -1,12 +1,12 @@
 package io.gramme.http.object;
 
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.GzipEncoding;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.HttpDate;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.Conditions.Field;
-import io.gramme.model.Blob;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.gramme.http.object;
 
 import io.gramme.api.keys.RefusalText;
-import io.gramme.coordination.Refusal;
 import io.gramme.http.exchange.Response;
+import io.gramme.request.coordination.Refusal;
 
 /** Converts a refusal into a response with its {@linkplain RefusalText sentence}. */
 public record RefusalResponse(Refusal refusal) {

@@ -1,8 +1,8 @@
 package io.gramme.http.object;
 
 import io.gramme.api.text.Tag;
-import io.gramme.causality.Context;
-import io.gramme.causality.Siblings;
+import io.gramme.core.causality.Context;
+import io.gramme.core.causality.Siblings;
 import io.gramme.http.exchange.GzipEncoding;
 import io.gramme.http.exchange.HttpDate;
 import java.util.ArrayList;

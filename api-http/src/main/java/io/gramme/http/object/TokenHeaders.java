@@ -1,14 +1,14 @@
 package io.gramme.http.object;
 
 import io.gramme.api.keys.TokenSession;
-import io.gramme.buckets.BucketProperties;
-import io.gramme.causality.Reconciliation;
-import io.gramme.causality.Token;
-import io.gramme.codec.MalformedBytesException;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.Token;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Key;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.model.Key;
 import io.gramme.service.data.KeyValue;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,11 +1,11 @@
 package io.gramme.http.object;
 
 import io.gramme.api.keys.KeyChange;
-import io.gramme.causality.Context;
-import io.gramme.coordination.ReadOutcome;
+import io.gramme.core.causality.Context;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.Conditions.Field;
+import io.gramme.request.coordination.ReadOutcome;
 import java.util.List;
 import java.util.Optional;
 

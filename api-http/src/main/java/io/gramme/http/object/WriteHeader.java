@@ -1,8 +1,8 @@
 package io.gramme.http.object;
 
-import io.gramme.causality.HybridTime;
-import io.gramme.causality.WriteIdentity;
-import io.gramme.causality.WriteIdentity.Attempt;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.causality.WriteIdentity.Attempt;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.gramme.http.page;
 
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Route;
-import io.gramme.model.Blob;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.gramme.http.parser;
 
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;
-import io.gramme.model.Blob;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;

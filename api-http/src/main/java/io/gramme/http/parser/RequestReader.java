@@ -1,7 +1,7 @@
 package io.gramme.http.parser;
 
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.Response;
-import io.gramme.model.Blob;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.apache.pekko.util.ByteString;

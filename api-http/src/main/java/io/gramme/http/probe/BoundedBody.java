@@ -1,6 +1,6 @@
 package io.gramme.http.probe;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.gramme.http.probe;
 
-import io.gramme.causality.PeerClock;
-import io.gramme.metrics.MetricSample;
-import io.gramme.stats.Metric;
+import io.gramme.core.causality.PeerClock;
+import io.gramme.platform.stats.Metric;
+import io.gramme.service.metrics.MetricSample;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

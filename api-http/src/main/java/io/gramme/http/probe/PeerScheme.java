@@ -1,8 +1,8 @@
 package io.gramme.http.probe;
 
-import io.gramme.access.NodeLevel;
+import io.gramme.cluster.access.NodeLevel;
+import io.gramme.cluster.tls.NodeTls;
 import io.gramme.http.exchange.Status;
-import io.gramme.tls.NodeTls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.gramme.http.probe;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.NodeSelf;
 import io.gramme.http.OperatorPort;
-import io.gramme.model.NodeId;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;

@@ -1,16 +1,16 @@
 package io.gramme.http.probe;
 
+import io.gramme.cluster.liveness.NodeDescriptor;
+import io.gramme.cluster.ringstate.SeedClient;
+import io.gramme.core.model.Endpoint;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.plan.Change;
 import io.gramme.documents.Documents;
 import io.gramme.documents.Rejection;
 import io.gramme.documents.RingExchange;
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.http.exchange.Status;
 import io.gramme.http.probe.HttpPeerProbe.PeerResponse;
-import io.gramme.liveness.NodeDescriptor;
-import io.gramme.model.Endpoint;
-import io.gramme.model.NodeId;
-import io.gramme.ring.plan.Change;
-import io.gramme.ringstate.SeedClient;
 import io.gramme.service.Introduction;
 import io.gramme.service.overview.MemberClient;
 import io.gramme.service.ring.NewNodeClient;

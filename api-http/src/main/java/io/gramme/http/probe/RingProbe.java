@@ -1,12 +1,12 @@
 package io.gramme.http.probe;
 
+import io.gramme.cluster.liveness.FormatVersions;
+import io.gramme.cluster.liveness.PeerProbe;
+import io.gramme.cluster.liveness.ProbeAnswer;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.ReapMark;
+import io.gramme.core.ring.RingId;
 import io.gramme.documents.NodeSelf;
-import io.gramme.liveness.FormatVersions;
-import io.gramme.liveness.PeerProbe;
-import io.gramme.liveness.ProbeAnswer;
-import io.gramme.model.NodeId;
-import io.gramme.model.ReapMark;
-import io.gramme.ring.RingId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

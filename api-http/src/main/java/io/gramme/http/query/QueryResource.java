@@ -5,14 +5,14 @@ import io.gramme.api.limits.Limits;
 import io.gramme.api.query.ClientQuery;
 import io.gramme.api.query.InvalidQueryException;
 import io.gramme.api.query.QueryPages;
-import io.gramme.buckets.BucketProperties;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.quorum.Quorum;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Route;
 import io.gramme.http.object.Parameters;
 import io.gramme.http.object.RefusalResponse;
-import io.gramme.quorum.Quorum;
 import io.gramme.service.query.Queries;
 
 /** Index queries: as one document, or as a stream of parts. Thread-safe. */

@@ -1,9 +1,9 @@
 package io.gramme.http.query;
 
 import io.gramme.api.query.ClientQuery;
-import io.gramme.codec.PercentCode;
-import io.gramme.index.TermEntry;
-import io.gramme.model.Blob;
+import io.gramme.core.codec.PercentCode;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.Blob;
 import java.util.List;
 import java.util.Map;
 

@@ -1,8 +1,8 @@
 package io.gramme.http.route;
 
-import io.gramme.access.GrantScope;
-import io.gramme.access.Permission;
 import io.gramme.api.access.Requirement;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.Permission;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Route;

@@ -5,10 +5,10 @@ import static io.gramme.api.access.Requirement.NOTHING;
 import static io.gramme.http.route.Row.forClients;
 import static io.gramme.http.route.Row.forOperators;
 
-import io.gramme.access.GrantScope;
-import io.gramme.access.Permission;
 import io.gramme.api.access.Requirement;
 import io.gramme.api.access.Requirement.Sender;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.Permission;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Route;
 import io.gramme.http.page.OperatorsPage;

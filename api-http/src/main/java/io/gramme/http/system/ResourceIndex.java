@@ -1,6 +1,6 @@
 package io.gramme.http.system;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,7 +1,11 @@
 package io.gramme.http.system;
 
 import io.gramme.api.limits.MemoryBudget;
-import io.gramme.coordination.Refusal;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.NodeSelf;
 import io.gramme.http.admin.SecurityCounts;
 import io.gramme.http.exchange.Client;
@@ -10,11 +14,7 @@ import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.RefusalResponse;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Excerpt;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
+import io.gramme.request.coordination.Refusal;
 import io.gramme.service.status.Admin;
 import io.gramme.service.status.Admin.Readiness;
 import java.io.IOException;

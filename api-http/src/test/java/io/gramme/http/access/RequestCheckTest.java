@@ -2,17 +2,17 @@ package io.gramme.http.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.access.AccessLevel;
-import io.gramme.access.ClientLevel;
-import io.gramme.access.GrantScope;
-import io.gramme.access.NodeLevel;
-import io.gramme.access.Permission;
 import io.gramme.api.access.AccessCheck;
 import io.gramme.api.access.AuditLog;
 import io.gramme.api.access.Credentials;
+import io.gramme.cluster.access.AccessLevel;
+import io.gramme.cluster.access.ClientLevel;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.NodeLevel;
+import io.gramme.cluster.access.Permission;
+import io.gramme.core.model.Network;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
-import io.gramme.model.Network;
 import io.gramme.service.security.Access;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

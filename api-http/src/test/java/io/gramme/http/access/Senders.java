@@ -1,11 +1,11 @@
 package io.gramme.http.access;
 
 import io.gramme.api.access.Peer;
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.RequestTarget;
-import io.gramme.model.Blob;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.gramme.http.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gramme.model.BuildVersion;
+import io.gramme.core.model.BuildVersion;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package io.gramme.http.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.Json;
-import io.gramme.model.Blob;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.gramme.http.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.http.metrics.Exposition;
-import io.gramme.model.NodeId;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Map;

@@ -3,11 +3,11 @@ package io.gramme.http.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gramme.causality.Dot;
-import io.gramme.causality.HybridTime;
-import io.gramme.causality.Token;
-import io.gramme.causality.VersionVector;
-import io.gramme.model.Key;
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Token;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.model.Key;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,8 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.gramme.causality.SteadyClock;
 import io.gramme.config.Configuration;
+import io.gramme.core.causality.SteadyClock;
+import io.gramme.core.model.Host;
 import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpSettings;
 import io.gramme.http.OperatorPort;
@@ -15,7 +16,6 @@ import io.gramme.http.probe.PeerClocks;
 import io.gramme.http.probe.PeerVersions;
 import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
-import io.gramme.model.Host;
 import io.gramme.node.Node;
 import io.gramme.pb.PbPort;
 import io.gramme.pb.connection.ConnectionSettings;

@@ -66,14 +66,16 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage(
               "io.gramme.storage..",
-              "io.gramme.vnode..",
-              "io.gramme.liveness..",
-              "io.gramme.ringstate..",
-              "io.gramme.ring..",
-              "io.gramme.hints..",
-              "io.gramme.antientropy..",
-              "io.gramme.merkle..",
-              "io.gramme.wire..",
+              "io.gramme.service.backup.files..",
+              "io.gramme.replica.vnode..",
+              "io.gramme.cluster.liveness..",
+              "io.gramme.cluster.ringstate..",
+              "io.gramme.core.ring..",
+              "io.gramme.replica.hints..",
+              "io.gramme.repair.antientropy..",
+              "io.gramme.repair.enrolment..",
+              "io.gramme.core.merkle..",
+              "io.gramme.platform.wire..",
               "org.iq80..",
               "org.fusesource..");
 

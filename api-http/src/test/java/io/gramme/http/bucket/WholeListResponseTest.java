@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.api.buckets.NamePages;
 import io.gramme.api.limits.ByteBudget;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
 import io.gramme.http.exchange.DeferredResponse.Later;
 import io.gramme.http.exchange.Response;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.listing.Listing.Keys;
 import io.gramme.service.listing.Listing.Outcome;

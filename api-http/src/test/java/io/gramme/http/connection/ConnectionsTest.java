@@ -6,7 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import io.gramme.api.access.PlainRequests;
 import io.gramme.api.socket.OpenFiles;
 import io.gramme.http.HttpSettings;
-import io.gramme.stats.SlowRequests;
+import io.gramme.platform.stats.SlowRequests;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;

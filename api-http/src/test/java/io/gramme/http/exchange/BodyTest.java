@@ -2,7 +2,7 @@ package io.gramme.http.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

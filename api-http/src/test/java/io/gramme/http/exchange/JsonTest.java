@@ -3,7 +3,7 @@ package io.gramme.http.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchIllegalArgumentException;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;

@@ -2,12 +2,12 @@ package io.gramme.http.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.coordination.Trace;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.NodeId;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Response;
-import io.gramme.model.Blob;
-import io.gramme.model.NodeId;
+import io.gramme.request.coordination.Trace;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

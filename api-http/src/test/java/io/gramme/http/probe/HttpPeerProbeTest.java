@@ -3,8 +3,8 @@ package io.gramme.http.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.NodeSelf;
-import io.gramme.model.NodeId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

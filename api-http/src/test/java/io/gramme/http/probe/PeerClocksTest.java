@@ -3,8 +3,8 @@ package io.gramme.http.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.gramme.metrics.MetricSample;
-import io.gramme.stats.Metric;
+import io.gramme.platform.stats.Metric;
+import io.gramme.service.metrics.MetricSample;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.assertj.core.data.Offset;

@@ -2,12 +2,12 @@ package io.gramme.http.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.model.Host;
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.AccessCounts;
 import io.gramme.documents.Documents;
 import io.gramme.documents.NodeSelf;
 import io.gramme.http.OperatorPort;
-import io.gramme.model.Host;
-import io.gramme.model.NodeId;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

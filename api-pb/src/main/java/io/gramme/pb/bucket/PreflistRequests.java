@@ -1,8 +1,7 @@
 package io.gramme.pb.bucket;
 
-import io.gramme.coordination.ReadTargets;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
 import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.Reply;
 import io.gramme.pb.field.Bytes;
@@ -11,6 +10,7 @@ import io.gramme.pb.field.RejectedException;
 import io.gramme.pb.wire.PreflistItem;
 import io.gramme.pb.wire.PreflistRequest;
 import io.gramme.pb.wire.PreflistResponse;
+import io.gramme.request.coordination.ReadTargets;
 import java.util.concurrent.CompletionStage;
 
 /** The request for the nodes that a read of a key would ask now. */

@@ -1,7 +1,7 @@
 package io.gramme.pb.bucket;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.gramme.buckets.BucketProperties;
+import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.pb.field.RejectedException;
 import io.gramme.pb.wire.Props;
 import java.util.HashMap;

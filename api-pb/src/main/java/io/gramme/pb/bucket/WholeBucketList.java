@@ -3,7 +3,7 @@ package io.gramme.pb.bucket;
 import io.gramme.api.buckets.NamePages;
 import io.gramme.api.buckets.WholeList;
 import io.gramme.api.limits.ByteBudget;
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import io.gramme.pb.exchange.Reply;
 import io.gramme.pb.field.Bytes;
 import io.gramme.pb.field.ErrorText;

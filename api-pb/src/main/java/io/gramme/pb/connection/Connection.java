@@ -4,12 +4,12 @@ import io.gramme.api.access.Peer;
 import io.gramme.api.socket.ServerTls;
 import io.gramme.api.socket.SocketOwner;
 import io.gramme.api.socket.SocketWait;
-import io.gramme.model.Network;
+import io.gramme.core.model.Network;
 import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.PortServices;
 import io.gramme.pb.frame.FrameHead;
 import io.gramme.pb.route.Exchange;
-import io.gramme.stats.SlowRequests;
+import io.gramme.platform.stats.SlowRequests;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 

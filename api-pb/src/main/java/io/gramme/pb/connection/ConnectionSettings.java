@@ -1,6 +1,6 @@
 package io.gramme.pb.connection;
 
-import io.gramme.model.Network;
+import io.gramme.core.model.Network;
 import java.time.Duration;
 import java.util.List;
 

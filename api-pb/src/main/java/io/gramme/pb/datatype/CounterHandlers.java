@@ -1,11 +1,11 @@
 package io.gramme.pb.datatype;
 
 import com.google.protobuf.ByteString;
-import io.gramme.access.Permission;
 import io.gramme.api.access.Requirement;
 import io.gramme.api.datatypes.RequestedUpdate;
-import io.gramme.datatypes.Operation;
-import io.gramme.model.DataType;
+import io.gramme.cluster.access.Permission;
+import io.gramme.core.datatypes.Operation;
+import io.gramme.core.model.DataType;
 import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.Needs;
 import io.gramme.pb.exchange.Reply;

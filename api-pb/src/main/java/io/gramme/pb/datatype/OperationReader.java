@@ -2,11 +2,11 @@ package io.gramme.pb.datatype;
 
 import com.google.protobuf.ByteString;
 import io.gramme.api.datatypes.DataTypeRules;
-import io.gramme.datatypes.Field;
-import io.gramme.datatypes.Operation;
-import io.gramme.model.Blob;
-import io.gramme.model.DataType;
-import io.gramme.model.Excerpt;
+import io.gramme.core.datatypes.Field;
+import io.gramme.core.datatypes.Operation;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.Excerpt;
 import io.gramme.pb.field.Bytes;
 import io.gramme.pb.field.RejectedException;
 import io.gramme.pb.wire.MapField;

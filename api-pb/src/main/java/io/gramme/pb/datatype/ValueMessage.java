@@ -1,9 +1,9 @@
 package io.gramme.pb.datatype;
 
 import com.google.protobuf.ByteString;
-import io.gramme.datatypes.DataValue;
-import io.gramme.datatypes.Field;
-import io.gramme.model.DataType;
+import io.gramme.core.datatypes.DataValue;
+import io.gramme.core.datatypes.Field;
+import io.gramme.core.model.DataType;
 import io.gramme.pb.field.Bytes;
 import io.gramme.pb.wire.MapEntry;
 import io.gramme.pb.wire.MapField;

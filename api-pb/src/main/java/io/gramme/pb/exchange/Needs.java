@@ -1,11 +1,11 @@
 package io.gramme.pb.exchange;
 
 import com.google.protobuf.ByteString;
-import io.gramme.access.GrantScope;
-import io.gramme.access.Permission;
 import io.gramme.api.access.Requirement;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.Permission;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
 
 /** What the sender of a message needs, by the names in the message. They may be invalid. */
 public final class Needs {

@@ -2,7 +2,7 @@ package io.gramme.pb.field;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 
 /** Converts between the bytes of messages and those of the store. */
 public final class Bytes {

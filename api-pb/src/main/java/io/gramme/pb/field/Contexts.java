@@ -1,9 +1,9 @@
 package io.gramme.pb.field;
 
 import com.google.protobuf.ByteString;
-import io.gramme.causality.Context;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.model.Blob;
+import io.gramme.core.causality.Context;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Blob;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 

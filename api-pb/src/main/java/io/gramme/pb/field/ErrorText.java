@@ -2,8 +2,8 @@ package io.gramme.pb.field;
 
 import io.gramme.api.keys.RefusalText;
 import io.gramme.api.metrics.RequestOutcome;
-import io.gramme.coordination.Refusal;
 import io.gramme.pb.exchange.Reply;
+import io.gramme.request.coordination.Refusal;
 import java.util.Locale;
 import java.util.Optional;
 

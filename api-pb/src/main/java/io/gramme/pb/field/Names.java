@@ -2,10 +2,10 @@ package io.gramme.pb.field;
 
 import com.google.protobuf.ByteString;
 import io.gramme.api.keys.KeyRules;
-import io.gramme.buckets.BucketProperties;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Excerpt;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Excerpt;
 import io.gramme.service.data.Buckets;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.gramme.pb.field;
 
-import io.gramme.buckets.BucketProperties;
-import io.gramme.coordination.ReadOptions;
-import io.gramme.coordination.ReadOptions.Flag;
-import io.gramme.coordination.Refusal;
-import io.gramme.coordination.WriteOptions;
-import io.gramme.coordination.WriteOptions.SyncOnWrite;
-import io.gramme.quorum.Quorum;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.quorum.Quorum;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOptions.Flag;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.WriteOptions;
+import io.gramme.request.coordination.WriteOptions.SyncOnWrite;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package io.gramme.pb.field;
 
-import io.gramme.quorum.Quorum;
+import io.gramme.core.quorum.Quorum;
 
 /** The code of quorums in requests and properties: four of the highest numbers are words. */
 public final class QuorumNumber {

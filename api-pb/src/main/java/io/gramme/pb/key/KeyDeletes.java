@@ -1,13 +1,12 @@
 package io.gramme.pb.key;
 
-import io.gramme.access.Permission;
 import io.gramme.api.access.Requirement;
 import io.gramme.api.keys.ConsistentChange;
 import io.gramme.api.keys.KeyChange;
 import io.gramme.api.metrics.RequestOutcome;
-import io.gramme.causality.Context;
-import io.gramme.coordination.WriteOutcome;
-import io.gramme.model.Key;
+import io.gramme.cluster.access.Permission;
+import io.gramme.core.causality.Context;
+import io.gramme.core.model.Key;
 import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.Needs;
 import io.gramme.pb.exchange.Reply;
@@ -18,6 +17,7 @@ import io.gramme.pb.field.Names;
 import io.gramme.pb.field.Options;
 import io.gramme.pb.field.RejectedException;
 import io.gramme.pb.wire.DeleteRequest;
+import io.gramme.request.coordination.WriteOutcome;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 

@@ -1,12 +1,10 @@
 package io.gramme.pb.key;
 
-import io.gramme.access.Permission;
 import io.gramme.api.access.Requirement;
 import io.gramme.api.metrics.RequestOutcome;
-import io.gramme.causality.Context;
-import io.gramme.coordination.ReadOptions;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.model.Key;
+import io.gramme.cluster.access.Permission;
+import io.gramme.core.causality.Context;
+import io.gramme.core.model.Key;
 import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.Needs;
 import io.gramme.pb.exchange.Reply;
@@ -18,6 +16,8 @@ import io.gramme.pb.field.Options;
 import io.gramme.pb.field.RejectedException;
 import io.gramme.pb.wire.GetRequest;
 import io.gramme.pb.wire.GetResponse;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 

@@ -1,18 +1,16 @@
 package io.gramme.pb.key;
 
-import io.gramme.access.Permission;
 import io.gramme.api.access.Requirement;
 import io.gramme.api.datatypes.DataTypeRules;
 import io.gramme.api.keys.ConsistentChange;
 import io.gramme.api.keys.KeyChange;
 import io.gramme.api.metrics.RequestOutcome;
-import io.gramme.buckets.BucketProperties;
-import io.gramme.causality.Context;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.WriteOutcome;
-import io.gramme.model.DataType;
-import io.gramme.model.Key;
-import io.gramme.model.Value;
+import io.gramme.cluster.access.Permission;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.causality.Context;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
 import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.Needs;
 import io.gramme.pb.exchange.Reply;
@@ -25,6 +23,8 @@ import io.gramme.pb.field.Options;
 import io.gramme.pb.field.RejectedException;
 import io.gramme.pb.wire.PutRequest;
 import io.gramme.pb.wire.PutResponse;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.WriteOutcome;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 

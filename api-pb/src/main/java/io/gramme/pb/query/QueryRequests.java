@@ -1,13 +1,14 @@
 package io.gramme.pb.query;
 
-import io.gramme.access.Permission;
 import io.gramme.api.access.Requirement;
 import io.gramme.api.query.ClientQuery;
 import io.gramme.api.query.InvalidQueryException;
 import io.gramme.api.query.QueryFields;
 import io.gramme.api.query.QueryPages;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
+import io.gramme.cluster.access.Permission;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.quorum.Quorum;
 import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.Needs;
 import io.gramme.pb.exchange.Reply;
@@ -15,7 +16,6 @@ import io.gramme.pb.field.Bytes;
 import io.gramme.pb.field.Names;
 import io.gramme.pb.field.RejectedException;
 import io.gramme.pb.wire.IndexRequest;
-import io.gramme.quorum.Quorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

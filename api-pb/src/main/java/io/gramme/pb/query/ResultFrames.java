@@ -3,7 +3,7 @@ package io.gramme.pb.query;
 import io.gramme.api.metrics.RequestOutcome;
 import io.gramme.api.query.ClientQuery;
 import io.gramme.api.query.QueryPages;
-import io.gramme.index.TermEntry;
+import io.gramme.core.index.TermEntry;
 import io.gramme.pb.exchange.Reply;
 import io.gramme.pb.field.Bytes;
 import io.gramme.pb.field.ErrorText;

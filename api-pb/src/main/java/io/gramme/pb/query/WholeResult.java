@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.gramme.api.buckets.WholeList;
 import io.gramme.api.metrics.RequestOutcome;
 import io.gramme.api.query.QueryPages;
-import io.gramme.index.TermEntry;
+import io.gramme.core.index.TermEntry;
 import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.Reply;
 import io.gramme.pb.field.ErrorText;

@@ -1,14 +1,14 @@
 package io.gramme.pb.route;
 
-import static io.gramme.access.Permission.GET_BUCKET;
-import static io.gramme.access.Permission.GET_BUCKET_TYPE;
-import static io.gramme.access.Permission.GET_PREFLIST;
-import static io.gramme.access.Permission.LIST_BUCKETS;
-import static io.gramme.access.Permission.LIST_KEYS;
-import static io.gramme.access.Permission.SET_BUCKET;
-import static io.gramme.access.Permission.SET_BUCKET_TYPE;
 import static io.gramme.api.access.Requirement.ANY_USER;
 import static io.gramme.api.access.Requirement.NOTHING;
+import static io.gramme.cluster.access.Permission.GET_BUCKET;
+import static io.gramme.cluster.access.Permission.GET_BUCKET_TYPE;
+import static io.gramme.cluster.access.Permission.GET_PREFLIST;
+import static io.gramme.cluster.access.Permission.LIST_BUCKETS;
+import static io.gramme.cluster.access.Permission.LIST_KEYS;
+import static io.gramme.cluster.access.Permission.SET_BUCKET;
+import static io.gramme.cluster.access.Permission.SET_BUCKET_TYPE;
 
 import com.google.protobuf.Empty;
 import io.gramme.api.metrics.Operation;

@@ -12,7 +12,7 @@ import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.metrics.Operation;
 import io.gramme.api.metrics.RequestMetrics;
 import io.gramme.api.metrics.RequestOutcome;
-import io.gramme.model.Bucket;
+import io.gramme.core.model.Bucket;
 import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.Reply;
 import io.gramme.pb.field.RejectedException;

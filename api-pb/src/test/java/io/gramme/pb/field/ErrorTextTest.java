@@ -4,9 +4,9 @@ import static io.gramme.api.metrics.RequestOutcome.CONFLICT;
 import static io.gramme.api.metrics.RequestOutcome.UNAVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.coordination.Refusal;
+import io.gramme.core.quorum.Requirement;
 import io.gramme.pb.exchange.Reply;
-import io.gramme.quorum.Requirement;
+import io.gramme.request.coordination.Refusal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,10 +2,10 @@ package io.gramme.pb.field;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.buckets.BucketProperties;
-import io.gramme.coordination.ReadOptions;
-import io.gramme.coordination.WriteOptions;
-import io.gramme.quorum.Quorum;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.quorum.Quorum;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.WriteOptions;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

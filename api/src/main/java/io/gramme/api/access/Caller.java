@@ -1,6 +1,6 @@
 package io.gramme.api.access;
 
-import io.gramme.access.User;
+import io.gramme.cluster.access.User;
 import java.util.Locale;
 
 /** The sender of a request, as its credentials show. */

@@ -1,6 +1,6 @@
 package io.gramme.api.access;
 
-import io.gramme.access.NodeLevel;
+import io.gramme.cluster.access.NodeLevel;
 import io.gramme.service.security.Access;
 
 /**

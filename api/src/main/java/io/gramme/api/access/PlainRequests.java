@@ -1,6 +1,6 @@
 package io.gramme.api.access;
 
-import io.gramme.stats.LastHour;
+import io.gramme.platform.stats.LastHour;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;

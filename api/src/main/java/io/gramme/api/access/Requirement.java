@@ -1,9 +1,9 @@
 package io.gramme.api.access;
 
-import io.gramme.access.GrantScope;
-import io.gramme.access.Permission;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.Permission;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.gramme.api.buckets;
 
-import io.gramme.coordination.Refusal;
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
+import io.gramme.request.coordination.Refusal;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.listing.Listing.Outcome;
 import io.gramme.service.listing.Listing.Page;

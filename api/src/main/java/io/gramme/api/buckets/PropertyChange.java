@@ -1,6 +1,6 @@
 package io.gramme.api.buckets;
 
-import io.gramme.buckets.BucketProperties;
+import io.gramme.cluster.buckets.BucketProperties;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

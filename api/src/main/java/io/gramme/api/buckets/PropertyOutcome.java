@@ -1,7 +1,7 @@
 package io.gramme.api.buckets;
 
-import io.gramme.buckets.PropertyRules.Problem;
-import io.gramme.model.Excerpt;
+import io.gramme.cluster.buckets.PropertyRules.Problem;
+import io.gramme.core.model.Excerpt;
 import java.util.List;
 import java.util.stream.Collectors;
 

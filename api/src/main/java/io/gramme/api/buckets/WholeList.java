@@ -1,7 +1,7 @@
 package io.gramme.api.buckets;
 
 import io.gramme.api.limits.ByteBudget;
-import io.gramme.coordination.Refusal;
+import io.gramme.request.coordination.Refusal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

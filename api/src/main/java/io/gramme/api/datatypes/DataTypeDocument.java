@@ -2,12 +2,12 @@ package io.gramme.api.datatypes;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.gramme.causality.Siblings;
-import io.gramme.datatypes.DataValue;
-import io.gramme.datatypes.StateAsValue;
-import io.gramme.model.Blob;
-import io.gramme.model.DataType;
-import io.gramme.model.Value;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.datatypes.DataValue;
+import io.gramme.core.datatypes.StateAsValue;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.Value;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;

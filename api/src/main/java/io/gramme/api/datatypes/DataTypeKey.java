@@ -1,16 +1,16 @@
 package io.gramme.api.datatypes;
 
-import io.gramme.buckets.BucketProperties;
-import io.gramme.causality.Context;
-import io.gramme.causality.Siblings;
-import io.gramme.coordination.ReadOptions;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.Refusal;
-import io.gramme.coordination.WriteOutcome;
-import io.gramme.datatypes.DataValue;
-import io.gramme.datatypes.Operation;
-import io.gramme.model.DataType;
-import io.gramme.model.Key;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.causality.Context;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.datatypes.DataValue;
+import io.gramme.core.datatypes.Operation;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.Key;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.data.OldCounters;

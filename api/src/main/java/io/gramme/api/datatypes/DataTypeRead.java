@@ -1,9 +1,9 @@
 package io.gramme.api.datatypes;
 
-import io.gramme.causality.Context;
-import io.gramme.causality.Siblings;
-import io.gramme.coordination.Refusal;
-import io.gramme.datatypes.DataValue;
+import io.gramme.core.causality.Context;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.datatypes.DataValue;
+import io.gramme.request.coordination.Refusal;
 
 /** The outcome of a read of a convergent data type. */
 public sealed interface DataTypeRead {

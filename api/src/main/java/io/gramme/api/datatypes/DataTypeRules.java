@@ -1,6 +1,6 @@
 package io.gramme.api.datatypes;
 
-import io.gramme.model.DataType;
+import io.gramme.core.model.DataType;
 import java.util.Optional;
 
 /** The limits and sentences of requests for convergent data types. */

@@ -1,9 +1,9 @@
 package io.gramme.api.datatypes;
 
-import io.gramme.causality.Context;
-import io.gramme.coordination.ReadOptions;
-import io.gramme.coordination.WriteOptions;
-import io.gramme.datatypes.Operation;
+import io.gramme.core.causality.Context;
+import io.gramme.core.datatypes.Operation;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.WriteOptions;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package io.gramme.api.datatypes;
 
-import io.gramme.coordination.Refusal;
+import io.gramme.request.coordination.Refusal;
 
 /** The outcome of an update of a convergent data type. */
 public sealed interface UpdateOutcome {

@@ -1,12 +1,12 @@
 package io.gramme.api.keys;
 
-import io.gramme.causality.Context;
-import io.gramme.consensus.Condition;
-import io.gramme.coordination.Refusal;
-import io.gramme.coordination.WriteOptions;
-import io.gramme.coordination.WriteOutcome;
-import io.gramme.model.Key;
-import io.gramme.model.Value;
+import io.gramme.core.causality.Context;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
+import io.gramme.request.consensus.Condition;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.WriteOptions;
+import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.KeyValue;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.gramme.api.keys;
 
-import io.gramme.causality.Context;
-import io.gramme.coordination.ReadOptions;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.Refusal;
-import io.gramme.coordination.WriteOptions;
-import io.gramme.coordination.WriteOutcome;
-import io.gramme.model.Key;
-import io.gramme.model.Value;
+import io.gramme.core.causality.Context;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.WriteOptions;
+import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.KeyValue;
 import java.time.Duration;
 import java.util.Optional;

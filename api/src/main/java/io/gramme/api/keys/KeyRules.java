@@ -2,13 +2,13 @@ package io.gramme.api.keys;
 
 import io.gramme.api.limits.Limits;
 import io.gramme.api.text.Tag;
-import io.gramme.index.RecordTerms;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Excerpt;
-import io.gramme.model.Key;
-import io.gramme.model.Value;
-import io.gramme.model.Value.Attribute;
+import io.gramme.core.index.RecordTerms;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
+import io.gramme.core.model.Value.Attribute;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.gramme.api.keys;
 
-import io.gramme.coordination.Refusal;
-import io.gramme.model.NodeId;
-import io.gramme.quorum.Requirement;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.quorum.Requirement;
+import io.gramme.request.coordination.Refusal;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,10 +1,10 @@
 package io.gramme.api.keys;
 
 import io.gramme.api.text.Tag;
-import io.gramme.causality.Ballots;
-import io.gramme.causality.Context;
-import io.gramme.causality.Siblings;
-import io.gramme.consensus.Condition;
+import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.Context;
+import io.gramme.core.causality.Siblings;
+import io.gramme.request.consensus.Condition;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

@@ -1,6 +1,6 @@
 package io.gramme.api.metadata;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 
 /**
  * The content type of a value, with its charset apart. Clients select their decoder by the type

@@ -1,9 +1,9 @@
 package io.gramme.api.metadata;
 
-import io.gramme.codec.PercentCode;
-import io.gramme.model.Attributes;
-import io.gramme.model.Blob;
-import io.gramme.model.Value.Attribute;
+import io.gramme.core.codec.PercentCode;
+import io.gramme.core.model.Attributes;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Value.Attribute;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.gramme.api.metadata;
 
-import io.gramme.codec.HeaderText;
-import io.gramme.model.Blob;
+import io.gramme.core.codec.HeaderText;
+import io.gramme.core.model.Blob;
 
 /** The bytes that a header can contain (RFC 9110, section 5), and their stored text. */
 final class HeaderSyntax {

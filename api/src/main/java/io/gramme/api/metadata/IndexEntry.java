@@ -1,7 +1,7 @@
 package io.gramme.api.metadata;
 
-import io.gramme.model.Attributes;
-import io.gramme.model.Blob;
+import io.gramme.core.model.Attributes;
+import io.gramme.core.model.Blob;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,7 @@
 package io.gramme.api.metadata;
 
-import io.gramme.codec.PercentCode;
-import io.gramme.model.Blob;
+import io.gramme.core.codec.PercentCode;
+import io.gramme.core.model.Blob;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 

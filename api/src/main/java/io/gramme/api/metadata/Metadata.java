@@ -1,9 +1,9 @@
 package io.gramme.api.metadata;
 
-import io.gramme.model.Attributes;
-import io.gramme.model.Blob;
-import io.gramme.model.Value;
-import io.gramme.model.Value.Attribute;
+import io.gramme.core.model.Attributes;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Value;
+import io.gramme.core.model.Value.Attribute;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.gramme.api.metrics;
 
-import io.gramme.metrics.MetricSample;
-import io.gramme.model.BuildVersion;
-import io.gramme.stats.DeprecatedMetrics;
-import io.gramme.stats.DeprecatedMetrics.Series;
-import io.gramme.stats.Metric;
+import io.gramme.core.model.BuildVersion;
+import io.gramme.platform.stats.DeprecatedMetrics;
+import io.gramme.platform.stats.DeprecatedMetrics.Series;
+import io.gramme.platform.stats.Metric;
+import io.gramme.service.metrics.MetricSample;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;

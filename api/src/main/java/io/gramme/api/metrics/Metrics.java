@@ -1,8 +1,8 @@
 package io.gramme.api.metrics;
 
-import io.gramme.metrics.MetricSample;
-import io.gramme.metrics.MetricSource;
-import io.gramme.stats.Metric;
+import io.gramme.platform.stats.Metric;
+import io.gramme.service.metrics.MetricSample;
+import io.gramme.service.metrics.MetricSource;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;

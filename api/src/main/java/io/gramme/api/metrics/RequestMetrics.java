@@ -1,6 +1,6 @@
 package io.gramme.api.metrics;
 
-import io.gramme.coordination.ReadOutcome;
+import io.gramme.request.coordination.ReadOutcome;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,8 +1,8 @@
 package io.gramme.api.query;
 
-import io.gramme.index.Query;
-import io.gramme.index.TermEntry;
-import io.gramme.model.Blob;
+import io.gramme.core.index.Query;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.Blob;
 
 /**
  * A valid query, with the part and the form of the results that its client requests.

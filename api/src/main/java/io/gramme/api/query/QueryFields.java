@@ -1,15 +1,15 @@
 package io.gramme.api.query;
 
 import io.gramme.api.keys.KeyRules;
-import io.gramme.index.Continuation;
-import io.gramme.index.IndexName;
-import io.gramme.index.Query;
-import io.gramme.index.Term;
-import io.gramme.index.TermEntry;
-import io.gramme.index.TermExpression;
-import io.gramme.index.TermRange;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
+import io.gramme.core.index.Continuation;
+import io.gramme.core.index.IndexName;
+import io.gramme.core.index.Query;
+import io.gramme.core.index.Term;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermExpression;
+import io.gramme.core.index.TermRange;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
 import java.util.List;
 
 /**

@@ -2,10 +2,10 @@ package io.gramme.api.query;
 
 import io.gramme.api.buckets.PageInProgress;
 import io.gramme.api.buckets.WholeList;
-import io.gramme.coordination.Refusal;
-import io.gramme.index.Continuation;
-import io.gramme.index.TermEntry;
-import io.gramme.quorum.Quorum;
+import io.gramme.core.index.Continuation;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.quorum.Quorum;
+import io.gramme.request.coordination.Refusal;
 import io.gramme.service.query.Queries;
 import io.gramme.service.query.Queries.Outcome;
 import io.gramme.service.query.Queries.Page;

@@ -1,8 +1,8 @@
 package io.gramme.api.socket;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import io.gramme.tls.Certificates;
-import io.gramme.tls.RefusalLog;
+import io.gramme.cluster.tls.Certificates;
+import io.gramme.cluster.tls.RefusalLog;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.Executor;

@@ -1,10 +1,10 @@
 package io.gramme.api.socket;
 
-import io.gramme.stats.Delays;
-import io.gramme.stats.SlowRequest;
-import io.gramme.stats.SlowRequest.Step;
-import io.gramme.stats.SlowRequests;
-import io.gramme.stats.Wait;
+import io.gramme.platform.stats.Delays;
+import io.gramme.platform.stats.SlowRequest;
+import io.gramme.platform.stats.SlowRequest.Step;
+import io.gramme.platform.stats.SlowRequests;
+import io.gramme.platform.stats.Wait;
 import java.util.List;
 
 /**

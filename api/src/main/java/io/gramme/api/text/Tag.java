@@ -1,8 +1,8 @@
 package io.gramme.api.text;
 
-import io.gramme.causality.Dot;
-import io.gramme.causality.VersionVector;
-import io.gramme.codec.ByteWriter;
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.codec.ByteWriter;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.gramme.access.GrantScope;
-import io.gramme.access.Permission;
 import io.gramme.api.access.Attempt.Kind;
 import io.gramme.api.metrics.RequestOutcome;
-import io.gramme.model.Bucket;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.Permission;
+import io.gramme.core.model.Bucket;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,12 +3,12 @@ package io.gramme.api.metadata;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.index.IndexName;
-import io.gramme.index.IndexTerm;
-import io.gramme.index.RecordTerms;
-import io.gramme.model.Blob;
-import io.gramme.model.Value;
-import io.gramme.model.Value.Attribute;
+import io.gramme.core.index.IndexName;
+import io.gramme.core.index.IndexTerm;
+import io.gramme.core.index.RecordTerms;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Value;
+import io.gramme.core.model.Value.Attribute;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

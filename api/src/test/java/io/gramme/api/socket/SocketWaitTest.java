@@ -2,8 +2,8 @@ package io.gramme.api.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.stats.SlowRequests;
-import io.gramme.stats.Wait;
+import io.gramme.platform.stats.SlowRequests;
+import io.gramme.platform.stats.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

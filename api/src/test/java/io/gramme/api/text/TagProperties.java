@@ -2,7 +2,7 @@ package io.gramme.api.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.causality.Dot;
+import io.gramme.core.causality.Dot;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import net.jqwik.api.ForAll;

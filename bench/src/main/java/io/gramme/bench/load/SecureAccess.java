@@ -1,8 +1,8 @@
 package io.gramme.bench.load;
 
+import io.gramme.cluster.tls.Authorities;
+import io.gramme.cluster.tls.Pem;
 import io.gramme.config.TextFile;
-import io.gramme.tls.Authorities;
-import io.gramme.tls.Pem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

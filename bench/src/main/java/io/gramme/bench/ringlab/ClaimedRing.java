@@ -1,8 +1,8 @@
 package io.gramme.bench.ringlab;
 
-import io.gramme.model.Member;
-import io.gramme.model.NodeId;
-import io.gramme.ring.claim.Claim;
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.claim.Claim;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.gramme.bench.ringlab;
 
-import io.gramme.model.Partitions;
-import io.gramme.ring.claim.Claim;
+import io.gramme.core.model.Partitions;
+import io.gramme.core.ring.claim.Claim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,7 +1,7 @@
 package io.gramme.bench.micro;
 
-import io.gramme.merkle.HashTree;
-import io.gramme.merkle.TreeShape;
+import io.gramme.core.merkle.HashTree;
+import io.gramme.core.merkle.TreeShape;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

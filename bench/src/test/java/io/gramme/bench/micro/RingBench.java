@@ -1,12 +1,12 @@
 package io.gramme.bench.micro;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.ByteWriter;
-import io.gramme.model.Key;
-import io.gramme.model.Member;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
-import io.gramme.ring.RingVersion;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;

@@ -1,15 +1,15 @@
 package io.gramme.bench.micro;
 
-import io.gramme.causality.Dot;
-import io.gramme.causality.HybridTime;
-import io.gramme.causality.Reconciliation;
-import io.gramme.causality.ReplicationPolicy;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.Version;
-import io.gramme.causality.VersionVector;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
-import io.gramme.model.Value;
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Value;
 import java.util.List;
 
 /** The data of the measurements. */

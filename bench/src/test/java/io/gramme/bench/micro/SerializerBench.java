@@ -1,15 +1,15 @@
 package io.gramme.bench.micro;
 
 import com.typesafe.config.ConfigFactory;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.VersionVector;
-import io.gramme.model.Durability;
-import io.gramme.vnode.VnodeProtocol.Get;
-import io.gramme.vnode.VnodeProtocol.KeyRead;
-import io.gramme.vnode.VnodeProtocol.Merge;
-import io.gramme.vnode.VnodeProtocol.MergeCause;
-import io.gramme.vnode.VnodeProtocol.Reply;
-import io.gramme.vnode.VnodeSerializer;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.model.Durability;
+import io.gramme.replica.vnode.VnodeProtocol.Get;
+import io.gramme.replica.vnode.VnodeProtocol.KeyRead;
+import io.gramme.replica.vnode.VnodeProtocol.Merge;
+import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.VnodeSerializer;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.ActorSystem;

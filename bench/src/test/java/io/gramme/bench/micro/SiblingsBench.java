@@ -1,9 +1,9 @@
 package io.gramme.bench.micro;
 
-import io.gramme.causality.Siblings;
-import io.gramme.causality.VersionVector;
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.ByteWriter;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

@@ -1,11 +1,11 @@
 package io.gramme.bench.micro;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.VersionVector;
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;

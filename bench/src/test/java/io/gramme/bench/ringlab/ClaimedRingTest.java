@@ -2,10 +2,10 @@ package io.gramme.bench.ringlab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.codec.ByteWriter;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
-import io.gramme.ring.RingVersion;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

@@ -1,15 +1,15 @@
 package io.gramme.cli.backup;
 
-import io.gramme.causality.Ballots;
-import io.gramme.causality.Siblings;
 import io.gramme.cli.records.RecordSender;
 import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.terminal.ProgressMeter;
-import io.gramme.model.Bucket;
-import io.gramme.model.Key;
+import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
 import io.gramme.service.backup.RecordBatch;
-import io.gramme.storage.backup.BackupSet;
-import io.gramme.storage.backup.KeyCounts;
+import io.gramme.service.backup.files.BackupSet;
+import io.gramme.service.backup.files.KeyCounts;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

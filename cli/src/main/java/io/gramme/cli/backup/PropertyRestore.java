@@ -1,15 +1,15 @@
 package io.gramme.cli.backup;
 
-import io.gramme.buckets.BucketCatalog;
-import io.gramme.buckets.BucketCatalog.Scope;
-import io.gramme.buckets.BucketProperties;
-import io.gramme.buckets.PropertyComparison;
-import io.gramme.buckets.PropertyComparison.Conflict;
-import io.gramme.buckets.PropertyComparison.Side;
 import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse;
-import io.gramme.model.Bucket;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.cluster.buckets.PropertyComparison;
+import io.gramme.cluster.buckets.PropertyComparison.Conflict;
+import io.gramme.cluster.buckets.PropertyComparison.Side;
+import io.gramme.core.model.Bucket;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -7,8 +7,8 @@ import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.StandardOutput;
-import io.gramme.codec.PercentCode;
-import io.gramme.model.Blob;
+import io.gramme.core.codec.PercentCode;
+import io.gramme.core.model.Blob;
 import java.io.IOException;
 
 /** The JSON Lines of a feed. A method throws a {@link StoppedException} if the output is closed. */

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import com.google.common.base.Utf8;
 import io.gramme.cli.importing.RejectedKeyException;
 import io.gramme.cli.records.Content;
-import io.gramme.model.Key;
+import io.gramme.core.model.Key;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

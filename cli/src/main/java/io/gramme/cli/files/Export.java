@@ -1,17 +1,17 @@
 package io.gramme.cli.files;
 
-import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.cli.files.ExportTarget.Position;
 import io.gramme.cli.importing.RejectedKeyException;
 import io.gramme.cli.records.Content;
 import io.gramme.cli.records.KeyText;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.ProgressMeter;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Excerpt;
-import io.gramme.model.Key;
-import io.gramme.model.PrintableText;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.PrintableText;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

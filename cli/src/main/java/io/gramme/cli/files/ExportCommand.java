@@ -4,7 +4,6 @@ import static io.gramme.cli.files.FileCommands.OUTPUT;
 import static io.gramme.cli.files.FileCommands.TYPE;
 import static io.gramme.cli.files.FileCommands.VERIFY;
 
-import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.cli.importing.Import;
 import io.gramme.cli.importing.ImportOptions;
 import io.gramme.cli.importing.Item;
@@ -16,7 +15,8 @@ import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.Program;
-import io.gramme.model.Bucket;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.core.model.Bucket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;

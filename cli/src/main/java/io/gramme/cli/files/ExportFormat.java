@@ -1,10 +1,10 @@
 package io.gramme.cli.files;
 
-import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.cli.importing.RejectedKeyException;
 import io.gramme.cli.lines.ExportLines;
 import io.gramme.cli.records.Content;
-import io.gramme.model.Key;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.core.model.Key;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.gramme.cli.files;
 
 import io.gramme.cli.records.StoppedException;
-import io.gramme.model.Key;
+import io.gramme.core.model.Key;
 import java.util.Optional;
 
 /** The receiver of an export. Each method throws {@link StoppedException} if a write fails. */

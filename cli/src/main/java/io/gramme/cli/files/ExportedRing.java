@@ -1,8 +1,6 @@
 package io.gramme.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gramme.buckets.BucketCatalog.Scope;
-import io.gramme.buckets.BucketProperties;
 import io.gramme.cli.input.JsonObjects;
 import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.records.RingRecords;
@@ -10,11 +8,13 @@ import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.quorum.Quorum;
 import io.gramme.documents.Documents;
 import io.gramme.documents.RingStatus;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.quorum.Quorum;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.gramme.cli.files;
 
 import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.terminal.Console;
-import io.gramme.model.Bucket;
+import io.gramme.core.model.Bucket;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

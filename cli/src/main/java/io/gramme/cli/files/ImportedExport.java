@@ -1,15 +1,15 @@
 package io.gramme.cli.files;
 
-import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.cli.importing.Item;
 import io.gramme.cli.input.ColumnNames;
 import io.gramme.cli.input.InputFile;
 import io.gramme.cli.input.InvalidFileException;
 import io.gramme.cli.lines.ExportReader;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Excerpt;
-import io.gramme.model.Key;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

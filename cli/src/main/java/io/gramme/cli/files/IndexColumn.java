@@ -1,8 +1,8 @@
 package io.gramme.cli.files;
 
 import com.google.common.base.Ascii;
-import io.gramme.model.Attributes;
-import io.gramme.model.Excerpt;
+import io.gramme.core.model.Attributes;
+import io.gramme.core.model.Excerpt;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,8 +1,8 @@
 package io.gramme.cli.files;
 
 import io.gramme.cli.records.StoppedException;
-import io.gramme.model.Bucket;
-import io.gramme.model.Key;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;

@@ -3,7 +3,7 @@ package io.gramme.cli.files;
 import io.gramme.cli.importing.Item;
 import io.gramme.cli.input.Findings;
 import io.gramme.cli.input.Row;
-import io.gramme.model.Excerpt;
+import io.gramme.core.model.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

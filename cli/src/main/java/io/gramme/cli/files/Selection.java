@@ -1,10 +1,10 @@
 package io.gramme.cli.files;
 
-import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.cli.importing.Item;
 import io.gramme.cli.input.InputFile;
 import io.gramme.cli.lines.ExportReader;
-import io.gramme.model.Blob;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.core.model.Blob;
 import java.util.List;
 import java.util.Optional;
 

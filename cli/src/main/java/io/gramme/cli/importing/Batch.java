@@ -3,7 +3,7 @@ package io.gramme.cli.importing;
 import io.gramme.cli.importing.Mode.BucketWork;
 import io.gramme.cli.importing.Mode.Loaded;
 import io.gramme.cli.records.Content;
-import io.gramme.model.Bucket;
+import io.gramme.core.model.Bucket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.gramme.cli.importing;
 
-import io.gramme.codec.PercentCode;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
+import io.gramme.core.codec.PercentCode;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package io.gramme.cli.importing;
 
-import io.gramme.causality.Ballots;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.Version;
 import io.gramme.cli.importing.Outcome.Kind;
 import io.gramme.cli.records.Content;
 import io.gramme.cli.records.StoppedException;
-import io.gramme.model.Value;
+import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.model.Value;
 import java.util.Optional;
 import java.util.OptionalLong;
 

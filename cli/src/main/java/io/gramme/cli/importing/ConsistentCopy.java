@@ -1,12 +1,12 @@
 package io.gramme.cli.importing;
 
-import io.gramme.causality.Ballots;
-import io.gramme.causality.ImportWriter;
-import io.gramme.causality.Siblings;
 import io.gramme.cli.importing.Mode.Loaded;
 import io.gramme.cli.importing.Outcome.Kind;
 import io.gramme.cli.records.RecordSender;
 import io.gramme.cli.records.RingRecords;
+import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.ImportWriter;
+import io.gramme.core.causality.Siblings;
 import io.gramme.service.backup.RecordBatch;
 import io.gramme.service.backup.RecordPage;
 import java.util.ArrayList;

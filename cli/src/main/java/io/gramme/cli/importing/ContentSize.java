@@ -1,8 +1,8 @@
 package io.gramme.cli.importing;
 
 import io.gramme.cli.records.Content;
-import io.gramme.datatypes.DataValue;
-import io.gramme.model.Value;
+import io.gramme.core.datatypes.DataValue;
+import io.gramme.core.model.Value;
 
 /** Estimates the memory of a key's content, which bounds a batch. */
 final class ContentSize {

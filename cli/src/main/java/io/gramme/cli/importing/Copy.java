@@ -1,15 +1,15 @@
 package io.gramme.cli.importing;
 
-import io.gramme.buckets.BucketCatalog.Scope;
-import io.gramme.buckets.BucketProperties;
 import io.gramme.cli.records.RecordSender;
 import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.records.RingRecords;
 import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
-import io.gramme.model.Bucket;
-import io.gramme.model.Lifetime;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Lifetime;
 import io.gramme.service.backup.RecordPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.gramme.cli.importing;
 
-import io.gramme.causality.ImportWriter;
-import io.gramme.model.Value;
-import io.gramme.model.Value.Attribute;
+import io.gramme.core.causality.ImportWriter;
+import io.gramme.core.model.Value;
+import io.gramme.core.model.Value.Attribute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

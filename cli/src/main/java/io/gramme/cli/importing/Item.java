@@ -1,8 +1,8 @@
 package io.gramme.cli.importing;
 
-import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.cli.records.Content;
-import io.gramme.model.Key;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.core.model.Key;
 import java.util.Map;
 import java.util.function.Supplier;
 

@@ -1,13 +1,13 @@
 package io.gramme.cli.importing;
 
-import io.gramme.causality.ImportWriter;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.VersionVector;
 import io.gramme.cli.importing.Outcome.Kind;
 import io.gramme.cli.records.Content;
 import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse.Exit;
-import io.gramme.model.DataType;
+import io.gramme.core.causality.ImportWriter;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.model.DataType;
 import java.util.Set;
 
 /**

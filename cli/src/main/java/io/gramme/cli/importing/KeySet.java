@@ -1,9 +1,9 @@
 package io.gramme.cli.importing;
 
-import io.gramme.codec.ByteWriter;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Key;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,15 +1,15 @@
 package io.gramme.cli.importing;
 
-import io.gramme.causality.HybridTime;
-import io.gramme.causality.ImportWriter;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.StateEdit;
-import io.gramme.causality.Version;
-import io.gramme.causality.VersionVector;
 import io.gramme.cli.records.Content;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.datatypes.WholeValues;
-import io.gramme.model.Tombstone;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.ImportWriter;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.StateEdit;
+import io.gramme.core.causality.Version;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.datatypes.WholeValues;
+import io.gramme.core.model.Tombstone;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.gramme.cli.importing;
 
-import io.gramme.model.Bucket;
-import io.gramme.model.Key;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
 import java.util.List;
 
 /**

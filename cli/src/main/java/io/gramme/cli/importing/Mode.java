@@ -1,7 +1,7 @@
 package io.gramme.cli.importing;
 
 import io.gramme.cli.records.Content;
-import io.gramme.model.Bucket;
+import io.gramme.core.model.Bucket;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;

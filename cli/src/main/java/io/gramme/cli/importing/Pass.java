@@ -1,13 +1,13 @@
 package io.gramme.cli.importing;
 
-import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.cli.importing.Mode.BucketWork;
 import io.gramme.cli.records.Content;
 import io.gramme.cli.records.OrderedWork;
 import io.gramme.cli.records.RingRecords;
 import io.gramme.cli.terminal.ProgressMeter;
-import io.gramme.model.Bucket;
-import io.gramme.model.Key;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

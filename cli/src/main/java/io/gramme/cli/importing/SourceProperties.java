@@ -1,16 +1,16 @@
 package io.gramme.cli.importing;
 
-import io.gramme.buckets.BucketCatalog.Scope;
-import io.gramme.buckets.BucketProperties;
-import io.gramme.buckets.IneffectiveProperty;
-import io.gramme.buckets.PropertyComparison;
-import io.gramme.buckets.PropertyComparison.Conflict;
-import io.gramme.buckets.PropertyComparison.Side;
 import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse.Exit;
-import io.gramme.model.Bucket;
-import io.gramme.model.Excerpt;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.cluster.buckets.IneffectiveProperty;
+import io.gramme.cluster.buckets.PropertyComparison;
+import io.gramme.cluster.buckets.PropertyComparison.Conflict;
+import io.gramme.cluster.buckets.PropertyComparison.Side;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Excerpt;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.gramme.cli.importing;
 
 import io.gramme.api.keys.KeyRules;
-import io.gramme.buckets.BucketProperties;
-import io.gramme.causality.Siblings;
 import io.gramme.cli.records.Content;
-import io.gramme.model.Bucket;
-import io.gramme.model.DataType;
-import io.gramme.model.Key;
-import io.gramme.model.Value;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
 import io.gramme.service.backup.RecordBatch;
 import java.util.Optional;
 

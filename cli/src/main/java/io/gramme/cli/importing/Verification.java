@@ -1,14 +1,14 @@
 package io.gramme.cli.importing;
 
-import io.gramme.buckets.BucketCatalog.Scope;
-import io.gramme.causality.ImportWriter;
-import io.gramme.causality.Siblings;
 import io.gramme.cli.importing.Outcome.Kind;
 import io.gramme.cli.records.Content;
 import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.records.RingRecords;
 import io.gramme.cli.session.NodeSession;
-import io.gramme.model.Bucket;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.core.causality.ImportWriter;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Bucket;
 import io.gramme.service.backup.RecordPage;
 import java.util.Collections;
 import java.util.LinkedHashSet;

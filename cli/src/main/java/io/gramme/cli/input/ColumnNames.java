@@ -1,7 +1,7 @@
 package io.gramme.cli.input;
 
 import com.google.common.base.CharMatcher;
-import io.gramme.model.Excerpt;
+import io.gramme.core.model.Excerpt;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;

@@ -3,7 +3,7 @@ package io.gramme.cli.input;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.gramme.cli.input;
 
-import io.gramme.model.Excerpt;
+import io.gramme.core.model.Excerpt;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.gramme.cli.input;
 
 import com.fasterxml.jackson.core.JsonParser;
-import io.gramme.model.Blob;
-import io.gramme.model.Excerpt;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Excerpt;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

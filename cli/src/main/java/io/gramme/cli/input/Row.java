@@ -1,7 +1,7 @@
 package io.gramme.cli.input;
 
 import com.google.common.base.CharMatcher;
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.gramme.cli.input;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
-import io.gramme.model.Excerpt;
+import io.gramme.core.model.Excerpt;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;

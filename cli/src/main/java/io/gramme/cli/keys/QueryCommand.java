@@ -7,7 +7,7 @@ import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
-import io.gramme.model.Excerpt;
+import io.gramme.core.model.Excerpt;
 import java.util.List;
 import org.apache.hc.core5.http.HttpStatus;
 

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gramme.datatypes.DataValue;
-import io.gramme.datatypes.Field;
-import io.gramme.model.Blob;
-import io.gramme.model.DataType;
+import io.gramme.core.datatypes.DataValue;
+import io.gramme.core.datatypes.Field;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.DataType;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -2,11 +2,11 @@ package io.gramme.cli.lines;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gramme.buckets.BucketCatalog.Scope;
 import io.gramme.cli.input.JsonObjects;
 import io.gramme.cli.records.Content;
-import io.gramme.model.DataType;
-import io.gramme.model.Key;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.Key;
 import java.util.Base64;
 import java.util.Map;
 import java.util.function.BiConsumer;

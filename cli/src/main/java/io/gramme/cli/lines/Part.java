@@ -1,8 +1,8 @@
 package io.gramme.cli.lines;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gramme.model.Blob;
-import io.gramme.model.Excerpt;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Excerpt;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.gramme.cli.lines;
 
 import com.google.common.base.Utf8;
 import io.gramme.cli.input.JsonObjects;
-import io.gramme.codec.PercentCode;
-import io.gramme.model.Blob;
-import io.gramme.model.Excerpt;
+import io.gramme.core.codec.PercentCode;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Excerpt;
 import java.nio.charset.StandardCharsets;
 
 /** The form of the names, terms and elements in one line: UTF-8, or percent-encoded. */

@@ -1,15 +1,15 @@
 package io.gramme.cli.records;
 
-import io.gramme.causality.HybridTime;
-import io.gramme.causality.Siblings;
-import io.gramme.causality.StateNode;
-import io.gramme.causality.Version;
-import io.gramme.datatypes.DataValue;
-import io.gramme.datatypes.HyperLogLog;
-import io.gramme.datatypes.WholeValues;
-import io.gramme.model.DataType;
-import io.gramme.model.Payload;
-import io.gramme.model.Value;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.StateNode;
+import io.gramme.core.causality.Version;
+import io.gramme.core.datatypes.DataValue;
+import io.gramme.core.datatypes.HyperLogLog;
+import io.gramme.core.datatypes.WholeValues;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.Payload;
+import io.gramme.core.model.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.gramme.cli.records;
 
-import io.gramme.codec.PercentCode;
-import io.gramme.model.Blob;
-import io.gramme.model.Key;
+import io.gramme.core.codec.PercentCode;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
 
 /** The name of a key in the reports of imports and exports. */
 public record KeyText(Key key) {

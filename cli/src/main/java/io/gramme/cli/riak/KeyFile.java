@@ -1,6 +1,6 @@
 package io.gramme.cli.riak;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

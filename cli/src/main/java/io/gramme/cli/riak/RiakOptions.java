@@ -1,7 +1,7 @@
 package io.gramme.cli.riak;
 
-import io.gramme.model.Bucket;
-import io.gramme.model.Excerpt;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Excerpt;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package io.gramme.cli.riak;
 
-import io.gramme.buckets.BucketCatalog.Scope;
-import io.gramme.buckets.BucketProperties;
 import io.gramme.cli.importing.Item;
 import io.gramme.cli.importing.KeySet;
 import io.gramme.cli.importing.LiveSource;
@@ -12,11 +10,13 @@ import io.gramme.cli.riak.KeyFile.Name;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.ProgressBar;
 import io.gramme.cli.terminal.ProgressMeter;
-import io.gramme.codec.PercentCode;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.DataType;
-import io.gramme.model.Key;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.codec.PercentCode;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.Key;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

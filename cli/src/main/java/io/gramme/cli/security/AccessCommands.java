@@ -2,8 +2,6 @@ package io.gramme.cli.security;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gramme.access.ChangeId;
-import io.gramme.access.Secret;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Argument;
 import io.gramme.cli.session.Action.Option;
@@ -13,6 +11,8 @@ import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.terminal.LocalFile;
 import io.gramme.cli.terminal.Program;
+import io.gramme.cluster.access.ChangeId;
+import io.gramme.cluster.access.Secret;
 import io.gramme.documents.Documents;
 import io.gramme.documents.SecurityStatus;
 import io.gramme.documents.UserList;

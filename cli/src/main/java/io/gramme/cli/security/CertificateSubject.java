@@ -1,9 +1,9 @@
 package io.gramme.cli.security;
 
-import io.gramme.access.User;
-import io.gramme.model.Host;
-import io.gramme.model.NodeId;
-import io.gramme.tls.CertificateKind;
+import io.gramme.cluster.access.User;
+import io.gramme.cluster.tls.CertificateKind;
+import io.gramme.core.model.Host;
+import io.gramme.core.model.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gramme.cli.session;
 
-import io.gramme.access.User;
+import io.gramme.cluster.access.User;
 import io.gramme.storage.journal.PartialMark;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.gramme.cli.session;
 
-import io.gramme.tls.CertificateKind;
-import io.gramme.tls.IdentityTrust;
+import io.gramme.cluster.tls.CertificateKind;
+import io.gramme.cluster.tls.IdentityTrust;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;

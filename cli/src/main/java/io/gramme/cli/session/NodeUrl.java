@@ -1,6 +1,6 @@
 package io.gramme.cli.session;
 
-import io.gramme.model.Host;
+import io.gramme.core.model.Host;
 import java.util.Optional;
 
 /**

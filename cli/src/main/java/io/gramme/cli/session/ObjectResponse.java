@@ -1,7 +1,7 @@
 package io.gramme.cli.session;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.gramme.model.Attributes;
+import io.gramme.core.model.Attributes;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.gramme.cli.session;
 
 import io.gramme.cli.terminal.PemFile;
-import io.gramme.tls.Authorities;
-import io.gramme.tls.CertificateKind;
+import io.gramme.cluster.tls.Authorities;
+import io.gramme.cluster.tls.CertificateKind;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.SSLContext;

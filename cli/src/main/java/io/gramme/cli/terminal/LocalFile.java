@@ -1,8 +1,8 @@
 package io.gramme.cli.terminal;
 
-import io.gramme.access.Secret;
+import io.gramme.cluster.access.Secret;
 import io.gramme.config.TextFile;
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.gramme.cli.terminal;
 
+import io.gramme.cluster.tls.Pem;
 import io.gramme.config.TextFile;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.FileOwner;
-import io.gramme.tls.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

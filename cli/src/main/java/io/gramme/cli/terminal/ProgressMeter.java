@@ -1,6 +1,6 @@
 package io.gramme.cli.terminal;
 
-import io.gramme.model.PrintableText;
+import io.gramme.core.model.PrintableText;
 import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

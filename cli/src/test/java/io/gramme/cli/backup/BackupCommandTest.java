@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.Gramme;
 import io.gramme.cli.RecordedNodes;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.NodeId;
+import io.gramme.service.backup.files.BackupManifest;
+import io.gramme.service.backup.files.BackupRepository;
+import io.gramme.service.backup.files.NodeBackup;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.backup.BackupManifest;
-import io.gramme.storage.backup.BackupRepository;
-import io.gramme.storage.backup.NodeBackup;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.journal.PartialMark;
 import java.io.IOException;

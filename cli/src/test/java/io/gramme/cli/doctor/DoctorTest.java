@@ -19,7 +19,7 @@ import io.gramme.cli.session.ObjectResponse;
 import io.gramme.config.ConfigReader;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.NodeSettings;
-import io.gramme.model.Host;
+import io.gramme.core.model.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

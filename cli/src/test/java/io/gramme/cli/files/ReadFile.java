@@ -5,7 +5,7 @@ import io.gramme.cli.importing.Item;
 import io.gramme.cli.records.Content;
 import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.terminal.Console;
-import io.gramme.model.Value;
+import io.gramme.core.model.Value;
 import java.io.ByteArrayInputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;

@@ -2,7 +2,7 @@ package io.gramme.cli.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.Key;
+import io.gramme.core.model.Key;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Random;

@@ -3,8 +3,8 @@ package io.gramme.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gramme.causality.ImportWriter;
-import io.gramme.model.Bucket;
+import io.gramme.core.causality.ImportWriter;
+import io.gramme.core.model.Bucket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

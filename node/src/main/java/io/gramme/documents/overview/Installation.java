@@ -1,6 +1,6 @@
 package io.gramme.documents.overview;
 
-import io.gramme.model.PrintableText;
+import io.gramme.core.model.PrintableText;
 import java.util.Set;
 
 /**

@@ -1,9 +1,9 @@
 package io.gramme.service.backup;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.CoverageReport;
 import io.gramme.documents.overview.CurrentImport;
-import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
 import java.time.Instant;
 import java.util.Optional;

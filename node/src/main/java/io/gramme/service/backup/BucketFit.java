@@ -1,9 +1,9 @@
 package io.gramme.service.backup;
 
-import io.gramme.buckets.BucketProperties;
-import io.gramme.causality.Ballots;
-import io.gramme.causality.Version;
-import io.gramme.model.DataType;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.Version;
+import io.gramme.core.model.DataType;
 import io.gramme.service.data.OldCounters;
 import java.util.List;
 import java.util.Optional;

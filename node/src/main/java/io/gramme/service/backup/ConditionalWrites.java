@@ -1,11 +1,11 @@
 package io.gramme.service.backup;
 
-import io.gramme.consensus.Condition;
-import io.gramme.coordination.Refusal;
-import io.gramme.coordination.WriteOptions;
-import io.gramme.coordination.WriteOutcome;
-import io.gramme.model.Lifetime;
-import io.gramme.model.Value;
+import io.gramme.core.model.Lifetime;
+import io.gramme.core.model.Value;
+import io.gramme.request.consensus.Condition;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.WriteOptions;
+import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.KeyValue;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gramme.service.data;
 
-import io.gramme.buckets.BucketProperties;
-import io.gramme.model.Bucket;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Bucket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public interface Buckets {
   /**
    * Changes some properties of a bucket.
    *
-   * @param change valid properties, see {@link io.gramme.buckets.PropertyRules}
+   * @param change valid properties, see {@link io.gramme.cluster.buckets.PropertyRules}
    */
   CompletionStage<Changed> change(Bucket bucket, Map<String, Object> change);
 

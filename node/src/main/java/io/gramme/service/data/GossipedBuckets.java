@@ -1,14 +1,14 @@
 package io.gramme.service.data;
 
-import io.gramme.buckets.BucketCatalog;
-import io.gramme.buckets.BucketCatalog.Scope;
-import io.gramme.buckets.BucketKeeper;
-import io.gramme.buckets.BucketProperties;
-import io.gramme.catalog.CatalogKeeper;
-import io.gramme.model.Bucket;
-import io.gramme.model.Deadline;
-import io.gramme.model.Feature;
-import io.gramme.model.NodeId;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.buckets.BucketKeeper;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.cluster.catalog.CatalogKeeper;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Deadline;
+import io.gramme.core.model.Feature;
+import io.gramme.core.model.NodeId;
 import io.gramme.service.NodeView;
 import io.gramme.service.status.Admin;
 import java.time.Duration;

@@ -1,16 +1,16 @@
 package io.gramme.service.data;
 
-import io.gramme.causality.Context;
-import io.gramme.causality.Siblings;
-import io.gramme.consensus.Condition;
-import io.gramme.coordination.ReadOptions;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.ReadTargets;
-import io.gramme.coordination.WriteOptions;
-import io.gramme.coordination.WriteOutcome;
-import io.gramme.datatypes.Operation;
-import io.gramme.model.Key;
-import io.gramme.model.Value;
+import io.gramme.core.causality.Context;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.datatypes.Operation;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
+import io.gramme.request.consensus.Condition;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.ReadTargets;
+import io.gramme.request.coordination.WriteOptions;
+import io.gramme.request.coordination.WriteOutcome;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -94,10 +94,10 @@ public interface KeyValue {
    * keeps it.
    *
    * <p>The outcome is {@link WriteOutcome.Written} with the new version, or a refusal. After a
-   * refusal that {@linkplain io.gramme.coordination.Refusal#mayBeApplied may be applied}, the write
-   * takes effect at most once, perhaps later. After every other one, this call has changed nothing.
-   * Each call is a write of its own: it is safe to repeat only if the condition {@linkplain
-   * Condition#namesOneRevision names one revision}.
+   * refusal that {@linkplain io.gramme.request.coordination.Refusal#mayBeApplied may be applied},
+   * the write takes effect at most once, perhaps later. After every other one, this call has
+   * changed nothing. Each call is a write of its own: it is safe to repeat only if the condition
+   * {@linkplain Condition#namesOneRevision names one revision}.
    */
   CompletionStage<WriteOutcome> putIf(
       Key key, Condition condition, Value value, WriteOptions options);

@@ -1,8 +1,8 @@
 package io.gramme.service.data;
 
-import io.gramme.buckets.BucketProperties;
-import io.gramme.model.Bucket;
-import io.gramme.model.DataType;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.DataType;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

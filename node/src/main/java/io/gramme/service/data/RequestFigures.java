@@ -1,14 +1,14 @@
 package io.gramme.service.data;
 
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.Refusal;
-import io.gramme.coordination.WriteOutcome;
-import io.gramme.model.Bucket;
-import io.gramme.model.Excerpt;
-import io.gramme.model.Key;
-import io.gramme.stats.Latency;
-import io.gramme.stats.Metric;
-import io.gramme.stats.NodeStats;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.Key;
+import io.gramme.platform.stats.Latency;
+import io.gramme.platform.stats.Metric;
+import io.gramme.platform.stats.NodeStats;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.WriteOutcome;
 import java.time.Duration;
 
 /** Records the latencies and the failures of the requests of clients. Thread-safe. */

@@ -1,9 +1,9 @@
 package io.gramme.service.data;
 
-import io.gramme.coordination.ReadOptions;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.Refusal;
-import io.gramme.model.Key;
+import io.gramme.core.model.Key;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Refusal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package io.gramme.service.feed;
 
-import io.gramme.buckets.BucketCatalog;
-import io.gramme.coordination.ReadOptions;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.Refusal;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
-import io.gramme.ringstate.RingState;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.ringstate.RingState;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.platform.stats.Metric;
+import io.gramme.platform.stats.NodeStats;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Refusal;
 import io.gramme.service.NodeView;
 import io.gramme.service.feed.FeedCoordinator.CreatePage;
-import io.gramme.stats.Metric;
-import io.gramme.stats.NodeStats;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

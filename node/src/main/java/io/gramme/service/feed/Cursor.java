@@ -1,10 +1,10 @@
 package io.gramme.service.feed;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.ByteWriter;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.model.LogPage;
-import io.gramme.model.LogPosition;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.LogPage;
+import io.gramme.core.model.LogPosition;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Collections;

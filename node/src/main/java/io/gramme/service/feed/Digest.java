@@ -1,9 +1,9 @@
 package io.gramme.service.feed;
 
-import io.gramme.codec.ByteWriter;
-import io.gramme.model.Bucket;
-import io.gramme.model.NodeId;
-import io.gramme.ring.RingId;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.RingId;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

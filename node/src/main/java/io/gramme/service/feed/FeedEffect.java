@@ -1,8 +1,8 @@
 package io.gramme.service.feed;
 
-import io.gramme.coordination.ReadOptions;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.request.coordination.ReadOptions;
 import io.gramme.service.feed.Cursor.Place;
 import io.gramme.service.feed.Feeds.Outcome;
 import java.time.Duration;

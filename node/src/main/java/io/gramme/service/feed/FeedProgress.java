@@ -1,9 +1,9 @@
 package io.gramme.service.feed;
 
-import io.gramme.model.Blob;
-import io.gramme.model.LogPage;
-import io.gramme.model.LogPosition;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.LogPage;
+import io.gramme.core.model.LogPosition;
+import io.gramme.core.model.NodeId;
 import io.gramme.service.feed.Cursor.Place;
 import io.gramme.service.feed.Feeds.Gone;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.gramme.service.feed;
 
-import io.gramme.model.Member;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Layout;
-import io.gramme.ring.Ring;
-import io.gramme.ring.RingId;
-import io.gramme.ring.RingVersion;
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Layout;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingVersion;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;

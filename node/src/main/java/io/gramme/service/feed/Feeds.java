@@ -1,9 +1,9 @@
 package io.gramme.service.feed;
 
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.Refusal;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Refusal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

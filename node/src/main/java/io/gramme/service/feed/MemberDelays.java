@@ -1,6 +1,6 @@
 package io.gramme.service.feed;
 
-import io.gramme.model.NodeId;
+import io.gramme.core.model.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

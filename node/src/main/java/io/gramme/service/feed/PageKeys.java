@@ -1,9 +1,9 @@
 package io.gramme.service.feed;
 
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.Refusal;
-import io.gramme.model.Blob;
-import io.gramme.model.LogPage;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.LogPage;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Refusal;
 import io.gramme.service.feed.Feeds.Change;
 import io.gramme.service.feed.Feeds.Unreadable;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.gramme.service.feed;
 
-import io.gramme.model.Bucket;
-import io.gramme.model.LogPage;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.LogPage;
+import io.gramme.core.model.NodeId;
 import io.gramme.service.feed.Cursor.Place;
 import java.util.LinkedHashMap;
 import java.util.Map;

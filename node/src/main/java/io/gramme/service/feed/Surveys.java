@@ -1,7 +1,7 @@
 package io.gramme.service.feed;
 
-import io.gramme.changes.ChangeProtocol.ReadChanges;
-import io.gramme.model.Bucket;
+import io.gramme.core.model.Bucket;
+import io.gramme.replica.changes.ChangeProtocol.ReadChanges;
 import java.util.HashMap;
 import java.util.Map;
 

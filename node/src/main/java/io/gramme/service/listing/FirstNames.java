@@ -1,6 +1,6 @@
 package io.gramme.service.listing;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;

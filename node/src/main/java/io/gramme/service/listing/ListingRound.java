@@ -1,13 +1,13 @@
 package io.gramme.service.listing;
 
-import io.gramme.model.Blob;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.VnodeProtocol.ListNames;
 import io.gramme.service.listing.Coverage.Source;
 import io.gramme.service.listing.Listing.BucketNames;
 import io.gramme.service.listing.Listing.Page;
 import io.gramme.service.listing.Listing.Position;
 import io.gramme.service.listing.Listing.Subject;
-import io.gramme.vnode.VnodeProtocol.ListNames;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

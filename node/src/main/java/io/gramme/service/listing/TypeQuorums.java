@@ -1,13 +1,13 @@
 package io.gramme.service.listing;
 
-import io.gramme.buckets.BucketCatalog;
-import io.gramme.buckets.BucketProperties;
-import io.gramme.buckets.RaisedReplicas;
-import io.gramme.coordination.ReplicaSet;
-import io.gramme.model.Bucket;
-import io.gramme.model.NodeId;
-import io.gramme.quorum.Quorum;
-import io.gramme.ring.Ring;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.cluster.buckets.RaisedReplicas;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.quorum.Quorum;
+import io.gramme.core.ring.Ring;
+import io.gramme.request.coordination.ReplicaSet;
 import java.util.HashSet;
 import java.util.Set;
 

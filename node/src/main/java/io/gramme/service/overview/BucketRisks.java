@@ -1,13 +1,13 @@
 package io.gramme.service.overview;
 
-import io.gramme.coordination.NodeConditions;
-import io.gramme.model.NodeId;
-import io.gramme.overview.FailingRequests;
-import io.gramme.overview.Names;
-import io.gramme.ring.Ring;
-import io.gramme.ring.RingVersion;
-import io.gramme.ring.plan.PlanProblem;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.plan.PlanProblem;
+import io.gramme.request.coordination.NodeConditions;
 import io.gramme.service.overview.BucketQuorums.Entry;
+import io.gramme.service.overview.findings.FailingRequests;
+import io.gramme.service.overview.findings.Names;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

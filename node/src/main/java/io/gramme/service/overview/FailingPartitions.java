@@ -1,11 +1,11 @@
 package io.gramme.service.overview;
 
-import io.gramme.buckets.BucketCatalog;
-import io.gramme.buckets.RaisedReplicas;
-import io.gramme.coordination.NodeConditions;
-import io.gramme.model.NodeId;
-import io.gramme.model.RequestFailure;
-import io.gramme.ring.Ring;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.buckets.RaisedReplicas;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.RequestFailure;
+import io.gramme.core.ring.Ring;
+import io.gramme.request.coordination.NodeConditions;
 import io.gramme.service.NodeView;
 import java.util.EnumMap;
 import java.util.HashSet;

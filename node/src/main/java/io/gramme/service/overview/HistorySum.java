@@ -2,8 +2,8 @@ package io.gramme.service.overview;
 
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.documents.overview.RequestHistory;
+import io.gramme.platform.stats.History;
 import io.gramme.service.status.RingReport;
-import io.gramme.stats.History;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BinaryOperator;

@@ -1,7 +1,7 @@
 package io.gramme.service.overview;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.overview.MemberReport;
-import io.gramme.model.NodeId;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 

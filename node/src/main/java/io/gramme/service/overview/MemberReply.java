@@ -1,13 +1,13 @@
 package io.gramme.service.overview;
 
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Layout;
+import io.gramme.core.ring.Ring;
 import io.gramme.documents.MemberStatus;
 import io.gramme.documents.overview.Installation;
 import io.gramme.documents.overview.MemberReport;
-import io.gramme.model.NodeId;
-import io.gramme.overview.MemberState;
-import io.gramme.overview.MemberState.Condition;
-import io.gramme.ring.Layout;
-import io.gramme.ring.Ring;
+import io.gramme.service.overview.findings.MemberState;
+import io.gramme.service.overview.findings.MemberState.Condition;
 import io.gramme.service.status.Admin;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.gramme.service.overview;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.overview.Installation;
 import io.gramme.documents.overview.MemberReport;
-import io.gramme.model.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.gramme.service.overview;
 
-import io.gramme.coordination.NodeConditions;
-import io.gramme.model.NodeId;
-import io.gramme.overview.MemberState;
+import io.gramme.core.model.NodeId;
+import io.gramme.request.coordination.NodeConditions;
+import io.gramme.service.overview.findings.MemberState;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

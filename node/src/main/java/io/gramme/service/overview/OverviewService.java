@@ -1,6 +1,9 @@
 package io.gramme.service.overview;
 
-import io.gramme.buckets.BucketCatalog;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.liveness.Peers;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
 import io.gramme.documents.MemberStatus;
 import io.gramme.documents.NodeIdentity;
 import io.gramme.documents.NodeSelf;
@@ -8,11 +11,8 @@ import io.gramme.documents.overview.ClusterOverview;
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.documents.overview.MissingVotes;
 import io.gramme.documents.overview.RaisedBucket;
-import io.gramme.liveness.Peers;
-import io.gramme.model.NodeId;
-import io.gramme.overview.CommandLine;
-import io.gramme.ring.Ring;
 import io.gramme.service.NodeView;
+import io.gramme.service.overview.findings.CommandLine;
 import io.gramme.service.status.Admin;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.gramme.service.overview;
 
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.TransferMark;
 import io.gramme.documents.overview.MemberReport;
-import io.gramme.model.NodeId;
-import io.gramme.overview.FailingRequests;
-import io.gramme.overview.MemberState;
-import io.gramme.overview.VoteFacts;
-import io.gramme.ring.Ring;
-import io.gramme.ring.TransferMark;
+import io.gramme.service.overview.findings.FailingRequests;
+import io.gramme.service.overview.findings.MemberState;
+import io.gramme.service.overview.findings.VoteFacts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

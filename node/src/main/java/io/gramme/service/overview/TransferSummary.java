@@ -1,13 +1,13 @@
 package io.gramme.service.overview;
 
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.Stage;
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.documents.overview.Move;
 import io.gramme.documents.overview.TransferOverview;
 import io.gramme.documents.overview.TransferOverview.MoveProgress;
 import io.gramme.documents.overview.TransferOverview.Receiver;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
-import io.gramme.ring.Stage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,13 @@
 package io.gramme.service.query;
 
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.Refusal;
-import io.gramme.index.IndexScan;
-import io.gramme.index.TermEntry;
-import io.gramme.model.Blob;
-import io.gramme.model.Key;
+import io.gramme.core.index.IndexScan;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
+import io.gramme.replica.vnode.QueryProtocol.TermSearch;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Refusal;
 import io.gramme.service.query.PartitionMerge.Candidate;
 import io.gramme.service.query.Queries.Insufficient;
 import io.gramme.service.query.Queries.Outcome;
@@ -13,8 +15,6 @@ import io.gramme.service.query.Queries.Page;
 import io.gramme.service.query.Queries.PageRequest;
 import io.gramme.service.query.Queries.Refused;
 import io.gramme.service.query.Queries.TooCostly;
-import io.gramme.vnode.QueryProtocol.TermSearch;
-import io.gramme.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

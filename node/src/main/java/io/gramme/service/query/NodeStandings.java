@@ -1,6 +1,6 @@
 package io.gramme.service.query;
 
-import io.gramme.model.NodeId;
+import io.gramme.core.model.NodeId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

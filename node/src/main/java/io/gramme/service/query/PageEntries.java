@@ -1,7 +1,7 @@
 package io.gramme.service.query;
 
-import io.gramme.index.TermEntry;
-import io.gramme.model.Blob;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.Blob;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

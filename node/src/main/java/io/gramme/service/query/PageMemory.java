@@ -1,6 +1,6 @@
 package io.gramme.service.query;
 
-import io.gramme.model.Bucket;
+import io.gramme.core.model.Bucket;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.gramme.service.query;
 
-import io.gramme.index.TermEntry;
-import io.gramme.model.NodeId;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.NodeId;
 import io.gramme.service.query.QueryPlan.Count;
 import io.gramme.service.query.QueryPlan.Replicas;
 import io.gramme.service.query.Source.Reach;

@@ -1,10 +1,10 @@
 package io.gramme.service.query;
 
-import io.gramme.coordination.Refusal;
-import io.gramme.index.Query;
-import io.gramme.index.TermEntry;
-import io.gramme.model.NodeId;
-import io.gramme.quorum.Quorum;
+import io.gramme.core.index.Query;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.quorum.Quorum;
+import io.gramme.request.coordination.Refusal;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

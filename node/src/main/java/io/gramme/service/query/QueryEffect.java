@@ -1,10 +1,10 @@
 package io.gramme.service.query;
 
-import io.gramme.coordination.ReadPlan;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.QueryProtocol.Target;
+import io.gramme.replica.vnode.QueryProtocol.TermSearch;
+import io.gramme.request.coordination.ReadPlan;
 import io.gramme.service.query.Queries.Outcome;
-import io.gramme.vnode.QueryProtocol.Target;
-import io.gramme.vnode.QueryProtocol.TermSearch;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,16 +1,16 @@
 package io.gramme.service.query;
 
-import io.gramme.buckets.BucketProperties;
-import io.gramme.coordination.ReadPlan;
-import io.gramme.coordination.ReplicaSet;
-import io.gramme.coordination.RequestPlanner;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
-import io.gramme.quorum.Quorum;
-import io.gramme.quorum.Requirement;
-import io.gramme.quorum.Tally.Group;
-import io.gramme.quorum.Tally.Need;
-import io.gramme.ring.Ring;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.quorum.Quorum;
+import io.gramme.core.quorum.Requirement;
+import io.gramme.core.quorum.Tally.Group;
+import io.gramme.core.quorum.Tally.Need;
+import io.gramme.core.ring.Ring;
+import io.gramme.request.coordination.ReadPlan;
+import io.gramme.request.coordination.ReplicaSet;
+import io.gramme.request.coordination.RequestPlanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

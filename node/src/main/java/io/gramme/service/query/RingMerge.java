@@ -1,14 +1,14 @@
 package io.gramme.service.query;
 
-import io.gramme.index.TermEntry;
-import io.gramme.model.NodeId;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.QueryProtocol.Target;
+import io.gramme.replica.vnode.QueryProtocol.TermsFound;
+import io.gramme.replica.vnode.VnodeProtocol.Refused;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import io.gramme.service.query.PartitionMerge.Candidate;
 import io.gramme.service.query.Queries.PageRequest;
 import io.gramme.service.query.Source.Request;
-import io.gramme.vnode.QueryProtocol.Target;
-import io.gramme.vnode.QueryProtocol.TermsFound;
-import io.gramme.vnode.VnodeProtocol.Refused;
-import io.gramme.vnode.VnodeProtocol.Reply;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

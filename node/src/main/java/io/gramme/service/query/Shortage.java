@@ -1,6 +1,6 @@
 package io.gramme.service.query;
 
-import io.gramme.model.NodeId;
+import io.gramme.core.model.NodeId;
 import io.gramme.service.query.Queries.Insufficient;
 import java.util.Collection;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.gramme.service.query;
 
-import io.gramme.index.IndexPage;
-import io.gramme.index.TermEntry;
-import io.gramme.model.NodeId;
+import io.gramme.core.index.IndexPage;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.NodeId;
 import java.util.List;
 import java.util.Optional;
 

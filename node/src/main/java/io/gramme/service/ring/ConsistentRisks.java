@@ -1,11 +1,11 @@
 package io.gramme.service.ring;
 
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.plan.MembershipPlan;
+import io.gramme.core.ring.plan.PlanProblem;
 import io.gramme.documents.Plan;
-import io.gramme.model.NodeId;
-import io.gramme.overview.Names;
-import io.gramme.ring.Ring;
-import io.gramme.ring.plan.MembershipPlan;
-import io.gramme.ring.plan.PlanProblem;
+import io.gramme.service.overview.findings.Names;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.gramme.service.ring;
 
-import io.gramme.buckets.BucketCatalog.Scope;
-import io.gramme.buckets.ChangeFeeds;
-import io.gramme.model.Excerpt;
-import io.gramme.model.Member;
-import io.gramme.model.NodeId;
-import io.gramme.overview.Names;
-import io.gramme.ring.RingVersion;
-import io.gramme.ring.plan.MembershipPlan;
-import io.gramme.ring.plan.PlanProblem;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.buckets.ChangeFeeds;
+import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.plan.MembershipPlan;
+import io.gramme.core.ring.plan.PlanProblem;
+import io.gramme.service.overview.findings.Names;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.gramme.service.ring;
 
-import io.gramme.model.Endpoint;
-import io.gramme.model.Member;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Endpoint;
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
 
 /** A membership change that an operator stages. */
 public sealed interface MembershipRequest {

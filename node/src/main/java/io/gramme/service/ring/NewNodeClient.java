@@ -1,7 +1,7 @@
 package io.gramme.service.ring;
 
-import io.gramme.model.Endpoint;
-import io.gramme.ringstate.CertificateProblems;
+import io.gramme.cluster.ringstate.CertificateProblems;
+import io.gramme.core.model.Endpoint;
 import io.gramme.service.Introduction;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -18,7 +18,7 @@ public interface NewNodeClient extends CertificateProblems {
   /**
    * Sends a ring of which the node is a member.
    *
-   * @param snapshot the bytes of a {@link io.gramme.ringstate.RingSnapshot}
+   * @param snapshot the bytes of a {@link io.gramme.cluster.ringstate.RingSnapshot}
    * @return whether the node has accepted it
    */
   CompletionStage<Boolean> deliver(Endpoint node, byte[] snapshot);

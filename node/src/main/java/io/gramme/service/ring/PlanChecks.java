@@ -1,12 +1,12 @@
 package io.gramme.service.ring;
 
-import io.gramme.buckets.BucketCatalog;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.plan.MembershipPlan;
+import io.gramme.core.ring.plan.PlanProblem;
 import io.gramme.documents.Plan;
 import io.gramme.documents.overview.RaisedBucket;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
-import io.gramme.ring.plan.MembershipPlan;
-import io.gramme.ring.plan.PlanProblem;
 import io.gramme.service.NodeView;
 import io.gramme.service.overview.BucketQuorums;
 import io.gramme.service.overview.BucketRisks;

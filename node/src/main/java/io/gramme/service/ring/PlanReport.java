@@ -1,11 +1,11 @@
 package io.gramme.service.ring;
 
+import io.gramme.core.ring.plan.Balance;
+import io.gramme.core.ring.plan.Change;
+import io.gramme.core.ring.plan.MembershipPlan;
+import io.gramme.core.ring.plan.Move;
+import io.gramme.core.ring.plan.PlanProblem;
 import io.gramme.documents.Plan;
-import io.gramme.ring.plan.Balance;
-import io.gramme.ring.plan.Change;
-import io.gramme.ring.plan.MembershipPlan;
-import io.gramme.ring.plan.Move;
-import io.gramme.ring.plan.PlanProblem;
 import io.gramme.service.status.RingReport;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.gramme.service.ring;
 
+import io.gramme.core.model.Endpoint;
 import io.gramme.documents.RingExchange;
 import io.gramme.documents.TransferStatus;
-import io.gramme.model.Endpoint;
 import io.gramme.service.AdminResult;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

@@ -1,9 +1,9 @@
 package io.gramme.service.ring;
 
-import io.gramme.liveness.FormatVersions;
-import io.gramme.liveness.NodeDescriptor;
-import io.gramme.model.Endpoint;
-import io.gramme.model.NodeId;
+import io.gramme.cluster.liveness.FormatVersions;
+import io.gramme.cluster.liveness.NodeDescriptor;
+import io.gramme.core.model.Endpoint;
+import io.gramme.core.model.NodeId;
 import io.gramme.service.Introduction;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.gramme.service.ring;
 
+import io.gramme.cluster.liveness.NodeDescriptor;
+import io.gramme.cluster.ringstate.RingProtocol;
+import io.gramme.core.model.Endpoint;
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.RingCreated;
-import io.gramme.liveness.NodeDescriptor;
-import io.gramme.model.Endpoint;
-import io.gramme.model.NodeId;
-import io.gramme.ringstate.RingProtocol;
 import io.gramme.service.AdminResult;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gramme.service.ring;
 
-import io.gramme.model.Deadline;
-import io.gramme.ringstate.RingProtocol;
+import io.gramme.cluster.ringstate.RingProtocol;
+import io.gramme.core.model.Deadline;
 import io.gramme.service.AdminResult;
 import java.time.Duration;
 import java.util.Optional;

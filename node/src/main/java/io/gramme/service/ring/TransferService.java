@@ -1,9 +1,9 @@
 package io.gramme.service.ring;
 
 import io.gramme.documents.TransferStatus;
+import io.gramme.repair.transfer.Transfers;
+import io.gramme.repair.transfer.TransfersView;
 import io.gramme.service.NodeView;
-import io.gramme.transfer.Transfers;
-import io.gramme.transfer.TransfersView;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;

@@ -1,13 +1,13 @@
 package io.gramme.service.security;
 
-import io.gramme.access.AccessCatalog;
-import io.gramme.access.ChangeId;
-import io.gramme.access.GrantScope;
-import io.gramme.access.Permission;
-import io.gramme.access.SecurityLevels;
-import io.gramme.access.User;
+import io.gramme.cluster.access.AccessCatalog;
+import io.gramme.cluster.access.ChangeId;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.Permission;
+import io.gramme.cluster.access.SecurityLevels;
+import io.gramme.cluster.access.User;
+import io.gramme.core.model.Network;
 import io.gramme.documents.UserList;
-import io.gramme.model.Network;
 import io.gramme.service.AdminResult;
 import java.net.InetAddress;
 import java.util.List;

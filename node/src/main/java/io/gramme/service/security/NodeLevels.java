@@ -1,7 +1,7 @@
 package io.gramme.service.security;
 
-import io.gramme.access.NodeLevel;
-import io.gramme.model.NodeId;
+import io.gramme.cluster.access.NodeLevel;
+import io.gramme.core.model.NodeId;
 import io.gramme.service.AdminResult;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

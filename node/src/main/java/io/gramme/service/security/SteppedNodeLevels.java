@@ -1,14 +1,14 @@
 package io.gramme.service.security;
 
-import io.gramme.access.NodeLevel;
+import io.gramme.cluster.access.NodeLevel;
+import io.gramme.cluster.tls.NodeTls;
+import io.gramme.cluster.tls.RingLevel;
+import io.gramme.cluster.tls.TlsReport;
+import io.gramme.core.model.Feature;
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.Confirmation;
-import io.gramme.model.Feature;
-import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
-import io.gramme.tls.NodeTls;
-import io.gramme.tls.RingLevel;
-import io.gramme.tls.TlsReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

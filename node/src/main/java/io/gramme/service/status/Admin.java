@@ -1,5 +1,7 @@
 package io.gramme.service.status;
 
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.AntiEntropyStatus;
 import io.gramme.documents.Consistency;
 import io.gramme.documents.HintStatus;
@@ -8,10 +10,8 @@ import io.gramme.documents.NodeSelf;
 import io.gramme.documents.Replica;
 import io.gramme.documents.RingStatus;
 import io.gramme.documents.SlowList;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
-import io.gramme.stats.FailedRequests;
-import io.gramme.stats.SlowRequests;
+import io.gramme.platform.stats.FailedRequests;
+import io.gramme.platform.stats.SlowRequests;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,13 +1,13 @@
 package io.gramme.service.status;
 
-import io.gramme.admission.AdmissionView;
-import io.gramme.antientropy.AntiEntropyView;
 import io.gramme.documents.AntiEntropyStatus;
 import io.gramme.documents.AntiEntropyStatus.Admission;
 import io.gramme.documents.AntiEntropyStatus.Pair;
 import io.gramme.documents.AntiEntropyStatus.Queue;
 import io.gramme.documents.AntiEntropyStatus.Tombstones;
-import io.gramme.reaping.TombstonesView;
+import io.gramme.platform.admission.AdmissionView;
+import io.gramme.repair.antientropy.AntiEntropyView;
+import io.gramme.repair.reaping.TombstonesView;
 import io.gramme.service.NodeView;
 import java.util.Collection;
 import java.util.List;

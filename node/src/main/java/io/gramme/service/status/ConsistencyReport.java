@@ -1,9 +1,9 @@
 package io.gramme.service.status;
 
 import io.gramme.documents.Consistency;
-import io.gramme.stats.ReplicaDelays;
-import io.gramme.stats.ReplicaSamples;
-import io.gramme.stats.Staleness;
+import io.gramme.platform.stats.ReplicaDelays;
+import io.gramme.platform.stats.ReplicaSamples;
+import io.gramme.platform.stats.Staleness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,13 +1,13 @@
 package io.gramme.service.status;
 
-import io.gramme.causality.Siblings;
-import io.gramme.codec.ByteWriter;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
 import io.gramme.documents.Replica;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
+import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.service.NodeView;
-import io.gramme.vnode.VnodeProtocol;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;

@@ -1,15 +1,15 @@
 package io.gramme.service.status;
 
+import io.gramme.cluster.liveness.NodeAddress;
+import io.gramme.cluster.ringstate.RingState;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.Stage;
+import io.gramme.core.ring.claim.PlacementViolation;
 import io.gramme.documents.RingStatus;
 import io.gramme.documents.StagedList;
-import io.gramme.liveness.NodeAddress;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
-import io.gramme.ring.RingId;
-import io.gramme.ring.RingVersion;
-import io.gramme.ring.Stage;
-import io.gramme.ring.claim.PlacementViolation;
-import io.gramme.ringstate.RingState;
 import io.gramme.service.NodeView;
 import java.util.List;
 import java.util.Map;

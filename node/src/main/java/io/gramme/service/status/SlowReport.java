@@ -1,10 +1,10 @@
 package io.gramme.service.status;
 
 import io.gramme.documents.SlowList;
-import io.gramme.stats.Delays;
-import io.gramme.stats.SlowRequest;
-import io.gramme.stats.SlowRequests;
-import io.gramme.stats.Wait;
+import io.gramme.platform.stats.Delays;
+import io.gramme.platform.stats.SlowRequest;
+import io.gramme.platform.stats.SlowRequests;
+import io.gramme.platform.stats.Wait;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gramme.storage.commit;
 
-import io.gramme.model.Durability;
+import io.gramme.core.model.Durability;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.Engine.EntryVisitor;
 import io.gramme.storage.engine.EntryChange;

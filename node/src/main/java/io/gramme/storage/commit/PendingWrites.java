@@ -1,6 +1,6 @@
 package io.gramme.storage.commit;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.Engine.EntryVisitor;
 import io.gramme.storage.engine.EntryChange;

@@ -1,6 +1,6 @@
 package io.gramme.storage.commit;
 
-import io.gramme.model.Durability;
+import io.gramme.core.model.Durability;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.gramme.storage.engine;
 
-import io.gramme.codec.MalformedBytesException;
+import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
 import java.io.IOException;

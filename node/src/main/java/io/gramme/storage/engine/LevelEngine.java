@@ -1,6 +1,6 @@
 package io.gramme.storage.engine;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import io.gramme.storage.engine.LevelErrors.TableGoneException;
 import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.gramme.storage.engine;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.model.Blob;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Blob;
 import io.gramme.storage.files.DurableFolder;
 import java.io.IOException;
 import java.nio.file.Path;

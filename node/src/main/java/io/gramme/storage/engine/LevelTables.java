@@ -1,7 +1,7 @@
 package io.gramme.storage.engine;
 
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.model.Blob;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Blob;
 import io.gramme.storage.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.gramme.storage.engine;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.ByteWriter;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.model.Blob;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Blob;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

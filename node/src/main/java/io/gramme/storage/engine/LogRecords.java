@@ -1,6 +1,6 @@
 package io.gramme.storage.engine;
 
-import io.gramme.codec.ByteWriter;
+import io.gramme.core.codec.ByteWriter;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

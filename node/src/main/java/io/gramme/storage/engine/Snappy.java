@@ -1,7 +1,7 @@
 package io.gramme.storage.engine;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.MalformedBytesException;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.MalformedBytesException;
 import java.nio.ByteBuffer;
 
 /**

@@ -1,6 +1,6 @@
 package io.gramme.storage.engine;
 
-import io.gramme.codec.MalformedBytesException;
+import io.gramme.core.codec.MalformedBytesException;
 
 /**
  * The disk contains other bytes than were written, so the content of a key is unknown. The message

@@ -1,6 +1,6 @@
 package io.gramme.storage.engine;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

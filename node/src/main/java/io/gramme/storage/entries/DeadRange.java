@@ -1,8 +1,8 @@
 package io.gramme.storage.entries;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.ByteWriter;
-import io.gramme.model.Blob;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.model.Blob;
 
 /**
  * Deleted or replaced entries that may still occupy the disk. They share a <i>section</i>, the

@@ -1,8 +1,8 @@
 package io.gramme.storage.entries;
 
-import io.gramme.codec.ByteWriter;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.model.Blob;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Blob;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StoreDamagedException;

@@ -1,8 +1,8 @@
 package io.gramme.storage.entries;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.ByteWriter;
-import io.gramme.codec.MalformedBytesException;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.storage.records.StoredKey;
 
 /**
@@ -35,7 +35,8 @@ import io.gramme.storage.records.StoredKey;
  * <p>Partition, leaf and start have four bytes, the number of replicas has one. Hash, digest,
  * milliseconds, ceiling, permit, id and counter have eight. All are big-endian, so the entries sort
  * by number. The target is ASCII. {@link StoredKey} describes the key, {@link
- * io.gramme.causality.LocalRecord} the record. Each value has a {@link ChecksummedValue checksum}.
+ * io.gramme.core.causality.LocalRecord} the record. Each value has a {@link ChecksummedValue
+ * checksum}.
  *
  * <p>The letter before a kind of a partition belongs to its {@linkplain DeadRanges stops}, so no
  * two kinds are neighbors. A stop among the records would be read as a damaged record.

@@ -1,6 +1,6 @@
 package io.gramme.storage.entries;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.function.Predicate;

@@ -1,8 +1,8 @@
 package io.gramme.storage.journal;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.model.Blob;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Blob;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.LevelSalvage;
 import io.gramme.storage.engine.MemoryEngine;

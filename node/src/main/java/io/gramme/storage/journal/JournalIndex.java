@@ -1,9 +1,9 @@
 package io.gramme.storage.journal;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.ByteWriter;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.model.Blob;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Blob;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EntryChange;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.gramme.storage.records;
 
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Key;
-import io.gramme.model.LogPage;
-import io.gramme.model.LogPosition;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.LogPage;
+import io.gramme.core.model.LogPosition;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;

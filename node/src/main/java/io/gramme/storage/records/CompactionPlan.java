@@ -1,6 +1,6 @@
 package io.gramme.storage.records;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import io.gramme.storage.entries.DeadRange;
 import io.gramme.storage.entries.KeyRange;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.gramme.storage.records;
 
-import io.gramme.model.Blob;
-import io.gramme.model.Durability;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Durability;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.SpaceGuard;
 import io.gramme.storage.commit.WriteFailure;

@@ -1,8 +1,8 @@
 package io.gramme.storage.records;
 
-import io.gramme.model.Bucket;
-import io.gramme.model.LogPage;
-import io.gramme.model.LogPosition;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.LogPage;
+import io.gramme.core.model.LogPosition;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;

@@ -1,8 +1,8 @@
 package io.gramme.storage.records;
 
-import io.gramme.model.Blob;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
 import io.gramme.storage.entries.EntryKind;
 import java.util.OptionalInt;
 

@@ -1,7 +1,7 @@
 package io.gramme.storage.records;
 
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.model.Durability;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Durability;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;

@@ -1,8 +1,8 @@
 package io.gramme.storage.records;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.MalformedBytesException;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.entries.ChecksummedValue;
 import io.gramme.storage.records.HintStore.Hint;

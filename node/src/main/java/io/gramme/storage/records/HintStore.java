@@ -1,9 +1,9 @@
 package io.gramme.storage.records;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.engine.EntryChange;

@@ -1,10 +1,10 @@
 package io.gramme.storage.records;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.ByteWriter;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.merkle.TreeShape;
-import io.gramme.model.Key;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.merkle.TreeShape;
+import io.gramme.core.model.Key;
 import io.gramme.storage.entries.EntryKind;
 
 /**

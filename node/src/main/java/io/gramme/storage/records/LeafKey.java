@@ -1,7 +1,7 @@
 package io.gramme.storage.records;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.MalformedBytesException;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.entries.ChecksummedValue;
 import io.gramme.storage.entries.EntryKind;

@@ -1,6 +1,6 @@
 package io.gramme.storage.records;
 
-import io.gramme.model.LogPosition;
+import io.gramme.core.model.LogPosition;
 import java.util.TreeMap;
 
 /**

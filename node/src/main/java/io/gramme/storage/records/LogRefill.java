@@ -1,7 +1,7 @@
 package io.gramme.storage.records;
 
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
 import io.gramme.storage.entries.EntryKind;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.gramme.storage.records;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.model.LogPosition;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.model.LogPosition;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.entries.ChecksummedValue;
 import io.gramme.storage.entries.EntryKind;

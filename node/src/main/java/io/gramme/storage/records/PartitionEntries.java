@@ -1,12 +1,12 @@
 package io.gramme.storage.records;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.merkle.EntryDigest;
-import io.gramme.merkle.LeafEntry;
-import io.gramme.merkle.TreeShape;
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.merkle.EntryDigest;
+import io.gramme.core.merkle.LeafEntry;
+import io.gramme.core.merkle.TreeShape;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;

@@ -1,11 +1,11 @@
 package io.gramme.storage.records;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.index.TermEntry;
-import io.gramme.index.TermRange;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermRange;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.entries.ChecksummedValue;

@@ -1,7 +1,7 @@
 package io.gramme.storage.records;
 
-import io.gramme.merkle.HashTree;
-import io.gramme.merkle.TreeNode;
+import io.gramme.core.merkle.HashTree;
+import io.gramme.core.merkle.TreeNode;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.entries.ChecksummedValue;

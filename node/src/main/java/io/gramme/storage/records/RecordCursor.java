@@ -1,8 +1,8 @@
 package io.gramme.storage.records;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.entries.EntryKind;

@@ -1,12 +1,12 @@
 package io.gramme.storage.records;
 
-import io.gramme.causality.Ballots;
-import io.gramme.causality.LocalRecord;
-import io.gramme.causality.Siblings;
-import io.gramme.codec.ByteWriter;
-import io.gramme.merkle.EntryDigest;
-import io.gramme.merkle.TreeShape;
-import io.gramme.model.Key;
+import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.merkle.EntryDigest;
+import io.gramme.core.merkle.TreeShape;
+import io.gramme.core.model.Key;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.entries.ChecksummedValue;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.gramme.storage.records;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.codec.ByteWriter;
-import io.gramme.merkle.EntryDigest;
-import io.gramme.model.Blob;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.merkle.EntryDigest;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.entries.ChecksummedValue;

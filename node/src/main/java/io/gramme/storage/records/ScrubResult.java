@@ -1,6 +1,6 @@
 package io.gramme.storage.records;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.gramme.storage.records;
 
-import io.gramme.model.Blob;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.NodeId;
 import io.gramme.storage.records.HintStore.Skipped;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.gramme.storage.records;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.index.TermEntry;
-import io.gramme.index.TermRange;
-import io.gramme.merkle.Branch;
-import io.gramme.merkle.LeafEntry;
-import io.gramme.merkle.TreeNode;
-import io.gramme.merkle.TreeShape;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermRange;
+import io.gramme.core.merkle.Branch;
+import io.gramme.core.merkle.LeafEntry;
+import io.gramme.core.merkle.TreeNode;
+import io.gramme.core.merkle.TreeShape;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.WriteFailure;
@@ -68,7 +68,7 @@ public final class Store {
     /**
      * Receives the next entry.
      *
-     * @param expiresMillis as in {@link io.gramme.index.RecordTerms}
+     * @param expiresMillis as in {@link io.gramme.core.index.RecordTerms}
      * @return whether to continue
      */
     boolean visit(TermEntry entry, long expiresMillis);

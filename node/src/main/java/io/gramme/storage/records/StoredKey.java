@@ -1,11 +1,11 @@
 package io.gramme.storage.records;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.ByteWriter;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Key;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
 import io.gramme.storage.entries.EntryKind;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package io.gramme.storage.records;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.index.IndexTerm;
-import io.gramme.index.RecordTerms;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.index.IndexTerm;
+import io.gramme.core.index.RecordTerms;
+import io.gramme.core.model.Key;
 import io.gramme.storage.engine.EntryChange;
 import java.util.Arrays;
 import java.util.HashMap;

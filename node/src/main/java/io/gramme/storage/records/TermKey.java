@@ -1,14 +1,14 @@
 package io.gramme.storage.records;
 
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.ByteWriter;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.index.IndexName;
-import io.gramme.index.IndexTerm;
-import io.gramme.index.Term;
-import io.gramme.index.TermEntry;
-import io.gramme.model.Bucket;
-import io.gramme.model.Key;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.index.IndexName;
+import io.gramme.core.index.IndexTerm;
+import io.gramme.core.index.Term;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.entries.ChecksummedValue;
 import io.gramme.storage.entries.EntryKind;
@@ -28,7 +28,7 @@ record TermKey(int partition, Key key, IndexTerm term) {
   /**
    * The change that stores the entry.
    *
-   * @param expiresMillis as in {@link io.gramme.index.RecordTerms}
+   * @param expiresMillis as in {@link io.gramme.core.index.RecordTerms}
    */
   EntryChange.Put expiring(long expiresMillis) {
     return ChecksummedValue.ofLong(expiresMillis).under(toBytes());

@@ -1,9 +1,9 @@
 package io.gramme.storage.records;
 
-import io.gramme.causality.Siblings;
-import io.gramme.index.IndexTerm;
-import io.gramme.index.RecordTerms;
-import io.gramme.model.Key;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.index.IndexTerm;
+import io.gramme.core.index.RecordTerms;
+import io.gramme.core.model.Key;
 import io.gramme.storage.engine.EntryChange;
 import java.util.ArrayList;
 import java.util.List;

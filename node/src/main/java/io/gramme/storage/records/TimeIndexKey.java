@@ -1,10 +1,10 @@
 package io.gramme.storage.records;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.codec.ByteReader;
-import io.gramme.codec.ByteWriter;
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Key;
 import io.gramme.storage.entries.EntryKind;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,10 +1,10 @@
 package io.gramme.storage.records;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.merkle.EntryDigest;
-import io.gramme.merkle.HashTree;
-import io.gramme.merkle.TreeNode;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.merkle.EntryDigest;
+import io.gramme.core.merkle.HashTree;
+import io.gramme.core.merkle.TreeNode;
+import io.gramme.core.model.Key;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.entries.ChecksummedValue;
 import io.gramme.storage.entries.EntryKind;

@@ -1,6 +1,6 @@
 package io.gramme.storage.records;
 
-import io.gramme.model.Durability;
+import io.gramme.core.model.Durability;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.engine.StoreDamagedException;

@@ -2,7 +2,7 @@ package io.gramme.documents.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.overview.CommandLine;
+import io.gramme.service.overview.findings.CommandLine;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -3,15 +3,15 @@ package io.gramme.service.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.BackupState;
 import io.gramme.documents.BackupState.State;
-import io.gramme.model.NodeId;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
+import io.gramme.service.backup.files.BackupManifest;
+import io.gramme.service.backup.files.NodeBackup;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.backup.BackupManifest;
-import io.gramme.storage.backup.NodeBackup;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.files.DurableFolder;

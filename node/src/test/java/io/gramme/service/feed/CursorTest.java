@@ -2,10 +2,10 @@ package io.gramme.service.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.Bucket;
-import io.gramme.model.LogPosition;
-import io.gramme.model.NodeId;
-import io.gramme.ring.RingId;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.LogPosition;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.RingId;
 import io.gramme.service.feed.Cursor.Place;
 import java.nio.ByteBuffer;
 import java.util.Base64;

@@ -8,9 +8,9 @@ import static io.gramme.service.feed.FollowedRing.EVE;
 import static io.gramme.service.feed.FollowedRing.keysOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.Member;
-import io.gramme.ring.RingVersion;
-import io.gramme.ring.TransferMarks;
+import io.gramme.core.model.Member;
+import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.TransferMarks;
 import io.gramme.service.feed.Feeds.Gone;
 import io.gramme.service.feed.Feeds.Outcome;
 import io.gramme.service.feed.Feeds.Page;

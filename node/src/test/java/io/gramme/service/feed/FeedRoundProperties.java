@@ -7,7 +7,7 @@ import static io.gramme.service.feed.FollowedRing.DAN;
 import static io.gramme.service.feed.FollowedRing.keysOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.NodeId;
+import io.gramme.core.model.NodeId;
 import io.gramme.service.feed.Feeds.Gone;
 import io.gramme.service.feed.Feeds.Outcome;
 import io.gramme.service.feed.Feeds.Page;

@@ -2,16 +2,16 @@ package io.gramme.service.listing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.buckets.BucketCatalog;
-import io.gramme.buckets.BucketCatalog.Entry;
-import io.gramme.buckets.BucketCatalog.Scope;
-import io.gramme.buckets.RaisedReplicas;
-import io.gramme.causality.HybridTime;
-import io.gramme.model.Bucket;
-import io.gramme.model.Member;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
-import io.gramme.ring.RingVersion;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.buckets.BucketCatalog.Entry;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.buckets.RaisedReplicas;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
 import io.gramme.service.listing.Coverage.Source;
 import io.gramme.service.listing.Listing.BucketNames;
 import io.gramme.service.listing.Listing.Keys;

@@ -2,7 +2,7 @@ package io.gramme.service.listing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

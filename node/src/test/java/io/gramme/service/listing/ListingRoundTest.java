@@ -2,9 +2,9 @@ package io.gramme.service.listing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.NodeId;
 import io.gramme.service.listing.Coverage.Source;
 import io.gramme.service.listing.Listing.BucketNames;
 import io.gramme.service.listing.Listing.Keys;

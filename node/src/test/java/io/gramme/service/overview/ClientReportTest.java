@@ -3,9 +3,9 @@ package io.gramme.service.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.documents.overview.LatencyTarget;
-import io.gramme.stats.NodeStats;
-import io.gramme.stats.SlowRequest;
-import io.gramme.stats.Wait;
+import io.gramme.platform.stats.NodeStats;
+import io.gramme.platform.stats.SlowRequest;
+import io.gramme.platform.stats.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -2,10 +2,10 @@ package io.gramme.service.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.overview.Installation;
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.documents.overview.Reports;
-import io.gramme.model.NodeId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -2,14 +2,14 @@ package io.gramme.service.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.plan.Change;
+import io.gramme.core.ring.plan.MembershipPlan;
+import io.gramme.core.ring.plan.PlanInputs;
 import io.gramme.documents.Plan;
-import io.gramme.model.Member;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
-import io.gramme.ring.RingVersion;
-import io.gramme.ring.plan.Change;
-import io.gramme.ring.plan.MembershipPlan;
-import io.gramme.ring.plan.PlanInputs;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

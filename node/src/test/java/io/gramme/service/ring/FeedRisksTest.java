@@ -2,17 +2,17 @@ package io.gramme.service.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.buckets.BucketCatalog.Scope;
-import io.gramme.buckets.ChangeFeeds;
-import io.gramme.model.Bucket;
-import io.gramme.model.Member;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
-import io.gramme.ring.RingVersion;
-import io.gramme.ring.plan.Change;
-import io.gramme.ring.plan.MembershipPlan;
-import io.gramme.ring.plan.PlanInputs;
-import io.gramme.ring.plan.PlanProblem;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.buckets.ChangeFeeds;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.plan.Change;
+import io.gramme.core.ring.plan.MembershipPlan;
+import io.gramme.core.ring.plan.PlanInputs;
+import io.gramme.core.ring.plan.PlanProblem;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cluster.liveness.FormatVersions;
+import io.gramme.cluster.liveness.NodeDescriptor;
+import io.gramme.core.model.Endpoint;
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.Documents;
 import io.gramme.documents.NodeSelf;
-import io.gramme.liveness.FormatVersions;
-import io.gramme.liveness.NodeDescriptor;
-import io.gramme.model.Endpoint;
-import io.gramme.model.NodeId;
 import io.gramme.service.Introduction;
 import java.util.List;
 import java.util.Map;

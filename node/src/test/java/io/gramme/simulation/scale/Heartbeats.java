@@ -1,6 +1,6 @@
 package io.gramme.simulation.scale;
 
-import io.gramme.liveness.ClusterReport;
+import io.gramme.cluster.liveness.ClusterReport;
 import io.gramme.simulation.Timeline;
 import io.gramme.simulation.scale.Traffic.Kind;
 import java.util.BitSet;

@@ -1,7 +1,7 @@
 package io.gramme.simulation.scale;
 
-import io.gramme.ringstate.RingState;
-import io.gramme.ringstate.SimulatedRingNode;
+import io.gramme.cluster.ringstate.RingState;
+import io.gramme.cluster.ringstate.SimulatedRingNode;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.gramme.simulation.scale;
 
-import io.gramme.liveness.NodeDescriptor;
-import io.gramme.ring.Ring;
-import io.gramme.ring.RingId;
-import io.gramme.ringstate.RingState;
-import io.gramme.ringstate.SimulatedRingNode;
+import io.gramme.cluster.liveness.NodeDescriptor;
+import io.gramme.cluster.ringstate.RingState;
+import io.gramme.cluster.ringstate.SimulatedRingNode;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingId;
 import io.gramme.simulation.Timeline;
 import io.gramme.simulation.scale.Traffic.Kind;
 import java.util.ArrayList;

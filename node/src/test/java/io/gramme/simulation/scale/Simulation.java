@@ -1,10 +1,10 @@
 package io.gramme.simulation.scale;
 
-import io.gramme.liveness.ProbeAnswer;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
-import io.gramme.ring.RingId;
-import io.gramme.ringstate.SimulatedRingNode;
+import io.gramme.cluster.liveness.ProbeAnswer;
+import io.gramme.cluster.ringstate.SimulatedRingNode;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingId;
 import io.gramme.simulation.RandomSource;
 import io.gramme.simulation.Timeline;
 import java.util.ArrayList;

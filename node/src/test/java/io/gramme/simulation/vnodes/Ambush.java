@@ -2,13 +2,13 @@ package io.gramme.simulation.vnodes;
 
 import static io.gramme.simulation.vnodes.Scenario.PARTITION;
 
-import io.gramme.model.NodeId;
+import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.VnodeProtocol.Command;
+import io.gramme.replica.vnode.VoteProtocol.Accept;
+import io.gramme.replica.vnode.VoteProtocol.Prepare;
 import io.gramme.simulation.RandomSource;
 import io.gramme.simulation.vnodes.Nemesis.Fault;
 import io.gramme.simulation.vnodes.Scenario.Theme;
-import io.gramme.vnode.VnodeProtocol.Command;
-import io.gramme.vnode.VoteProtocol.Accept;
-import io.gramme.vnode.VoteProtocol.Prepare;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,17 +2,17 @@ package io.gramme.simulation.vnodes;
 
 import static io.gramme.simulation.vnodes.Scenario.PARTITION;
 
-import io.gramme.causality.Ballots;
-import io.gramme.causality.Siblings;
-import io.gramme.consensus.Condition;
-import io.gramme.consensus.ConsensusPlan;
-import io.gramme.consensus.Decision;
-import io.gramme.consensus.KeyOperation;
-import io.gramme.coordination.Refusal;
-import io.gramme.model.Expiry;
-import io.gramme.model.Key;
-import io.gramme.model.Tombstone;
-import io.gramme.model.Value;
+import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Tombstone;
+import io.gramme.core.model.Value;
+import io.gramme.request.consensus.Condition;
+import io.gramme.request.consensus.ConsensusPlan;
+import io.gramme.request.consensus.Decision;
+import io.gramme.request.consensus.KeyOperation;
+import io.gramme.request.coordination.Refusal;
 import io.gramme.simulation.RandomSource;
 import io.gramme.simulation.vnodes.Operation.Kind;
 import io.gramme.simulation.vnodes.Operation.Result;

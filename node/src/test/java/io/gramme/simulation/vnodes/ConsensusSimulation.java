@@ -2,9 +2,9 @@ package io.gramme.simulation.vnodes;
 
 import static io.gramme.simulation.vnodes.Scenario.PARTITION;
 
-import io.gramme.antientropy.EnrolmentRound;
-import io.gramme.model.Key;
-import io.gramme.ring.Ring;
+import io.gramme.core.model.Key;
+import io.gramme.core.ring.Ring;
+import io.gramme.repair.enrolment.EnrolmentRound;
 import io.gramme.simulation.RandomSource;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.buckets.BucketCatalog;
-import io.gramme.causality.Siblings;
-import io.gramme.coordination.ReadOptions;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.request.coordination.ReadOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

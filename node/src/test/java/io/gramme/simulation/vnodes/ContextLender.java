@@ -1,7 +1,7 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.vnode.TreeProtocol.GetRoots;
-import io.gramme.vnode.VnodeProtocol.Command;
+import io.gramme.replica.vnode.TreeProtocol.GetRoots;
+import io.gramme.replica.vnode.VnodeProtocol.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,13 +1,13 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.coordination.CoordinationProtocol.ForwardedWrite;
-import io.gramme.coordination.CoordinationProtocol.WriteAnswered;
-import io.gramme.coordination.Transport;
-import io.gramme.hints.HintProtocol;
-import io.gramme.model.NodeId;
-import io.gramme.vnode.VnodeProtocol.Command;
-import io.gramme.vnode.VnodeProtocol.Merge;
-import io.gramme.vnode.VnodeProtocol.Reply;
+import io.gramme.core.model.NodeId;
+import io.gramme.replica.hints.HintProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.Command;
+import io.gramme.replica.vnode.VnodeProtocol.Merge;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.request.coordination.CoordinationProtocol.ForwardedWrite;
+import io.gramme.request.coordination.CoordinationProtocol.WriteAnswered;
+import io.gramme.request.coordination.Transport;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Carries the messages of the requests of a process in a history with a feed. */

@@ -1,14 +1,14 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.antientropy.Enrolment;
-import io.gramme.antientropy.Enrolments;
-import io.gramme.model.NodeId;
-import io.gramme.vnode.VnodeProtocol;
-import io.gramme.vnode.VnodeProtocol.Reply;
-import io.gramme.vnode.VoteProtocol.Enrol;
-import io.gramme.vnode.VoteProtocol.GetPromise;
-import io.gramme.vnode.VoteProtocol.HighestPromise;
-import io.gramme.vnode.Voters;
+import io.gramme.core.model.NodeId;
+import io.gramme.repair.enrolment.Enrolment;
+import io.gramme.repair.enrolment.Enrolments;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.VoteProtocol.Enrol;
+import io.gramme.replica.vnode.VoteProtocol.GetPromise;
+import io.gramme.replica.vnode.VoteProtocol.HighestPromise;
+import io.gramme.replica.vnode.Voters;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 

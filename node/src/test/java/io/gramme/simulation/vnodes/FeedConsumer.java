@@ -1,9 +1,9 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.causality.Siblings;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.service.feed.Feeds.Change;
 import io.gramme.service.feed.Feeds.Gone;
 import io.gramme.service.feed.Feeds.InvalidCursor;

@@ -1,16 +1,16 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.buckets.BucketCatalog;
-import io.gramme.changes.ChangeProtocol.ChangesRead;
-import io.gramme.changes.ChangeProtocol.ReadChanges;
-import io.gramme.changes.ChangeProtocol.Reply;
-import io.gramme.coordination.ReadOptions;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.model.Blob;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
-import io.gramme.quorum.Quorum;
-import io.gramme.ring.Ring;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.quorum.Quorum;
+import io.gramme.core.ring.Ring;
+import io.gramme.replica.changes.ChangeProtocol.ChangesRead;
+import io.gramme.replica.changes.ChangeProtocol.ReadChanges;
+import io.gramme.replica.changes.ChangeProtocol.Reply;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.service.feed.Cursor;
 import io.gramme.service.feed.FeedEffect;
 import io.gramme.service.feed.FeedPlan;

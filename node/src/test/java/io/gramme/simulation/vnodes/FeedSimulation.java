@@ -1,7 +1,7 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.buckets.BucketProperties;
-import io.gramme.model.Key;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Key;
 import io.gramme.simulation.RandomSource;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.buckets.BucketCatalog;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.causality.Siblings;
-import io.gramme.model.Key;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Key;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,17 +1,17 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.causality.Ballots;
-import io.gramme.causality.Reconciliation;
-import io.gramme.causality.ReplicationPolicy;
-import io.gramme.causality.Siblings;
-import io.gramme.changes.ChangeProtocol.ChangesRead;
-import io.gramme.model.Value;
-import io.gramme.vnode.MaintenanceProtocol;
-import io.gramme.vnode.TreeProtocol;
-import io.gramme.vnode.VnodeProtocol;
-import io.gramme.vnode.VnodeProtocol.Command;
-import io.gramme.vnode.VnodeProtocol.Reply;
-import io.gramme.vnode.VoteProtocol;
+import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Value;
+import io.gramme.replica.changes.ChangeProtocol.ChangesRead;
+import io.gramme.replica.vnode.MaintenanceProtocol;
+import io.gramme.replica.vnode.TreeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.Command;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.VoteProtocol;
 
 /** The messages of vnodes and logs as lines of a trace. */
 final class Messages {

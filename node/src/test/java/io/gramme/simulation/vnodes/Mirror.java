@@ -1,10 +1,10 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.causality.Ballots;
-import io.gramme.causality.Siblings;
-import io.gramme.model.Blob;
-import io.gramme.model.Key;
-import io.gramme.model.Value;
+import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.buckets.BucketProperties;
+import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.simulation.Network;
 import io.gramme.simulation.RandomSource;
 import java.util.EnumSet;

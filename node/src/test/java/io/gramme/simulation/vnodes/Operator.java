@@ -1,13 +1,13 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.buckets.BucketCatalog;
-import io.gramme.buckets.BucketCatalog.Scope;
-import io.gramme.causality.HybridTime;
-import io.gramme.model.Member;
-import io.gramme.model.NodeId;
-import io.gramme.ring.NewMembership;
-import io.gramme.ring.Ring;
-import io.gramme.ring.RingVersion;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.NewMembership;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
 import io.gramme.simulation.RandomSource;
 import java.util.ArrayList;
 import java.util.HashMap;

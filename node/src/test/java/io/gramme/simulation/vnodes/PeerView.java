@@ -1,7 +1,7 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.coordination.Reach;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.NodeId;
+import io.gramme.request.coordination.Reach;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

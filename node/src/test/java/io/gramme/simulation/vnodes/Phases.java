@@ -2,20 +2,20 @@ package io.gramme.simulation.vnodes;
 
 import static io.gramme.simulation.vnodes.Scenario.PARTITION;
 
-import io.gramme.coordination.CoordinationProtocol.ForwardedWrite;
-import io.gramme.coordination.CoordinationProtocol.WriteAnswered;
-import io.gramme.coordination.Transport;
-import io.gramme.hints.HintProtocol;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Stage;
-import io.gramme.vnode.VnodeProtocol.Command;
-import io.gramme.vnode.VnodeProtocol.Reason;
-import io.gramme.vnode.VnodeProtocol.Refused;
-import io.gramme.vnode.VnodeProtocol.Reply;
-import io.gramme.vnode.VoteProtocol.Accept;
-import io.gramme.vnode.VoteProtocol.Outbid;
-import io.gramme.vnode.VoteProtocol.Prepare;
-import io.gramme.vnode.VoteProtocol.Promised;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Stage;
+import io.gramme.replica.hints.HintProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.Command;
+import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.VnodeProtocol.Refused;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.VoteProtocol.Accept;
+import io.gramme.replica.vnode.VoteProtocol.Outbid;
+import io.gramme.replica.vnode.VoteProtocol.Prepare;
+import io.gramme.replica.vnode.VoteProtocol.Promised;
+import io.gramme.request.coordination.CoordinationProtocol.ForwardedWrite;
+import io.gramme.request.coordination.CoordinationProtocol.WriteAnswered;
+import io.gramme.request.coordination.Transport;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 

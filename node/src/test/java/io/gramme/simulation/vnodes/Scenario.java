@@ -1,15 +1,15 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.buckets.BucketCatalog;
-import io.gramme.buckets.BucketProperties;
-import io.gramme.causality.HybridTime;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Key;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
+import io.gramme.replica.vnode.Voters;
 import io.gramme.simulation.Network;
 import io.gramme.simulation.RandomSource;
 import io.gramme.simulation.vnodes.Nemesis.Fault;
-import io.gramme.vnode.Voters;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.model.Key;
+import io.gramme.core.model.Key;
 import io.gramme.simulation.vnodes.FeedScenario.Theme;
 import java.util.List;
 

@@ -1,18 +1,18 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.buckets.BucketCatalog;
-import io.gramme.causality.Version;
-import io.gramme.model.Key;
-import io.gramme.model.LogPosition;
-import io.gramme.model.NodeId;
-import io.gramme.ring.Ring;
-import io.gramme.ring.RingId;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.core.causality.Version;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.LogPosition;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingId;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VoteProtocol.Accept;
 import io.gramme.simulation.Network;
 import io.gramme.simulation.RandomSource;
 import io.gramme.simulation.Timeline;
 import io.gramme.simulation.Trace;
-import io.gramme.vnode.VnodeProtocol;
-import io.gramme.vnode.VoteProtocol.Accept;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,14 +1,14 @@
 package io.gramme.simulation.vnodes;
 
-import io.gramme.causality.Context;
-import io.gramme.coordination.ReadOptions;
-import io.gramme.coordination.ReadOutcome;
-import io.gramme.coordination.WriteOutcome;
-import io.gramme.model.Key;
-import io.gramme.model.Lifetime;
-import io.gramme.model.Payload;
-import io.gramme.model.Tombstone;
-import io.gramme.model.Value;
+import io.gramme.core.causality.Context;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Lifetime;
+import io.gramme.core.model.Payload;
+import io.gramme.core.model.Tombstone;
+import io.gramme.core.model.Value;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.simulation.RandomSource;
 import java.time.Duration;
 import java.util.function.Consumer;

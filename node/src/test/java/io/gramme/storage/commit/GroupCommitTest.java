@@ -1,8 +1,8 @@
 package io.gramme.storage.commit;
 
-import static io.gramme.model.Durability.BUFFERED;
-import static io.gramme.model.Durability.OS;
-import static io.gramme.model.Durability.SYNC;
+import static io.gramme.core.model.Durability.BUFFERED;
+import static io.gramme.core.model.Durability.OS;
+import static io.gramme.core.model.Durability.SYNC;
 import static io.gramme.storage.Answer.STORED;
 import static io.gramme.storage.Cart.CART;
 import static io.gramme.storage.Cart.holding;
@@ -10,9 +10,9 @@ import static io.gramme.storage.Cart.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
 import io.gramme.storage.Answer;
 import io.gramme.storage.Harmless;
 import io.gramme.storage.ScriptedEngine;

@@ -3,7 +3,7 @@ package io.gramme.storage.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gramme.model.Durability;
+import io.gramme.core.model.Durability;
 import io.gramme.storage.Answer;
 import io.gramme.storage.ScriptedEngine;
 import io.gramme.storage.commit.WriteWatch.Fault;

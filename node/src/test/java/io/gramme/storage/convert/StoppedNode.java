@@ -2,7 +2,7 @@ package io.gramme.storage.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.Durability;
+import io.gramme.core.model.Durability;
 import io.gramme.storage.Answer;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;

@@ -3,7 +3,7 @@ package io.gramme.storage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import io.gramme.storage.Scratch;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

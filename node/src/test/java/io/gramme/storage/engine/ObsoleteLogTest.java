@@ -2,8 +2,8 @@ package io.gramme.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
 import io.gramme.storage.Answer;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;

@@ -2,12 +2,12 @@ package io.gramme.storage.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.service.backup.files.BackupManifest.RingInfo;
+import io.gramme.service.backup.files.BackupRepository;
+import io.gramme.service.backup.files.BackupRestore;
+import io.gramme.service.backup.files.NodeBackup;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.Scratch;
-import io.gramme.storage.backup.BackupManifest.RingInfo;
-import io.gramme.storage.backup.BackupRepository;
-import io.gramme.storage.backup.BackupRestore;
-import io.gramme.storage.backup.NodeBackup;
 import io.gramme.storage.engine.EngineContract;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,15 +2,15 @@ package io.gramme.storage.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.index.RecordTerms;
-import io.gramme.merkle.EntryDigest;
-import io.gramme.merkle.HashTree;
-import io.gramme.merkle.LeafEntry;
-import io.gramme.merkle.TreeNode;
-import io.gramme.merkle.TreeShape;
-import io.gramme.model.Blob;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.index.RecordTerms;
+import io.gramme.core.merkle.EntryDigest;
+import io.gramme.core.merkle.HashTree;
+import io.gramme.core.merkle.LeafEntry;
+import io.gramme.core.merkle.TreeNode;
+import io.gramme.core.merkle.TreeShape;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.entries.ChecksummedValue;
 import io.gramme.storage.entries.DeadRange;

@@ -2,9 +2,9 @@ package io.gramme.storage.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
 import io.gramme.storage.Answer;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.engine.EntryChange;

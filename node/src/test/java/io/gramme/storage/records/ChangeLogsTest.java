@@ -2,10 +2,10 @@ package io.gramme.storage.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.LogPage;
-import io.gramme.model.LogPosition;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.LogPage;
+import io.gramme.core.model.LogPosition;
 import io.gramme.storage.Answer;
 import io.gramme.storage.Cart;
 import io.gramme.storage.LogReader;

@@ -2,7 +2,7 @@ package io.gramme.storage.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.Blob;
+import io.gramme.core.model.Blob;
 import io.gramme.storage.entries.DeadRange;
 import io.gramme.storage.entries.KeyRange;
 import io.gramme.storage.records.CompactionPlan.Job;

@@ -5,8 +5,8 @@ import static io.gramme.storage.Cart.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.model.Durability;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.Durability;
 import io.gramme.storage.Answer;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.Identity;

@@ -6,11 +6,11 @@ import static io.gramme.storage.Cart.holding;
 import static io.gramme.storage.Cart.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.merkle.EntryDigest;
-import io.gramme.merkle.TreeShape;
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.merkle.EntryDigest;
+import io.gramme.core.merkle.TreeShape;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
 import io.gramme.storage.Answer;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;

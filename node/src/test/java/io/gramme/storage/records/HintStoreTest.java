@@ -5,9 +5,9 @@ import static io.gramme.storage.Cart.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
-import io.gramme.model.NodeId;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
 import io.gramme.storage.Answer;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FailingEngine;

@@ -2,11 +2,11 @@ package io.gramme.storage.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
 import io.gramme.storage.Answer;
 import io.gramme.storage.BootId;
 import io.gramme.storage.Cart;

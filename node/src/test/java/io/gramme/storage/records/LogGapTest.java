@@ -2,11 +2,11 @@ package io.gramme.storage.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.causality.Siblings;
-import io.gramme.merkle.EntryDigest;
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.merkle.EntryDigest;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
 import io.gramme.storage.Answer;
 import io.gramme.storage.BootId;
 import io.gramme.storage.Cart;

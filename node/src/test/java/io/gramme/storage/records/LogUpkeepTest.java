@@ -2,9 +2,9 @@ package io.gramme.storage.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.Blob;
-import io.gramme.model.LogPage;
-import io.gramme.model.LogPosition;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.LogPage;
+import io.gramme.core.model.LogPosition;
 import io.gramme.storage.LogReader;
 import io.gramme.storage.Scratch;
 import io.gramme.storage.engine.EngineChoice;

@@ -2,8 +2,8 @@ package io.gramme.storage.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.model.LogPage;
-import io.gramme.model.LogPosition;
+import io.gramme.core.model.LogPage;
+import io.gramme.core.model.LogPosition;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FailingEngine;

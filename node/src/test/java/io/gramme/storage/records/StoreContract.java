@@ -4,10 +4,10 @@ import static io.gramme.storage.Cart.holding;
 import static io.gramme.storage.Cart.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.model.Bucket;
-import io.gramme.model.Durability;
-import io.gramme.model.Key;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
 import io.gramme.storage.Answer;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.Scratch;

@@ -2,10 +2,10 @@ package io.gramme.storage.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.codec.MalformedBytesException;
-import io.gramme.model.Blob;
-import io.gramme.model.Bucket;
-import io.gramme.model.Key;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
 import java.util.Arrays;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;

@@ -5,11 +5,11 @@ import static io.gramme.storage.Cart.expiring;
 import static io.gramme.storage.Cart.holding;
 import static io.gramme.storage.Cart.key;
 
-import io.gramme.causality.LocalRecord;
-import io.gramme.model.Blob;
-import io.gramme.model.Durability;
-import io.gramme.model.Expiry;
-import io.gramme.model.Value;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Value;
 import io.gramme.storage.Answer;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;

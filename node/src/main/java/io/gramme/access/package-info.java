@@ -1,7 +1,0 @@
-/**
- * Users, their permissions and the security levels of the ring, which all nodes store.
- *
- * <p>Main types: {@link io.gramme.access.AccessCatalog}, {@link io.gramme.access.AccessKeeper}.
- * Rule: after concurrent changes, only what all of them allow is allowed.
- */
-package io.gramme.access;

@@ -1,7 +1,0 @@
-/**
- * What the catalogs have in common that all nodes store.
- *
- * <p>Main types: {@link io.gramme.catalog.CatalogKeeper}, {@link io.gramme.catalog.CatalogRules}.
- * Rule: this package knows no entry; a catalog defines its entries and messages.
- */
-package io.gramme.catalog;

@@ -1,0 +1,44 @@
+package io.gramme.cluster.access;
+
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The security levels, users and grants that apply at this node.
+ *
+ * @param levels of the ring
+ * @param levelsVersion grows with each change of the levels; 0 if they were never set
+ * @param users by name
+ */
+public record AccessCatalog(SecurityLevels levels, long levelsVersion, Map<String, User> users) {
+
+  /** The catalog of a ring without protection. */
+  public static final AccessCatalog EMPTY = new AccessCatalog(SecurityLevels.NONE, Map.of());
+
+  public AccessCatalog {
+    users = Map.copyOf(users);
+  }
+
+  public AccessCatalog(SecurityLevels levels, Map<String, User> users) {
+    this(levels, 0, users);
+  }
+
+  /** The user with a name; empty if there is none. */
+  public Optional<User> user(String name) {
+    return Optional.ofNullable(users.get(name));
+  }
+
+  boolean hasPasswords() {
+    return users.values().stream().anyMatch(user -> user.password().isSet());
+  }
+
+  /**
+   * Whether a user has a permission.
+   *
+   * @param on what the request concerns: a bucket, a type, or {@link GrantScope#ANY} for requests
+   *     without one
+   */
+  public boolean allows(User user, Permission permission, GrantScope on) {
+    return user.may(permission, on);
+  }
+}

@@ -1,0 +1,236 @@
+package io.gramme.cluster.access;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.gramme.cluster.catalog.CatalogKeeper;
+import io.gramme.cluster.catalog.CatalogKeeper.Outcome;
+import io.gramme.cluster.catalog.CatalogRules;
+import io.gramme.cluster.liveness.FormatVersions;
+import io.gramme.cluster.liveness.Peers;
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.HybridClock;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Deadline;
+import io.gramme.core.model.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+
+/**
+ * The messages and limits of the users, grants and levels, for their {@link CatalogKeeper}.
+ *
+ * <p>Nodes of earlier versions have no such actor. They receive no messages, and a ring with such a
+ * member rejects changes.
+ */
+public final class AccessKeeper
+    implements CatalogRules<AccessKeeper.Change, AccessEntries, AccessEntry> {
+
+  /** The actor name under which peers reach it. */
+  public static final String PATH = "access";
+
+  /** An operator changes an entry. */
+  public record Change(
+      AccessChange change, ChangeId id, Deadline deadline, ActorRef<Outcome> replyTo)
+      implements CatalogKeeper.Change {}
+
+  public record Compare(
+      long digest,
+      ActorRef<Entries> replyTo,
+      @JsonInclude(NON_DEFAULT) boolean partial,
+      @JsonInclude(NON_DEFAULT) boolean waiting)
+      implements CatalogKeeper.Compare {
+    /** The message of a node with a complete catalog. */
+    public Compare(long digest, ActorRef<Entries> replyTo) {
+      this(digest, replyTo, false, false);
+    }
+  }
+
+  public record Entries(List<AccessEntry> entries, NodeId from, long round)
+      implements CatalogKeeper.Entries<AccessEntry> {}
+
+  public record EntriesStored(NodeId from, long round) implements CatalogKeeper.EntriesStored {}
+
+  public record Adopted(List<AccessEntry> entries) implements CatalogKeeper.Adopted<AccessEntry> {}
+
+  /** The change was rejected and changed nothing. */
+  public record Refused(String reason) implements Outcome {}
+
+  private static final int BYTES_PER_ENTRY = 50;
+
+  /**
+   * The dependencies of {@link CatalogKeeper}, and others.
+   *
+   * @param writerIds returns 64 random bits per call
+   * @param formats the formats of a peer; empty before its first answer to a probe
+   * @param lacking the members that prevent changes, depending on whether the ring has entries
+   */
+  public record Dependencies(
+      NodeId self,
+      HybridClock clock,
+      LongSupplier writerIds,
+      Function<NodeId, Optional<FormatVersions>> formats,
+      Function<Boolean, Set<NodeId>> lacking,
+      BooleanSupplier isDiskFull,
+      boolean isJournalWhole,
+      Consumer<AccessCatalog> published) {}
+
+  private final HybridClock clock;
+  private final LongSupplier writerIds;
+  private final Function<NodeId, Optional<FormatVersions>> formats;
+  private final Function<Boolean, Set<NodeId>> lacking;
+
+  /** New after each read of the journal: a restored journal may lack dots that peers have seen. */
+  private long writerId;
+
+  private long lastDot;
+
+  private AccessKeeper(Dependencies dependencies) {
+    clock = dependencies.clock();
+    writerIds = dependencies.writerIds();
+    formats = dependencies.formats();
+    lacking = dependencies.lacking();
+  }
+
+  public static Behavior<CatalogKeeper.Command> create(Dependencies dependencies) {
+    return CatalogKeeper.create(
+        new AccessKeeper(dependencies),
+        new CatalogKeeper.Dependencies<>(
+            dependencies.self(),
+            dependencies.isDiskFull(),
+            dependencies.isJournalWhole(),
+            entries -> dependencies.published().accept(entries.catalog())));
+  }
+
+  @Override
+  public String path() {
+    return PATH;
+  }
+
+  @Override
+  public String subject() {
+    return "Users and grants";
+  }
+
+  @Override
+  public AccessEntries empty() {
+    return AccessEntries.EMPTY;
+  }
+
+  @Override
+  public Class<Change> changes() {
+    return Change.class;
+  }
+
+  @Override
+  public void onRecovered() {
+    writerId = writerIds.getAsLong();
+    lastDot = 0;
+  }
+
+  @Override
+  public Decision<AccessEntry> decide(AccessEntries entries, Change change, Status status) {
+    Optional<String> obstacle = obstacle(entries, status);
+    if (obstacle.isPresent()) return rejected(obstacle.get());
+    if (change.deadline().hasPassed())
+      return rejected("the command waited too long and changed nothing: repeat it");
+    AccessKey key = change.change().key();
+    if (entries.hasSeen(key, change.id()))
+      return new Resend<>(AccessEntry.of(key, entries.at(key)));
+    AccessChange.Decision decision = change.change().on(entries);
+    return decision instanceof AccessChange.Write write
+        ? decide(entries, write, change)
+        : rejected(((AccessChange.Refused) decision).reason());
+  }
+
+  /**
+   * A change with an id is stored even if the content stays, because a late copy may not find it
+   * so.
+   */
+  private Decision<AccessEntry> decide(
+      AccessEntries entries, AccessChange.Write write, Change change) {
+    AccessKey key = write.key();
+    if (change.id().equals(ChangeId.NONE) && entries.isOnly(key, write.payload()))
+      return new Resend<>(AccessEntry.of(key, entries.at(key)));
+    Siblings changed =
+        entries.changed(
+            key, write.payload(), new Dot(writerId, ++lastDot), change.id(), clock.now());
+    return change.change().isLimited() && entries.merge(Map.of(key, changed)).isFull()
+        ? rejected(
+            "the limit of "
+                + AccessEntries.MAX_ENTRIES
+                + " users and grants is reached: remove some first")
+        : new Write<>(AccessEntry.of(key, changed));
+  }
+
+  private static Decision<AccessEntry> rejected(String reason) {
+    return new Reject<>(new Refused(reason));
+  }
+
+  /** The reason why this ring accepts no changes now. */
+  private Optional<String> obstacle(AccessEntries entries, Status status) {
+    if (!status.hasRing())
+      return Optional.of("this node has no ring yet: create or join one, then repeat the command");
+    if (!status.isComplete())
+      return Optional.of(
+          "this node has not received the users of the ring yet: repeat the command in some"
+              + " seconds");
+    Set<NodeId> earlier = lacking.apply(!entries.entries().isEmpty());
+    return earlier.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "these members have a version without users and security levels, or an unknown one: "
+                + earlier
+                + ". Upgrade or start them first");
+  }
+
+  private PeerSupport support(Peers peers) {
+    return new PeerSupport(peers, formats);
+  }
+
+  @Override
+  public Set<NodeId> readers(Peers peers) {
+    return support(peers).readers();
+  }
+
+  @Override
+  public boolean hasOnlyEarlierPeers(Peers peers) {
+    return support(peers).hasOnlyEarlierPeers();
+  }
+
+  @Override
+  public long bytesOf(AccessEntry entry) {
+    return BYTES_PER_ENTRY
+        + entry.user().length()
+        + entry.scope().length()
+        + entry.versions().length;
+  }
+
+  @Override
+  public Adopted adopted(List<AccessEntry> entries) {
+    return new Adopted(entries);
+  }
+
+  @Override
+  public Entries entries(List<AccessEntry> entries, NodeId from, long round) {
+    return new Entries(entries, from, round);
+  }
+
+  @Override
+  public Compare compare(
+      long digest, ActorRef<CatalogKeeper.Command> replyTo, boolean isPartial, boolean isWaiting) {
+    return new Compare(digest, replyTo.narrow(), isPartial, isWaiting);
+  }
+
+  @Override
+  public EntriesStored entriesStored(NodeId from, long round) {
+    return new EntriesStored(from, round);
+  }
+}

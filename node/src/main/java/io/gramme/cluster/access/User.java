@@ -1,0 +1,112 @@
+package io.gramme.cluster.access;
+
+import io.gramme.core.model.Network;
+import io.gramme.core.model.NodeId;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A user with the permissions that apply now.
+ *
+ * @param name 1 to 64 letters, digits, {@code - _ .}
+ * @param id a random number, not 0. A later user with the same name has another one, and no grants
+ * @param from the networks from which the user may send requests; empty for all
+ * @param secrets at most {@link #MAX_SECRETS}, the oldest first
+ * @param password {@link Password#NONE} if the user has none
+ * @param grants the permissions for each scope
+ */
+public record User(
+    String name,
+    long id,
+    List<Network> from,
+    List<Secret> secrets,
+    Password password,
+    Map<GrantScope, Set<Permission>> grants) {
+
+  /**
+   * The number of secrets of a user: an operator replaces one while clients still use the other.
+   */
+  public static final int MAX_SECRETS = 2;
+
+  /** The user that has the secret in the data directory of the node, and all permissions. */
+  public static final User OPERATOR =
+      new User(
+          "operator",
+          0,
+          List.of(),
+          List.of(),
+          Password.NONE,
+          Map.of(GrantScope.ANY, Set.of(Permission.values())));
+
+  /** Names that have a meaning in Riak's commands, and the name of {@link #OPERATOR}. */
+  private static final Set<String> RESERVED =
+      Set.of("all", "any", "on", "to", "from", OPERATOR.name());
+
+  public User {
+    from = List.copyOf(from);
+    secrets = List.copyOf(secrets);
+    grants = Map.copyOf(grants);
+  }
+
+  /** Whether a text is valid as the name of a new user. */
+  public static boolean isName(String text) {
+    return NodeId.isValid(text) && !RESERVED.contains(text);
+  }
+
+  /** Whether the user may send requests from an address. */
+  public boolean isFrom(InetAddress address) {
+    return from.isEmpty() || from.stream().anyMatch(network -> network.contains(address));
+  }
+
+  /** Whether the user has this secret. It does not check the password, which takes long. */
+  public boolean accepts(String secret) {
+    boolean isAccepted = false;
+    for (Secret each : secrets) isAccepted |= each.accepts(secret);
+    return isAccepted;
+  }
+
+  /**
+   * The result of two concurrent additions of one name. No credentials belong to it, so an operator
+   * has to remove it and add it again.
+   */
+  static User conflicting(String name) {
+    return new User(name, 0, List.of(), List.of(), Password.NONE, Map.of());
+  }
+
+  /** Whether another user has the same secrets, of which it has at least one, and networks. */
+  boolean hasLoginOf(User other) {
+    return !secrets.isEmpty() && secrets.equals(other.secrets) && from.equals(other.from);
+  }
+
+  boolean isConflicting() {
+    return id == 0;
+  }
+
+  /** What two concurrent versions of this user have in common. */
+  User both(User other) {
+    if (id != other.id || !from.equals(other.from)) return conflicting(name);
+    return new User(
+        name,
+        id,
+        from,
+        secrets.stream().filter(other.secrets::contains).toList(),
+        password.equals(other.password) ? password : Password.NONE,
+        grants);
+  }
+
+  User withSecrets(List<Secret> now) {
+    return new User(name, id, from, now, password, grants);
+  }
+
+  User withGrants(Map<GrantScope, Set<Permission>> now) {
+    return new User(name, id, from, secrets, password, now);
+  }
+
+  boolean may(Permission permission, GrantScope on) {
+    for (Map.Entry<GrantScope, Set<Permission>> grant : grants.entrySet())
+      if (grant.getValue().contains(permission) && grant.getKey().covers(on)) return true;
+    return false;
+  }
+}

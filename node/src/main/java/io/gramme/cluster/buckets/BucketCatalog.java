@@ -1,0 +1,397 @@
+package io.gramme.cluster.buckets;
+
+import com.google.common.collect.Lists;
+import com.google.common.hash.Hashing;
+import io.gramme.cluster.catalog.Catalog;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The properties that clients have set for buckets and bucket types. Nodes exchange entries, and
+ * the later of two entries wins. Immutable and thread-safe.
+ */
+public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> {
+
+  /** The highest number of types, and of buckets with their own properties. */
+  public static final int MAX_ENTRIES = 10_000;
+
+  /** The highest number of bytes in memory, about, that all properties take. */
+  public static final int MAX_BYTES = 16 * 1024 * 1024;
+
+  private static final long BYTES_PER_ENTRY = 100;
+
+  /** The highest number of effective properties that stay in memory. */
+  private static final int MAX_KEPT = 1_000;
+
+  /** A built-in type that keeps siblings, for example for shopping carts. */
+  public static final String SIBLINGS_TYPE = "siblings";
+
+  private static final String REPLICAS = "n_val";
+
+  public static final BucketCatalog EMPTY = new BucketCatalog(Map.of());
+
+  private static final Comparator<Map.Entry<Scope, Entry>> TYPES_FIRST =
+      Comparator.<Map.Entry<Scope, Entry>, Boolean>comparing(each -> !each.getKey().isType())
+          .thenComparing(each -> each.getValue().time(), Comparator.reverseOrder());
+
+  /**
+   * The subject of an entry: a bucket type or a bucket.
+   *
+   * @param bucket empty for the type itself
+   */
+  public record Scope(String type, Blob bucket) {
+
+    public static Scope of(Bucket bucket) {
+      return new Scope(bucket.type(), bucket.name());
+    }
+
+    public static Scope ofType(String type) {
+      return new Scope(type, Blob.EMPTY);
+    }
+
+    /** Whether the entry applies to a type, not to one of its buckets. */
+    public boolean isType() {
+      return bucket.size() == 0;
+    }
+  }
+
+  /**
+   * The properties that were set for one scope.
+   *
+   * @param time of the change, by the clock of its author
+   * @param author the node that received the change; breaks ties
+   * @param values the differences from the type or from the defaults. A reset leaves at most the
+   *     mark of {@link ChangeFeeds}
+   * @param bytes the memory that the values take, about
+   */
+  public record Entry(HybridTime time, String author, Map<String, Object> values, int bytes) {
+
+    public Entry(HybridTime time, String author, Map<String, Object> values) {
+      this(time, author, Map.copyOf(values), PropertyValues.bytesOf(values));
+    }
+
+    /**
+     * Whether this entry wins over another. Two nodes can create one name at the same time. A
+     * consistent type then wins at any time, because its clients already depend on its promise.
+     */
+    public boolean isLaterThan(Entry other) {
+      boolean isConsistent = BucketProperties.isConsistent(values);
+      if (isConsistent != BucketProperties.isConsistent(other.values)) return isConsistent;
+      int byTime = time.compareTo(other.time);
+      return byTime != 0 ? byTime > 0 : author.compareTo(other.author) > 0;
+    }
+  }
+
+  private final Map<Scope, Entry> entries;
+
+  /** Each request needs the effective properties, and their computation takes microseconds. */
+  private final Map<Scope, BucketProperties> effective = new ConcurrentHashMap<>();
+
+  private final boolean hasConsistentTypes;
+  private final ChangeFeeds feeds;
+
+  private BucketCatalog(Map<Scope, Entry> entries) {
+    this.entries = Map.copyOf(entries);
+    hasConsistentTypes =
+        entries.keySet().stream().anyMatch(scope -> scope.isType() && isConsistent(scope.type()));
+    feeds = new ChangeFeeds(entries);
+  }
+
+  /** The entries by the bucket or type that they apply to. */
+  public Map<Scope, Entry> entries() {
+    return entries;
+  }
+
+  /** The effective properties of a bucket, or empty if its type does not exist. */
+  public Optional<BucketProperties> of(Bucket bucket) {
+    return ofType(bucket.type()).map(type -> effective(Scope.of(bucket), type));
+  }
+
+  /** The effective properties of a type, or empty if it does not exist. */
+  public Optional<BucketProperties> ofType(String type) {
+    return base(type).map(defaults -> effective(Scope.ofType(type), defaults));
+  }
+
+  private BucketProperties effective(Scope scope, BucketProperties defaults) {
+    Map<String, Object> own = valuesAt(scope);
+    if (own.isEmpty()) return defaults;
+    BucketProperties known = effective.get(scope);
+    if (known != null) return known;
+    BucketProperties properties = defaults.with(ChangeFeeds.inEffect(own));
+    if (effective.size() < MAX_KEPT) effective.put(scope, properties);
+    return properties;
+  }
+
+  /** Whether any bucket type has a convergent data type. */
+  public boolean hasDataTypes() {
+    return entries.keySet().stream()
+        .filter(Scope::isType)
+        .anyMatch(
+            scope -> ofType(scope.type()).stream().anyMatch(type -> type.dataType().isPresent()));
+  }
+
+  /** Whether any bucket type is consistent. It takes constant time, and never becomes false. */
+  public boolean hasConsistentTypes() {
+    return hasConsistentTypes;
+  }
+
+  /** Whether a type exists and is consistent. */
+  public boolean isConsistent(String type) {
+    return BucketProperties.isConsistent(valuesAt(Scope.ofType(type)));
+  }
+
+  /** The names of the consistent types, sorted. */
+  public List<String> consistentTypes() {
+    return types().stream().filter(this::isConsistent).toList();
+  }
+
+  /** Whether any type or bucket has a change feed. It takes constant time. */
+  public boolean hasFeeds() {
+    return feeds.hasAny();
+  }
+
+  /** Whether any type or bucket has a change feed, or has had one. */
+  public boolean hasHadFeeds() {
+    return feeds.hasMarks();
+  }
+
+  /** Whether the replicas of a bucket log its changes. */
+  public boolean hasFeed(Bucket bucket) {
+    return hasFeeds() && feedOf(bucket).isPresent();
+  }
+
+  /** The id of a bucket's feed, which is new each time the feed begins; empty without a feed. */
+  public OptionalLong feedOf(Bucket bucket) {
+    return feeds.idOf(Scope.of(bucket));
+  }
+
+  /** The types and buckets with a feed and an entry of their own, each with its replicas. */
+  public Map<Scope, Integer> replicasOfFeeds() {
+    return entries.keySet().stream()
+        .filter(scope -> feeds.idOf(scope).isPresent())
+        .collect(Collectors.toMap(scope -> scope, this::replicas));
+  }
+
+  /** The number of replicas of a bucket's keys, or 1 if its type does not exist. */
+  public int replicasOf(Bucket bucket) {
+    return replicas(Scope.of(bucket));
+  }
+
+  /** The highest number of replicas of any bucket. */
+  public int maxReplicas() {
+    int max = replicas(Scope.ofType(Bucket.DEFAULT_TYPE));
+    for (Scope scope : entries.keySet()) max = Math.max(max, replicas(scope));
+    return max;
+  }
+
+  /** Whether any bucket has more replicas in this catalog than in an earlier one. */
+  public boolean asksForMoreReplicasThan(BucketCatalog before) {
+    return raisedSince(before).findAny().isPresent();
+  }
+
+  /** The scopes whose changed entry has more replicas than they had in an earlier catalog. */
+  Stream<Scope> raisedSince(BucketCatalog before) {
+    return entries.entrySet().stream()
+        .filter(each -> !each.getValue().equals(before.entries.get(each.getKey())))
+        .map(Map.Entry::getKey)
+        .filter(scope -> replicas(scope) > before.replicas(scope));
+  }
+
+  /**
+   * Whether a scope may once have had fewer replicas. A reset removes the {@code n_val} of a
+   * bucket, so any entry of a bucket can hide one. A type has no reset.
+   */
+  public boolean mayHaveRisen(Scope scope) {
+    if (isConsistent(scope.type())) return false;
+    return scope.isType() ? valuesAt(scope).containsKey(REPLICAS) : entries.containsKey(scope);
+  }
+
+  /**
+   * Whether a client may have set the number of replicas since a point in time. New replicas may
+   * then lack keys.
+   */
+  public boolean mayHaveNewReplicas(Bucket bucket, long sinceMillis) {
+    if (hasConsistentTypes && isConsistent(bucket.type())) return false;
+    return isSetSince(Scope.of(bucket), sinceMillis)
+        || isSetSince(Scope.ofType(bucket.type()), sinceMillis);
+  }
+
+  private boolean isSetSince(Scope scope, long sinceMillis) {
+    Map<String, Object> values = valuesAt(scope);
+    boolean isReset = entries.containsKey(scope) && ChangeFeeds.isReset(values);
+    return (isReset || values.containsKey(REPLICAS)) && timeAt(scope).millis() >= sinceMillis;
+  }
+
+  int replicas(Scope scope) {
+    if (valuesAt(scope).get(REPLICAS) instanceof Integer own) return own;
+    if (valuesAt(Scope.ofType(scope.type())).get(REPLICAS) instanceof Integer ofType) return ofType;
+    return base(scope.type()).map(BucketProperties::replicas).orElse(1);
+  }
+
+  /** The names of all types that exist. */
+  public SortedSet<String> types() {
+    SortedSet<String> types = new TreeSet<>(List.of(Bucket.DEFAULT_TYPE, SIBLINGS_TYPE));
+    for (Scope scope : entries.keySet()) if (scope.isType()) types.add(scope.type());
+    return types;
+  }
+
+  /** All entries: types first, because their buckets need them, then the latest changes. */
+  @Override
+  public List<PlacedEntry> encoded() {
+    return Lists.transform(
+        entries.entrySet().stream().sorted(TYPES_FIRST).toList(),
+        each -> PlacedEntry.of(each.getKey(), each.getValue()));
+  }
+
+  /** The entry that results when a client changes some values. */
+  public Entry changed(Scope scope, Map<String, Object> change, HybridTime now, String author) {
+    Map<String, Object> values = new HashMap<>(valuesAt(scope));
+    values.putAll(isConsistent(scope.type()) ? ConsistentRules.changeable(change) : change);
+    HybridTime time = HybridTime.latest(now, timeAt(scope).next());
+    values.putAll(feeds.markOfChange(scope, change, time, author));
+    return new Entry(time, author, values);
+  }
+
+  /** The entry that removes all values of a scope. */
+  public Entry reset(Scope scope, HybridTime now, String author) {
+    HybridTime time = HybridTime.latest(now, timeAt(scope).next());
+    return new Entry(time, author, feeds.markOfReset(scope, time, author));
+  }
+
+  @Override
+  public List<PlacedEntry> wanted(List<PlacedEntry> others) {
+    return others.stream().filter(each -> wants(each.scope(), each.entry())).toList();
+  }
+
+  private boolean wants(Scope scope, Entry entry) {
+    Entry current = entries.get(scope);
+    return current == null || entry.isLaterThan(current);
+  }
+
+  /** This catalog with an entry, unless it has a later one for the scope. */
+  public BucketCatalog with(Scope scope, Entry entry) {
+    return with(Map.of(scope, entry));
+  }
+
+  @Override
+  public BucketCatalog with(List<PlacedEntry> others) {
+    Map<Scope, Entry> latest = new HashMap<>();
+    for (PlacedEntry each : others)
+      latest.merge(each.scope(), each.entry(), (a, b) -> b.isLaterThan(a) ? b : a);
+    return with(latest);
+  }
+
+  /** This catalog with those entries that are later than its own. */
+  public BucketCatalog with(Map<Scope, Entry> others) {
+    Map<Scope, Entry> all = new HashMap<>(entries);
+    others.forEach(
+        (scope, entry) -> {
+          if (wants(scope, entry)) all.put(scope, entry);
+        });
+    return new BucketCatalog(all);
+  }
+
+  /**
+   * Whether an entry would exceed a limit of the catalog. An entry that shrinks the catalog never
+   * does.
+   */
+  public boolean isFullFor(Scope scope, Entry entry) {
+    Map<Scope, Entry> next = Map.of(scope, entry);
+    Map<Scope, Entry> before =
+        entries.containsKey(scope) ? Map.of(scope, entries.get(scope)) : Map.of();
+    long more = inUse(next) - inUse(before);
+    long growth = bytes(next) - bytes(before);
+    return more > 0 && inUse(entries) + more > MAX_ENTRIES
+        || growth > 0 && bytes(entries) + growth > MAX_BYTES;
+  }
+
+  /**
+   * A bucket without values stays in the catalog, because other nodes may lack the reset. It is not
+   * in use.
+   */
+  private static long inUse(Map<Scope, Entry> some) {
+    return some.entrySet().stream()
+        .filter(each -> each.getKey().isType() || !ChangeFeeds.isReset(each.getValue().values()))
+        .count();
+  }
+
+  private static long bytes(Map<Scope, Entry> some) {
+    return some.entrySet().stream()
+        .mapToLong(each -> bytesOf(each.getKey(), each.getValue()))
+        .sum();
+  }
+
+  /** The memory that an entry and its scope take, about. */
+  public static long bytesOf(Scope scope, Entry entry) {
+    return BYTES_PER_ENTRY + scope.bucket().size() + entry.bytes();
+  }
+
+  /**
+   * A hash that is equal for catalogs with equal entries, on every JVM and in any order. It covers
+   * the scope, time and author of each entry.
+   */
+  @Override
+  public long digest() {
+    long digest = 0;
+    for (Map.Entry<Scope, Entry> each : entries.entrySet()) {
+      byte[] bytes =
+          ByteWriter.growing(64)
+              .writeText(each.getKey().type())
+              .writeBlob(each.getKey().bucket())
+              .writeLong(each.getValue().time().packed())
+              .writeText(each.getValue().author())
+              .toByteArray();
+      digest ^= Hashing.farmHashFingerprint64().hashBytes(bytes).asLong();
+    }
+    return digest;
+  }
+
+  /** A bucket of a consistent type can have values from an ordinary type that lost the name. */
+  private Map<String, Object> valuesAt(Scope scope) {
+    Entry entry = entries.get(scope);
+    if (entry == null) return Map.of();
+    return hasConsistentTypes && !scope.isType() && isConsistent(scope.type())
+        ? ConsistentRules.changeable(entry.values())
+        : entry.values();
+  }
+
+  private HybridTime timeAt(Scope scope) {
+    Entry entry = entries.get(scope);
+    return entry == null ? HybridTime.ZERO : entry.time();
+  }
+
+  /** The defaults of a type. A type exists if it is built in or has an entry. */
+  private Optional<BucketProperties> base(String type) {
+    return switch (type) {
+      case Bucket.DEFAULT_TYPE -> Optional.of(BucketProperties.DEFAULT_TYPE);
+      case SIBLINGS_TYPE -> Optional.of(BucketProperties.NEW_TYPE);
+      default ->
+          entries.containsKey(Scope.ofType(type))
+              ? Optional.of(BucketProperties.NEW_TYPE)
+              : Optional.empty();
+    };
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof BucketCatalog catalog && entries.equals(catalog.entries);
+  }
+
+  @Override
+  public int hashCode() {
+    return entries.hashCode();
+  }
+}

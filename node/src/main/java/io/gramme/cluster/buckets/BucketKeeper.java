@@ -1,0 +1,181 @@
+package io.gramme.cluster.buckets;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.gramme.cluster.buckets.BucketCatalog.Entry;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.catalog.CatalogKeeper;
+import io.gramme.cluster.catalog.CatalogKeeper.Outcome;
+import io.gramme.cluster.catalog.CatalogRules;
+import io.gramme.core.causality.HybridClock;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.model.Deadline;
+import io.gramme.core.model.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+
+/** The messages and limits of the bucket catalog, for its {@link CatalogKeeper}. */
+public final class BucketKeeper
+    implements CatalogRules<BucketKeeper.Command, BucketCatalog, PlacedEntry> {
+
+  /** The actor name under which peers reach it. */
+  public static final String PATH = "buckets";
+
+  /** A request of a client. */
+  public sealed interface Command extends CatalogKeeper.Change {
+    Scope scope();
+
+    Deadline deadline();
+  }
+
+  /** Creates a bucket type, unless it exists. */
+  public record Create(
+      Scope scope, Map<String, Object> values, Deadline deadline, ActorRef<Outcome> replyTo)
+      implements Command {}
+
+  /** Changes some properties of a scope. */
+  public record Change(
+      Scope scope, Map<String, Object> change, Deadline deadline, ActorRef<Outcome> replyTo)
+      implements Command {}
+
+  /** Removes all properties that were set for a scope. */
+  public record Reset(Scope scope, Deadline deadline, ActorRef<Outcome> replyTo)
+      implements Command {}
+
+  public record Compare(
+      long digest,
+      ActorRef<Entries> replyTo,
+      @JsonInclude(NON_DEFAULT) boolean partial,
+      @JsonInclude(NON_DEFAULT) boolean waiting)
+      implements CatalogKeeper.Compare {
+    /** The message of a node with a complete catalog. */
+    public Compare(long digest, ActorRef<Entries> replyTo) {
+      this(digest, replyTo, false, false);
+    }
+  }
+
+  public record Entries(List<PlacedEntry> entries, NodeId from, long round)
+      implements CatalogKeeper.Entries<PlacedEntry> {}
+
+  public record EntriesStored(NodeId from, long round) implements CatalogKeeper.EntriesStored {}
+
+  public record Adopted(List<PlacedEntry> entries) implements CatalogKeeper.Adopted<PlacedEntry> {}
+
+  /** The change would exceed the limits of the catalog. */
+  public record CatalogFull() implements Outcome {}
+
+  /** The bucket type to create exists. */
+  public record TypeExists() implements Outcome {}
+
+  /** The deadline passed before the change began. */
+  public record DeadlinePassed() implements Outcome {}
+
+  private final String self;
+  private final HybridClock clock;
+  private final Consumer<BucketCatalog> stored;
+
+  private BucketKeeper(Dependencies dependencies) {
+    this.self = dependencies.self().value();
+    this.clock = dependencies.clock();
+    this.stored = dependencies.stored();
+  }
+
+  /**
+   * The dependencies of {@link CatalogKeeper}, and the clock of this node.
+   *
+   * @param stored see {@link CatalogRules#onStored}
+   */
+  public record Dependencies(
+      NodeId self,
+      HybridClock clock,
+      BooleanSupplier isDiskFull,
+      boolean isJournalWhole,
+      Consumer<BucketCatalog> stored,
+      Consumer<BucketCatalog> published) {}
+
+  public static Behavior<CatalogKeeper.Command> create(Dependencies dependencies) {
+    return CatalogKeeper.create(
+        new BucketKeeper(dependencies),
+        new CatalogKeeper.Dependencies<>(
+            dependencies.self(),
+            dependencies.isDiskFull(),
+            dependencies.isJournalWhole(),
+            dependencies.published()));
+  }
+
+  @Override
+  public String path() {
+    return PATH;
+  }
+
+  @Override
+  public String subject() {
+    return "Bucket properties";
+  }
+
+  @Override
+  public BucketCatalog empty() {
+    return BucketCatalog.EMPTY;
+  }
+
+  @Override
+  public Class<Command> changes() {
+    return Command.class;
+  }
+
+  @Override
+  public Decision<PlacedEntry> decide(BucketCatalog catalog, Command command, Status status) {
+    if (command.deadline().hasPassed()) return new Reject<>(new DeadlinePassed());
+    HybridTime now = clock.now();
+    Scope scope = command.scope();
+    if (command instanceof Create create)
+      return catalog.ofType(scope.type()).isPresent()
+          ? new Reject<>(new TypeExists())
+          : decide(catalog, scope, catalog.changed(scope, create.values(), now, self));
+    if (command instanceof Change change)
+      return decide(catalog, scope, catalog.changed(scope, change.change(), now, self));
+    return decide(catalog, scope, catalog.reset(scope, now, self));
+  }
+
+  private static Decision<PlacedEntry> decide(BucketCatalog catalog, Scope scope, Entry entry) {
+    return catalog.isFullFor(scope, entry)
+        ? new Reject<>(new CatalogFull())
+        : new Write<>(PlacedEntry.of(scope, entry));
+  }
+
+  @Override
+  public void onStored(BucketCatalog catalog) {
+    stored.accept(catalog);
+  }
+
+  @Override
+  public long bytesOf(PlacedEntry entry) {
+    return BucketCatalog.bytesOf(entry.scope(), entry.entry());
+  }
+
+  @Override
+  public Adopted adopted(List<PlacedEntry> entries) {
+    return new Adopted(entries);
+  }
+
+  @Override
+  public Entries entries(List<PlacedEntry> entries, NodeId from, long round) {
+    return new Entries(entries, from, round);
+  }
+
+  @Override
+  public Compare compare(
+      long digest, ActorRef<CatalogKeeper.Command> replyTo, boolean isPartial, boolean isWaiting) {
+    return new Compare(digest, replyTo.narrow(), isPartial, isWaiting);
+  }
+
+  @Override
+  public EntriesStored entriesStored(NodeId from, long round) {
+    return new EntriesStored(from, round);
+  }
+}

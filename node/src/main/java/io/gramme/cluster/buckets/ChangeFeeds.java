@@ -1,0 +1,149 @@
+package io.gramme.cluster.buckets;
+
+import static io.gramme.cluster.buckets.BucketProperties.CHANGES;
+
+import com.google.common.hash.Hashing;
+import io.gramme.cluster.buckets.BucketCatalog.Entry;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.core.causality.HybridTime;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+
+/**
+ * Which types and buckets of a catalog have a change feed, and the id of each feed. Immutable.
+ *
+ * <p>A node can miss that a feed was off, because a later entry replaces an earlier one. A feed
+ * therefore has a new id each time it begins, and keeps it until it ends. The id follows from a
+ * <i>mark</i>, which entries store beside the property:
+ *
+ * <pre>
+ *   gramme_changes of the entry   feed id
+ *   true                          its mark; without one, the value counts as not set
+ *   false                         none
+ *   not set                       that of its type, xor its mark if a reset has left one
+ * </pre>
+ *
+ * <p>Earlier versions store the property without an effect, and without a mark.
+ */
+public final class ChangeFeeds {
+
+  /** The highest number of members of a ring with feeds. A cursor has a position for each. */
+  public static final int MAX_MEMBERS = 256;
+
+  /** The name of the mark. Clients can neither read nor set it. */
+  static final String MARK = "gramme_feed";
+
+  private static final Pattern MARKS = Pattern.compile("[0-9a-f]{16}");
+
+  private enum State {
+    ON,
+    OFF,
+    INHERITED
+  }
+
+  /**
+   * What one entry says about its feed.
+   *
+   * @param mark 0 if the entry has none
+   */
+  private record Setting(State state, long mark) {
+
+    static final Setting NONE = new Setting(State.INHERITED, 0);
+
+    static Setting of(Map<String, Object> stored) {
+      long mark =
+          stored.get(MARK) instanceof String text && MARKS.matcher(text).matches()
+              ? HexFormat.fromHexDigitsToLong(text)
+              : 0;
+      if (Boolean.FALSE.equals(stored.get(CHANGES))) return new Setting(State.OFF, mark);
+      boolean isOn = mark != 0 && Boolean.TRUE.equals(stored.get(CHANGES));
+      return new Setting(isOn ? State.ON : State.INHERITED, mark);
+    }
+  }
+
+  private final Map<Scope, Setting> settings = new HashMap<>();
+  private final boolean hasAny;
+  private final boolean hasMarks;
+
+  ChangeFeeds(Map<Scope, Entry> entries) {
+    entries.forEach(
+        (scope, entry) -> {
+          Setting setting = Setting.of(entry.values());
+          if (!setting.equals(Setting.NONE)) settings.put(scope, setting);
+        });
+    hasAny = settings.values().stream().anyMatch(each -> each.state() == State.ON);
+    hasMarks = settings.values().stream().anyMatch(each -> each.mark() != 0);
+  }
+
+  /** The stored values of an entry without the mark, and without a property that has no effect. */
+  static Map<String, Object> inEffect(Map<String, Object> stored) {
+    if (!stored.containsKey(CHANGES) && !stored.containsKey(MARK)) return stored;
+    Map<String, Object> values = new HashMap<>(stored);
+    values.remove(MARK);
+    if (Setting.of(stored).state() == State.INHERITED) values.remove(CHANGES);
+    return values;
+  }
+
+  /** Whether an entry stores no value of a client. */
+  static boolean isReset(Map<String, Object> stored) {
+    return stored.isEmpty() || stored.size() == 1 && stored.containsKey(MARK);
+  }
+
+  boolean hasAny() {
+    return hasAny;
+  }
+
+  boolean hasMarks() {
+    return hasMarks;
+  }
+
+  /** The id of the feed of a type or bucket; empty if it has none. */
+  OptionalLong idOf(Scope scope) {
+    Setting own = settingOf(scope);
+    if (own.state() == State.ON) return OptionalLong.of(own.mark());
+    Setting type = settingOf(Scope.ofType(scope.type()));
+    return own.state() == State.INHERITED && type.state() == State.ON
+        ? OptionalLong.of(type.mark() ^ own.mark())
+        : OptionalLong.empty();
+  }
+
+  /** The values that an entry stores in addition to a change. A running feed keeps its id. */
+  Map<String, Object> markOfChange(
+      Scope scope, Map<String, Object> change, HybridTime time, String author) {
+    return Boolean.TRUE.equals(change.get(CHANGES))
+        ? mark(idOf(scope).orElseGet(() -> newMark(scope, time, author)))
+        : Map.of();
+  }
+
+  /** The values that a reset leaves. The bucket keeps its id only if its feed continues. */
+  Map<String, Object> markOfReset(Scope scope, HybridTime time, String author) {
+    Setting own = settingOf(scope);
+    if (!hasMarks || own.state() == State.INHERITED) return mark(own.mark());
+    Setting type = settingOf(Scope.ofType(scope.type()));
+    boolean continues = own.state() == State.ON && type.state() == State.ON;
+    return mark(continues ? own.mark() ^ type.mark() : newMark(scope, time, author));
+  }
+
+  private Setting settingOf(Scope scope) {
+    return settings.getOrDefault(scope, Setting.NONE);
+  }
+
+  private static Map<String, Object> mark(long mark) {
+    return mark == 0 ? Map.of() : Map.of(MARK, HexFormat.of().toHexDigits(mark));
+  }
+
+  /** These three identify an entry. Unlike an xor of times, an xor of hashes does not repeat. */
+  private static long newMark(Scope scope, HybridTime time, String author) {
+    return Hashing.farmHashFingerprint64()
+        .newHasher()
+        .putBytes(scope.bucket().bytes())
+        .putLong(time.packed())
+        .putString(author, StandardCharsets.UTF_8)
+        .hash()
+        .asLong();
+  }
+}

@@ -1,0 +1,61 @@
+package io.gramme.cluster.liveness;
+
+import io.gramme.core.model.NodeId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorRefResolver;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Finds the refs of an actor that has the same name on every node. Immutable.
+ *
+ * @param <T> the messages of the actor
+ */
+public final class NodeRefs<T> {
+
+  private final String name;
+  private final ActorSystem<?> system;
+  private final Map<NodeId, ActorRef<T>> local;
+
+  private NodeRefs(String name, ActorSystem<?> system, Map<NodeId, ActorRef<T>> local) {
+    this.name = name;
+    this.system = system;
+    this.local = local;
+  }
+
+  /** The actors with this name on the other nodes. */
+  public static <T> NodeRefs<T> ofPeers(String name, ActorSystem<?> system) {
+    return new NodeRefs<>(name, system, Map.of());
+  }
+
+  /** The actors with this name on all nodes: on the node {@code self}, it is {@code own}. */
+  public static <T> NodeRefs<T> of(
+      String name, ActorSystem<?> system, NodeId self, ActorRef<T> own) {
+    return new NodeRefs<>(name, system, Map.of(self, own));
+  }
+
+  /** The actor of a node. Messages to a node without a known address are dropped. */
+  public ActorRef<T> on(NodeId node, Peers peers) {
+    return find(node, peers).orElseGet(system::ignoreRef);
+  }
+
+  /** The actor of a node, reachable or not; empty if its address is unknown. */
+  public Optional<ActorRef<T>> find(NodeId node, Peers peers) {
+    ActorRef<T> own = local.get(node);
+    return own != null ? Optional.of(own) : peers.peer(node).map(peer -> at(peer.address()));
+  }
+
+  /** A new map of all nodes with a known address, for callers that send too often to search. */
+  public Map<NodeId, ActorRef<T>> all(Peers peers) {
+    Map<NodeId, ActorRef<T>> refs = new HashMap<>(local);
+    for (Peers.Peer peer : peers.byId().values()) refs.putIfAbsent(peer.id(), at(peer.address()));
+    return refs;
+  }
+
+  /** The actor in the system at {@code pekko://system@host:port}. */
+  public ActorRef<T> at(String address) {
+    return ActorRefResolver.get(system).resolveActorRef(address + "/user/" + name);
+  }
+}

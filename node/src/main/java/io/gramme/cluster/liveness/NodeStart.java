@@ -1,0 +1,58 @@
+package io.gramme.cluster.liveness;
+
+import io.gramme.core.model.Feature;
+import io.gramme.core.model.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * One start of a node. The roles of a member of the Pekko cluster identify it.
+ *
+ * @param startCount increases with each start
+ */
+public record NodeStart(NodeId id, long startCount) {
+
+  private static final String NODE_ROLE = "node-";
+  private static final String START_ROLE = "inc-";
+
+  /**
+   * The role of a member that reads writes with an identity. Peers can reach a new start before it
+   * answers a probe, and it may have another version than the last one.
+   */
+  static final String IDENTITIES_ROLE = Feature.WRITE_IDENTITIES.text();
+
+  /** The cluster roles that identify this start, in each version. */
+  List<String> roles() {
+    return List.of(NODE_ROLE + id, roleOf(startCount));
+  }
+
+  /** The cluster roles of this start in this version. */
+  public List<String> ownRoles() {
+    return Stream.concat(roles().stream(), Stream.of(IDENTITIES_ROLE)).toList();
+  }
+
+  /** The cluster role that names a start. */
+  static String roleOf(long startCount) {
+    return START_ROLE + startCount;
+  }
+
+  /** Reads the roles of a cluster member; empty if it is not a node. */
+  static Optional<NodeStart> of(Set<String> roles) {
+    long start = suffix(roles, START_ROLE).map(Long::parseLong).orElse(0L);
+    return suffix(roles, NODE_ROLE).map(id -> new NodeStart(new NodeId(id), start));
+  }
+
+  private static Optional<String> suffix(Set<String> roles, String prefix) {
+    return roles.stream()
+        .filter(role -> role.startsWith(prefix))
+        .map(role -> role.substring(prefix.length()))
+        .findFirst();
+  }
+
+  /** Whether {@code other} is a later start of the same node. */
+  boolean isBefore(NodeStart other) {
+    return id.equals(other.id) && startCount < other.startCount;
+  }
+}

@@ -1,0 +1,28 @@
+package io.gramme.cluster.liveness;
+
+import io.gramme.core.model.ReapMark;
+
+/** The disk of this node, as {@link DiskCheck} uses it. */
+public interface OwnDisk {
+
+  /** The highest reap mark that the disk stores. */
+  ReapMark mark();
+
+  /** Whether the node started without data and its peers have not restored it yet. */
+  boolean isEmptied();
+
+  /** Whether the node is a member of the ring or joins it. */
+  boolean isParticipant();
+
+  /** Whether this start has acknowledged writes. Other nodes may lack them. */
+  boolean hasAcknowledgedWrites();
+
+  /** Allows requests of clients: the disk was compared, or no member answers. */
+  void serve();
+
+  /** Stores a higher mark. Does not block. */
+  void follow(ReapMark higher);
+
+  /** Sets the data aside and restarts the node. */
+  void setAside(String reason);
+}

@@ -1,0 +1,448 @@
+package io.gramme.cluster.liveness;
+
+import io.gramme.core.machine.Step;
+import io.gramme.core.model.BuildVersion;
+import io.gramme.core.model.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.eventstream.EventStream;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.cluster.ClusterEvent;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Subscribe;
+import org.apache.pekko.remote.artery.QuarantinedEvent;
+
+/**
+ * Determines which peers are reachable, and their addresses. It probes the other members of the
+ * ring over HTTP, and joins and watches the Pekko cluster.
+ */
+public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
+    implements Bootstrap.Shell {
+
+  public sealed interface Command {}
+
+  private record ProbesDue() implements Command {}
+
+  private record ProbesAnswered(Set<NodeId> asked, List<ProbeAnswer> answers) implements Command {}
+
+  /**
+   * A node has probed this one. The request does not prove the identity of the sender. The actor
+   * therefore probes that node at its known address.
+   */
+  public record ProbeReceived(NodeId asker) implements Command {}
+
+  private record AskerProbed(NodeId asker, Optional<ProbeAnswer> answer) implements Command {}
+
+  private record PublishDue() implements Command {}
+
+  private record SuspectChecked(NodeId suspect, boolean isRefused) implements Command {}
+
+  /** The ring or the addresses of its nodes have changed. */
+  public record EndpointsChanged(PeerEndpoints endpoints) implements Command {}
+
+  private record SystemQuarantined(String address, long uid) implements Command {}
+
+  private record MemberChanged(ClusterEvent.MemberEvent event) implements Command {}
+
+  /**
+   * The dependencies of the actor.
+   *
+   * @param bootstrapSelf this node and its timeouts, for {@link Bootstrap}
+   * @param descriptor this node's description of itself
+   * @param probe sends probes to peers
+   * @param refuses checks whether no process listens at the HTTP address of a node; may block for a
+   *     second
+   * @param disk of this node
+   * @param formats the current formats of this node
+   * @param probeEvery the interval of probes; four times as long while the cluster contains the
+   *     whole ring
+   * @param upMillis a monotonic clock
+   * @param subscriber receives the peers when one appears, disappears or moves
+   * @param self receives this node's own answer to probes when it changes
+   * @param lastAnswers receives the last answer of each peer when one changes
+   * @param isNewRing whether the ring was created since this node started
+   * @param ready runs once, when there is a ring, all reachable peers had time to detect this node,
+   *     and the {@link ClusterWait} is over
+   * @param restart restarts the actor system
+   */
+  public record Dependencies(
+      Bootstrap.Self bootstrapSelf,
+      NodeDescriptor descriptor,
+      PeerProbe probe,
+      Predicate<String> refuses,
+      OwnDisk disk,
+      Supplier<FormatVersions> formats,
+      Duration probeEvery,
+      LongSupplier upMillis,
+      Consumer<Peers> subscriber,
+      Consumer<ProbeAnswer> self,
+      Consumer<SortedMap<NodeId, ProbeAnswer>> lastAnswers,
+      BooleanSupplier isNewRing,
+      Runnable ready,
+      Runnable restart) {}
+
+  private static final Duration PUBLISH_EVERY = Duration.ofMillis(200);
+
+  /** The factor between the probe intervals of a whole and an incomplete cluster. */
+  private static final int WHOLE_CLUSTER_FACTOR = 4;
+
+  /**
+   * The first round announces this node to its peers. The second receives answers that include it.
+   */
+  private static final int ROUNDS_BEFORE_READY = 2;
+
+  private final Dependencies dependencies;
+  private final PekkoCluster cluster;
+  private final DiskCheck disk;
+  private Bootstrap bootstrap;
+  private PeerTable peerTable = PeerTable.NONE;
+  private final Suspicions suspicions = new Suspicions();
+  private final Quarantines quarantines = new Quarantines();
+  private Peers published = Peers.NONE;
+  private ProbeAnswer publishedAnswer;
+
+  /** The nodes that this one probes because they sent a probe. */
+  private final Set<NodeId> probedAskers = new HashSet<>();
+
+  /** The suspected peers whose port is being checked. */
+  private final Set<NodeId> checkedSuspects = new HashSet<>();
+
+  /** Whether a message of this actor to itself will publish the peers. */
+  private boolean isPublishing;
+
+  private int turn;
+  private int rounds;
+  private ClusterWait clusterWait = ClusterWait.NONE;
+  private boolean isReady;
+
+  public static Behavior<Command> create(Dependencies dependencies) {
+    return Behaviors.setup(
+        context -> Behaviors.withTimers(timers -> new PeerMonitor(context, timers, dependencies)));
+  }
+
+  private PeerMonitor(
+      ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
+    super(context);
+    context.setLoggerName(PeerMonitor.class);
+    this.dependencies = dependencies;
+    // Otherwise all nodes that start together would probe the same peers at once.
+    this.turn = dependencies.bootstrapSelf().self().hashCode();
+    this.cluster = new PekkoCluster(context.getSystem());
+    this.disk = new DiskCheck(dependencies.bootstrapSelf().self(), dependencies.disk());
+    this.bootstrap = Bootstrap.outside(dependencies.bootstrapSelf());
+    ActorRef<ClusterEvent.MemberEvent> events =
+        context.messageAdapter(ClusterEvent.MemberEvent.class, MemberChanged::new);
+    Cluster.get(context.getSystem())
+        .subscriptions()
+        .tell(Subscribe.create(events, ClusterEvent.MemberEvent.class));
+    ActorRef<QuarantinedEvent> quarantined =
+        context.messageAdapter(
+            QuarantinedEvent.class,
+            event ->
+                new SystemQuarantined(
+                    event.uniqueAddress().address().toString(), event.uniqueAddress().uid()));
+    context
+        .getSystem()
+        .eventStream()
+        .tell(new EventStream.Subscribe<>(QuarantinedEvent.class, quarantined));
+    timers.startTimerWithFixedDelay(new PublishDue(), Duration.ZERO, PUBLISH_EVERY);
+    context.getSelf().tell(new ProbesDue());
+    publishedAnswer = answer();
+    dependencies.self().accept(publishedAnswer);
+  }
+
+  @Override
+  public Receive<Command> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(ProbesDue.class, this::onProbesDue)
+        .onMessage(ProbesAnswered.class, this::onProbesAnswered)
+        .onMessage(ProbeReceived.class, this::onProbeReceived)
+        .onMessage(AskerProbed.class, this::onAskerProbed)
+        .onMessage(PublishDue.class, this::onPublishDue)
+        .onMessage(SuspectChecked.class, this::onSuspectChecked)
+        .onMessage(EndpointsChanged.class, this::onEndpointsChanged)
+        .onMessage(SystemQuarantined.class, this::onSystemQuarantined)
+        .onMessage(MemberChanged.class, this::onMemberChanged)
+        .build();
+  }
+
+  private Behavior<Command> onProbesDue(ProbesDue message) {
+    quarantines.onProbesSent(
+        published.byId().values().stream().map(Peers.Peer::address).collect(Collectors.toSet()));
+    Map<NodeId, String> nodes =
+        peerTable.nodesToProbe(turn++, cluster.isMember(), cluster.reports(), now());
+    List<CompletableFuture<Optional<ProbeAnswer>>> probes = new ArrayList<>();
+    for (String endpoint : nodes.values()) {
+      probes.add(
+          dependencies
+              .probe()
+              .probe(endpoint, dependencies.bootstrapSelf().self())
+              .toCompletableFuture());
+    }
+    CompletionStage<List<ProbeAnswer>> all =
+        CompletableFuture.allOf(probes.toArray(CompletableFuture[]::new))
+            .handle(
+                (done, failure) ->
+                    probes.stream()
+                        .filter(one -> !one.isCompletedExceptionally())
+                        .flatMap(one -> one.join().stream())
+                        .toList());
+    getContext()
+        .pipeToSelf(
+            all,
+            (answers, failure) ->
+                new ProbesAnswered(nodes.keySet(), failure == null ? answers : List.of()));
+    return this;
+  }
+
+  private Behavior<Command> onProbesAnswered(ProbesAnswered message) {
+    if (!disk.mayUsePeers(peerTable.ofParticipants(message.answers()), peerTable.endpoints()))
+      return this;
+    List<ProbeAnswer> answers =
+        message.answers().stream()
+            .filter(answer -> !disk.isOutdated(answer, peerTable.endpoints()))
+            .toList();
+    for (ProbeAnswer answer : answers) update(peerTable.answered(answer, now()));
+    Set<NodeId> silent = new HashSet<>(message.asked());
+    message.answers().forEach(answer -> silent.remove(answer.id()));
+    update(peerTable.missed(message.asked(), silent));
+    Bootstrap.ProbeResults results =
+        new Bootstrap.ProbeResults(
+            peerTable.ofParticipants(answers),
+            peerTable.ringSize(),
+            cluster.isMember(),
+            cluster.size(),
+            cluster.address(),
+            now());
+    apply(bootstrap.onProbes(results));
+    quarantines.running(results.answers(), cluster::contains).ifPresent(this::endQuarantine);
+    publish();
+    checkReady(results);
+    boolean isWhole = isReady && results.isWhole(bootstrap.clusterId());
+    Duration pause =
+        isWhole
+            ? dependencies.probeEvery().multipliedBy(WHOLE_CLUSTER_FACTOR)
+            : dependencies.probeEvery();
+    getContext().scheduleOnce(pause, getContext().getSelf(), new ProbesDue());
+    return this;
+  }
+
+  /** A node with reachable peers is ready after one of them has accepted it. */
+  private void checkReady(Bootstrap.ProbeResults results) {
+    PeerEndpoints known = peerTable.endpoints();
+    if (known.epoch() == 0 || isReady) return;
+    boolean isAccepted = known.mayJoin() || published.reachable().isEmpty();
+    clusterWait = clusterWait.onProbes(results, bootstrap);
+    if (++rounds < ROUNDS_BEFORE_READY || !isAccepted) return;
+    if (!clusterWait.isOver(results, bootstrap, awaited())) return;
+    isReady = true;
+    dependencies.ready().run();
+  }
+
+  /** A member of a new ring can receive it by gossip, which does not say that it is new. */
+  private ClusterWait.Awaited awaited() {
+    if (dependencies.isNewRing().getAsBoolean()) return ClusterWait.Awaited.ALL;
+    return disk.isEmptied() ? ClusterWait.Awaited.MAJORITY : ClusterWait.Awaited.RESPONDING;
+  }
+
+  /**
+   * Probes the sender, unless such a probe is in progress. The sender probes this node in return,
+   * so without this limit two slow nodes would probe each other forever.
+   */
+  private Behavior<Command> onProbeReceived(ProbeReceived message) {
+    NodeId asker = message.asker();
+    Optional<String> endpoint = peerTable.endpointToProbeBack(asker, now());
+    if (endpoint.isEmpty() || !probedAskers.add(asker)) return this;
+    getContext()
+        .pipeToSelf(
+            dependencies.probe().probe(endpoint.get(), dependencies.bootstrapSelf().self()),
+            (answer, failure) ->
+                new AskerProbed(asker, failure == null ? answer : Optional.empty()));
+    return this;
+  }
+
+  private Behavior<Command> onAskerProbed(AskerProbed message) {
+    probedAskers.remove(message.asker());
+    List<ProbeAnswer> answers = peerTable.ofParticipants(message.answer().stream().toList());
+    if (!disk.mayUsePeers(answers, peerTable.endpoints())) return this;
+    message
+        .answer()
+        .filter(answer -> !disk.isOutdated(answer, peerTable.endpoints()))
+        .ifPresent(answer -> update(peerTable.answered(answer, now())));
+    publish();
+    return this;
+  }
+
+  private Behavior<Command> onPublishDue(PublishDue message) {
+    isPublishing = false;
+    cluster.spreadChange();
+    publish();
+    checkSuspects();
+    return this;
+  }
+
+  private Behavior<Command> onSuspectChecked(SuspectChecked message) {
+    checkedSuspects.remove(message.suspect());
+    if (message.isRefused()) suspicions.onRefused(message.suspect());
+    publish();
+    return this;
+  }
+
+  private Behavior<Command> onEndpointsChanged(EndpointsChanged message) {
+    update(peerTable.withEndpoints(message.endpoints()));
+    publish();
+    return this;
+  }
+
+  private Behavior<Command> onSystemQuarantined(SystemQuarantined message) {
+    quarantines.add(message.address(), message.uid());
+    return this;
+  }
+
+  private void endQuarantine(ProbeAnswer peer) {
+    getContext()
+        .getLog()
+        .warn(
+            "Pekko has quarantined node {}, which still runs. Restarting the actor system",
+            peer.id());
+    dependencies.restart().run();
+  }
+
+  private Behavior<Command> onMemberChanged(MemberChanged message) {
+    Member member = message.event().member();
+    NodeStart.of(member.getRoles())
+        .filter(reported -> PekkoCluster.isPresent(member.status()))
+        .ifPresent(reported -> onReported(reported, member));
+    publishSoon();
+    return this;
+  }
+
+  private void onReported(NodeStart reported, Member member) {
+    boolean isSelf = reported.id().equals(dependencies.bootstrapSelf().self());
+    cluster.removeEarlierStarts(reported, isSelf);
+    boolean acceptsIdentities = member.hasRole(NodeStart.IDENTITIES_ROLE);
+    update(peerTable.reported(reported, member.address().toString(), acceptsIdentities));
+  }
+
+  /** Checks whether the suspected peers still listen. */
+  private void checkSuspects() {
+    Executor blocking =
+        getContext().getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+    for (NodeId suspect : published.suspected()) {
+      Optional<String> endpoint = peerTable.endpoints().of(suspect);
+      if (endpoint.isEmpty() || !checkedSuspects.add(suspect)) continue;
+      getContext()
+          .pipeToSelf(
+              CompletableFuture.supplyAsync(
+                  () -> dependencies.refuses().test(endpoint.get()), blocking),
+              (isRefused, failure) -> new SuspectChecked(suspect, failure == null && isRefused));
+    }
+  }
+
+  /**
+   * Publishes once after the messages that have already arrived. A new member of a large cluster
+   * receives an event for each other member at once.
+   */
+  private void publishSoon() {
+    if (isPublishing) return;
+    isPublishing = true;
+    getContext().getSelf().tell(new PublishDue());
+  }
+
+  /** Publishes the peers and this node's answer if they have changed. */
+  private void publish() {
+    FormatVersions formats = dependencies.formats().get();
+    if (!formats.equals(peerTable.formats())) update(peerTable.withFormats(formats));
+    Function<PeerAddresses.Entry, ClusterReport> reports = cluster.reports();
+    peerTable = peerTable.after(reports, now());
+    Peers now = suspicions.mark(peerTable.peers(reports, now()), now());
+    if (!now.equals(published)) {
+      getContext().getLog().info("Peers: {}", now.changesSince(published));
+      published = now;
+      dependencies.subscriber().accept(now);
+    }
+    ProbeAnswer answer = answer();
+    if (!answer.equals(publishedAnswer)) {
+      publishedAnswer = answer;
+      dependencies.self().accept(answer);
+    }
+  }
+
+  private long now() {
+    return dependencies.upMillis().getAsLong();
+  }
+
+  private ProbeAnswer answer() {
+    return new ProbeAnswer(
+        dependencies.bootstrapSelf().self(),
+        dependencies.descriptor().startCount(),
+        cluster.address(),
+        cluster.isMember() ? bootstrap.clusterId() : "",
+        cluster.size(),
+        dependencies.descriptor().http(),
+        dependencies.descriptor().directoryId(),
+        peerTable.endpoints().epoch(),
+        peerTable.endpoints().root(),
+        peerTable.formats(),
+        BuildVersion.OURS.number(),
+        cluster.downAddresses(),
+        disk.mark(),
+        disk.isEmptied());
+  }
+
+  private void update(PeerTable next) {
+    for (String message : peerTable.newRefusals(next)) getContext().getLog().warn("{}", message);
+    boolean isChanged = !next.lastAnswers().equals(peerTable.lastAnswers());
+    peerTable = next;
+    if (isChanged) dependencies.lastAnswers().accept(peerTable.lastAnswers());
+  }
+
+  private void apply(Step<Bootstrap, Bootstrap.Effect> step) {
+    bootstrap = step.next();
+    for (Bootstrap.Effect effect : step.effects()) effect.performOn(this);
+  }
+
+  @Override
+  public void join(List<String> addresses) {
+    cluster.join(addresses);
+  }
+
+  @Override
+  public void createCluster() {
+    cluster.create();
+  }
+
+  @Override
+  public void restartActorSystem() {
+    getContext()
+        .getLog()
+        .warn(
+            "Restarting the actor system to join the largest Pekko cluster of this ring: this node"
+                + " is in another cluster, or an earlier start still has its address");
+    dependencies.restart().run();
+  }
+}

@@ -1,0 +1,20 @@
+package io.gramme.cluster.liveness;
+
+import io.gramme.core.model.NodeId;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Requests the {@link ProbeAnswer} of a node at its HTTP address. Thread-safe. The stage completes
+ * within about one second; it is empty if there was no valid answer.
+ */
+public interface PeerProbe {
+
+  /**
+   * Sends one probe.
+   *
+   * @param hostAndPort the HTTP address of the node
+   * @param asker this node, so that the other node can probe it in return
+   */
+  CompletionStage<Optional<ProbeAnswer>> probe(String hostAndPort, NodeId asker);
+}

@@ -1,0 +1,154 @@
+package io.gramme.cluster.liveness;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.AddressFromURIString;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
+import org.apache.pekko.cluster.InternalClusterAction;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The Pekko cluster: its state as this node sees it, and changes of its members. Thread-safe. */
+final class PekkoCluster {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PekkoCluster.class);
+
+  private final Cluster cluster;
+
+  PekkoCluster(ActorSystem<?> system) {
+    this.cluster = Cluster.get(system);
+  }
+
+  static boolean isPresent(MemberStatus status) {
+    return status == MemberStatus.joining()
+        || status == MemberStatus.weaklyUp()
+        || status == MemberStatus.up();
+  }
+
+  /** The address of this node. */
+  String address() {
+    return cluster.selfMember().address().toString();
+  }
+
+  /** Whether this node is a member. */
+  boolean isMember() {
+    return isPresent(cluster.selfMember().status());
+  }
+
+  /** Whether the actor system with a unique id is a present member, and that of a start. */
+  boolean contains(NodeStart start, long uid) {
+    for (Member member : cluster.state().getMembers()) {
+      if (member.uniqueAddress().longUid() == uid)
+        return isPresent(member.status()) && member.getRoles().containsAll(start.roles());
+    }
+    return false;
+  }
+
+  /** The number of reachable members, with this node. */
+  int size() {
+    return presentAddresses().size();
+  }
+
+  private Set<Address> presentAddresses() {
+    CurrentClusterState state = cluster.state();
+    Set<Address> present = new HashSet<>();
+    for (Member member : state.getMembers())
+      if (isPresent(member.status())) present.add(member.address());
+    for (Member member : state.getUnreachable()) present.remove(member.address());
+    return present;
+  }
+
+  /** The addresses of earlier starts that the cluster has not removed yet. */
+  Set<String> downAddresses() {
+    Set<String> addresses = new HashSet<>();
+    for (Member member : cluster.state().getMembers())
+      if (member.status() == MemberStatus.down()) addresses.add(member.address().toString());
+    return addresses;
+  }
+
+  /** Joins the cluster of the members at some addresses. */
+  void join(List<String> addresses) {
+    LOG.info("Joining the Pekko cluster of {}", addresses);
+    cluster.joinSeedNodes(addresses.stream().map(AddressFromURIString::parse).toList());
+  }
+
+  /** Creates a cluster that contains only this node. */
+  void create() {
+    LOG.info("Creating a Pekko cluster");
+    cluster.join(cluster.selfMember().address());
+  }
+
+  /**
+   * Removes earlier starts of a node. Two members with the same node id are always two starts of
+   * one node: the lock of the data directory prevents simultaneous starts, and peers reject a
+   * second node with the same id. The earlier start has therefore ended. No other code downs
+   * members.
+   *
+   * <p>The node itself and the members that monitor its earlier start do this. In a large ring, the
+   * same change by all members would conflict.
+   *
+   * @param isSelf whether the start is that of this node
+   */
+  void removeEarlierStarts(NodeStart reported, boolean isSelf) {
+    for (Member other : cluster.state().getMembers()) {
+      if (!isSelf && !monitors(other.address())) continue;
+      boolean isEarlier =
+          NodeStart.of(other.getRoles()).filter(it -> it.isBefore(reported)).isPresent();
+      if (!isEarlier || other.status() == MemberStatus.down()) continue;
+      LOG.info(
+          "Node {} has restarted; removing its earlier start at {} from the Pekko cluster",
+          reported.id(),
+          other.address());
+      cluster.down(other.address());
+    }
+  }
+
+  /** Whether this node sends heartbeats to an address. */
+  private boolean monitors(Address address) {
+    return cluster.failureDetector().isMonitoring(address);
+  }
+
+  /** Returns what the cluster reports now about the peer of an entry. */
+  Function<PeerAddresses.Entry, ClusterReport> reports() {
+    CurrentClusterState state = cluster.state();
+    // The text of an address is computed once. To parse it for each peer takes much longer.
+    Map<String, Member> members = new HashMap<>();
+    for (Member member : state.getMembers()) members.put(member.address().toString(), member);
+    Set<Member> unreachable = state.getUnreachable();
+    return entry -> {
+      Member member = members.get(entry.address());
+      // A start on a new disk can get the port of an earlier one, which the cluster still monitors.
+      if (member == null || !member.hasRole(NodeStart.roleOf(entry.startCount())))
+        return ClusterReport.ABSENT;
+      Address address = member.address();
+      if (monitors(address))
+        return cluster.failureDetector().isAvailable(address)
+            ? ClusterReport.ANSWERS
+            : ClusterReport.SILENT;
+      if (!isPresent(member.status())) return ClusterReport.ABSENT;
+      return unreachable.contains(member) ? ClusterReport.SUSPECTED : ClusterReport.PRESENT;
+    };
+  }
+
+  /**
+   * Makes Pekko gossip now if a reachable member has not seen the last change of the cluster.
+   *
+   * <p>A message of Pekko's gossip contains a number of each member that has ever changed the
+   * cluster. Without a change, Pekko therefore gossips seldom ({@code
+   * pekko.cluster.gossip-interval}).
+   */
+  void spreadChange() {
+    if (cluster.state().getSeenBy().containsAll(presentAddresses())) return;
+    cluster.clusterCore().tell(InternalClusterAction.GossipTick$.MODULE$, ActorRef.noSender());
+  }
+}

@@ -1,0 +1,74 @@
+package io.gramme.cluster.ringstate;
+
+import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.TransferMarks;
+import java.util.List;
+
+/**
+ * A part of a {@link RingState} for another node to merge.
+ *
+ * @param root the first version of the ring
+ * @param versions oldest first; empty if the receiver has the current one
+ * @param marks the transfer marks of a version; none if its {@code of} is {@link RingId#NONE}
+ * @param addresses of any nodes
+ * @param staged the staged changes of a version; none if its {@code of} is {@link RingId#NONE}
+ * @param support the features of any nodes
+ */
+public record RingDelta(
+    RingId root,
+    List<RingVersion> versions,
+    TransferMarks marks,
+    AddressBook addresses,
+    StagedChanges staged,
+    MemberSupport support) {
+
+  public RingDelta {
+    versions = List.copyOf(versions);
+  }
+
+  /** An empty delta of a ring. */
+  public static RingDelta about(RingId root) {
+    return new RingDelta(
+        root,
+        List.of(),
+        TransferMarks.none(RingId.NONE),
+        AddressBook.EMPTY,
+        StagedChanges.none(RingId.NONE),
+        MemberSupport.EMPTY);
+  }
+
+  /** Whether it contains nothing to merge, as in most messages of a steady ring. */
+  boolean isEmpty() {
+    return versions.isEmpty()
+        && marks.isEmpty()
+        && addresses.entries().isEmpty()
+        && support.entries().isEmpty()
+        && staged.equals(StagedChanges.none(RingId.NONE));
+  }
+
+  /** Replaces the versions by this one. */
+  public RingDelta with(RingVersion version) {
+    return new RingDelta(root, List.of(version), marks, addresses, staged, support);
+  }
+
+  /** Replaces the transfer marks. */
+  public RingDelta with(TransferMarks marks) {
+    return new RingDelta(root, versions, marks, addresses, staged, support);
+  }
+
+  /** Replaces the addresses. */
+  public RingDelta with(AddressBook book) {
+    return new RingDelta(root, versions, marks, book, staged, support);
+  }
+
+  /** Replaces the staged changes. */
+  public RingDelta with(StagedChanges staged) {
+    return new RingDelta(root, versions, marks, addresses, staged, support);
+  }
+
+  /** Replaces the features of nodes. */
+  public RingDelta with(MemberSupport support) {
+    return new RingDelta(root, versions, marks, addresses, staged, support);
+  }
+}

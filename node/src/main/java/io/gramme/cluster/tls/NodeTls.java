@@ -1,0 +1,338 @@
+package io.gramme.cluster.tls;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.gramme.cluster.access.NodeLevel;
+import io.gramme.cluster.liveness.Peers;
+import io.gramme.config.SettingRefusedException;
+import io.gramme.core.model.NodeId;
+import io.gramme.documents.NodeSelf;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * TLS between this node and others: the level, the engines of its connections, and the nodes that
+ * it accepts. The process owns it, so it survives a restart of the actors. Thread-safe.
+ */
+public final class NodeTls implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
+  private static final Duration CHECK_EVERY = Duration.ofSeconds(1);
+  private static final Duration REPORT_AGE = Duration.ofSeconds(15);
+  private static final String[] PROTOCOLS = {"TLSv1.3"};
+
+  /** The ring of this node. */
+  public interface Membership {
+
+    /**
+     * Whether a node is a member, joins the ring or leaves it. Until this node has read its ring,
+     * and without a ring, every node is.
+     */
+    boolean isAccepted(NodeId node);
+
+    /** The other members. */
+    Peers members();
+  }
+
+  /** A report with the time of its arrival. */
+  private record Received(TlsReport report, long atNanos) {}
+
+  private static final Membership UNKNOWN =
+      new Membership() {
+        @Override
+        public boolean isAccepted(NodeId node) {
+          return true;
+        }
+
+        @Override
+        public Peers members() {
+          return Peers.NONE;
+        }
+      };
+
+  private final Certificates certificates;
+  private final LevelFile file;
+  private final OpenConnections connections = new OpenConnections();
+  private final RefusalLog refusals = new RefusalLog();
+  private final Map<NodeId, Received> reports = new ConcurrentHashMap<>();
+  private final ScheduledExecutorService thread;
+  private volatile RingLevel level;
+  private volatile Membership membership = UNKNOWN;
+  private volatile EncryptionPlan plan = EncryptionPlan.NONE;
+
+  /** The context at the last check. */
+  private volatile SSLContext context;
+
+  /** Whether the log names the next step of this ring. */
+  private boolean isStepLogged;
+
+  /**
+   * Reads the level and prepares the first handshake.
+   *
+   * @param dataDirectory contains the level
+   */
+  public NodeTls(Certificates certificates, Path dataDirectory) {
+    this.certificates = certificates;
+    file = new LevelFile(dataDirectory);
+    context = certificates.context();
+    level = file.read();
+    thread =
+        Executors.newSingleThreadScheduledExecutor(
+            new ThreadFactoryBuilder().setNameFormat("gramme-tls").setDaemon(true).build());
+    thread.execute(this::prepare);
+    thread.scheduleWithFixedDelay(
+        this::check, CHECK_EVERY.toMillis(), CHECK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void prepare() {
+    try {
+      Handshake.between(certificates.context(), certificates.context());
+    } catch (SSLException e) {
+      LOG.warn("This node does not accept its own certificate: {}", e.getMessage());
+    }
+  }
+
+  /**
+   * Begins a start of the node. The node has locked its data directory.
+   *
+   * @throws SettingRefusedException if the certificate belongs to another node
+   */
+  public void begin(NodeId self, Membership ring) {
+    if (!certificates.name().equals(CertificateKind.NODE.uri(self.value())))
+      throw new SettingRefusedException(
+          "The certificate in gramme.tls.dir belongs to "
+              + certificates.name()
+              + ", and this node is "
+              + self);
+    membership = ring;
+    file.write(level);
+    LOG.info("The level of connections between nodes is {}", level.level().text());
+  }
+
+  /** The certificates of this node. */
+  public Certificates certificates() {
+    return certificates;
+  }
+
+  /**
+   * The file, the fault and the repair if peers reject the certificate of this node; empty if there
+   * is no sign of that. Files of another CA show after the first connection to a peer.
+   */
+  public Optional<String> fault() {
+    return certificates.fault().or(() -> certificates.foreignPeers().fault(this::isAccepted));
+  }
+
+  private boolean isAccepted(String name) {
+    return node(name).filter(membership::isAccepted).isPresent();
+  }
+
+  /** The level that this node applies. */
+  public RingLevel level() {
+    return level;
+  }
+
+  /** Applies a level if it is newer, and stores it. */
+  public synchronized void adopt(RingLevel other) {
+    if (other.compareTo(level) <= 0) return;
+    LOG.info(
+        "The level of connections between nodes changes from {} to {}",
+        level.level().text(),
+        other.level().text());
+    level = other;
+    file.write(other);
+  }
+
+  /**
+   * This node has created a ring. If its members are new, they all have certificates: they have
+   * answered over https. Their ring therefore begins at level {@code require}.
+   */
+  public void onRingCreated() {
+    RingLevel now = level;
+    if (now.version() == 0) adopt(now.changed(NodeLevel.REQUIRE));
+  }
+
+  /** Creates the engine of an incoming connection. */
+  public SSLEngine incoming() {
+    SwitchingEngine engine =
+        new SwitchingEngine(
+            () -> engine(false), () -> level.level() == NodeLevel.REQUIRE, this::onFailure);
+    connections.add(engine, "");
+    return engine;
+  }
+
+  /** {@link PeerTrust} has already logged the reason against an invalid certificate. */
+  private void onFailure(SSLException failure) {
+    if (failure.getCause() instanceof CertificateException) return;
+    refusals.log(
+        failure.getMessage()
+            + "; nodes need a certificate of a CA in "
+            + certificates.authorities());
+  }
+
+  /**
+   * Creates the engine of an outgoing connection. From level {@code speak} on, it begins with TLS.
+   * A connection that was open before changes to TLS when it is the turn of its peer.
+   *
+   * @param peer the address of the peer, {@code host:port}
+   */
+  public SSLEngine outgoing(String peer) {
+    boolean isEncrypted = encrypts();
+    SwitchingEngine engine =
+        new SwitchingEngine(
+            () -> engine(true),
+            () -> isEncrypted || encrypts() && plan.started().contains(peer),
+            // Artery logs why it connects again.
+            failure -> {});
+    connections.add(engine, peer);
+    return engine;
+  }
+
+  /** Whether this node sends only TLS to other nodes. */
+  public boolean encrypts() {
+    return level.level().compareTo(NodeLevel.SPEAK) >= 0;
+  }
+
+  private SSLEngine engine(boolean isClient) {
+    SSLEngine engine = certificates.context().createSSLEngine();
+    engine.setUseClientMode(isClient);
+    engine.setEnabledProtocols(PROTOCOLS);
+    if (!isClient) engine.setNeedClientAuth(true);
+    return engine;
+  }
+
+  /**
+   * The reason why this node does not accept the peer of a connection; empty if it does. A plain
+   * connection has no peer to check: its engine rejects it where TLS is required.
+   */
+  public Optional<String> objection(SSLSession session) {
+    if (session.getProtocol().equals("NONE")) return Optional.empty();
+    Optional<String> name = certificates.identity(session);
+    Optional<NodeId> node = name.flatMap(NodeTls::node);
+    if (node.filter(membership::isAccepted).isPresent()) return Optional.empty();
+    String reason =
+        name.map(it -> it + (node.isPresent() ? " is not a member of this ring" : " is not a node"))
+            .orElseGet(() -> withoutIdentity(session));
+    refusals.log(reason);
+    return Optional.of(reason);
+  }
+
+  private String withoutIdentity(SSLSession session) {
+    try {
+      X509Certificate peer = (X509Certificate) session.getPeerCertificates()[0];
+      boolean isNamed = CertificateKind.uriIn(peer).isPresent();
+      return "the certificate of "
+          + PeerTrust.nameOf(peer)
+          + (isNamed ? " is not valid any more" : " names no node");
+    } catch (SSLPeerUnverifiedException e) {
+      return "the peer has sent no certificate of a CA in " + certificates.authorities();
+    }
+  }
+
+  private static Optional<NodeId> node(String name) {
+    return CertificateKind.NODE.nameIn(name).filter(NodeId::isValid).map(NodeId::new);
+  }
+
+  /**
+   * Reads the report of a peer, and adopts its level if that is newer.
+   *
+   * @param session of the connection on which the peer has responded
+   * @param self the response to {@code GET /internal/self}
+   */
+  public void receive(SSLSession session, NodeSelf self) {
+    Optional<NodeId> peer = certificates.identity(session).flatMap(NodeTls::node);
+    if (peer.filter(it -> it.value().equals(self.id())).isEmpty()) return;
+    self.tls()
+        .flatMap(TlsReport::of)
+        .ifPresent(
+            report -> {
+              if (!membership.isAccepted(peer.get())) return;
+              reports.put(peer.get(), new Received(report, System.nanoTime()));
+              adopt(report.level());
+            });
+  }
+
+  /** The last report of a peer; empty if it has sent none for 15 s. */
+  public Optional<TlsReport> report(NodeId peer) {
+    return Optional.ofNullable(reports.get(peer))
+        .filter(it -> System.nanoTime() - it.atNanos() < REPORT_AGE.toNanos())
+        .map(Received::report);
+  }
+
+  /** The report of this node. */
+  public TlsReport report() {
+    boolean isOutdated = certificates.context() != context;
+    Set<String> encrypted = isOutdated ? Set.of() : connections.encryptedPeers();
+    Peers members = membership.members();
+    long count =
+        members.byId().values().stream().filter(peer -> encrypted.contains(hostPort(peer))).count();
+    return new TlsReport(
+        level, certificates.name(), certificates.expiry(), (int) count, members.byId().size());
+  }
+
+  private static String hostPort(Peers.Peer peer) {
+    return peer.address().substring(peer.address().indexOf('@') + 1);
+  }
+
+  private void check() {
+    try {
+      // Open connections change to new certificates, so that operators can remove the old CA.
+      SSLContext current = certificates.context();
+      if (current != context) connections.outdate();
+      context = current;
+      connections.check(this::objection);
+      connections.renewNext();
+      Set<String> unreachable =
+          membership.members().byId().values().stream()
+              .filter(peer -> !peer.isReachable())
+              .map(NodeTls::hostPort)
+              .collect(Collectors.toSet());
+      plan =
+          encrypts()
+              ? plan.next(
+                  connections.plainPeers(),
+                  peer -> !unreachable.contains(peer),
+                  TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))
+              : EncryptionPlan.NONE;
+      logNextStep();
+    } catch (RuntimeException e) {
+      // An exception would end the schedule.
+      LOG.error("The check of the connections failed", e);
+    }
+  }
+
+  /** All members have certificates, but their connections are plain. */
+  private void logNextStep() {
+    Set<NodeId> members = membership.members().byId().keySet();
+    boolean canEncrypt =
+        level.level() == NodeLevel.ACCEPT
+            && !members.isEmpty()
+            && members.stream().allMatch(member -> report(member).isPresent());
+    if (canEncrypt && !isStepLogged)
+      LOG.warn(
+          "All members have certificates, but their connections are not encrypted."
+              + " Next: scripts/gramme secure nodes speak");
+    isStepLogged = canEncrypt;
+  }
+
+  /** Ends the thread that checks the connections. */
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

@@ -1,9 +1,0 @@
-/**
- * Makes the reads and writes of a key in a consistent type linearizable: each key is a register
- * under single-decree Paxos with change functions (Rystsov 2018, CASPaxos).
- *
- * <p>Main types: {@link io.gramme.consensus.ConsensusRound}, {@link io.gramme.consensus.Condition},
- * {@link io.gramme.consensus.ConsensusRequests}. A key is safe through the round and the votes of
- * its replicas alone. Queues and forwarding only avoid duels between rounds.
- */
-package io.gramme.consensus;

@@ -1,0 +1,16 @@
+package io.gramme.core.causality;
+
+/**
+ * The clocks of another node, relative to the uptime of this process.
+ *
+ * @param wallOffsetMillis time of the peer's machine minus the uptime of this process
+ * @param jumpMillis difference between the peer's machine clock and its {@link SteadyClock}; 0 from
+ *     an earlier version
+ */
+public record PeerClock(long wallOffsetMillis, long jumpMillis) {
+
+  /** The peer's steady time minus the uptime of this process. */
+  long steadyOffsetMillis() {
+    return wallOffsetMillis - jumpMillis;
+  }
+}

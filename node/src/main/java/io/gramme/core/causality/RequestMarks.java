@@ -1,0 +1,201 @@
+package io.gramme.core.causality;
+
+import io.gramme.core.causality.RequestMark.Request;
+import io.gramme.core.causality.VersionVector.Entry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The requests that created the recent dots of a version vector.
+ *
+ * <p>Two replicas that each run a copy of one request create two dots, called twins. A version
+ * passes its marks on to the versions that supersede it. Whatever has replaced one twin therefore
+ * also replaces the other, even if that one appears later.
+ *
+ * <p>Marks are bounded. Those of repeated requests stay longest, because their twins exist. Those
+ * of other requests stay for the time in which a repeat may still follow.
+ */
+public final class RequestMarks {
+
+  public static final RequestMarks NONE = new RequestMarks(List.of());
+
+  private static final int MIN_SINGLE = 8;
+  private static final int MIN_REPEATED = 16;
+  private static final long REPEATED_MILLIS = Duration.ofDays(1).toMillis();
+
+  /** The time after the start of a request in which a client may repeat it. */
+  public static final long SINGLE_MILLIS = Duration.ofMinutes(1).toMillis();
+
+  /** A remove that has seen a request can have an earlier time, if its clock is behind. */
+  private static final long CLOCK_MARGIN_MILLIS = Duration.ofSeconds(10).toMillis();
+
+  private static final Comparator<RequestMark> NEWEST_FIRST =
+      Comparator.comparingLong(RequestMark::millis)
+          .thenComparingLong(mark -> mark.request().nonce())
+          .reversed();
+
+  /** The highest numbers of marks of a version. */
+  public enum Limits {
+    /** Also the limits of a context, which must fit into a header. */
+    VALUE(32, 64),
+    /** An update inherits these marks from the replica, not from a context. */
+    DATA_TYPE(128, 1024);
+
+    private final int single;
+    private final int repeated;
+
+    Limits(int single, int repeated) {
+      this.single = single;
+      this.repeated = repeated;
+    }
+
+    private int singleAt(long ageMillis) {
+      return ageMillis < SINGLE_MILLIS ? single : MIN_SINGLE;
+    }
+
+    private int repeatedAt(long ageMillis) {
+      return ageMillis < REPEATED_MILLIS ? repeated : MIN_REPEATED;
+    }
+  }
+
+  /** Computes the marks of a new version. */
+  @FunctionalInterface
+  public interface Change {
+
+    /** The version has no marks. */
+    Change DROP_ALL = (inherited, dot) -> NONE;
+
+    RequestMarks apply(RequestMarks inherited, Dot dot);
+  }
+
+  private final List<RequestMark> marks;
+
+  RequestMarks(List<RequestMark> marks) {
+    this.marks = marks;
+  }
+
+  /** The marks with one for the dot that a copy of a request creates. */
+  public RequestMarks with(WriteIdentity identity, Dot dot, boolean isRemove) {
+    List<RequestMark> more = new ArrayList<>(marks);
+    more.add(new RequestMark(Request.of(identity), dot, identity.isRepeat(), isRemove));
+    return new RequestMarks(more);
+  }
+
+  /**
+   * The marks that a version inherits: the newest, those that are young enough and within the
+   * limits, and that of the last remove.
+   *
+   * @param nowMillis milliseconds since 1970; 0 applies only the limits
+   */
+  public RequestMarks retained(Limits limits, long nowMillis) {
+    if (marks.size() <= MIN_SINGLE) return this;
+    Set<Request> repeated = repeatedRequests();
+    List<RequestMark> sorted = new ArrayList<>(marks);
+    sorted.sort(NEWEST_FIRST);
+    List<RequestMark> kept = new ArrayList<>(marks.size());
+    int singles = 0;
+    int repeats = 0;
+    boolean hasRemove = false;
+    for (RequestMark mark : sorted) {
+      long ageMillis = nowMillis - mark.millis();
+      boolean isKept =
+          !repeated.isEmpty() && repeated.contains(mark.request())
+              ? ++repeats <= limits.repeatedAt(ageMillis)
+              : ++singles <= limits.singleAt(ageMillis);
+      if (isKept || mark.isRemove() && !hasRemove) kept.add(mark);
+      hasRemove |= mark.isRemove();
+    }
+    return kept.size() == marks.size() ? this : new RequestMarks(kept);
+  }
+
+  /** Whether a copy of the request has created a dot. */
+  public boolean contains(WriteIdentity identity) {
+    Request request = Request.of(identity);
+    for (RequestMark mark : marks) if (mark.request().equals(request)) return true;
+    return false;
+  }
+
+  /**
+   * Whether another copy of a request may have created a dot whose mark is gone.
+   *
+   * @param stored the dots to which these marks belong
+   * @param read the context of the request, which covers no copy of it
+   */
+  public boolean mayHaveLost(
+      WriteIdentity identity, Limits limits, VersionVector stored, VersionVector read) {
+    if (marks.size() < MIN_SINGLE || !mayHaveDropped(identity, limits)) return false;
+    Set<Dot> named = dots();
+    for (Entry writer : stored.withoutMarks().entries()) {
+      if (writer.time().compareTo(identity.time()) < 0) continue;
+      for (long n = writer.counter(); n > read.counterOf(writer.writerId()); n--)
+        if (!named.contains(new Dot(writer.writerId(), n))) return true;
+    }
+    return false;
+  }
+
+  /**
+   * Whether so many requests have followed one that the mark of another copy would be gone. Only a
+   * repeat has a copy that was marked as single. A request that is repeated by now may have counted
+   * as single when it displaced that mark.
+   */
+  private boolean mayHaveDropped(WriteIdentity identity, Limits limits) {
+    long millis = Request.of(identity).millis();
+    Set<Request> repeated = repeatedRequests();
+    int singles = 0;
+    int repeats = 0;
+    long ageMillis = 0;
+    for (RequestMark mark : marks) {
+      if (mark.millis() < millis) continue;
+      if (!mark.isRepeat()) singles++;
+      if (repeated.contains(mark.request())) repeats++;
+      ageMillis = Math.max(ageMillis, mark.millis() - millis);
+    }
+    return repeats >= limits.repeatedAt(ageMillis)
+        || identity.isRepeat() && singles >= limits.singleAt(ageMillis);
+  }
+
+  /** Whether a remove may have seen a copy of the request. */
+  public boolean hasRemoveAfter(WriteIdentity identity) {
+    long since = Request.of(identity).millis() - CLOCK_MARGIN_MILLIS;
+    for (RequestMark mark : marks) if (mark.isRemove() && mark.millis() >= since) return true;
+    return false;
+  }
+
+  /** The dots of each request that has created several. */
+  Collection<Set<Dot>> twins() {
+    if (marks.size() < 2) return List.of();
+    Set<Request> repeated = repeatedRequests();
+    if (repeated.isEmpty()) return List.of();
+    Map<Request, Set<Dot>> dots = new HashMap<>();
+    for (RequestMark mark : marks) {
+      if (repeated.contains(mark.request()))
+        dots.computeIfAbsent(mark.request(), request -> new HashSet<>()).add(mark.dot());
+    }
+    dots.values().removeIf(copies -> copies.size() < 2);
+    return dots.values();
+  }
+
+  /** The dots that may have a twin. */
+  Set<Dot> dots() {
+    Set<Dot> dots = new HashSet<>(2 * marks.size());
+    for (RequestMark mark : marks) dots.add(mark.dot());
+    return dots;
+  }
+
+  List<RequestMark> list() {
+    return marks;
+  }
+
+  private Set<Request> repeatedRequests() {
+    Set<Request> repeated = new HashSet<>();
+    for (RequestMark mark : marks) if (mark.isRepeat()) repeated.add(mark.request());
+    return repeated;
+  }
+}

@@ -1,0 +1,194 @@
+package io.gramme.core.causality;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The time of a node. It determines when values expire, the order of writes, and deadlines. It
+ * follows the machine's clock unless that clock jumps. After a jump it continues as before, until
+ * the other nodes confirm the jump. If no node contradicts the jump, the timeout suffices. A node
+ * whose clock is wrong uses the time of most other nodes.
+ *
+ * <p>Thread-safe.
+ */
+public final class SteadyClock implements LongSupplier {
+
+  /** The clocks are read again if the thread was interrupted for longer between the two reads. */
+  private static final long MAX_READ_MILLIS = 50;
+
+  private static final int MAX_READS = 5;
+
+  /**
+   * The clocks that this clock reads, all in milliseconds.
+   *
+   * @param wall time of the machine, since 1970
+   * @param up clock that never jumps; it may stop while the machine sleeps
+   * @param awake time since the start of the machine, including its sleep; empty if unknown
+   * @param peers clocks that other nodes reported recently
+   */
+  public record Sources(
+      LongSupplier wall,
+      LongSupplier up,
+      Supplier<OptionalLong> awake,
+      Supplier<List<PeerClock>> peers) {}
+
+  /** Stores the time minus {@link Sources#awake} across restarts of the process. */
+  public interface Memory {
+
+    /** The stored difference; empty after the machine has restarted. */
+    OptionalLong offsetMillis();
+
+    /** Whether the node stores no data yet that a wrong clock could delete. */
+    boolean isNew();
+
+    void store(long offsetMillis);
+  }
+
+  /** The clocks of the machine at one moment. */
+  private record Reading(long wall, long up) {
+
+    long offset() {
+      return wall - up;
+    }
+  }
+
+  private final Sources sources;
+  private final Memory memory;
+  private final ClockState.Limits limits;
+  private final AtomicReference<ClockState> state;
+  private OptionalLong sleep;
+  private long reportedJump;
+
+  /**
+   * @param maxDriftMillis largest difference between the clocks of two nodes
+   * @param jumpTimeoutMillis time after which a jump is accepted if no other node contradicts it
+   */
+  public SteadyClock(Sources sources, Memory memory, long maxDriftMillis, long jumpTimeoutMillis) {
+    this.sources = sources;
+    this.memory = memory;
+    this.limits = new ClockState.Limits(maxDriftMillis, jumpTimeoutMillis);
+    Reading now = read();
+    this.sleep = sleep(now);
+    this.state = new AtomicReference<>(start(now));
+  }
+
+  /** Continues the time of the previous process. */
+  private ClockState start(Reading now) {
+    OptionalLong stored = memory.offsetMillis();
+    if (stored.isPresent() && sleep.isPresent())
+      return new ClockState(
+          stored.getAsLong() + sleep.getAsLong(), now.offset(), now.up(), true, false);
+    boolean isOld = sleep.isPresent() && sleep.getAsLong() + now.up() >= limits.jumpTimeout();
+    return new ClockState(now.offset(), now.offset(), now.up(), isOld || memory.isNew(), false);
+  }
+
+  /** The time in milliseconds since 1970. */
+  @Override
+  public long getAsLong() {
+    Reading now = read();
+    ClockState known = state.get();
+    return known.jump(now.offset()) == 0 ? now.wall() : now.up() + known.offset();
+  }
+
+  /**
+   * The time from which the lifetime of a new value counts. While a jump is unconfirmed, a value
+   * that lives longer than the jump timeout gets the later of both times: it may expire too late,
+   * but never too early.
+   */
+  public long expiryStart(long lifetimeMillis) {
+    Reading now = read();
+    ClockState known = state.get();
+    if (known.jump(now.offset()) == 0) return now.wall();
+    long steady = now.up() + known.offset();
+    boolean isNew = !known.isUnchanged(now.offset());
+    long unconfirmedMillis = isNew ? 0 : now.up() - known.since();
+    boolean isSettled = !isNew && known.isContradicted();
+    return isSettled || lifetimeMillis < limits.jumpTimeout() - unconfirmedMillis
+        ? steady
+        : Math.max(steady, now.wall());
+  }
+
+  /** The difference between the machine's clock and this one; 0 without a jump. */
+  public long jumpMillis() {
+    return state.get().jump(read().offset());
+  }
+
+  /**
+   * The difference between the machine's clock and those of most other nodes: the lower median by
+   * absolute value. With the largest difference, one wrong clock would blame all nodes.
+   */
+  public long skewMillis() {
+    long own = read().offset();
+    List<Long> skews =
+        sources.peers().get().stream()
+            .map(peer -> own - peer.wallOffsetMillis())
+            .sorted(Comparator.comparingLong(Math::abs))
+            .toList();
+    return skews.isEmpty() ? 0 : skews.get((skews.size() - 1) / 2);
+  }
+
+  /** Whether the time may be wrong. The node then deletes no expired data. */
+  public boolean isUncertain() {
+    ClockState known = state.get();
+    return jumpMillis() != 0 || !known.isProven() || known.isContradicted();
+  }
+
+  /**
+   * Compares all clocks. Call it about once a second.
+   *
+   * @return a message for the operator if the state has changed
+   */
+  public synchronized Optional<String> check() {
+    Reading now = read();
+    OptionalLong all = sleep(now);
+    long slept = all.isPresent() && sleep.isPresent() ? all.getAsLong() - sleep.getAsLong() : 0;
+    sleep = all;
+    ClockState before = state.get();
+    ClockState awake = slept > ClockState.MAX_STEP ? before.slept(slept) : before;
+    ClockState after = awake.check(now.offset(), now.up(), sources.peers().get(), limits);
+    state.set(after);
+    all.ifPresent(asleep -> store(after.offset() - asleep));
+    return jumpReport(after.jump(now.offset()));
+  }
+
+  private void store(long offset) {
+    OptionalLong before = memory.offsetMillis();
+    if (before.isEmpty() || Math.abs(before.getAsLong() - offset) > ClockState.MAX_STEP)
+      memory.store(offset);
+  }
+
+  private Optional<String> jumpReport(long jump) {
+    if (Math.abs(jump - reportedJump) <= ClockState.MAX_STEP) return Optional.empty();
+    reportedJump = jump;
+    return Optional.of(
+        jump == 0
+            ? "The clock of this machine is followed again. Expired values are deleted again"
+            : "The clock of this machine is "
+                + Math.abs(jump) / 1_000
+                + " s "
+                + (jump > 0 ? "ahead of" : "behind")
+                + " the time that has passed, or that most nodes have. This node keeps its own time"
+                + " and deletes no expired values. Correct the clock");
+  }
+
+  /** The time that the machine has slept since its start. */
+  private OptionalLong sleep(Reading now) {
+    OptionalLong awake = sources.awake().get();
+    return awake.isPresent() ? OptionalLong.of(awake.getAsLong() - now.up()) : awake;
+  }
+
+  private Reading read() {
+    long before = sources.up().getAsLong();
+    for (int i = 0; ; i++) {
+      long wall = sources.wall().getAsLong();
+      long after = sources.up().getAsLong();
+      if (after - before <= MAX_READ_MILLIS || i == MAX_READS) return new Reading(wall, after);
+      before = after;
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package io.gramme.core.index;
+
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.codec.MalformedBytesException;
+import java.util.Base64;
+import java.util.Optional;
+
+/**
+ * The position at which a client continues a query. It is valid on every node, at any time.
+ *
+ * @param after the last entry of the page before
+ */
+public record Continuation(TermEntry after) {
+
+  private static final int FORMAT = 1;
+
+  /** Parses the result of {@link #text}; empty for any other text. */
+  public static Optional<Continuation> parse(String text) {
+    try {
+      ByteReader in = ByteReader.of(Base64.getUrlDecoder().decode(text));
+      if (in.readByte() != FORMAT) return Optional.empty();
+      TermEntry after = TermEntry.readFrom(in);
+      in.expectEnd();
+      return Optional.of(new Continuation(after))
+          .filter(it -> after.term().bytes().size() <= Query.MAX_TERM_BYTES);
+    } catch (IllegalArgumentException | MalformedBytesException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The position as a text of letters, digits, {@code -} and {@code _}. */
+  public String text() {
+    ByteWriter out = ByteWriter.growing(16 + after.size()).writeByte(FORMAT);
+    after.writeTo(out);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(out.toByteArray());
+  }
+}

@@ -1,0 +1,63 @@
+package io.gramme.core.model;
+
+import java.util.Arrays;
+
+/**
+ * Something that not every node supports. Nodes report their features to each other, and the ring
+ * state stores them. A new feature needs one constant here.
+ */
+public enum Feature {
+  USERS("access", 1, "users and security levels"),
+  BATCHES("batches", 1, "several messages in one frame"),
+  WRITE_IDENTITIES("identities", 1, "writes that take effect once"),
+  INDEXES("indexes", 1, "queries by index"),
+  DATA_TYPES("datatypes", 2, "bucket types with a datatype"),
+  /**
+   * Versions with data types store and repair old counters, so the format stays. Their increment
+   * would replace a value that is a sibling of the counter.
+   */
+  OLD_COUNTERS("counters", 1, "counters under ordinary keys"),
+  /** Earlier versions would serve such keys without a consensus round. */
+  CONSISTENT_TYPES("consistent", 3, "consistent bucket types"),
+  /** Earlier versions store such a type, so the format stays. Their puts would overwrite. */
+  PUT_ONCE("put_once", 1, "consistent types in which a put without a context only creates"),
+  /** Earlier versions would store records without logging them. */
+  CHANGE_FEEDS("changes", 4, "change feeds"),
+  /** The only feature that depends on the settings of a node: it needs a certificate. */
+  TLS("tls", 1, "encrypted connections");
+
+  /** The format that every version reads. */
+  public static final int FIRST_FORMAT = 1;
+
+  /** The highest format that this version reads. */
+  public static final int LATEST_FORMAT =
+      Arrays.stream(values()).mapToInt(Feature::format).max().orElse(FIRST_FORMAT);
+
+  private final String text;
+  private final int format;
+  private final String description;
+
+  Feature(String text, int format, String description) {
+    this.text = text;
+    this.format = format;
+    this.description = description;
+  }
+
+  /** The name in messages and journals. It never changes. */
+  public String text() {
+    return text;
+  }
+
+  /**
+   * The wire and disk format of a ring that uses the feature. A feature whose data earlier versions
+   * would misread has a higher format than they read, so that they stay out of such a ring.
+   */
+  public int format() {
+    return format;
+  }
+
+  /** What the feature adds, for operators. */
+  public String description() {
+    return description;
+  }
+}

@@ -1,0 +1,37 @@
+package io.gramme.core.model;
+
+/**
+ * The progress of tombstone reaping that a disk has recorded. Before tombstones are reaped, every
+ * member stores a higher number than any member had. A disk with a lower number than the agreed one
+ * is therefore older than a reaped tombstone, and may contain the deleted value.
+ *
+ * @param stored highest number that the disk has stored; 0 for a new or restored directory, which
+ *     accepts any number, and below 0 for a node whose version stores none
+ * @param agreed highest number that all members have stored, as far as this disk has recorded it
+ */
+public record ReapMark(long stored, long agreed) {
+
+  /** A node whose version stores no reap marks. */
+  public static final ReapMark UNKNOWN = new ReapMark(-1, 0);
+
+  /** A new or restored directory. */
+  public static final ReapMark NEW = new ReapMark(0, 0);
+
+  /** A directory that an earlier version has used. */
+  public static final ReapMark FIRST = new ReapMark(1, 0);
+
+  /** Whether the node stores reap marks. */
+  public boolean isKnown() {
+    return stored >= 0;
+  }
+
+  /** Whether all members have agreed on a higher number than this disk has stored. */
+  public boolean isOlderThan(long theirAgreed) {
+    return stored > 0 && stored < theirAgreed;
+  }
+
+  /** The higher one of each pair of numbers. */
+  public ReapMark merge(ReapMark other) {
+    return new ReapMark(Math.max(stored, other.stored), Math.max(agreed, other.agreed));
+  }
+}

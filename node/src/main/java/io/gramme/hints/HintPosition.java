@@ -1,9 +1,0 @@
-package io.gramme.hints;
-
-import io.gramme.model.Key;
-
-/**
- * The position of a hint among the hints of its target. Hints are stored and read in the order of
- * partition and key.
- */
-public record HintPosition(int partition, Key key) {}

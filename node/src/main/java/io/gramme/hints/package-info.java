@@ -1,8 +1,0 @@
-/**
- * Hints for unreachable primaries, the delivery of hints, and range repairs.
- *
- * <p>Main types: {@link io.gramme.hints.HintBuffers} (one actor per target), {@link
- * io.gramme.hints.DeliveryRound}, {@link io.gramme.hints.HintProtocol}. Rule: a hint is deleted
- * only after its target has stored it.
- */
-package io.gramme.hints;

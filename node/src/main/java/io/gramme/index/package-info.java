@@ -1,8 +1,0 @@
-/**
- * Secondary indexes as values: their names, their terms, and the entries that a key has.
- *
- * <p>Main types: {@link io.gramme.index.IndexName}, {@link io.gramme.index.TermRange}, {@link
- * io.gramme.index.RecordTerms}. Rule: the entries of a key depend only on its siblings, so replicas
- * with equal records have equal entries.
- */
-package io.gramme.index;

@@ -1,9 +1,0 @@
-/**
- * Hash trees. Two replicas compare them to find the keys that differ, without exchanging all of
- * them (Dynamo §4.7, Merkle 1987).
- *
- * <p>Main types: {@link io.gramme.merkle.HashTree}, {@link io.gramme.merkle.TreeShape}, {@link
- * io.gramme.merkle.EntryDigest}. Rule: a tree depends only on the stored versions, not on the order
- * or number of writes.
- */
-package io.gramme.merkle;

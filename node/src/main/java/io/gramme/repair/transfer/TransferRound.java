@@ -1,0 +1,470 @@
+package io.gramme.repair.transfer;
+
+import io.gramme.config.NodeSettings.TransferSettings;
+import io.gramme.core.machine.Step;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.Stage;
+import io.gramme.core.ring.TransferMark;
+import io.gramme.repair.transfer.TransferEffect.Compare;
+import io.gramme.repair.transfer.TransferEffect.DeleteCheckpoint;
+import io.gramme.repair.transfer.TransferEffect.Enrol;
+import io.gramme.repair.transfer.TransferEffect.Fence;
+import io.gramme.repair.transfer.TransferEffect.Publish;
+import io.gramme.repair.transfer.TransferEffect.ReleaseFetch;
+import io.gramme.repair.transfer.TransferEffect.Save;
+import io.gramme.repair.transfer.TransferEffect.StopFetching;
+import io.gramme.replica.vnode.TransferProtocol.Fenced;
+import io.gramme.replica.vnode.VnodeProtocol.Refused;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.VoteProtocol.HighestPromise;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The protocol by which a node becomes a replica of a partition (Dynamo §4.9, with a fence and a
+ * joint stage, see {@link Stage}).
+ *
+ * <pre>
+ *   begin ─► Queued ─granted─► Fetching ─stored─► Comparing ─equal─► Ready ─joint─► Fencing
+ *              ▲                  │ failed         publishes READY                     │
+ *              └──── Pausing ◄────┘                                                    │
+ *                                                                                      │
+ *   Finished ◄─settled─ Complete ◄─equal─ Comparing ◄───all old replicas are fenced────┘
+ *               publishes COMPLETE ◄─enrolled─ Enrolling, instead, if a consistent type exists
+ * </pre>
+ *
+ * <p>The fetch only saves time: it can miss concurrent writes, and its source can lack data. The
+ * comparison with all other replicas ensures that nothing is missing. The second comparison is the
+ * decisive one. It starts after the fence excludes coordinators that still use the pending stage
+ * and do not write to this node. If a consistent type exists, the replica enrols instead, which
+ * includes that comparison. It thus takes over the promises of the old replicas before they leave.
+ *
+ * <p>No failure ends the round: it retries the same step after a backoff. After a crash, the node
+ * continues at its checkpoint or at the transfer mark that it has published. Late and repeated
+ * replies have no effect.
+ */
+sealed interface TransferRound {
+
+  /** The fetch queue has a place for this partition. */
+  default Step<TransferRound, TransferEffect> onFetchGranted() {
+    return Step.to(this);
+  }
+
+  /** A page was fetched, stored and synced. */
+  default Step<TransferRound, TransferEffect> onStored(long number, Checkpoint.Stored slice) {
+    return Step.to(this);
+  }
+
+  /** The fetch has failed. */
+  default Step<TransferRound, TransferEffect> onFailed(long number, String why) {
+    return Step.to(this);
+  }
+
+  /** This replica was compared with all others since the request, and is equal. */
+  default Step<TransferRound, TransferEffect> onCompared(long number) {
+    return Step.to(this);
+  }
+
+  /**
+   * An old replica has responded to the fence. Its promises prove that a consistent type exists,
+   * even if this node does not know the type yet.
+   */
+  default Step<TransferRound, TransferEffect> onFenceReply(Reply reply) {
+    if (reply instanceof Refused refused) return onNotFenced(reply.from(), refused.why().name());
+    if (reply instanceof HighestPromise)
+      return onConsistentType().and(round -> round.onFenced(reply.from()));
+    return reply instanceof Fenced ? onFenced(reply.from()) : Step.to(this);
+  }
+
+  /**
+   * A replica stored the fence. It rejects requests for the pending stage, also after a restart.
+   */
+  default Step<TransferRound, TransferEffect> onFenced(NodeId from) {
+    return Step.to(this);
+  }
+
+  /** A replica did not store the fence. */
+  default Step<TransferRound, TransferEffect> onNotFenced(NodeId from, String why) {
+    return Step.to(this);
+  }
+
+  /** This replica has enrolled since the request. */
+  default Step<TransferRound, TransferEffect> onEnrolled() {
+    return Step.to(this);
+  }
+
+  /** A consistent type exists. */
+  default Step<TransferRound, TransferEffect> onConsistentType() {
+    return Step.to(with(progress().withConsistentType()));
+  }
+
+  /** The timer of the last {@link TransferEffect.Await} has expired. */
+  default Step<TransferRound, TransferEffect> onTimer() {
+    return Step.to(this);
+  }
+
+  /** The stage or a transfer mark may have changed. */
+  default Step<TransferRound, TransferEffect> onRingView(RingView view) {
+    return view.stage() == Stage.SETTLED ? Finished.now() : Step.to(with(progress().with(view)));
+  }
+
+  /** The reachable nodes have changed. */
+  default Step<TransferRound, TransferEffect> onReachable(Set<NodeId> reachable) {
+    return Step.to(with(progress().with(reachable)));
+  }
+
+  TransferProgress progress();
+
+  /** The same state with other progress. */
+  TransferRound with(TransferProgress progress);
+
+  /**
+   * The nodes that take part.
+   *
+   * @param self the new replica
+   * @param holders the old replicas that still participate in the ring, in the order of the old
+   *     preference list
+   */
+  record Plan(NodeId self, List<NodeId> holders, TransferSettings settings) {
+
+    public Plan {
+      holders = List.copyOf(holders);
+    }
+
+    /** The plan of a node that gains a partition in this ring. */
+    static Plan of(NodeId self, Ring ring, int partition, TransferSettings settings) {
+      List<NodeId> holders =
+          ring.originList(partition).stream()
+              .limit(ring.version().replicas())
+              .filter(ring.participants()::contains)
+              .toList();
+      return new Plan(self, holders, settings);
+    }
+
+    /** The nodes from which the partition can be fetched. */
+    List<NodeId> sources() {
+      return holders.stream().filter(node -> !node.equals(self)).toList();
+    }
+  }
+
+  /**
+   * The state of the partition in this node's ring.
+   *
+   * @param mark the transfer mark of this node; empty before the first
+   */
+  record RingView(Stage stage, Optional<TransferMark> mark) {
+
+    static RingView of(NodeId self, Ring ring, int partition) {
+      Optional<TransferMark> mark = Optional.empty();
+      for (TransferMark each : TransferMark.values())
+        if (ring.marks().has(partition, self, each)) mark = Optional.of(each);
+      return new RingView(ring.stage(partition), mark);
+    }
+
+    boolean has(TransferMark other) {
+      return mark.filter(known -> known.compareTo(other) >= 0).isPresent();
+    }
+  }
+
+  /**
+   * Starts at the checkpoint, or at the transfer mark that was published before a restart.
+   *
+   * @param reachable the reachable nodes
+   */
+  static Step<TransferRound, TransferEffect> begin(
+      Plan plan, Checkpoint checkpoint, RingView view, Set<NodeId> reachable) {
+    TransferProgress progress =
+        new TransferProgress(plan, checkpoint, view, reachable, 0, 0, 0, "", false);
+    if (view.stage() == Stage.SETTLED) return Finished.now();
+    if (view.has(TransferMark.COMPLETE)) return Complete.enter(progress);
+    if (view.has(TransferMark.READY)) return Ready.enter(progress);
+    return progress.advance();
+  }
+
+  /** Waits for a place in the fetch queue. */
+  record Queued(TransferProgress progress) implements TransferRound {
+
+    @Override
+    public Step<TransferRound, TransferEffect> onFetchGranted() {
+      Step<TransferRound, TransferEffect> step = progress.fetch();
+      return step.next() instanceof Fetching ? step : step.after(new ReleaseFetch());
+    }
+
+    @Override
+    public TransferRound with(TransferProgress other) {
+      return new Queued(other);
+    }
+  }
+
+  /** Fetches the partition from one source. */
+  record Fetching(TransferProgress progress, NodeId source) implements TransferRound {
+
+    @Override
+    public Step<TransferRound, TransferEffect> onStored(long number, Checkpoint.Stored slice) {
+      if (number != progress.number()) return Step.to(this);
+      TransferProgress updated = progress.with(progress.checkpoint().after(slice));
+      Step<TransferRound, TransferEffect> step =
+          slice.isEnd()
+              ? updated.advance().after(new ReleaseFetch())
+              : Step.to(new Fetching(updated, source));
+      return step.after(new Save(updated.checkpoint()));
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onFailed(long number, String why) {
+      return number == progress.number()
+          ? progress.failed(source + ": " + why).after(new ReleaseFetch())
+          : Step.to(this);
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onReachable(Set<NodeId> reachable) {
+      TransferProgress now = progress.with(reachable);
+      if (reachable.contains(source)) return Step.to(new Fetching(now, source));
+      return now.failed(source + " became unreachable")
+          .after(new ReleaseFetch())
+          .after(new StopFetching());
+    }
+
+    @Override
+    public TransferRound with(TransferProgress other) {
+      return new Fetching(other, source);
+    }
+  }
+
+  /** Waits for a retry after a failure. */
+  record Pausing(TransferProgress progress) implements TransferRound {
+
+    @Override
+    public Step<TransferRound, TransferEffect> onTimer() {
+      return progress.advance();
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onReachable(Set<NodeId> reachable) {
+      boolean isMore = !progress.reachable().containsAll(reachable);
+      TransferProgress now = progress.with(reachable);
+      return isMore ? now.withoutFailures().advance() : Step.to(new Pausing(now));
+    }
+
+    @Override
+    public TransferRound with(TransferProgress other) {
+      return new Pausing(other);
+    }
+  }
+
+  /**
+   * Waits for the comparison of this replica with all others.
+   *
+   * @param isLast whether all others have stored the fence
+   */
+  record Comparing(TransferProgress progress, boolean isLast) implements TransferRound {
+
+    static Step<TransferRound, TransferEffect> begin(TransferProgress progress, boolean isLast) {
+      TransferProgress next = progress.numbered();
+      return Step.to(
+          new Comparing(next, isLast),
+          new Compare(next.number()),
+          next.await(next.plan().settings().timeout()));
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onCompared(long number) {
+      if (number != progress.number()) return Step.to(this);
+      return isLast
+          ? Complete.enter(progress.withoutFailures())
+          : Ready.enter(progress.withoutFailures());
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onConsistentType() {
+      TransferProgress now = progress.withConsistentType();
+      return isLast ? new Enrolling(now).onTimer() : Step.to(with(now));
+    }
+
+    /** Repeats the request, because a comparison can take longer than the timeout. */
+    @Override
+    public Step<TransferRound, TransferEffect> onTimer() {
+      return Step.to(
+          this,
+          new Compare(progress.number()),
+          progress.await(progress.plan().settings().timeout()));
+    }
+
+    @Override
+    public TransferRound with(TransferProgress other) {
+      return new Comparing(other, isLast);
+    }
+  }
+
+  /**
+   * Has published READY. The joint stage begins when all new replicas have done so.
+   *
+   * @param isJoint whether the joint stage has begun; the fences follow after a delay
+   */
+  record Ready(TransferProgress progress, boolean isJoint) implements TransferRound {
+
+    static Step<TransferRound, TransferEffect> enter(TransferProgress progress) {
+      return waitForStage(progress).after(new Publish(TransferMark.READY));
+    }
+
+    private static Step<TransferRound, TransferEffect> waitForStage(TransferProgress progress) {
+      boolean isJoint = progress.isAtLeast(Stage.JOINT);
+      TransferSettings settings = progress.plan().settings();
+      return Step.to(
+          new Ready(progress, isJoint),
+          progress.await(isJoint ? settings.fenceDelay() : settings.backoff()));
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onRingView(RingView view) {
+      if (view.stage() == Stage.SETTLED) return Finished.now();
+      TransferProgress now = progress.with(view);
+      return isJoint ? Step.to(new Ready(now, true)) : waitForStage(now);
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onTimer() {
+      if (isJoint) return Fencing.begin(progress);
+      return progress.view().has(TransferMark.READY)
+          ? waitForStage(progress)
+          : waitForStage(progress).after(new Publish(TransferMark.READY));
+    }
+
+    @Override
+    public TransferRound with(TransferProgress other) {
+      return new Ready(other, isJoint);
+    }
+  }
+
+  /**
+   * Sets the fences of all old replicas.
+   *
+   * @param unfenced replicas that have not confirmed the fence
+   */
+  record Fencing(TransferProgress progress, Set<NodeId> unfenced) implements TransferRound {
+
+    public Fencing {
+      unfenced = Set.copyOf(unfenced);
+    }
+
+    static Step<TransferRound, TransferEffect> begin(TransferProgress progress) {
+      return new Fencing(progress, Set.copyOf(progress.plan().holders())).ask();
+    }
+
+    private Step<TransferRound, TransferEffect> ask() {
+      if (unfenced.isEmpty())
+        return progress.hasConsistentType()
+            ? new Enrolling(progress.withoutFailures()).onTimer()
+            : Comparing.begin(progress.withoutFailures(), true);
+      List<TransferEffect> effects = new ArrayList<>();
+      for (NodeId holder : progress.plan().holders()) {
+        if (unfenced.contains(holder)) effects.add(new Fence(holder));
+      }
+      effects.add(progress.await(progress.plan().settings().backoff()));
+      return Step.to(this, effects);
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onFenced(NodeId from) {
+      if (!unfenced.contains(from)) return Step.to(this);
+      Set<NodeId> remaining = new HashSet<>(unfenced);
+      remaining.remove(from);
+      Fencing next = new Fencing(progress, remaining);
+      return remaining.isEmpty() ? next.ask() : Step.to(next);
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onNotFenced(NodeId from, String why) {
+      return Step.to(new Fencing(progress.withError(from + ": " + why), unfenced));
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onTimer() {
+      return ask();
+    }
+
+    @Override
+    public TransferRound with(TransferProgress other) {
+      return new Fencing(other, unfenced);
+    }
+  }
+
+  /** Waits for the enrolment of this replica. All old replicas have stored the fence. */
+  record Enrolling(TransferProgress progress) implements TransferRound {
+
+    @Override
+    public Step<TransferRound, TransferEffect> onEnrolled() {
+      return Complete.enter(progress);
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onTimer() {
+      return Step.to(this, new Enrol(), progress.await(progress.plan().settings().timeout()));
+    }
+
+    @Override
+    public TransferRound with(TransferProgress other) {
+      return new Enrolling(other);
+    }
+  }
+
+  /** Has published COMPLETE. The partition is settled when all new replicas have done so. */
+  record Complete(TransferProgress progress) implements TransferRound {
+
+    static Step<TransferRound, TransferEffect> enter(TransferProgress progress) {
+      return Step.to(
+          new Complete(progress),
+          new Publish(TransferMark.COMPLETE),
+          progress.await(progress.plan().settings().backoff()));
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onTimer() {
+      return progress.view().has(TransferMark.COMPLETE) ? Step.to(this) : enter(progress);
+    }
+
+    @Override
+    public TransferRound with(TransferProgress other) {
+      return new Complete(other);
+    }
+  }
+
+  /** The transfer has ended. */
+  record Finished() implements TransferRound {
+
+    static Step<TransferRound, TransferEffect> now() {
+      return Step.to(
+          new Finished(), new StopFetching(), new ReleaseFetch(), new DeleteCheckpoint());
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onRingView(RingView view) {
+      return Step.to(this);
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onReachable(Set<NodeId> reachable) {
+      return Step.to(this);
+    }
+
+    @Override
+    public Step<TransferRound, TransferEffect> onConsistentType() {
+      return Step.to(this);
+    }
+
+    @Override
+    public TransferProgress progress() {
+      throw new IllegalStateException("a finished transfer has no progress");
+    }
+
+    @Override
+    public TransferRound with(TransferProgress progress) {
+      return this;
+    }
+  }
+}

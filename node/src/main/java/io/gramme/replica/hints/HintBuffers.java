@@ -1,0 +1,404 @@
+package io.gramme.replica.hints;
+
+import io.gramme.cluster.liveness.Peers;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.documents.HintStatus;
+import io.gramme.platform.admission.Admission;
+import io.gramme.platform.stats.Metric;
+import io.gramme.replica.hints.HintProtocol.CountHints;
+import io.gramme.replica.hints.HintProtocol.CreateHintedVersion;
+import io.gramme.replica.hints.HintProtocol.GetHints;
+import io.gramme.replica.hints.HintProtocol.HintsCounted;
+import io.gramme.replica.hints.HintProtocol.RequireRepair;
+import io.gramme.replica.hints.HintProtocol.StoreHint;
+import io.gramme.replica.hints.HintRules.ClusterView;
+import io.gramme.replica.hints.RangeRepairPlan.Range;
+import io.gramme.replica.vnode.RecordRules.Change;
+import io.gramme.replica.vnode.ThisNode;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.KeyRead;
+import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
+import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.VnodeProtocol.Refused;
+import io.gramme.storage.engine.StorageClosedException;
+import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.records.DamagedHint;
+import io.gramme.storage.records.HintStore;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+
+/**
+ * The actor that receives requests about hints, at a path that peers know (hinted handoff, Dynamo
+ * §4.6). It starts one {@link HintBuffer} per target, and requests range repairs.
+ *
+ * <p>It reads the disk in its own thread, so it must run on a dispatcher for blocking calls.
+ */
+public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
+
+  /** The name of the actor, which is part of the protocol between nodes. */
+  public static final String PATH = "hints";
+
+  private static final Duration TICK = Duration.ofMillis(500);
+
+  /** The commands from this node. Peers send {@link HintProtocol.Command}. */
+  public sealed interface Command {}
+
+  /** The address or reachability of a peer changed. */
+  public record PeersChanged(Peers peers) implements Command {}
+
+  /** The node has read the ring from disk, or the ring has changed. */
+  public record RingChanged(Ring ring) implements Command {}
+
+  private record Asked(HintProtocol.Command message) implements Command {}
+
+  private record RepairWritten(Range range, long number, boolean isWritten) implements Command {}
+
+  private record RangeRepaired(Range range, long number) implements Command {}
+
+  private record TickDue() implements Command {}
+
+  /**
+   * A buffer has counted the hints of earlier starts.
+   *
+   * @param isComplete whether it could read all of them
+   */
+  record TargetCounted(NodeId target, boolean isComplete) implements Command {}
+
+  /** The state of a target's hints changed. */
+  record TargetChanged(NodeId target, HintStatus.Target view) implements Command {}
+
+  /**
+   * A replica other than the target stored a hint, so the target still lacks the write. The buffer
+   * deletes the hint after the repair is recorded.
+   */
+  record PendingRepairFound(
+      NodeId target, int partition, long request, ActorRef<HintBuffer.Command> replyTo)
+      implements Command {}
+
+  /** A buffer found an unreadable hint. It deletes the hint after the repair is recorded. */
+  record DamageFound(DamagedHint hint, ActorRef<HintBuffer.Command> replyTo) implements Command {}
+
+  /**
+   * The dependencies of the hints of a node.
+   *
+   * @param incarnation supplies the current incarnation of the hint database, which changes after a
+   *     failed write
+   * @param vnodes the vnodes of this node
+   * @param view receives each change of the state that operators see
+   */
+  public record Dependencies(
+      ThisNode node,
+      HintStore store,
+      LongSupplier incarnation,
+      ActorRef<VnodeProtocol.Command> vnodes,
+      ActorRef<Admission.Command> admission,
+      HintRules rules,
+      Consumer<HintsView> view) {}
+
+  private final Dependencies dependencies;
+  private final ThisNode node;
+  private final HintBudget budget;
+  private final RangeRepairEffects repairEffects;
+  private final RangeRepairs rangeRepairs;
+  private final Map<NodeId, ActorRef<HintBuffer.Command>> buffers = new HashMap<>();
+  private final SortedMap<NodeId, HintStatus.Target> targets = new TreeMap<>();
+  private final Set<NodeId> uncounted = new HashSet<>();
+  private boolean isComplete = true;
+  private Peers peers = Peers.NONE;
+  private Optional<Ring> ring = Optional.empty();
+  private HintsView published = HintsView.NONE;
+
+  /**
+   * The behavior has the type {@code Object}, because {@link HintProtocol.Command} is sealed and
+   * cannot extend {@link Command}.
+   */
+  public static Behavior<Object> create(Dependencies dependencies) {
+    Behavior<Command> behavior =
+        Behaviors.setup(
+            context ->
+                Behaviors.withTimers(
+                    timers -> {
+                      timers.startTimerWithFixedDelay(new TickDue(), TICK);
+                      return new HintBuffers(context, dependencies);
+                    }));
+    return Behaviors.transformMessages(
+        Object.class,
+        behavior,
+        messages ->
+            messages
+                .match(Command.class, command -> command)
+                .match(HintProtocol.Command.class, Asked::new));
+  }
+
+  private HintBuffers(ActorContext<Command> context, Dependencies dependencies) {
+    super(context);
+    this.dependencies = dependencies;
+    this.node = dependencies.node();
+    this.budget = new HintBudget(dependencies.rules().settings().bytesLimit());
+    ActorRef<Command> self = context.getSelf();
+    this.repairEffects =
+        new RangeRepairEffects(
+            context,
+            dependencies,
+            (range, number, isWritten) -> self.tell(new RepairWritten(range, number, isWritten)),
+            (range, number) -> self.tell(new RangeRepaired(range, number)));
+    this.rangeRepairs =
+        new RangeRepairs(
+            repairEffects.stored(),
+            repairEffects,
+            dependencies.rules().settings().scanEvery(),
+            node.stats());
+    try {
+      uncounted.addAll(dependencies.store().targets());
+      uncounted.forEach(this::buffer);
+    } catch (StoreDamagedException | StorageFailedException | StorageClosedException e) {
+      context
+          .getLog()
+          .error(
+              "Cannot read the targets of the hints. Tombstones are not reaped until a restart"
+                  + " succeeds",
+              e);
+      isComplete = false;
+    }
+  }
+
+  @Override
+  public Receive<Command> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Asked.class, this::onAsked)
+        .onMessage(PeersChanged.class, this::onPeersChanged)
+        .onMessage(RingChanged.class, this::onRingChanged)
+        .onMessage(TargetCounted.class, this::onTargetCounted)
+        .onMessage(TargetChanged.class, this::onTargetChanged)
+        .onMessage(PendingRepairFound.class, this::onPendingRepairFound)
+        .onMessage(DamageFound.class, this::onDamageFound)
+        .onMessage(RepairWritten.class, this::onRepairWritten)
+        .onMessage(RangeRepaired.class, this::onRangeRepaired)
+        .onMessage(TickDue.class, this::onTickDue)
+        .build();
+  }
+
+  private Behavior<Command> onAsked(Asked asked) {
+    HintProtocol.Command message = asked.message();
+    if (message instanceof StoreHint storeHint) onStoreHint(storeHint);
+    else if (message instanceof CreateHintedVersion create) onCreateHintedVersion(create);
+    else if (message instanceof GetHints getHints) onGetHints(getHints);
+    else if (message instanceof CountHints count) onCountHints(count);
+    else onRequireRepair((RequireRepair) message);
+    return this;
+  }
+
+  private void onStoreHint(StoreHint storeHint) {
+    Optional<Reason> reason = refusal(storeHint.target(), storeHint.partition());
+    if (reason.isPresent()) {
+      refuse(storeHint.request(), storeHint.replyTo(), reason.get());
+      return;
+    }
+    budget.addHint(storeHint.partition());
+    buffer(storeHint.target()).tell(new HintBuffer.StoreRequested(storeHint));
+  }
+
+  private void onCreateHintedVersion(CreateHintedVersion create) {
+    Optional<Reason> reason = refusal(create.target(), create.partition());
+    if (reason.isPresent()) {
+      refuse(create.request(), create.replyTo(), reason.get());
+      return;
+    }
+    budget.addHint(create.partition());
+    buffer(create.target()).tell(new HintBuffer.CreateRequested(create));
+  }
+
+  /** The reason why this node stores no hint for a target; empty if it does. */
+  private Optional<Reason> refusal(NodeId target, int partition) {
+    if (ring.isEmpty() || !uncounted.isEmpty()) return Optional.of(Reason.OVERLOADED);
+    boolean isKnown = ring.get().participants().contains(target) || buffers.containsKey(target);
+    boolean isInRing = partition >= 0 && partition < ring.get().partitions();
+    return isKnown && isInRing ? Optional.empty() : Optional.of(Reason.NO_SUCH_PARTITION);
+  }
+
+  private void refuse(long request, ActorRef<VnodeProtocol.Reply> replyTo, Reason reason) {
+    node.stats().count(Metric.HINTS_REFUSED);
+    replyTo.tell(new Refused(request, node.id(), reason));
+  }
+
+  private void onGetHints(GetHints getHints) {
+    if (node.isPast(getHints.deadlineMillis())) {
+      node.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
+      getHints.replyTo().tell(new Refused(getHints.request(), node.id(), Reason.DEADLINE_PASSED));
+      return;
+    }
+    try {
+      LocalRecord merged = LocalRecord.NONE;
+      for (NodeId target : buffers.keySet()) {
+        Optional<HintStore.Hint> hint =
+            dependencies.store().get(target, getHints.partition(), getHints.key());
+        if (hint.isPresent()) merged = merged(merged, hint.get().record());
+      }
+      getHints
+          .replyTo()
+          .tell(
+              merged.siblings().memoryBytes() > getHints.bytesLimit()
+                  ? new Refused(getHints.request(), node.id(), Reason.ANSWER_TOO_LARGE)
+                  : new KeyRead(
+                      getHints.request(), node.id(), merged.siblings(), merged.policy(), false));
+    } catch (StoreDamagedException e) {
+      getHints.replyTo().tell(new Refused(getHints.request(), node.id(), Reason.RECORD_DAMAGED));
+    } catch (StorageFailedException | StorageClosedException e) {
+      getHints.replyTo().tell(new Refused(getHints.request(), node.id(), Reason.STORE_FAILED));
+    }
+  }
+
+  private LocalRecord merged(LocalRecord first, LocalRecord second) {
+    var change =
+        dependencies
+            .rules()
+            .records()
+            .merge(first, second.siblings(), second.policy(), MergeCause.HANDOFF);
+    return change instanceof Change.Store store ? store.record() : first;
+  }
+
+  /**
+   * Does not respond while hints of earlier starts are uncounted, because the count would be too
+   * low.
+   */
+  private void onCountHints(CountHints count) {
+    if (node.isPast(count.deadlineMillis())) {
+      node.stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
+      return;
+    }
+    if (!isCounted()) return;
+    long hints = budget.hintsIn(count.partition());
+    count.replyTo().tell(new HintsCounted(count.request(), node.id(), hints));
+  }
+
+  private boolean isCounted() {
+    return isComplete && uncounted.isEmpty();
+  }
+
+  private void onRequireRepair(RequireRepair requireRepair) {
+    boolean isInRing =
+        ring.isPresent()
+            && ring.get().participants().contains(requireRepair.target())
+            && requireRepair.partition() >= 0
+            && requireRepair.partition() < ring.get().partitions();
+    if (isInRing)
+      rangeRepairs.onMissed(new Range(requireRepair.target(), requireRepair.partition()));
+  }
+
+  private Behavior<Command> onPeersChanged(PeersChanged message) {
+    peers = message.peers();
+    repairEffects.onPeersChanged(peers);
+    sendToBuffers();
+    return this;
+  }
+
+  private Behavior<Command> onRingChanged(RingChanged message) {
+    ring = Optional.of(message.ring());
+    sendToBuffers();
+    return this;
+  }
+
+  private Behavior<Command> onTargetCounted(TargetCounted message) {
+    uncounted.remove(message.target());
+    isComplete &= message.isComplete();
+    return this;
+  }
+
+  private Behavior<Command> onTargetChanged(TargetChanged message) {
+    targets.put(message.target(), message.view());
+    return this;
+  }
+
+  private Behavior<Command> onPendingRepairFound(PendingRepairFound message) {
+    rangeRepairs.onMissed(
+        new Range(message.target(), message.partition()),
+        isWritten ->
+            message.replyTo().tell(new HintBuffer.RepairRecorded(message.request(), isWritten)));
+    return this;
+  }
+
+  private Behavior<Command> onDamageFound(DamageFound message) {
+    Consumer<Boolean> listener =
+        isWritten ->
+            message.replyTo().tell(new HintBuffer.DamageRecorded(message.hint(), isWritten));
+    ring.ifPresentOrElse(
+        known -> rangeRepairs.onMissed(HintRules.missedRanges(message.hint(), known), listener),
+        () -> listener.accept(false));
+    return this;
+  }
+
+  private Behavior<Command> onRepairWritten(RepairWritten message) {
+    rangeRepairs.onWritten(message.range(), message.number(), message.isWritten());
+    return this;
+  }
+
+  private Behavior<Command> onRangeRepaired(RangeRepaired message) {
+    rangeRepairs.onRepaired(message.range(), message.number());
+    return this;
+  }
+
+  private Behavior<Command> onTickDue(TickDue message) {
+    long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    view().ifPresent(view -> rangeRepairs.onTick(view, nowMillis));
+    sendToBuffers();
+    HintsView view =
+        new HintsView(
+            isCounted(),
+            targets,
+            rangeRepairs.byTarget(),
+            budget.bytes(),
+            dependencies.rules().settings().bytesLimit());
+    if (!view.equals(published)) dependencies.view().accept(view);
+    published = view;
+    return this;
+  }
+
+  private void sendToBuffers() {
+    view()
+        .ifPresent(
+            view -> buffers.values().forEach(each -> each.tell(new HintBuffer.Tick(view, peers))));
+  }
+
+  private Optional<ClusterView> view() {
+    Set<NodeId> reachable = new HashSet<>(peers.reachable());
+    reachable.add(node.id());
+    return ring.map(known -> new ClusterView(known, reachable));
+  }
+
+  private ActorRef<HintBuffer.Command> buffer(NodeId target) {
+    ActorRef<HintBuffer.Command> known = buffers.get(target);
+    if (known != null) return known;
+    var given =
+        new HintBuffer.Dependencies(
+            dependencies, target, budget, new HintUsage(budget), getContext().getSelf());
+    if (!uncounted.contains(target)) given.usage().onNothingToCount();
+    ActorRef<HintBuffer.Command> buffer =
+        getContext()
+            .spawnAnonymous(
+                Behaviors.supervise(HintBuffer.create(given))
+                    .onFailure(SupervisorStrategy.restart()),
+                DispatcherSelector.fromConfig("gramme.vnode-dispatcher"));
+    buffers.put(target, buffer);
+    return buffer;
+  }
+}

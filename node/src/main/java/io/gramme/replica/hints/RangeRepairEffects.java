@@ -1,0 +1,168 @@
+package io.gramme.replica.hints;
+
+import io.gramme.cluster.liveness.NodeRefs;
+import io.gramme.cluster.liveness.Peers;
+import io.gramme.core.model.NodeId;
+import io.gramme.replica.hints.RangeRepairPlan.Range;
+import io.gramme.storage.commit.WriteFailure;
+import io.gramme.storage.commit.WriteListener;
+import io.gramme.storage.engine.StorageClosedException;
+import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.files.StorageFailedException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.ObjLongConsumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Performs the effects of {@link RangeRepairs} for the actor {@link HintBuffers}. The results of
+ * writes and the responses of targets arrive in other threads.
+ */
+final class RangeRepairEffects implements RangeRepairPlan.Shell {
+
+  /** The name of the anti-entropy actor, whose package is above this one. */
+  private static final String ANTI_ENTROPY = "anti-entropy";
+
+  private static final Logger LOG = LoggerFactory.getLogger(RangeRepairEffects.class);
+
+  /** Receives the result of a write, in the thread of the storage writer. */
+  @FunctionalInterface
+  interface Written {
+    void ended(Range range, long number, boolean isWritten);
+  }
+
+  private final ActorContext<?> context;
+  private final HintBuffers.Dependencies dependencies;
+  private final NodeRefs<HintProtocol.RepairRange> antiEntropy;
+  private final Written written;
+  private final ObjLongConsumer<Range> repaired;
+  private final Map<Long, ActorRef<HintProtocol.RangeRepaired>> requests = new HashMap<>();
+  private Peers peers = Peers.NONE;
+
+  /**
+   * @param written receives the results of writes, in another thread
+   * @param repaired receives the range and the number of each completed request, in another thread
+   */
+  RangeRepairEffects(
+      ActorContext<?> context,
+      HintBuffers.Dependencies dependencies,
+      Written written,
+      ObjLongConsumer<Range> repaired) {
+    this.context = context;
+    this.dependencies = dependencies;
+    this.antiEntropy = NodeRefs.ofPeers(ANTI_ENTROPY, context.getSystem());
+    this.written = written;
+    this.repaired = repaired;
+  }
+
+  /** The repairs that are on disk. */
+  RangeRepairPlan stored() {
+    try {
+      return RangeRepairPlan.of(dependencies.store().pendingRepairs());
+    } catch (StoreDamagedException | StorageFailedException | StorageClosedException e) {
+      context
+          .getLog()
+          .error(
+              "Cannot read the pending range repairs. The targets stay unrepaired until their next"
+                  + " full comparison",
+              e);
+      return RangeRepairPlan.NONE;
+    }
+  }
+
+  void onPeersChanged(Peers current) {
+    peers = current;
+  }
+
+  @Override
+  public void write(Range range, long number) {
+    dependencies
+        .store()
+        .requireRepair(range.target(), range.partition(), new WriteResult(range, number));
+  }
+
+  private final class WriteResult implements WriteListener {
+
+    private final Range range;
+    private final long number;
+
+    WriteResult(Range range, long number) {
+      this.range = range;
+      this.number = number;
+    }
+
+    @Override
+    public void stored() {
+      written.ended(range, number, true);
+    }
+
+    @Override
+    public void failed(WriteFailure reason) {
+      written.ended(range, number, false);
+    }
+  }
+
+  /** A response contains no request number, so each request has its own actor for it. */
+  @Override
+  public void ask(Range range, long number) {
+    ActorRef<HintProtocol.RangeRepaired> replyTo =
+        requests.computeIfAbsent(
+            number, any -> context.spawnAnonymous(responseActor(range, number)));
+    antiEntropyOf(range.target()).tell(new HintProtocol.RepairRange(range.partition(), replyTo));
+  }
+
+  private Behavior<HintProtocol.RangeRepaired> responseActor(Range range, long number) {
+    return Behaviors.receiveMessage(
+        answer -> {
+          if (answer.from().equals(range.target()) && answer.partition() == range.partition())
+            repaired.accept(range, number);
+          return Behaviors.same();
+        });
+  }
+
+  /** The actor of this node starts after the hints, so it is found by its address too. */
+  private ActorRef<HintProtocol.RepairRange> antiEntropyOf(NodeId target) {
+    return target.equals(dependencies.node().id())
+        ? antiEntropy.at(context.getSystem().address().toString())
+        : antiEntropy.on(target, peers);
+  }
+
+  @Override
+  public void stopWaiting(long number) {
+    ActorRef<HintProtocol.RangeRepaired> request = requests.remove(number);
+    if (request != null) context.stop(request);
+  }
+
+  @Override
+  public void completeRepair(Range range) {
+    dependencies
+        .store()
+        .completeRepair(range.target(), range.partition(), new CompletionResult(range));
+  }
+
+  /** If the deletion fails, the repair runs again after the next start. */
+  private final class CompletionResult implements WriteListener {
+
+    private final Range range;
+
+    CompletionResult(Range range) {
+      this.range = range;
+    }
+
+    @Override
+    public void stored() {}
+
+    @Override
+    public void failed(WriteFailure reason) {
+      LOG.warn(
+          "Cannot delete the completed repair of {}, which runs again after the next start: {}",
+          range,
+          reason);
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package io.gramme.replica.vnode;
+
+import io.gramme.replica.vnode.MaintenanceProtocol.Expire;
+import io.gramme.replica.vnode.MaintenanceProtocol.SyncMatching;
+import io.gramme.replica.vnode.TransferProtocol.CleanUpRecords;
+import io.gramme.replica.vnode.VnodeProtocol.Command;
+import io.gramme.replica.vnode.VnodeProtocol.CreateVersion;
+import io.gramme.replica.vnode.VnodeProtocol.Merge;
+import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.VoteProtocol.Accept;
+import io.gramme.replica.vnode.VoteProtocol.Enrol;
+import java.util.Optional;
+
+/** Decides whether a replica may perform a command now: by its deadline, and by the fences. */
+public record CommandGuard(ThisNode node, Fences fences) {
+
+  /** The reason to reject a command; empty if the replica may perform it. */
+  public Optional<Reason> refusal(Command command) {
+    if (node.isPast(command.deadlineMillis())) return Optional.of(Reason.DEADLINE_PASSED);
+    if (!fences.acceptsRecords() && changesVersions(command))
+      return Optional.of(Reason.RING_BEHIND);
+    if (isForOneRing(command) && command.stamp() != fences.adopted(command.partition()))
+      return Optional.of(Reason.RING_CHANGED);
+    // Only a reaper with an outdated ring asks now. It would overlook the new replicas.
+    if (command instanceof SyncMatching && fences.isMoving(command.partition()))
+      return Optional.of(Reason.RING_CHANGED);
+    if (command.stamp() >= fences.minStamp(command.partition())) return Optional.empty();
+    // After a start the replica counts as unreachable, so that a fallback may replace it.
+    boolean isAtStart = fences.isAtStart(command.partition());
+    return Optional.of(isAtStart ? Reason.RING_BEHIND : Reason.RING_CHANGED);
+  }
+
+  private static boolean changesVersions(Command command) {
+    return command instanceof CreateVersion
+        || command instanceof Merge
+        || command instanceof Accept
+        || command instanceof Expire;
+  }
+
+  /** A later ring may have made this node a replica again, or given the partition other ones. */
+  private static boolean isForOneRing(Command command) {
+    return command instanceof CleanUpRecords || command instanceof Enrol;
+  }
+}

@@ -1,0 +1,111 @@
+package io.gramme.replica.vnode;
+
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.index.IndexName;
+import io.gramme.core.index.IndexPage;
+import io.gramme.core.index.IndexScan;
+import io.gramme.core.index.RecordTerms;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermRange;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
+import io.gramme.replica.vnode.VnodeProtocol.ListNames;
+import io.gramme.storage.records.Store;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads one page of an index from a store. A page ends when it is full or when the scan limit is
+ * reached, so that other requests are not delayed. Deleted and expired values are omitted.
+ */
+public final class IndexPageReader {
+
+  /** The maximum size of the entries and values that are read, except for the last: 4 MiB. */
+  private static final long MAX_SCANNED_BYTES = 4 << 20;
+
+  private final IndexScan scan;
+  private final long nowMillis;
+  private final List<TermEntry> entries = new ArrayList<>();
+  private TermEntry last;
+  private boolean isEnd = true;
+  private int scanned;
+  private long scannedBytes;
+  private long filteredBytes;
+  private long entryBytes;
+
+  private IndexPageReader(IndexScan scan, long nowMillis) {
+    this.scan = scan;
+    this.nowMillis = nowMillis;
+    this.last = scan.after();
+  }
+
+  /**
+   * Reads a page. Throws the exceptions of the store.
+   *
+   * @param nowMillis time for the expiry of values, in milliseconds since 1970
+   * @return empty if the index has entries, and those of the store are not complete
+   */
+  public static Optional<IndexPage> read(Store store, IndexScan scan, long nowMillis) {
+    IndexPageReader reader = new IndexPageReader(scan, nowMillis);
+    if (!scan.range().index().hasEntries())
+      store.forEachIn(scan.bucket(), reader.firstKey(), reader::onRecord);
+    else if (store.hasCompleteIndexes())
+      store.forEachTerm(scan.bucket(), scan.range(), scan.after(), reader::onEntry);
+    else return Optional.empty();
+    return Optional.of(new IndexPage(reader.entries, reader.last, reader.isEnd));
+  }
+
+  /** The lowest key that is in the range and after the position. */
+  private Blob firstKey() {
+    TermRange range = scan.range();
+    Blob from = range.index().equals(IndexName.KEY) ? range.from().bytes() : Blob.EMPTY;
+    Blob next = scan.after().key().successor();
+    return from.compareTo(next) > 0 ? from : next;
+  }
+
+  private boolean onRecord(Key key, LocalRecord record) {
+    TermEntry entry = TermEntry.ofKey(key.name());
+    // A position with a term is after all keys.
+    if (!scan.range().contains(entry) || entry.compareTo(scan.after()) <= 0) return false;
+    boolean exists = !scan.range().entriesOf(key.name(), record.siblings(), nowMillis).isEmpty();
+    return add(entry, exists, record.siblings().maxEncodedBytes());
+  }
+
+  private boolean onEntry(TermEntry entry, long expiresMillis) {
+    return add(entry, expiresMillis == RecordTerms.NEVER || expiresMillis > nowMillis, 0);
+  }
+
+  private boolean add(TermEntry entry, boolean exists, long recordBytes) {
+    if ((scanned > 0 && isFull()) || (exists && isTooLong(entry))) {
+      isEnd = false;
+      return false;
+    }
+    scanned++;
+    scannedBytes += entry.size() + recordBytes;
+    last = entry;
+    if (exists && passesFilter(entry)) {
+      entries.add(entry);
+      entryBytes += entry.size();
+    }
+    return true;
+  }
+
+  private boolean isTooLong(TermEntry entry) {
+    return scan.range().subject(entry).size() > scan.maxSubjectBytes();
+  }
+
+  private boolean passesFilter(TermEntry entry) {
+    Blob subject = scan.range().subject(entry);
+    filteredBytes += subject.size() + 1;
+    return scan.filter().test(subject);
+  }
+
+  private boolean isFull() {
+    return entries.size() >= scan.limit()
+        || (!entries.isEmpty() && entryBytes >= Math.min(scan.maxBytes(), IndexScan.MAX_BYTES))
+        || filteredBytes >= scan.maxFilteredBytes()
+        || scanned >= ListNames.MAX_SCANNED
+        || scannedBytes >= MAX_SCANNED_BYTES;
+  }
+}

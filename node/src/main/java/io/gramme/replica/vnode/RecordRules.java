@@ -1,0 +1,156 @@
+package io.gramme.replica.vnode;
+
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.model.Payload;
+import io.gramme.platform.stats.Metric;
+import io.gramme.platform.stats.NodeStats;
+import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
+import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
+
+/**
+ * The decisions of a vnode about a record. They are pure, so that tests and simulations need no
+ * disk.
+ *
+ * @param vectorLimit maximum number of entries in a version's past
+ * @param siblingLimit maximum number of siblings after a write
+ * @param objectBytesLimit maximum size of all values of a key after a write
+ * @param states limits of keys with a convergent data type
+ */
+public record RecordRules(
+    int vectorLimit, int siblingLimit, long objectBytesLimit, StateLimits states) {
+
+  public RecordRules {
+    if (vectorLimit < 1 || siblingLimit < 1 || objectBytesLimit < 1)
+      throw new IllegalArgumentException("limits below 1");
+  }
+
+  /** Rules with the default limits of convergent data types. */
+  public RecordRules(int vectorLimit, int siblingLimit, long objectBytesLimit) {
+    this(vectorLimit, siblingLimit, objectBytesLimit, StateLimits.DEFAULT);
+  }
+
+  /** The result of a decision. */
+  public sealed interface Change {
+
+    /**
+     * The record must be stored.
+     *
+     * @param discarded number of concurrent versions that last-write-wins removed
+     * @param pruned number of entries that were removed from the new version's past
+     * @param pendingRemoves number of new removes that wait for writes which the record lacks
+     */
+    record Store(LocalRecord record, int discarded, int pruned, int pendingRemoves)
+        implements Change {
+
+      private Store(LocalRecord record, int discarded) {
+        this(record, discarded, 0, 0);
+      }
+
+      /** Whether the memory for the record is granted. */
+      public boolean fits(LongPredicate room) {
+        return room.test(record.siblings().memoryBytes());
+      }
+
+      /** Counts the change for operators. */
+      public void count(NodeStats stats) {
+        if (discarded > 0) stats.count(Metric.LAST_WRITE_DISCARDS, discarded);
+        if (pruned > 0) stats.count(Metric.VECTOR_PRUNINGS, pruned);
+        if (pendingRemoves > 0) stats.count(Metric.PENDING_REMOVES, pendingRemoves);
+      }
+    }
+
+    record Refuse(Reason why) implements Change {}
+
+    /**
+     * The record has a version that is not earlier than the write, see {@link
+     * WriteIdentity.Attempt#FIRST}.
+     */
+    record AskForLaterTime(HybridTime stored) implements Change {}
+  }
+
+  /**
+   * Creates a version in the replica that coordinates the write. A key with a proposal rejects it:
+   * only a node that has not learned that the type is consistent sends such a write.
+   */
+  public Change createVersion(
+      LocalRecord record,
+      VersionVector seen,
+      Payload payload,
+      ReplicationPolicy policy,
+      VersionSource source) {
+    if (record.policy().isConsistent()) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
+    LocalRecord withPolicy = record.withPolicy(withKnownReplicas(record, policy));
+    return new VersionRules(this, withPolicy, seen, source).create(payload);
+  }
+
+  /**
+   * Merges the versions of another replica. Their size is not limited, because that replica already
+   * stores them. A record that contains them all is stored again: an earlier write of it may not be
+   * on disk yet, and the acknowledgement must be true.
+   *
+   * <p>A client's write defines the replication policy. Other merges only combine both policies. A
+   * consistent key stays consistent, and its merges ignore promises: they store copies, not votes.
+   */
+  public Change merge(
+      LocalRecord record, Siblings siblings, ReplicationPolicy policy, MergeCause cause) {
+    if (record.policy().isConsistent() || policy.isConsistent())
+      return mergeProposals(record, siblings, record.policy().merge(policy));
+    ReplicationPolicy agreed =
+        cause == MergeCause.WRITE
+            ? withKnownReplicas(record, policy)
+            : record.policy().merge(policy);
+    LocalRecord merged = record.merge(siblings).withPolicy(agreed);
+    LocalRecord resolved = resolve(merged);
+    return new Change.Store(resolved, merged.siblings().size() - resolved.siblings().size());
+  }
+
+  private static Change mergeProposals(
+      LocalRecord record, Siblings siblings, ReplicationPolicy policy) {
+    Siblings merged = policy.reconciliation().merge(record.siblings(), siblings);
+    return new Change.Store(record.withSiblings(merged).withPolicy(policy), 0);
+  }
+
+  /**
+   * The policy with at least as many replicas as the key had before. If {@code n_val} was reduced,
+   * the earlier replicas still store the key and must receive new writes and deletes.
+   */
+  private static ReplicationPolicy withKnownReplicas(LocalRecord record, ReplicationPolicy policy) {
+    return policy.withMinReplicas(record.policy().replicas());
+  }
+
+  /**
+   * Replaces expired values by tombstones. The version contains its expiry time, so that all
+   * replicas do the same without a message.
+   *
+   * @param nowMillis milliseconds since 1970, earlier than the wall clock by the largest difference
+   *     between two clocks
+   */
+  public Change.Store expire(LocalRecord record, long nowMillis) {
+    return new Change.Store(record.asOf(nowMillis), 0);
+  }
+
+  /**
+   * The values that make a new version unique.
+   *
+   * @param identity time and name of the request
+   * @param wallMillis time for the expiry of values
+   * @param incarnation current incarnation of the store
+   * @param writerIds source of random writer ids
+   */
+  public record VersionSource(
+      WriteIdentity identity, long wallMillis, long incarnation, LongSupplier writerIds) {}
+
+  static LocalRecord resolve(LocalRecord record) {
+    Siblings kept = record.policy().reconciliation().resolve(record.siblings());
+    return kept == record.siblings()
+        ? record
+        : new LocalRecord(kept, record.dots(), record.policy());
+  }
+}

@@ -1,0 +1,249 @@
+package io.gramme.replica.vnode;
+
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.RequestMarks;
+import io.gramme.core.causality.RequestMarks.Limits;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.datatypes.Operation;
+import io.gramme.core.datatypes.OperationFormat;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.DataTypeUpdate;
+import io.gramme.core.model.Payload;
+import io.gramme.core.model.Tombstone;
+import io.gramme.replica.vnode.RecordRules.Change;
+import io.gramme.replica.vnode.RecordRules.VersionSource;
+import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The decision of the replica that coordinates one copy of a write. If the record shows that
+ * another copy has run, the replica creates no version. It stores the record again, so that the
+ * coordinator replicates and acknowledges the earlier one. If the record cannot show it any more,
+ * the replica rejects the copy.
+ *
+ * @param record stored record, with the replication policy of the write
+ * @param seen versions that the client has read
+ */
+record VersionRules(
+    RecordRules limits, LocalRecord record, VersionVector seen, VersionSource source) {
+
+  /** After this time, a write that a replica lacks is not under way any more. */
+  private static final long UNDER_WAY_MILLIS = Duration.ofSeconds(15).toMillis();
+
+  /** No clock that merely has the wrong time zone is this far ahead. */
+  private static final long MAX_LEAD_OVER_CLOCK_MILLIS = Duration.ofDays(1).toMillis();
+
+  /** A write that follows a stored time exceeds it by microseconds. */
+  private static final long MAX_LEAD_OVER_STORED_MILLIS = 1;
+
+  /**
+   * The room for the metadata and the pasts of siblings whose values have the largest size. With
+   * the default limits, the merge of two such records still fits into a message.
+   */
+  private static final long BYTES_BESIDE_VALUES = 384 << 10;
+
+  /** The highest number of entries that a waiting remove copies into each removed node. */
+  private static final int MAX_UNSEEN_ENTRIES = 1_000;
+
+  Change create(Payload payload) {
+    if (hasTimeFarAhead()) return new Change.Refuse(Reason.CONTEXT_OUTDATED);
+    return payload instanceof DataTypeUpdate update ? update(update) : write(payload);
+  }
+
+  private Change write(Payload payload) {
+    Siblings before = record.siblings();
+    // With last-write-wins, the time alone keeps a late copy from winning.
+    boolean isMarked = record.policy().reconciliation() == Reconciliation.KEEP_SIBLINGS;
+    VersionVector dots = isMarked ? before.seen() : VersionVector.EMPTY;
+    RequestMarks stored = dots.marks();
+    if (stored.contains(identity()) || !isMarked && hasCopyOf(payload)) return unchanged();
+    if (!accepts(payload)) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
+    if (needsLaterTime()) return laterVersion();
+    if (stored.mayHaveLost(identity(), Limits.VALUE, dots, seen)) return tooLate();
+    RequestMarks.Change marks =
+        isMarked ? marking(Limits.VALUE, false) : RequestMarks.Change.DROP_ALL;
+    var write =
+        new LocalRecord.Write(
+            superseded(), payload, identity().time(), limits.vectorLimit(), marks);
+    var written =
+        (seen.isEmpty() ? deletedOnceExpired() : record)
+            .write(write, source.incarnation(), source.writerIds());
+    LocalRecord resolved = RecordRules.resolve(written.record());
+    Siblings after = resolved.siblings();
+    if (after.size() > limits.siblingLimit() && after.size() > before.size())
+      return new Change.Refuse(Reason.TOO_MANY_SIBLINGS);
+    if (after.size() > 1 && growsTooLarge(before, after))
+      return new Change.Refuse(Reason.OBJECT_TOO_LARGE);
+    int discarded = written.record().siblings().size() - after.size();
+    return new Change.Store(resolved, discarded, written.pruned(), 0);
+  }
+
+  /**
+   * The versions that a write replaces. With last-write-wins, no time is later than the last one,
+   * so a write replaces a version with that time as if its client had read it.
+   */
+  private VersionVector superseded() {
+    boolean cannotBeLater =
+        record.policy().reconciliation() == Reconciliation.LAST_WRITE_WINS
+            && record.siblings().dataType().isEmpty()
+            && record.siblings().latestTime().equals(HybridTime.LAST);
+    return cannotBeLater ? seen.join(record.siblings().seen()) : seen;
+  }
+
+  private boolean growsTooLarge(Siblings before, Siblings after) {
+    if (after.dataBytes() > limits.objectBytesLimit() && after.dataBytes() > before.dataBytes())
+      return true;
+    long recordLimit = limits.objectBytesLimit() + BYTES_BESIDE_VALUES;
+    // Many short attributes are far larger in memory than on disk.
+    if (after.memoryBytes() > Math.max(2 * recordLimit, before.memoryBytes())) return true;
+    return after.maxEncodedBytes() > recordLimit
+        && after.encodedBytes() > Math.max(recordLimit, before.encodedBytes());
+  }
+
+  /**
+   * Whether a client has supplied a time that neither the clock nor the record explains. Such a
+   * version would win against later repeats, and its tombstone would not be reaped. The time of a
+   * first attempt has passed the clock of its origin.
+   */
+  private boolean hasTimeFarAhead() {
+    long millis = seen.latestTime().millis();
+    if (!identity().isCorrectable()) millis = Math.max(millis, identity().time().millis());
+    return millis > source.wallMillis() + MAX_LEAD_OVER_CLOCK_MILLIS
+        && millis > record.siblings().seen().latestTime().millis() + MAX_LEAD_OVER_STORED_MILLIS;
+  }
+
+  private Change update(DataTypeUpdate update) {
+    if (!accepts(update.type())) return new Change.Refuse(Reason.WRONG_DATA_TYPE);
+    Operation operation = OperationFormat.decode(update);
+    // The new state would supersede the value, which no client has read.
+    if (operation instanceof Operation.Increment && hasCurrentValue())
+      return new Change.Refuse(Reason.WRONG_DATA_TYPE);
+    VersionVector dots = record.siblings().seen();
+    RequestMarks stored = dots.marks();
+    if (stored.contains(identity())) return unchanged();
+    if (update.isRepeatable()
+        && stored.hasRemoveAfter(identity())
+        && stored.mayHaveLost(identity(), Limits.DATA_TYPE, dots, seen)) return tooLate();
+    if (operation.isAssigning() && needsLaterTime()) return laterVersion();
+    // An increment has no second copy, so it needs a mark only to record its removes.
+    RequestMarks.Change marks =
+        update.isRepeatable() || operation.isRemoving()
+            ? marking(Limits.DATA_TYPE, operation.isRemoving())
+            : (inherited, dot) -> inherited.retained(Limits.DATA_TYPE, identity().time().millis());
+    VersionVector read = record.siblings().removedBy(seen);
+    // Each removed node gets a copy of the unseen entries, so their product is limited first.
+    VersionVector unseen = operation.isRemoving() ? read.beyond(dots) : VersionVector.EMPTY;
+    if (unseen.size() > MAX_UNSEEN_ENTRIES) return new Change.Refuse(Reason.CONTEXT_OUTDATED);
+    if (!unseen.isEmpty() && operation.removes() > limits.states().pendingRemoves())
+      return tooManyPendingRemoves(dots);
+    LocalRecord.Updated updated =
+        record.update(
+            new LocalRecord.Update(
+                update.type(),
+                operation.toEdit(read),
+                read,
+                identity().time(),
+                dot -> marks.apply(stored, dot)),
+            source.incarnation(),
+            source.writerIds());
+    return withinLimits(operation, updated);
+  }
+
+  private Change withinLimits(Operation operation, LocalRecord.Updated updated) {
+    long bytes = updated.record().siblings().dataBytes();
+    StateLimits states = limits.states();
+    // A remove can add a writer id, a waiting context, or the fields above the removed node. It has
+    // more room, so that a client can reduce a full state.
+    long bytesLimit = operation.isAdding() ? states.bytes() : 2 * states.bytes();
+    // Concurrent states repeat their elements, so only their merge shows whether an update grows.
+    if (bytes > bytesLimit && bytes > updated.before().encoded().length)
+      return new Change.Refuse(Reason.STATE_TOO_LARGE);
+    int pending = operation.isRemoving() ? updated.after().pendingRemoves() : 0;
+    int added = pending == 0 ? 0 : Math.max(0, pending - updated.before().pendingRemoves());
+    if (pending <= states.pendingRemoves() || added == 0)
+      return new Change.Store(updated.record(), 0, 0, added);
+    return tooManyPendingRemoves(updated.before().seen());
+  }
+
+  private Change tooManyPendingRemoves(VersionVector stored) {
+    long sinceMillis = source.wallMillis() - UNDER_WAY_MILLIS;
+    boolean areUnderWay =
+        seen.withoutMarks().beyond(stored).entries().stream()
+            .allMatch(missing -> missing.time().millis() >= sinceMillis);
+    return new Change.Refuse(
+        areUnderWay ? Reason.TOO_MANY_PENDING_REMOVES : Reason.CONTEXT_OUTDATED);
+  }
+
+  private RequestMarks.Change marking(Limits marks, boolean isRemove) {
+    return (inherited, dot) ->
+        inherited.retained(marks, identity().time().millis()).with(identity(), dot, isRemove);
+  }
+
+  /**
+   * Another copy may have run without a trace. An origin changes the time only if there is no other
+   * copy, so a first attempt can still succeed.
+   */
+  private Change tooLate() {
+    return identity().isCorrectable() ? laterVersion() : new Change.Refuse(Reason.REPEAT_TOO_LATE);
+  }
+
+  private boolean hasCopyOf(Payload payload) {
+    HybridTime time = identity().time().atLeastAfter(seen.latestTime());
+    for (Version version : record.siblings().versions())
+      if (version.time().equals(time) && version.payload().equals(payload)) return true;
+    return false;
+  }
+
+  /** A version that the client has read needs no correction: the new one is later in any case. */
+  private boolean needsLaterTime() {
+    HybridTime time = identity().time().atLeastAfter(seen.latestTime());
+    return identity().isCorrectable() && time.compareTo(record.siblings().latestTime()) <= 0;
+  }
+
+  private Change laterVersion() {
+    return new Change.AskForLaterTime(record.siblings().latestTime());
+  }
+
+  private Change unchanged() {
+    return new Change.Store(record, 0, 0, 0);
+  }
+
+  /**
+   * An old counter has an ordinary key, so a tombstone deletes what it has read of it. A value
+   * replaces it only to resolve the siblings that a concurrent value has left.
+   */
+  private boolean accepts(Payload payload) {
+    Optional<DataType> stored = record.siblings().dataType();
+    if (stored.isEmpty()) return true;
+    if (stored.get() != DataType.COUNTER) return false;
+    return payload instanceof Tombstone
+        || hasCurrentValue() && !record.siblings().hasStateBeyond(seen);
+  }
+
+  private boolean accepts(DataType type) {
+    return record.siblings().dataType().map(type::equals).orElseGet(() -> !hasCurrentValue());
+  }
+
+  private boolean hasCurrentValue() {
+    return record.siblings().asOf(source.wallMillis()).hasOrdinaryValue();
+  }
+
+  /**
+   * The record with tombstones if all its values have expired, else the record itself. A write
+   * without a context supersedes such values, because they read as deleted.
+   */
+  private LocalRecord deletedOnceExpired() {
+    LocalRecord now = record.asOf(source.wallMillis());
+    return now.siblings().isDeleted() ? now : record;
+  }
+
+  private WriteIdentity identity() {
+    return source.identity();
+  }
+}

@@ -1,0 +1,127 @@
+package io.gramme.replica.vnode;
+
+import io.gramme.core.model.Partitions;
+import io.gramme.replica.vnode.BatchProtocol.CommandBatch;
+import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
+import io.gramme.replica.vnode.VnodeProtocol.Command;
+import io.gramme.replica.vnode.VnodeProtocol.Input;
+import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.VnodeProtocol.Refused;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.storage.records.Store;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.IntFunction;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+
+/**
+ * Routes messages to the vnodes of a node. Peers send them to one well-known path. A vnode starts
+ * with the first message for its partition.
+ */
+public final class Vnodes extends AbstractBehavior<Input> {
+
+  /** The name under which peers find the actor. */
+  public static final String PATH = "vnodes";
+
+  private static final Duration MIN_BACKOFF = Duration.ofMillis(200);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
+
+  /** The longest time for which the responses to a search are forwarded. */
+  private static final Duration MAX_SEARCH = Duration.ofMinutes(10);
+
+  private static final DispatcherSelector DISPATCHER =
+      DispatcherSelector.fromConfig("gramme.vnode-dispatcher");
+
+  /** Twice the members of the largest ring, so that no running peer loses its collector. */
+  private static final int MAX_RECIPIENTS_OF_BATCHES = 8_192;
+
+  private final IntFunction<Store> stores;
+  private final ReplyBatches replies;
+  private final Vnode.Dependencies dependencies;
+  private final Map<Integer, ActorRef<Command>> vnodes = new HashMap<>();
+  private final ScanThreads scans = ScanThreads.forThisMachine();
+
+  /**
+   * @param stores returns the store of a partition
+   * @param dependencies the parts of the node that every vnode uses
+   */
+  public static Behavior<Command> create(
+      IntFunction<Store> stores, Vnode.Dependencies dependencies) {
+    return Behaviors.<Input>setup(context -> new Vnodes(context, stores, dependencies)).narrow();
+  }
+
+  private Vnodes(
+      ActorContext<Input> context, IntFunction<Store> stores, Vnode.Dependencies dependencies) {
+    super(context);
+    this.stores = stores;
+    this.replies = new ReplyBatches(context, MAX_RECIPIENTS_OF_BATCHES);
+    this.dependencies = dependencies;
+  }
+
+  @Override
+  public Receive<Input> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Command.class, this::onCommand)
+        .onMessage(CommandBatch.class, this::onCommandBatch)
+        .onMessage(SearchPartitions.class, this::onSearchPartitions)
+        .onSignal(PostStop.class, stopped -> onPostStop())
+        .build();
+  }
+
+  private Behavior<Input> onPostStop() {
+    scans.close();
+    return this;
+  }
+
+  private Behavior<Input> onCommand(Command command) {
+    int partition = command.partition();
+    if (partition < 0 || partition >= Partitions.MAX_COUNT) {
+      command
+          .replyTo()
+          .tell(new Refused(command.request(), dependencies.node().id(), Reason.NO_SUCH_PARTITION));
+    } else {
+      vnodes.computeIfAbsent(partition, this::open).tell(command);
+    }
+    return this;
+  }
+
+  private Behavior<Input> onCommandBatch(CommandBatch batch) {
+    for (Command command : batch.commands()) onCommand(replies.collecting(command));
+    return this;
+  }
+
+  private Behavior<Input> onSearchPartitions(SearchPartitions search) {
+    ActorRef<Reply> replyTo = search.targets().size() == 1 ? search.replyTo() : collector(search);
+    for (Command command : search.commands(replyTo)) onCommand(command);
+    return this;
+  }
+
+  /** It runs on the threads of the vnodes, so that their responses wake no others. */
+  private ActorRef<Reply> collector(SearchPartitions search) {
+    ThisNode node = dependencies.node();
+    long leftMillis = Math.max(0, search.deadlineMillis() - node.nowMillis());
+    long timeoutMillis = Math.min(leftMillis + node.clockToleranceMillis(), MAX_SEARCH.toMillis());
+    return getContext()
+        .spawnAnonymous(SearchReplies.create(search, Duration.ofMillis(timeoutMillis)), DISPATCHER);
+  }
+
+  private ActorRef<Command> open(int partition) {
+    return getContext()
+        .spawn(
+            Behaviors.supervise(
+                    Behaviors.<Command>setup(
+                        context -> Vnode.create(stores.apply(partition), dependencies, scans)))
+                .onFailure(SupervisorStrategy.restartWithBackoff(MIN_BACKOFF, MAX_BACKOFF, 0.2)),
+            "p" + partition,
+            DISPATCHER);
+  }
+}

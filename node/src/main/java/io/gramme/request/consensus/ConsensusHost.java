@@ -1,0 +1,32 @@
+package io.gramme.request.consensus;
+
+import io.gramme.core.causality.HybridClock;
+import io.gramme.core.model.NodeId;
+import io.gramme.request.coordination.Coordinators;
+import io.gramme.request.coordination.ReplicaSet;
+import java.util.Optional;
+
+/** What {@link ConsensusRequests} need of their node. Thread-safe; no method blocks. */
+public interface ConsensusHost {
+
+  /** Passes a request to the node's coordinators, which give it an actor. */
+  void run(Coordinators.Run request);
+
+  /** Sends to {@link ConsensusRequests#onMessage} of a peer. A message may be late or lost. */
+  void send(NodeId node, ConsensusProtocol.Message message);
+
+  /** The replica set in the current ring; empty while the node may not serve. */
+  Optional<ReplicaSet> replicas(int partition, int n);
+
+  /** The highest promise of this node's replica of a partition; 0 if it is unknown. */
+  long highestPromise(int partition);
+
+  /** The clock for the time of a new version. */
+  HybridClock clock();
+
+  /** The clock for the expiry of values, in milliseconds since 1970. */
+  long wallMillis();
+
+  /** 64 random bits. */
+  long random();
+}

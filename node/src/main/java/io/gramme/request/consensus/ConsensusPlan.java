@@ -1,0 +1,15 @@
+package io.gramme.request.consensus;
+
+import io.gramme.core.model.Key;
+
+/**
+ * One request for a consistent key. It names no replicas: each attempt asks the current ring.
+ *
+ * @param replicas N of the type
+ */
+public record ConsensusPlan(Key key, int partition, int replicas, KeyOperation operation) {
+
+  boolean isRead() {
+    return operation instanceof KeyOperation.Read;
+  }
+}

@@ -1,0 +1,144 @@
+package io.gramme.request.consensus;
+
+import io.gramme.core.model.NodeId;
+import io.gramme.platform.stats.ConsensusOutcome;
+import io.gramme.platform.stats.NodeStats;
+import io.gramme.request.consensus.ConsensusProtocol.Address;
+import io.gramme.request.consensus.ConsensusProtocol.Addressed;
+import io.gramme.request.consensus.ConsensusProtocol.Forward;
+import io.gramme.request.coordination.Coordinators;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.RequestHost;
+import io.gramme.request.coordination.Trace;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * The requests for consistent keys on one node: those of its clients, and those that peers forward.
+ * Each gets an actor of the node's coordinators, and counts toward their limits. The class acts
+ * only through its ports, so a node and the simulation run the same code. Thread-safe.
+ */
+public final class ConsensusRequests {
+
+  private static final Refusal STOPPING = new Refusal.NotReady("the node stops");
+
+  private final ConsensusNode node;
+  private final AtomicInteger forwarded = new AtomicInteger();
+  private final CompletableFuture<Void> drained = new CompletableFuture<>();
+  private volatile boolean isStopping;
+
+  public ConsensusRequests(
+      NodeId self, ConsensusLimits limits, ConsensusHost host, NodeStats stats) {
+    node =
+        new ConsensusNode(
+            self,
+            limits,
+            host,
+            stats,
+            new KeyQueues(limits),
+            new KnownBallots(),
+            new ConcurrentHashMap<>());
+  }
+
+  /**
+   * Runs the request of a client.
+   *
+   * @param trace receives the events of the request; {@link Trace#NONE} for no explanation
+   * @param callback receives the outcome once, in the thread of an actor: it must not block
+   */
+  public void submit(
+      ConsensusPlan plan, Duration timeout, Trace trace, Consumer<Decision> callback) {
+    Consumer<Decision> counting =
+        decision -> {
+          node.stats().count(outcome(plan, decision));
+          callback.accept(decision);
+        };
+    node.host()
+        .run(
+            new Coordinators.Run(
+                limited(timeout),
+                plan.operation().bytes(),
+                trace,
+                (host, request) -> new OriginCoordinator(node, host, request, plan, counting),
+                why -> counting.accept(new Decision.Refused(why))));
+  }
+
+  /** Processes a message of a peer. */
+  public void onMessage(ConsensusProtocol.Message message) {
+    if (message instanceof Forward forward) onForward(forward);
+    if (message instanceof Addressed addressed) deliver(addressed);
+  }
+
+  /**
+   * Rejects further forwarded requests, so that their origins ask the next primary. The stage
+   * completes when the others have ended: their outcome would be unknown to their clients.
+   */
+  public CompletionStage<Void> stop() {
+    isStopping = true;
+    if (forwarded.get() == 0) drained.complete(null);
+    return drained;
+  }
+
+  private void onForward(Forward forward) {
+    forwarded.incrementAndGet();
+    ConsensusPlan plan = forward.plan();
+    if (isStopping) {
+      reject(forward, STOPPING);
+    } else if (node.host().replicas(plan.partition(), plan.replicas()).isEmpty()) {
+      reject(forward, RoundRunner.NOT_SERVING);
+    } else {
+      node.host()
+          .run(
+              new Coordinators.Run(
+                  limited(Duration.ofMillis(forward.timeoutMillis())),
+                  plan.operation().bytes(),
+                  Trace.NONE,
+                  (host, request) ->
+                      new ForwardedCoordinator(node, host, request, forward, this::onForwardEnded),
+                  why -> reject(forward, why)));
+    }
+  }
+
+  private void reject(Forward forward, Refusal why) {
+    Address origin = forward.from();
+    Address nobody = new Address(node.self(), node.host().random());
+    node.host()
+        .send(
+            origin.node(),
+            new ConsensusProtocol.Decided(nobody, origin.id(), new Decision.Refused(why)));
+    onForwardEnded();
+  }
+
+  private void onForwardEnded() {
+    if (forwarded.decrementAndGet() == 0 && isStopping) drained.complete(null);
+  }
+
+  /** A primary that continues after a pause must learn at once which requests have ended. */
+  private void deliver(Addressed message) {
+    RequestHost request = node.mailboxes().get(message.to());
+    Address from = message.from();
+    if (request != null) {
+      request.enqueue(new ConsensusCoordinator.MessageReceived(message));
+    } else if (message instanceof ConsensusProtocol.Confirm) {
+      Address ended = new Address(node.self(), message.to());
+      node.host().send(from.node(), new ConsensusProtocol.Withdrawn(ended, from.id()));
+    }
+  }
+
+  private Duration limited(Duration timeout) {
+    Duration limit = node.limits().request();
+    return timeout.compareTo(limit) < 0 ? timeout : limit;
+  }
+
+  private static ConsensusOutcome outcome(ConsensusPlan plan, Decision decision) {
+    if (decision instanceof Decision.Chosen)
+      return plan.isRead() ? ConsensusOutcome.READ : ConsensusOutcome.WRITTEN;
+    if (!(decision instanceof Decision.Refused refused)) return ConsensusOutcome.NOTHING_TO_DELETE;
+    if (refused.why() instanceof Refusal.ConditionFailed) return ConsensusOutcome.CONDITION_FAILED;
+    return refused.why().mayBeApplied() ? ConsensusOutcome.UNKNOWN : ConsensusOutcome.REFUSED;
+  }
+}

@@ -1,0 +1,51 @@
+package io.gramme.request.consensus;
+
+import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.Context;
+import io.gramme.core.causality.Siblings;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.WriteOutcome;
+
+/** The outcome of a request for a consistent key, whether it reads or writes. */
+public sealed interface Decision {
+
+  /** The write may take effect, at most once and perhaps later. */
+  Decision UNKNOWN = new Refused(new Refusal.OutcomeUnknown());
+
+  /**
+   * A majority has voted for what a read returns, or for what a write has proposed.
+   *
+   * @param siblings that version; none if the key has no record
+   */
+  record Chosen(Siblings siblings) implements Decision {
+
+    /** Names the revision of a value, and not its ballot, which a read can raise. */
+    private Context context() {
+      if (siblings.isDeleted()) return Context.NONE;
+      return new Context(Ballots.context(Ballots.revisionOf(siblings)), "");
+    }
+  }
+
+  /** The condition of a delete holds, but the key has no value. */
+  record NothingToDelete() implements Decision {}
+
+  /** The request has changed nothing, unless the refusal {@link Refusal#mayBeApplied}. */
+  record Refused(Refusal why) implements Decision {}
+
+  /** The outcome for a client that reads. */
+  default ReadOutcome ofRead() {
+    if (this instanceof Refused refused) return new ReadOutcome.Refused(refused.why());
+    return this instanceof Chosen chosen && !chosen.siblings().isEmpty()
+        ? new ReadOutcome.Found(chosen.siblings(), chosen.context())
+        : new ReadOutcome.NotFound();
+  }
+
+  /** The outcome for a client that writes. */
+  default WriteOutcome ofWrite() {
+    if (this instanceof Refused refused) return new WriteOutcome.Refused(refused.why());
+    return this instanceof Chosen chosen
+        ? new WriteOutcome.Written(chosen.siblings(), chosen.context())
+        : new WriteOutcome.NothingToDelete();
+  }
+}

@@ -1,0 +1,193 @@
+package io.gramme.request.consensus;
+
+import io.gramme.core.machine.Step;
+import io.gramme.core.model.NodeId;
+import io.gramme.platform.stats.Metric;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.request.consensus.ConsensusProtocol.Address;
+import io.gramme.request.coordination.ReplicaSet;
+import io.gramme.request.coordination.RequestEvent;
+import io.gramme.request.coordination.RequestHost;
+import io.gramme.request.coordination.RequestScope;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The coordinator of a request on the node that has received it from the client. A read begins
+ * here. Whatever needs a ballot goes through a {@link ForwardRound} first.
+ */
+final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shell {
+
+  /** A primary gets this share of the remaining time, so that its refusal still arrives. */
+  private static final double FORWARDED_SHARE = 0.9;
+
+  private final ConsensusNode node;
+  private final RequestHost host;
+  private final RequestScope request;
+  private final ConsensusPlan plan;
+  private final Consumer<Decision> callback;
+  private final RoundRunner runner;
+  private final ConsensusExplanation explanation;
+
+  private ForwardRound forwarding = new ForwardRound.Finished();
+
+  /** Present once the request has been forwarded. */
+  private Optional<Address> address = Optional.empty();
+
+  private boolean isAnswered;
+
+  /**
+   * @param callback receives the outcome once
+   */
+  OriginCoordinator(
+      ConsensusNode node,
+      RequestHost host,
+      RequestScope request,
+      ConsensusPlan plan,
+      Consumer<Decision> callback) {
+    this.node = node;
+    this.host = host;
+    this.request = request;
+    this.plan = plan;
+    this.callback = callback;
+    runner = new RoundRunner(node, host, request, plan, true, this::beginForwarding, this::reply);
+    explanation = new ConsensusExplanation(request.trace(), node.self(), plan);
+  }
+
+  @Override
+  public void begin() {
+    request.whenEnded(
+        () -> {
+          runner.leaveQueue();
+          address.ifPresent(it -> node.mailboxes().remove(it.id()));
+        });
+    if (plan.isRead()) runner.read();
+    else beginForwarding();
+  }
+
+  private void beginForwarding() {
+    List<NodeId> primaries =
+        node.host()
+            .replicas(plan.partition(), plan.replicas())
+            .map(ReplicaSet::primaries)
+            .orElse(List.of());
+    apply(ForwardRound.begin(primaries, node.self(), request.reach(), plan.isRead()));
+  }
+
+  @Override
+  public void onReplied(VnodeProtocol.Reply reply) {
+    request.awaited(reply.from());
+    runner.onReplied(reply);
+  }
+
+  @Override
+  public void onTurn() {
+    runner.onTurn();
+  }
+
+  @Override
+  public void onMessage(ConsensusProtocol.Addressed message) {
+    if (address.isEmpty() || address.get().id() != message.to()) return;
+    Address from = message.from();
+    request.awaited(from.node());
+    request.acknowledged(from.node(), request.numberOf(0));
+    if (message instanceof ConsensusProtocol.Confirm) apply(forwarding.onConfirm(from));
+    if (message instanceof ConsensusProtocol.Decided it)
+      apply(forwarding.onDecided(from, it.decision()));
+  }
+
+  @Override
+  public void onNodeSuspected(NodeId peer) {
+    runner.onUnreachable(peer, false);
+    apply(forwarding.onUnreachable(peer));
+  }
+
+  @Override
+  public void onNodeLost(NodeId peer) {
+    runner.onUnreachable(peer, true);
+    apply(forwarding.onUnreachable(peer));
+  }
+
+  /** The timer of the round on this node has passed. */
+  @Override
+  public void onTimeoutPassed() {
+    runner.onTimeout();
+  }
+
+  /** The wait for a primary has ended. */
+  @Override
+  public void onDeadlinePassed() {
+    explanation.timedOut();
+    apply(forwarding.onTimeout());
+  }
+
+  @Override
+  public boolean isFinished() {
+    return isAnswered && !runner.isListening();
+  }
+
+  @Override
+  public void end() {
+    request.end();
+  }
+
+  private void apply(Step<ForwardRound, ForwardRound.Effect> step) {
+    forwarding = step.next();
+    for (ForwardRound.Effect effect : step.effects()) effect.performOn(this);
+  }
+
+  /** A primary with too many unacknowledged bytes counts as an unreachable one. */
+  @Override
+  public void forward(NodeId to) {
+    if (!request.hasRoomFor(to, request.numberOf(0), plan.operation().bytes())) {
+      apply(forwarding.onUnreachable(to));
+      return;
+    }
+    if (address.isEmpty()) address = Optional.of(node.register(host));
+    if (!plan.isRead()) node.stats().count(Metric.WRITES_FORWARDED);
+    explanation.forwarded(to);
+    request.awaited(to);
+    shortenWait();
+    long timeoutMillis = (long) (runner.timeLeft().toMillis() * FORWARDED_SHARE);
+    node.host().send(to, new ConsensusProtocol.Forward(address.get(), plan, timeoutMillis));
+  }
+
+  @Override
+  public void confirm(Address to) {
+    explanation.confirmed(to.node());
+    waitAtMost(request.timeout());
+    node.host().send(to.node(), new ConsensusProtocol.Confirmed(address.orElseThrow(), to.id()));
+  }
+
+  @Override
+  public void withdraw(Address to) {
+    node.host().send(to.node(), new ConsensusProtocol.Withdrawn(address.orElseThrow(), to.id()));
+  }
+
+  @Override
+  public void shortenWait() {
+    waitAtMost(request.replicaTimeout());
+  }
+
+  private void waitAtMost(Duration time) {
+    Duration left = runner.timeLeft();
+    host.startTimer(
+        TIMER, new RequestEvent.DeadlinePassed(), left.compareTo(time) < 0 ? left : time);
+  }
+
+  @Override
+  public void runHere() {
+    runner.enterQueue();
+  }
+
+  @Override
+  public void reply(Decision decision) {
+    isAnswered = true;
+    explanation.decided(decision);
+    boolean isRefused = decision instanceof Decision.Refused it && it.why().cause().isPresent();
+    request.answered(plan.isRead() ? "read" : "write", plan.key().bucket().type(), isRefused);
+    callback.accept(decision);
+  }
+}

@@ -1,0 +1,170 @@
+package io.gramme.request.consensus;
+
+import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.machine.Step;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Tombstone;
+import io.gramme.request.consensus.ConsensusEffect.Accept;
+import io.gramme.request.consensus.ConsensusEffect.AwaitConfirmation;
+import io.gramme.request.consensus.ConsensusEffect.AwaitTurn;
+import io.gramme.request.consensus.ConsensusEffect.Prepare;
+import io.gramme.request.consensus.ConsensusEffect.Retry;
+import io.gramme.request.consensus.ConsensusEffect.StartTimer;
+import io.gramme.request.coordination.Refusal;
+import java.time.Duration;
+
+/** A {@link ConsensusRound} has sent {@code Prepare}, and decides what follows from a majority. */
+public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attempt, Phase phase)
+    implements ConsensusRound {
+
+  private static final Refusal EXHAUSTED =
+      new Refusal.NoMajority("the request has no time or no attempt left");
+
+  static Step<ConsensusRound, ConsensusEffect> begin(
+      ConsensusProgress progress, Attempt attempt, Now now) {
+    Votes votes = Votes.begin(attempt.replicas(), attempt.reach());
+    if (!votes.canBeGranted()) return Idle.failed(progress, votes, now);
+    Duration time = progress.phaseTime(now.nanos());
+    int number = 2 * progress.attempts() - 1;
+    long stamp = attempt.replicas().stamp();
+    return Step.to(
+        new Preparing(
+            progress, attempt, new Phase(number, votes, now.nanos() + time.toNanos(), false)),
+        new StartTimer(time),
+        new Prepare(number, votes.awaited(), stamp, attempt.ballot(), progress.valueBytes()));
+  }
+
+  @Override
+  public Step<ConsensusRound, ConsensusEffect> onVote(int number, NodeId from, Vote vote, Now now) {
+    if (number != phase.number()) return Step.to(this);
+    if (phase.hasEnded(now.nanos())) return onTimeout(now);
+    return new Preparing(progress, attempt, phase.with(from, vote)).evaluate(now);
+  }
+
+  @Override
+  public Step<ConsensusRound, ConsensusEffect> onTimeout(Now now) {
+    Votes votes = phase.votes();
+    return votes.isGranted() ? decide(now, false) : Idle.failed(progress, votes, now);
+  }
+
+  @Override
+  public Step<ConsensusRound, ConsensusEffect> onConfirmed(Now now) {
+    return new Preparing(progress.confirmed(), attempt, phase).evaluate(now);
+  }
+
+  @Override
+  public Step<ConsensusRound, ConsensusEffect> onRefusal(Refusal why) {
+    return Finished.refused(progress, why);
+  }
+
+  private Step<ConsensusRound, ConsensusEffect> evaluate(Now now) {
+    Votes votes = phase.votes();
+    if (votes.isGranted()) return decide(now, true);
+    if (!votes.canBeGranted()) return Idle.failed(progress, votes, now);
+    return votes.isOutdated() ? grace(now) : Step.to(this);
+  }
+
+  /**
+   * Continues with the responses of a majority.
+   *
+   * @param mayWait whether the phase may wait for more
+   */
+  private Step<ConsensusRound, ConsensusEffect> decide(Now now, boolean mayWait) {
+    if (progress.hasEnded(now.nanos())) return onRefusal(EXHAUSTED);
+    Finding found = Finding.of(phase.votes()).asOf(now.millis());
+    if (progress.proposed().contains(found.revision()))
+      return keep(found, new Decision.Chosen(found.siblings()), now, mayWait);
+    // A later revision may be built on the request's own.
+    if (progress.hasProposed() && found.revision() > progress.proposed().get(0))
+      return Finished.with(Decision.UNKNOWN);
+    if (!(attempt.operation() instanceof KeyOperation.Write write))
+      return keep(found, new Decision.Chosen(found.siblings()), now, mayWait);
+    long revision = found.hasValue() ? revisionOf(found) : Condition.NO_VALUE;
+    long millis = found.hasValue() ? found.siblings().latestTime().millis() : 0;
+    if (!write.condition().holds(revision, millis)) {
+      var failed = new Decision.Refused(new Refusal.ConditionFailed(revision, millis));
+      return keep(found, failed, now, mayWait);
+    }
+    if (write.payload() instanceof Tombstone && !found.hasValue())
+      return keep(found, new Decision.NothingToDelete(), now, mayWait);
+    return replace(found, write, now, mayWait);
+  }
+
+  /** Proposes the request's own value, with the ballot as its revision. */
+  private Step<ConsensusRound, ConsensusEffect> replace(
+      Finding found, KeyOperation.Write write, Now now, boolean mayWait) {
+    if (!progress.isConfirmed()) {
+      if (mayWait) return grace(now);
+      return progress.canRetry(now.nanos())
+          ? Step.to(new Idle(progress), new AwaitConfirmation())
+          : onRefusal(EXHAUSTED);
+    }
+    long ballot = attempt.ballot();
+    var time = attempt.time().atLeastAfter(found.siblings().latestTime());
+    Version proposal = Ballots.proposal(ballot, ballot, time, write.payload());
+    var written = new Decision.Chosen(Siblings.of(proposal));
+    return accept(progress.proposing(ballot), proposal, written, now);
+  }
+
+  /**
+   * Responds with what the round has found, once that is chosen. A request that has proposed its
+   * value needs a vote in any case: the proposal must not take effect after a failed condition.
+   */
+  private Step<ConsensusRound, ConsensusEffect> keep(
+      Finding found, Decision decision, Now now, boolean mayWait) {
+    boolean isFinal = found.isChosen() && !progress.hasProposed();
+    boolean lacksValue =
+        found.missingBytes() > 0 && (!isFinal || decision instanceof Decision.Chosen);
+    if (isFinal && !lacksValue) return Finished.with(decision);
+    boolean mayGain = lacksValue || !progress.hasProposed();
+    if (mayWait && mayGain && phase.votes().has(Vote.Awaited.REACHABLE)) return grace(now);
+    boolean lacksBallot = attempt.ballot() == 0 && !isFinal;
+    if (!lacksValue && !lacksBallot) {
+      Version proposal = proposalOf(found);
+      boolean isReturned = decision instanceof Decision.Chosen;
+      return accept(
+          progress,
+          proposal,
+          isReturned ? new Decision.Chosen(Siblings.of(proposal)) : decision,
+          now);
+    }
+    if (!progress.canRetry(now.nanos())) return onRefusal(EXHAUSTED);
+    Idle idle = new Idle(progress.needing(found.missingBytes()));
+    return Step.to(idle, lacksBallot ? new AwaitTurn() : new Retry(Duration.ZERO));
+  }
+
+  /** The found version with the ballot of this attempt. No record counts as a tombstone. */
+  private Version proposalOf(Finding found) {
+    if (found.siblings().isEmpty())
+      return Ballots.proposal(attempt.ballot(), 0, attempt.time(), new Tombstone());
+    Version version = found.siblings().versions().get(0);
+    return Ballots.proposal(attempt.ballot(), revisionOf(found), version.time(), version.payload());
+  }
+
+  /** A value from an ordinary type gets its first revision from this attempt. */
+  private long revisionOf(Finding found) {
+    return found.hasValue() && found.revision() == 0 ? attempt.ballot() : found.revision();
+  }
+
+  private Step<ConsensusRound, ConsensusEffect> accept(
+      ConsensusProgress next, Version proposal, Decision decision, Now now) {
+    Votes votes = phase.votes().again();
+    Duration time = next.phaseTime(now.nanos());
+    int number = phase.number() + 1;
+    return Step.to(
+        new Accepting(
+            next, new Phase(number, votes, now.nanos() + time.toNanos(), false), decision),
+        new StartTimer(time),
+        new Accept(number, votes.awaited(), attempt.replicas().stamp(), proposal));
+  }
+
+  /** Waits a short time for what is missing, once in each phase. */
+  private Step<ConsensusRound, ConsensusEffect> grace(Now now) {
+    if (phase.isInGrace()) return Step.to(this);
+    return Step.to(
+        new Preparing(progress, attempt, phase.inGrace()),
+        new StartTimer(phase.graceTime(progress.limits(), now.nanos())));
+  }
+}

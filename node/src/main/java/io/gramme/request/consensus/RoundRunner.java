@@ -1,0 +1,280 @@
+package io.gramme.request.consensus;
+
+import io.gramme.core.causality.HybridClock;
+import io.gramme.core.machine.Step;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Value;
+import io.gramme.platform.stats.Metric;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VoteProtocol;
+import io.gramme.request.consensus.ConsensusRound.Attempt;
+import io.gramme.request.consensus.ConsensusRound.Now;
+import io.gramme.request.coordination.Coordinator;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.ReplicaSet;
+import io.gramme.request.coordination.RequestEvent;
+import io.gramme.request.coordination.RequestHost;
+import io.gramme.request.coordination.RequestScope;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Runs the {@link ConsensusRound} of one request on this node: it waits for the key, begins the
+ * attempts and chooses their ballots. Not thread-safe.
+ */
+final class RoundRunner implements ConsensusEffect.Shell {
+
+  /** The refusal of a node without a ring. */
+  static final Refusal NOT_SERVING = new Refusal.NotReady("the node does not serve requests");
+
+  /** What the runner waits for, besides the responses to a phase. */
+  private enum Wait {
+    NOTHING,
+    TURN,
+    PAUSE,
+    CONFIRMATION
+  }
+
+  private final ConsensusNode node;
+  private final RequestHost host;
+  private final RequestScope request;
+  private final ConsensusPlan plan;
+  private final long endNanos;
+  private final Runnable onNeedsTurn;
+  private final Consumer<Decision> onDecided;
+  private final PhaseMessages messages;
+  private final ConsensusExplanation explanation;
+  private final KeyQueues.Place place;
+
+  private ConsensusRound round;
+  private Wait wait = Wait.NOTHING;
+  private boolean isInQueue;
+  private boolean isConfirmed;
+
+  /** The outcome of a write that waits behind its rivals, see {@link #reply}. */
+  private Optional<Decision> withheld = Optional.empty();
+
+  /**
+   * @param isConfirmed false for a forwarded request, until {@link #onConfirmed}
+   * @param onNeedsTurn runs when a read without a ballot has found no chosen version
+   * @param onDecided receives the outcome at most once
+   */
+  RoundRunner(
+      ConsensusNode node,
+      RequestHost host,
+      RequestScope request,
+      ConsensusPlan plan,
+      boolean isConfirmed,
+      Runnable onNeedsTurn,
+      Consumer<Decision> onDecided) {
+    this.node = node;
+    this.host = host;
+    this.request = request;
+    this.plan = plan;
+    this.isConfirmed = isConfirmed;
+    this.onNeedsTurn = onNeedsTurn;
+    this.onDecided = onDecided;
+    endNanos = host.nanoTime() + request.timeout().toNanos();
+    round = ConsensusRound.begin(node.limits(), endNanos, isConfirmed);
+    messages = new PhaseMessages(node.self(), host, request, plan);
+    explanation = new ConsensusExplanation(request.trace(), node.self(), plan);
+    place =
+        new KeyQueues.Place(
+            plan.key(),
+            plan.operation().bytes(),
+            () -> host.enqueue(new ConsensusCoordinator.TurnCame()));
+  }
+
+  /** Begins a read without a ballot. It disturbs no other round, so it needs no turn. */
+  void read() {
+    attempt();
+  }
+
+  /** Runs the round with ballots as soon as no other round of this node has the key. */
+  void enterQueue() {
+    Optional<Refusal> full = node.queues().enter(place);
+    if (full.isPresent()) {
+      node.stats().count(Metric.REQUESTS_OVERLOADED);
+      apply(round.onRefusal(full.get()));
+      return;
+    }
+    isInQueue = true;
+    if (node.queues().hasTurn(place)) {
+      attempt();
+      return;
+    }
+    wait = Wait.TURN;
+    explanation.queued();
+    startTimer(timeLeft());
+  }
+
+  /** Leaves the key to the next round. It may be called at any time. */
+  void leaveQueue() {
+    if (isInQueue) node.queues().leave(place);
+    isInQueue = false;
+  }
+
+  /** An origin that has not confirmed during the wait may be paused, and must delay no other. */
+  void onTurn() {
+    if (wait != Wait.TURN || !node.queues().hasTurn(place)) return;
+    if (withheld.isPresent()) respond(withheld.get());
+    else if (isConfirmed) attempt();
+    else awaitConfirmation();
+  }
+
+  boolean isConfirmed() {
+    return isConfirmed;
+  }
+
+  void onConfirmed() {
+    isConfirmed = true;
+    boolean wasWaiting = wait == Wait.CONFIRMATION;
+    apply(round.onConfirmed(now()));
+    if (wasWaiting) enterQueue();
+  }
+
+  /** A late rejection counts for no phase, but the next ballot must exceed it. */
+  void onReplied(VnodeProtocol.Reply reply) {
+    if (reply instanceof VoteProtocol.Outbid outbid)
+      node.ballots().observe(plan.partition(), outbid.number());
+    Vote vote = messages.onReplied(reply);
+    explanation.responded(reply.from(), vote);
+    apply(round.onVote(RequestScope.phaseOf(reply.request()), reply.from(), vote, now()));
+  }
+
+  void onUnreachable(NodeId peer, boolean isDown) {
+    explanation.lost(peer, isDown);
+    Vote vote = isDown ? Vote.Denied.DOWN : Vote.Awaited.SUSPECTED;
+    apply(round.onVote(messages.phase(), peer, vote, now()));
+  }
+
+  void onTimeout() {
+    if (wait == Wait.PAUSE) {
+      attempt();
+    } else if (withheld.isPresent()) {
+      respond(withheld.get());
+    } else if (round instanceof ConsensusRound.Finished) {
+      messages.stopListening();
+    } else {
+      explanation.timedOut();
+      apply(round.onTimeout(now()));
+    }
+  }
+
+  /** Whether the round has its outcome, and still listens for a replica. */
+  boolean isListening() {
+    return round instanceof ConsensusRound.Finished && messages.isListening();
+  }
+
+  Duration timeLeft() {
+    return Duration.ofNanos(Math.max(0, endNanos - host.nanoTime()));
+  }
+
+  private void attempt() {
+    wait = Wait.NOTHING;
+    ConsensusHost local = node.host();
+    Optional<ReplicaSet> replicas = local.replicas(plan.partition(), plan.replicas());
+    if (replicas.isEmpty()) {
+      apply(round.onRefusal(NOT_SERVING));
+      return;
+    }
+    long ballot =
+        isInQueue
+            ? node.ballots().next(plan.partition(), local.highestPromise(plan.partition()))
+            : 0;
+    explanation.planned(replicas.get());
+    HybridClock clock = local.clock();
+    var attempt =
+        new Attempt(replicas.get(), request.reach(), ballot, expiring(clock), clock.now());
+    apply(round.onAttempt(attempt, now()));
+  }
+
+  /** A lifetime counts from the attempt, so the wait for the key does not shorten a lease. */
+  private KeyOperation expiring(HybridClock clock) {
+    if (!(plan.operation() instanceof KeyOperation.Write write
+        && write.payload() instanceof Value value)) return plan.operation();
+    Value expiring = value.expiring(value.expiry().writtenAt(clock.expiryStartMillis(value)));
+    return new KeyOperation.Write(write.condition(), expiring);
+  }
+
+  private Now now() {
+    return new Now(host.nanoTime(), node.host().wallMillis());
+  }
+
+  private void apply(Step<ConsensusRound, ConsensusEffect> step) {
+    round = step.next();
+    for (ConsensusEffect effect : step.effects()) {
+      explanation.performs(effect);
+      effect.performOn(this);
+    }
+  }
+
+  @Override
+  public void prepare(ConsensusEffect.Prepare prepare) {
+    if (prepare.phase() > 1) node.stats().count(Metric.CONSENSUS_RETRIES);
+    messages.send(prepare).ifPresent(why -> apply(round.onRefusal(why)));
+  }
+
+  @Override
+  public void accept(ConsensusEffect.Accept accept) {
+    messages.send(accept);
+  }
+
+  @Override
+  public void startTimer(Duration delay) {
+    host.startTimer(Coordinator.TIMER, new RequestEvent.TimeoutPassed(), delay);
+  }
+
+  @Override
+  public void retry(Duration maxPause) {
+    if (maxPause.isZero()) {
+      attempt();
+      return;
+    }
+    wait = Wait.PAUSE;
+    startTimer(Duration.ofNanos(Math.floorMod(node.host().random(), maxPause.toNanos())));
+  }
+
+  @Override
+  public void awaitTurn() {
+    onNeedsTurn.run();
+  }
+
+  @Override
+  public void awaitConfirmation() {
+    leaveQueue();
+    wait = Wait.CONFIRMATION;
+    startTimer(timeLeft());
+  }
+
+  /**
+   * The winner of a compare-and-set gets its response after the requests that wait for the key.
+   * Otherwise it would be the first to read the new revision, and would win every time.
+   */
+  @Override
+  public void reply(Decision decision) {
+    boolean hasWon =
+        decision instanceof Decision.Chosen
+            && plan.operation() instanceof KeyOperation.Write write
+            && write.condition().namesOneRevision();
+    if (!hasWon || !node.queues().moveToEnd(place)) {
+      respond(decision);
+      return;
+    }
+    withheld = Optional.of(decision);
+    wait = Wait.TURN;
+    startTimer(Collections.min(List.of(node.limits().grace(), timeLeft())));
+  }
+
+  private void respond(Decision decision) {
+    withheld = Optional.empty();
+    wait = Wait.NOTHING;
+    leaveQueue();
+    onDecided.accept(decision);
+    if (!request.mayListen()) messages.stopListening();
+    if (messages.isListening()) startTimer(request.replicaTimeout());
+  }
+}

@@ -1,0 +1,107 @@
+package io.gramme.request.consensus;
+
+import io.gramme.core.model.NodeId;
+import io.gramme.core.quorum.Tally.Group;
+import io.gramme.request.consensus.Vote.Awaited;
+import io.gramme.request.consensus.Vote.Denied;
+import io.gramme.request.coordination.Reach;
+import io.gramme.request.coordination.ReplicaSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The responses to one phase. A majority is a majority of each group of the replica set. Fallbacks
+ * and learners take no part.
+ *
+ * @param slots the state of each primary, in their order
+ */
+public record Votes(ReplicaSet replicas, List<Vote> slots) {
+
+  public Votes {
+    slots = List.copyOf(slots);
+  }
+
+  /** No response yet. A primary that is neither reachable nor suspected is not asked. */
+  static Votes begin(ReplicaSet replicas, Reach reach) {
+    List<Vote> slots = new ArrayList<>(replicas.primaries().size());
+    for (NodeId primary : replicas.primaries()) {
+      if (reach.reachable().contains(primary)) slots.add(Awaited.REACHABLE);
+      else slots.add(reach.suspected().contains(primary) ? Awaited.SUSPECTED : Denied.DOWN);
+    }
+    return new Votes(replicas, slots);
+  }
+
+  /** No response yet to the next phase, which asks the same nodes. */
+  Votes again() {
+    List<Vote> next = new ArrayList<>(slots.size());
+    for (Vote vote : slots)
+      next.add(vote == Denied.DOWN || vote == Awaited.SUSPECTED ? vote : Awaited.REACHABLE);
+    return new Votes(replicas, next);
+  }
+
+  /** Counts the first response of a primary, and no other. */
+  Votes with(NodeId from, Vote vote) {
+    int slot = replicas.primaries().indexOf(from);
+    if (slot < 0 || !(slots.get(slot) instanceof Awaited)) return this;
+    List<Vote> next = new ArrayList<>(slots);
+    next.set(slot, vote);
+    return new Votes(replicas, next);
+  }
+
+  /** The primaries that have not responded. */
+  List<NodeId> awaited() {
+    List<NodeId> nodes = new ArrayList<>(slots.size());
+    for (int slot = 0; slot < slots.size(); slot++)
+      if (slots.get(slot) instanceof Awaited) nodes.add(replicas.primaries().get(slot));
+    return nodes;
+  }
+
+  boolean has(Vote vote) {
+    return slots.contains(vote);
+  }
+
+  boolean isGranted() {
+    return hasMajority(Votes::grants);
+  }
+
+  boolean canBeGranted() {
+    return hasMajority(vote -> !(vote instanceof Denied));
+  }
+
+  /** Whether a replica has rejected the phase for a reason that another attempt can remove. */
+  boolean isOutdated() {
+    return has(Denied.OUTBID) || has(Denied.RING_CHANGED);
+  }
+
+  /** Whether another attempt can succeed. With another ring, it may ask other nodes. */
+  boolean isWorthRetry() {
+    return has(Denied.RING_CHANGED)
+        || hasMajority(vote -> grants(vote) || vote == Awaited.REACHABLE || vote == Denied.OUTBID);
+  }
+
+  boolean hasMajority(Predicate<Vote> counts) {
+    for (Group group : replicas.groups()) {
+      int count = 0;
+      for (int slot : group.slots()) if (counts.test(slots.get(slot))) count++;
+      if (2 * count <= group.size()) return false;
+    }
+    return true;
+  }
+
+  /** Why a phase has failed. Silent replicas are a reason only if they could have saved it. */
+  String obstacles() {
+    List<String> sentences = new ArrayList<>();
+    for (int slot = 0; slot < slots.size(); slot++) {
+      NodeId node = replicas.primaries().get(slot);
+      if (slots.get(slot) instanceof Denied denied) sentences.add(node + " " + denied.text());
+      else if (slots.get(slot) instanceof Awaited && canBeGranted())
+        sentences.add(node + " does not respond");
+    }
+    return String.join(", ", sentences);
+  }
+
+  private static boolean grants(Vote vote) {
+    return vote instanceof Vote.Promised || vote instanceof Vote.Accepted;
+  }
+}

@@ -1,0 +1,42 @@
+package io.gramme.request.coordination;
+
+import io.gramme.core.model.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Selects the fallbacks of a request: the first 2N reachable nodes of the preference list.
+ *
+ * <p>A ring may have hundreds of nodes, and a forwarded write contains its plan. With 2N fallbacks,
+ * every primary may be unreachable and the first fallback of each may reject the write. After that
+ * the coordinator stores the hint itself. Unreachable nodes do not count, so an isolated node
+ * always selects itself.
+ *
+ * @param primaries primaries of the key, in the order of the preference list
+ * @param fallbacks all other nodes, in the same order
+ */
+record FallbackSelection(List<NodeId> primaries, List<NodeId> fallbacks) {
+
+  private static final int PER_PRIMARY = 2;
+
+  /** Whether the request can contain all fallbacks, reachable or not. */
+  boolean isWithinLimit() {
+    return fallbacks.size() <= PER_PRIMARY * primaries.size();
+  }
+
+  /**
+   * The selected fallbacks.
+   *
+   * @param reachable the reachable nodes, including this one
+   */
+  List<NodeId> firstReachable(Set<NodeId> reachable) {
+    int max = PER_PRIMARY * primaries.size();
+    List<NodeId> selected = new ArrayList<>(max);
+    for (NodeId fallback : fallbacks) {
+      if (selected.size() == max) break;
+      if (reachable.contains(fallback)) selected.add(fallback);
+    }
+    return selected;
+  }
+}

@@ -1,0 +1,77 @@
+package io.gramme.request.coordination;
+
+import io.gramme.core.causality.Context;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Token;
+import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.model.NodeId;
+import java.util.List;
+
+/** The outcome of a read. */
+public sealed interface ReadOutcome {
+
+  /**
+   * The outcome with tombstones in place of values that have expired.
+   *
+   * @param nowMillis milliseconds since 1970
+   */
+  default ReadOutcome asOf(long nowMillis) {
+    return this;
+  }
+
+  /**
+   * The key has versions, possibly only tombstones.
+   *
+   * @param siblings at least one version; {@link Siblings#isDeleted()} if all are tombstones
+   * @param context covers all siblings
+   * @param holders fallbacks that returned hints which the answering primaries lack
+   */
+  record Found(Siblings siblings, Context context, List<NodeId> holders) implements ReadOutcome {
+
+    public Found {
+      holders = List.copyOf(holders);
+    }
+
+    /** Versions that primaries store. */
+    public Found(Siblings siblings, Context context) {
+      this(siblings, context, List.of());
+    }
+
+    /** The outcome with another form of the same versions. */
+    public Found showing(Siblings shown) {
+      return new Found(shown, context, holders);
+    }
+
+    /** The token for reads that must not return less. */
+    public Token token() {
+      return Token.of(siblings, context, holders);
+    }
+
+    /**
+     * The context for the write that this read precedes. A copy of the request may run late, and
+     * must not replace what was written after another copy.
+     *
+     * @param identity identity that the client has fixed, or {@link WriteIdentity#NONE}
+     */
+    public Context contextFor(WriteIdentity identity) {
+      if (identity.isNone()) return context;
+      if (siblings.dataType().isPresent())
+        return siblings.seen().marks().contains(identity) ? Context.NONE : context;
+      Siblings earlier = siblings.before(identity.time());
+      return earlier.size() == siblings.size()
+          ? context
+          : new Context(earlier.context(), context.fastest());
+    }
+
+    @Override
+    public ReadOutcome asOf(long nowMillis) {
+      Siblings then = siblings.asOf(nowMillis);
+      return then == siblings ? this : showing(then);
+    }
+  }
+
+  /** Enough replicas confirm that the key was never written, or that its tombstones were reaped. */
+  record NotFound() implements ReadOutcome {}
+
+  record Refused(Refusal why) implements ReadOutcome {}
+}

@@ -1,0 +1,98 @@
+package io.gramme.request.coordination;
+
+import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.model.Lifetime;
+import io.gramme.core.quorum.Quorum;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The options of one write. The bucket defines those that are {@link Quorum#DEFAULT}.
+ *
+ * @param w number of replicas that must acknowledge
+ * @param pw number of primaries that must acknowledge
+ * @param dw number of replicas that must store the write durably; a number in the request makes
+ *     that many replicas sync it to disk (the paper's durable write, Dynamo §6.1)
+ * @param nodeConfirms number of distinct nodes that must acknowledge
+ * @param syncOnWrite replicas that sync to disk before they acknowledge
+ * @param timeout time until the client receives a refusal
+ * @param lifetime time until the value expires; no effect on a delete
+ * @param identity time and name that the client has fixed; {@link WriteIdentity#NONE} lets this
+ *     node fix them
+ * @param trace receives the events of the write; {@link Trace#NONE} for no explanation
+ */
+public record WriteOptions(
+    Quorum w,
+    Quorum pw,
+    Quorum dw,
+    Quorum nodeConfirms,
+    SyncOnWrite syncOnWrite,
+    Duration timeout,
+    Lifetime lifetime,
+    WriteIdentity identity,
+    Trace trace) {
+
+  /** The replicas that sync to disk before they acknowledge. */
+  public enum SyncOnWrite {
+    /** The bucket decides. */
+    DEFAULT,
+    /** The bucket's durability decides. */
+    BACKEND,
+    /** The coordinating replica. */
+    ONE,
+    /** Every replica. */
+    ALL;
+
+    /** Parses {@code default}, {@code backend}, {@code one} or {@code all}. */
+    public static Optional<SyncOnWrite> parse(String text) {
+      return switch (text) {
+        case "default" -> Optional.of(DEFAULT);
+        case "backend" -> Optional.of(BACKEND);
+        case "one" -> Optional.of(ONE);
+        case "all" -> Optional.of(ALL);
+        default -> Optional.empty();
+      };
+    }
+  }
+
+  /** Options with the bucket's lifetime and without an explanation. */
+  public WriteOptions(
+      Quorum w,
+      Quorum pw,
+      Quorum dw,
+      Quorum nodeConfirms,
+      SyncOnWrite syncOnWrite,
+      Duration timeout) {
+    this(
+        w,
+        pw,
+        dw,
+        nodeConfirms,
+        syncOnWrite,
+        timeout,
+        Lifetime.DEFAULT,
+        WriteIdentity.NONE,
+        Trace.NONE);
+  }
+
+  /** The options with another timeout. */
+  public WriteOptions within(Duration other) {
+    return new WriteOptions(w, pw, dw, nodeConfirms, syncOnWrite, other, lifetime, identity, trace);
+  }
+
+  /** The options with another lifetime. */
+  public WriteOptions lasting(Lifetime other) {
+    return new WriteOptions(w, pw, dw, nodeConfirms, syncOnWrite, timeout, other, identity, trace);
+  }
+
+  /** Options that leave everything to the bucket. */
+  public static WriteOptions defaults(Duration timeout) {
+    return new WriteOptions(
+        Quorum.DEFAULT,
+        Quorum.DEFAULT,
+        Quorum.DEFAULT,
+        Quorum.DEFAULT,
+        SyncOnWrite.DEFAULT,
+        timeout);
+  }
+}

@@ -1,9 +1,0 @@
-package io.gramme.ring;
-
-/** The progress of a node that gains a partition. Each mark implies the one before. */
-public enum TransferMark {
-  /** The node has compared the partition with all old replicas and stores all their keys. */
-  READY,
-  /** The node has compared again with each old replica after that replica was fenced. */
-  COMPLETE
-}

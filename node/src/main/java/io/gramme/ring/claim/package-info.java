@@ -1,7 +1,0 @@
-/**
- * The assignment of partitions to members.
- *
- * <p>Main type: {@link io.gramme.ring.claim.Claim}. Rule: the same members and the same previous
- * layout result in the same assignment on every node.
- */
-package io.gramme.ring.claim;

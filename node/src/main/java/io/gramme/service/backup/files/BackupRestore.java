@@ -1,0 +1,178 @@
+package io.gramme.service.backup.files;
+
+import io.gramme.service.backup.files.BackupManifest.Entry;
+import io.gramme.storage.BootId;
+import io.gramme.storage.FirstStart;
+import io.gramme.storage.Identity;
+import io.gramme.storage.ReapMarkFile;
+import io.gramme.storage.engine.DirectoryRefusedException;
+import io.gramme.storage.engine.EngineKind;
+import io.gramme.storage.engine.EngineMarker;
+import io.gramme.storage.engine.FolderInspection;
+import io.gramme.storage.files.DurableFile;
+import io.gramme.storage.files.DurableFolder;
+import io.gramme.storage.files.FileBytes;
+import io.gramme.storage.files.FileOwner;
+import io.gramme.storage.files.FileThrottle;
+import io.gramme.storage.files.OwnerOnly;
+import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.journal.JournalCopy;
+import io.gramme.storage.journal.PartialMark;
+import io.gramme.storage.records.PendingRepairs;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Restores a data directory from a backup, while no process uses it.
+ *
+ * <p>The restored directory has a new id and a new incarnation, so no dot is used twice. Its start
+ * count exceeds all earlier ones, so peers accept it as the latest. A full repair is pending, so
+ * its "not found" does not count until it was compared with its peers. Its users and bucket
+ * properties may be outdated, so the journal has a {@link PartialMark}.
+ *
+ * <p>The identity is written last. The node does not start on a database without an identity, so a
+ * partial restore is never used.
+ *
+ * @param manifest the manifest file of the backup
+ * @param root the data directory, which must be empty or missing; see {@link RestoreTarget}
+ */
+public record BackupRestore(Path manifest, Path root) {
+
+  /**
+   * Restores the directory, and verifies every file.
+   *
+   * @param randomness supplies 64 random bits
+   * @param now the wall clock
+   * @param listener receives the number of bytes of each copy
+   * @return the manifest of the backup
+   * @throws DirectoryRefusedException if the backup is incomplete or has an unknown format, or the
+   *     directory is not empty; nothing has changed then
+   * @throws StorageFailedException if a disk fails or is full; the restored files are deleted then
+   */
+  public BackupManifest restore(LongSupplier randomness, Instant now, LongConsumer listener) {
+    BackupManifest backup = BackupManifest.read(manifest);
+    BackupRepository repository = BackupRepository.of(manifest);
+    try {
+      BackupCheck.requireComplete(backup, repository);
+      RestoreTarget target = RestoreTarget.prepare(root);
+      requireRoom(backup);
+      try {
+        new DurableFile(target.marker()).replace(backup.name() + "\n");
+        for (Entry file : backup.files()) restoreFile(backup, repository, file, listener);
+        requireUsable(backup);
+        requireRepair(backup, startCount(backup, now));
+        ReapMarkFile.create(root);
+        new PartialMark(root).setRestored();
+        writeIdentity(root.resolve("hints"), backup, startCount(backup, now), randomness);
+        for (Path each : target.entries()) syncFolders(each);
+        writeIdentity(root, backup, startCount(backup, now), randomness);
+        target.handOver();
+        Files.delete(target.marker());
+        new DurableFolder(root).sync();
+      } catch (IOException | RuntimeException | Error e) {
+        target.clear();
+        throw e;
+      }
+      return backup;
+    } catch (IOException e) {
+      throw new StorageFailedException("restoring " + root + ": " + FileOwner.explain(e, root), e);
+    }
+  }
+
+  /**
+   * Lets the restored node serve with the users and bucket properties of its backup, without a
+   * confirmation by a member. No member has later ones after a restore of all nodes.
+   *
+   * @throws StorageFailedException if the disk fails
+   */
+  public void trustJournal() {
+    try {
+      new PartialMark(root).clear();
+    } catch (IOException e) {
+      throw new StorageFailedException("restoring " + root + ": " + e, e);
+    }
+  }
+
+  private static int startCount(BackupManifest backup, Instant now) {
+    return Math.max(backup.origin().startCount(), new FirstStart(now).count());
+  }
+
+  private void requireRoom(BackupManifest backup) throws IOException {
+    FileStore disk = Files.getFileStore(root);
+    if (disk.getUsableSpace() < backup.bytes())
+      throw new StorageFailedException(
+          root
+              + " has "
+              + disk.getUsableSpace()
+              + " free bytes, but the backup needs "
+              + backup.bytes());
+  }
+
+  private void restoreFile(
+      BackupManifest backup, BackupRepository repository, Entry file, LongConsumer listener)
+      throws IOException {
+    Path source = repository.fileOf(file.sha256());
+    Path target = root.resolve(file.path());
+    Files.createDirectories(target.getParent());
+    FileThrottle throttle = new FileThrottle(() -> Long.MAX_VALUE, listener, () -> false);
+    FileBytes.Sum sum = new FileBytes(source).copyTo(target, throttle);
+    if (!sum.sha256().equals(file.sha256()))
+      throw BackupCheck.refusal(backup, List.of(BackupRepository.changed(file, source)));
+  }
+
+  /** Checks that each database contains all files that its manifest names. */
+  private void requireUsable(BackupManifest backup) throws IOException {
+    for (String each : List.of("db", "hints/db", JournalCopy.JOURNAL)) {
+      Path folder = root.resolve(each);
+      if (!Files.isDirectory(folder)) continue;
+      // The journal has no marker, and both libraries of LevelDB write the same kinds of files.
+      EngineKind kind = new EngineMarker(folder).read().orElse(EngineKind.LEVELDB_JAVA);
+      Optional<FolderInspection.Damage> damage =
+          new FolderInspection(folder, kind, false, false).damage();
+      if (damage.isPresent())
+        throw BackupCheck.refusal(backup, List.of(each + ": " + damage.get().what()));
+    }
+  }
+
+  private void requireRepair(BackupManifest backup, int startCount) throws IOException {
+    new PendingRepairs(root.resolve("owed-repairs"))
+        .add(startCount + 1, "the store was restored from the backup " + backup.name());
+  }
+
+  private static void writeIdentity(
+      Path directory, BackupManifest backup, int startCount, LongSupplier randomness)
+      throws IOException {
+    OwnerOnly.createDirectory(directory);
+    new DurableFolder(directory).sync();
+    new Identity(
+            backup.format(),
+            backup.origin().node(),
+            newId(randomness),
+            startCount,
+            newId(randomness),
+            false,
+            false,
+            BootId.readFrom(BootId.LINUX))
+        .writeTo(new DurableFile(directory.resolve("identity")));
+  }
+
+  private static void syncFolders(Path top) throws IOException {
+    try (Stream<Path> all = Files.walk(top)) {
+      for (Path folder : all.filter(Files::isDirectory).toList()) new DurableFolder(folder).sync();
+    }
+  }
+
+  private static long newId(LongSupplier randomness) {
+    long newId = randomness.getAsLong();
+    while (newId == 0) newId = randomness.getAsLong();
+    return newId;
+  }
+}

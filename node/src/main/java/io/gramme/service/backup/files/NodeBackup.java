@@ -1,0 +1,232 @@
+package io.gramme.service.backup.files;
+
+import io.gramme.service.backup.files.BackupManifest.Entry;
+import io.gramme.service.backup.files.BackupManifest.Origin;
+import io.gramme.service.backup.files.BackupManifest.RingInfo;
+import io.gramme.storage.DataDirectory;
+import io.gramme.storage.DirectoryLock;
+import io.gramme.storage.Identity;
+import io.gramme.storage.engine.DirectoryRefusedException;
+import io.gramme.storage.files.DurableFile;
+import io.gramme.storage.files.DurableFolder;
+import io.gramme.storage.files.FileOwner;
+import io.gramme.storage.files.FileThrottle;
+import io.gramme.storage.files.OwnerOnly;
+import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.journal.JournalCopy;
+import io.gramme.storage.records.DatabaseSnapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Makes a backup of a running node.
+ *
+ * <p>First it links the files of the journal, then of the hints, then of the records, in a folder
+ * beside them. In this order, no transfer mark in the journal claims records that the backup lacks.
+ * Then it copies the files at a limited speed. Files that an earlier backup contains are not copied
+ * again. The manifest is written last.
+ *
+ * @param root the path of the data directory
+ * @param directory the open data directory
+ * @param hints the open directory of the hints, in the folder {@code hints} of the root
+ * @param repository the target
+ */
+public record NodeBackup(
+    Path root, DataDirectory directory, DataDirectory hints, BackupRepository repository) {
+
+  /**
+   * The options of a backup.
+   *
+   * @param ringInfo the current ring
+   * @param backups the number of backups that stay, with this one, at least 1
+   * @param bytesPerSecond the current maximum speed of reading files, at least 1
+   * @param isNewRing whether the ring was created while the node ran. Then its empty start has lost
+   *     no records, although its first full repair may be pending
+   * @param run see {@link BackupManifest#run}
+   */
+  public record Options(
+      RingInfo ringInfo,
+      int backups,
+      LongSupplier bytesPerSecond,
+      boolean isNewRing,
+      Optional<Instant> run) {
+
+    public Options {
+      if (backups < 1)
+        throw new IllegalArgumentException("backups is " + backups + ", must be at least 1");
+    }
+
+    /** The options of a single backup, in a ring that existed before the node started. */
+    public Options(RingInfo ringInfo, int backups, LongSupplier bytesPerSecond) {
+      this(ringInfo, backups, bytesPerSecond, false, Optional.empty());
+    }
+  }
+
+  /**
+   * The progress of a backup.
+   *
+   * @param files the number of files in the repository
+   * @param totalFiles the number of all files, 0 until it is known
+   * @param bytes the bytes that were read or copied; each file is read once, and then either copied
+   *     or compared
+   * @param totalBytes the estimated final value of {@code bytes}
+   * @param written the bytes that were added to the repository
+   */
+  public record Progress(int files, int totalFiles, long bytes, long totalBytes, long written) {
+
+    public static final Progress NONE = new Progress(0, 0, 0, 0, 0);
+  }
+
+  /**
+   * The result of a backup.
+   *
+   * @param written the bytes that were added to the repository
+   * @param writesPausedMicros the maximum pause of writes to records or hints
+   * @param compactionsPausedMicros the maximum pause of compactions
+   * @param pruned the number of deleted old backups
+   */
+  public record Result(
+      BackupManifest manifest,
+      long written,
+      long writesPausedMicros,
+      long compactionsPausedMicros,
+      int pruned) {}
+
+  private static final String STAGING = "backup-staging";
+  private static final String FAILED_WRITES = "failed-writes";
+
+  /**
+   * Makes the backup, and returns when it is complete on disk. The call blocks.
+   *
+   * @param takenMillis the current time, in milliseconds since 1970
+   * @param listener receives the progress
+   * @param stopped whether to stop
+   * @throws DirectoryRefusedException if a backup is impossible now: the node uses the memory
+   *     engine, it has found damage, or another backup is active
+   * @throws io.gramme.storage.engine.StoreDamagedException if the copy finds damage
+   * @throws StorageFailedException if a disk fails or is full, or the backup was stopped. Earlier
+   *     backups are unchanged, and this one has no manifest.
+   */
+  public Result run(
+      Options options, long takenMillis, Consumer<Progress> listener, BooleanSupplier stopped) {
+    if (!directory.engineKind().isLasting())
+      throw new DirectoryRefusedException(
+          "the node uses the memory engine, which has no files to back up. Use a LevelDB or RocksDB"
+              + " engine");
+    if (directory.isSuspect() || hints.isSuspect())
+      throw new DirectoryRefusedException(
+          "the data directory is damaged. Restart the node, which repairs its data, and repeat the"
+              + " backup");
+    DurableFolder staging = new DurableFolder(root.resolve(STAGING));
+    try {
+      OwnerOnly.createDirectory(repository.folder());
+      DirectoryLock lock = DirectoryLock.take(repository.folder());
+      try {
+        OwnerOnly.restrict(repository.folder());
+        repository.prepare();
+        staging.delete();
+        return run(options, takenMillis, staging.path(), listener, stopped);
+      } finally {
+        staging.delete();
+        lock.close();
+      }
+    } catch (IOException e) {
+      throw new StorageFailedException(
+          "backing up to " + repository.folder() + ": " + FileOwner.explain(e, repository.folder()),
+          e);
+    }
+  }
+
+  private Result run(
+      Options options,
+      long takenMillis,
+      Path staging,
+      Consumer<Progress> listener,
+      BooleanSupplier stopped)
+      throws IOException {
+    boolean isFounder = options.isNewRing() && directory.isEmptied();
+    Origin origin =
+        new Origin(
+            directory.nodeId(),
+            directory.directoryId(),
+            directory.incarnation(),
+            directory.startCount(),
+            !isFounder && !directory.pendingRepairs().isEmpty());
+    OwnerOnly.createDirectory(staging);
+    new JournalCopy(root).copyTo(staging);
+    DatabaseSnapshot.PauseTimes ofHints =
+        hints.copyDatabase(staging.resolve("hints").resolve("db"));
+    DatabaseSnapshot.PauseTimes ofRecords = directory.copyDatabase(staging.resolve("db"));
+    if (Files.exists(root.resolve(FAILED_WRITES)))
+      Files.copy(root.resolve(FAILED_WRITES), staging.resolve(FAILED_WRITES));
+    RepositoryCopy shelving = new RepositoryCopy(staging, listener);
+    List<Entry> files = shelving.all(options.bytesPerSecond(), stopped);
+    // The format never falls, so after the copies it covers all that they contain.
+    int format =
+        BackupManifest.formatOf(
+            Identity.readFrom(new DurableFile(root.resolve("identity"))).format());
+    BackupManifest manifest =
+        new BackupManifest(format, origin, options.ringInfo(), takenMillis, options.run(), files);
+    repository.publish(manifest);
+    int pruned = repository.prune(manifest, options.backups());
+    return new Result(
+        manifest,
+        shelving.written,
+        micros(Math.max(ofHints.writesPausedNanos(), ofRecords.writesPausedNanos())),
+        micros(Math.max(ofHints.compactionsPausedNanos(), ofRecords.compactionsPausedNanos())),
+        pruned);
+  }
+
+  private static long micros(long nanos) {
+    return TimeUnit.NANOSECONDS.toMicros(nanos);
+  }
+
+  /** Copies the linked files to the repository. */
+  private final class RepositoryCopy {
+
+    private final Path staging;
+    private final Consumer<Progress> listener;
+    private final List<Path> sources;
+    private final List<Entry> done = new ArrayList<>();
+    private long bytes;
+    private long totalBytes;
+    private long written;
+
+    RepositoryCopy(Path staging, Consumer<Progress> listener) throws IOException {
+      this.staging = staging;
+      this.listener = listener;
+      try (Stream<Path> all = Files.walk(staging)) {
+        sources = all.filter(Files::isRegularFile).sorted().toList();
+      }
+      for (Path each : sources) totalBytes += 2 * Files.size(each);
+    }
+
+    List<Entry> all(LongSupplier bytesPerSecond, BooleanSupplier stopped) throws IOException {
+      FileThrottle throttle = new FileThrottle(bytesPerSecond, this::onRead, stopped);
+      for (Path each : sources) {
+        String path = staging.relativize(each).toString().replace('\\', '/');
+        BackupRepository.StoredFile storedFile = repository.put(path, each, throttle);
+        done.add(storedFile.entry());
+        written += storedFile.written();
+        onRead(0);
+      }
+      return done;
+    }
+
+    private void onRead(long read) {
+      bytes += read;
+      long total = Math.max(bytes, totalBytes);
+      listener.accept(new Progress(done.size(), sources.size(), bytes, total, written));
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.gramme.service.overview.findings;
+
+import io.gramme.documents.overview.Move;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state of a cluster at one moment.
+ *
+ * @param nowMillis the time, in milliseconds since 1970
+ * @param members all members; without a ring, only the responding node
+ * @param ring empty without a ring
+ * @param moves the transfers in progress
+ * @param staged the staged changes that are not committed
+ * @param commandLine the command line of the operator
+ */
+public record ClusterState(
+    long nowMillis,
+    List<MemberState> members,
+    Optional<RingHealth> ring,
+    List<Move> moves,
+    Staged staged,
+    CommandLine commandLine) {
+
+  public ClusterState {
+    members = List.copyOf(members);
+    moves = List.copyOf(moves);
+  }
+
+  /**
+   * The staged changes.
+   *
+   * @param changes one text per change
+   * @param sinceMillis the time of the first, in milliseconds since 1970
+   */
+  public record Staged(List<String> changes, long sinceMillis) {
+
+    public static final Staged NONE = new Staged(List.of(), 0);
+
+    public Staged {
+      changes = List.copyOf(changes);
+    }
+  }
+
+  /** Whether no member reports failed or slow requests, or a disk that causes them. */
+  boolean areClientsWell() {
+    return new ExperienceFindings(this).problems().isEmpty()
+        && members.stream().noneMatch(member -> member.report().rejectsWrites());
+  }
+
+  /** Whether it is still unknown if the responding node has a ring. */
+  boolean isStarting() {
+    return members.stream().anyMatch(member -> member.report().isReadingRing());
+  }
+
+  /** The ids of the serving members that a serving member does not reach. */
+  List<String> missedBy(MemberState member) {
+    List<String> unreachable = member.report().unreachable();
+    if (unreachable.isEmpty() || !member.isServing()) return List.of();
+    return members.stream()
+        .filter(MemberState::isServing)
+        .map(MemberState::id)
+        .filter(unreachable::contains)
+        .toList();
+  }
+
+  /** The number of members whose replicas are available. */
+  int serving() {
+    return (int) members.stream().filter(MemberState::isServing).count();
+  }
+}

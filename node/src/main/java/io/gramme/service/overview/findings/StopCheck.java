@@ -1,0 +1,94 @@
+package io.gramme.service.overview.findings;
+
+import io.gramme.documents.overview.Problem;
+import io.gramme.documents.overview.StopVerdict;
+import io.gramme.service.overview.findings.FailingRequests.Affected;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides whether an operator can stop one member now, for example for an upgrade. Every bucket
+ * must keep its quorums or its majority, and no transfers, hints or enrolments may be in progress.
+ *
+ * @param node the id of the member
+ * @param isSettled whether no partition moves
+ * @param without the requests that fail without this member
+ * @param unavoidable those that also fail if all other members are healthy
+ */
+public record StopCheck(
+    ClusterState cluster,
+    String node,
+    boolean isSettled,
+    FailingRequests without,
+    FailingRequests unavoidable) {
+
+  /** The reasons against a stop; empty if there are none. */
+  List<String> reasons() {
+    List<String> reasons = new ArrayList<>();
+    for (String clause : without.clauses()) reasons.add("Without " + node + ", " + clause + ".");
+    reasons.addAll(passingReasons());
+    return reasons;
+  }
+
+  /** The reasons that end by themselves, or with a repair. */
+  private List<String> passingReasons() {
+    List<String> reasons = new ArrayList<>();
+    if (cluster.isStarting()) reasons.add(node + " is starting. Repeat this check.");
+    if (!isSettled) reasons.add("Transfers are in progress.");
+    for (MemberState member : cluster.members()) addReasons(reasons, member);
+    // An enrolment needs all other replicas, and the stopped one may not return.
+    cluster
+        .ring()
+        .map(RingHealth::votes)
+        .filter(votes -> !List.of(node).containsAll(votes.enrolling()))
+        .ifPresent(votes -> reasons.add(votes.sentence()));
+    // A restart can be the repair of a problem that only this member has.
+    for (Problem problem : new ExperienceFindings(cluster).problems())
+      if (!problem.members().equals(List.of(node))) reasons.add(problem.text());
+    return reasons;
+  }
+
+  /** A replica that still lacks data must not be the only one that remains. */
+  private void addReasons(List<String> reasons, MemberState member) {
+    if (member.isServing() && member.report().isEmpty() && !member.isEarlier())
+      reasons.add(member.id() + " has not reported its state in time. Repeat this check.");
+    Count hints = new Count(member.hintsWaiting(), "hint");
+    if (hints.number() > 0)
+      reasons.add(hints + hints.verb(" waits", " wait") + " for " + member.id() + ".");
+    Count repairs = new Count(member.report().hints().pendingRanges(), "partition");
+    if (repairs.number() > 0)
+      reasons.add(member.id() + " has " + repairs + " to repair with other members.");
+    Count unverified = new Count(member.report().unverified().partitions(), "unverified partition");
+    if (unverified.number() > 0 && !member.id().equals(node))
+      reasons.add(member.id() + " has " + unverified + ".");
+  }
+
+  List<String> warnings() {
+    if (unavoidable.isEmpty()) return List.of();
+    return List.of(
+        "Requests for some keys fail during every stop of "
+            + node
+            + " in "
+            + unavoidable.names()
+            + ". "
+            + remedy()
+            + ", or accept it with upgrade-check --accept-failures.");
+  }
+
+  private String remedy() {
+    if (!unavoidable.hasConsistentTypes()) return "Change their properties";
+    boolean hasOthers = !unavoidable.affected().stream().allMatch(Affected::isConsistent);
+    return "A consistent key needs three replicas to tolerate a stop. Add members if the ring has"
+        + " fewer"
+        + (hasOthers ? ", and change the properties of the other buckets" : "");
+  }
+
+  /** The result of the check. */
+  public StopVerdict verdict() {
+    List<String> reasons = reasons();
+    boolean canStopWithFailures = without.equals(unavoidable) && passingReasons().isEmpty();
+    return new StopVerdict(
+        reasons.isEmpty(), Optional.of(canStopWithFailures), reasons, warnings());
+  }
+}

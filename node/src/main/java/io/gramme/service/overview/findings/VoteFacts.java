@@ -1,0 +1,40 @@
+package io.gramme.service.overview.findings;
+
+import java.util.List;
+
+/**
+ * The replicas that do not vote on consistent keys, apart from those of members that are down.
+ *
+ * @param enrolling the ids of the serving members that do not vote in some of their partitions
+ * @param partitions the number of partitions in which one of them does not vote
+ * @param awaited the ids of the members that one of them needs for its enrolment, and does not
+ *     reach
+ * @param paused the ids of those whose enrolment is the end of a paused transfer
+ * @param afterRemoval the requests that fail because a quorum group consists of removed members
+ */
+public record VoteFacts(
+    List<String> enrolling,
+    int partitions,
+    List<String> awaited,
+    List<String> paused,
+    FailingRequests afterRemoval) {
+
+  /** Every replica votes, or no consistent type exists. */
+  public static final VoteFacts NONE =
+      new VoteFacts(List.of(), 0, List.of(), List.of(), FailingRequests.NONE);
+
+  public VoteFacts {
+    enrolling = List.copyOf(enrolling);
+    awaited = List.copyOf(awaited);
+    paused = List.copyOf(paused);
+  }
+
+  /** For example {@code n2 does not vote yet in 64 partitions.} */
+  String sentence() {
+    return Names.first(enrolling)
+        + (enrolling.size() == 1 ? " does" : " do")
+        + " not vote yet in "
+        + new Count(partitions, "partition")
+        + ".";
+  }
+}

@@ -1,9 +1,0 @@
-/**
- * The replica of one partition on one node.
- *
- * <p>Main types: {@link io.gramme.vnode.VnodeProtocol} (the messages), {@link
- * io.gramme.vnode.Vnode} (the actor), {@link io.gramme.vnode.RecordRules} (its decisions), {@link
- * io.gramme.vnode.Voter} (its votes on consistent keys). Only the vnode of a partition accesses its
- * store. It acknowledges a write only after the store has it with the requested durability.
- */
-package io.gramme.vnode;

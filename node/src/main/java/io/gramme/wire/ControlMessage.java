@@ -1,4 +1,0 @@
-package io.gramme.wire;
-
-/** Marks a rare message between nodes, or a journalled event. Jackson writes it as CBOR. */
-public interface ControlMessage {}

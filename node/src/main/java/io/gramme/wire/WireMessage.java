@@ -1,4 +1,0 @@
-package io.gramme.wire;
-
-/** Marks a frequent message between nodes. It has its own binary format. */
-public interface WireMessage {}

@@ -1,8 +1,0 @@
-/**
- * Serializers of the messages between nodes, and their batches.
- *
- * <p>Main types: {@link io.gramme.wire.WireMessage} for frequent messages (binary, with a {@link
- * io.gramme.wire.Format} each), {@link io.gramme.wire.ControlMessage} for rare messages (Jackson
- * CBOR). Rule: any other message stays inside its node.
- */
-package io.gramme.wire;

@@ -1,0 +1,168 @@
+package io.gramme.cluster.liveness;
+
+import static io.gramme.cluster.ringstate.Nodes.ANN;
+import static io.gramme.cluster.ringstate.Nodes.BOB;
+import static io.gramme.cluster.ringstate.Nodes.CAT;
+import static io.gramme.cluster.ringstate.Nodes.DAN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.ReapMark;
+import io.gramme.core.ring.RingId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class DiskCheckTest {
+
+  private static final PeerEndpoints RING =
+      new PeerEndpoints(
+          RingId.NONE, 1, 3, Map.of(BOB, "bob:8098", CAT, "cat:8098"), Map.of(), true);
+
+  @Test
+  void setsDataAsideThatIsOlderThanAReapedDelete() {
+    MemoryDisk disk = new MemoryDisk(new ReapMark(4, 4));
+    assertThat(check(disk).mayUsePeers(List.of(current(BOB), current(CAT)), RING)).isFalse();
+    assertThat(disk.setAsideReason()).contains("reap mark 4").contains("agreed on 7");
+    assertThat(disk.isServing()).isFalse();
+  }
+
+  /** The node continues to answer probes until its actors have ended. */
+  @Test
+  void requestsToSetDataAsideOnce() {
+    MemoryDisk disk = new MemoryDisk(new ReapMark(4, 4));
+    DiskCheck check = check(disk);
+    for (int i = 0; i < 3; i++)
+      assertThat(check.mayUsePeers(List.of(current(BOB)), RING)).isFalse();
+    assertThat(disk.requests()).isOne();
+  }
+
+  @Test
+  void keepsCurrentData() {
+    MemoryDisk disk = new MemoryDisk(new ReapMark(7, 6));
+    assertThat(check(disk).mayUsePeers(List.of(current(BOB)), RING)).isTrue();
+    assertThat(disk.setAsideReason()).isEmpty();
+    assertThat(disk.isServing()).isTrue();
+    assertThat(disk.mark()).isEqualTo(new ReapMark(7, 7));
+  }
+
+  @Test
+  void newOrRestoredDirectoryStoresMarkOfRing() {
+    MemoryDisk disk = new MemoryDisk(ReapMark.NEW);
+    assertThat(check(disk).mayUsePeers(List.of(current(BOB)), RING)).isTrue();
+    assertThat(disk.mark()).isEqualTo(new ReapMark(7, 7));
+  }
+
+  /** Otherwise a copy of it from before the first reaping would look like a new directory. */
+  @Test
+  void newDirectoryHasMarkWhenNodeBecomesMember() {
+    MemoryDisk disk = new MemoryDisk(ReapMark.NEW);
+    assertThat(check(disk).mayUsePeers(List.of(answer(BOB, ReapMark.NEW, true)), RING)).isTrue();
+    assertThat(disk.mark()).isEqualTo(new ReapMark(1, 0));
+  }
+
+  /** The mark of the ring may be higher than the first one. */
+  @Test
+  void newDirectoryHasNoMarkBeforeFirstAnswer() {
+    MemoryDisk disk = new MemoryDisk(ReapMark.NEW);
+    for (int i = 0; i < 3; i++) assertThat(check(disk).mayUsePeers(List.of(), RING)).isTrue();
+    assertThat(disk.mark()).isEqualTo(ReapMark.NEW);
+  }
+
+  /** For example after a restore of all nodes from snapshots of different times. */
+  @Test
+  void keepsDataWhenAnotherMemberIsOutdatedToo() {
+    MemoryDisk disk = new MemoryDisk(new ReapMark(4, 4));
+    ProbeAnswer older = answer(BOB, new ReapMark(5, 5), false);
+    assertThat(check(disk).mayUsePeers(List.of(older, current(CAT)), RING)).isTrue();
+    assertThat(disk.setAsideReason()).isEmpty();
+    assertThat(disk.mark().stored()).isEqualTo(7);
+  }
+
+  @Test
+  void keepsDataWhileAnotherMemberIsEmpty() {
+    MemoryDisk disk = new MemoryDisk(new ReapMark(4, 4));
+    ProbeAnswer emptied = answer(BOB, new ReapMark(7, 7), true);
+    assertThat(check(disk).mayUsePeers(List.of(emptied, current(CAT)), RING)).isTrue();
+    assertThat(disk.setAsideReason()).isEmpty();
+  }
+
+  @Test
+  void keepsDataAfterAcknowledgedWrites() {
+    MemoryDisk disk = new MemoryDisk(new ReapMark(4, 4));
+    DiskCheck check = check(disk);
+    assertThat(check.mayUsePeers(List.of(), RING)).isTrue();
+    assertThat(disk.isServing())
+        .as("the first round may have started before the ring was read")
+        .isFalse();
+    assertThat(check.mayUsePeers(List.of(), RING)).isTrue();
+    assertThat(disk.isServing()).isTrue();
+    disk.acknowledgeWrite();
+    assertThat(check.mayUsePeers(List.of(current(BOB)), RING)).isTrue();
+    assertThat(disk.setAsideReason()).isEmpty();
+  }
+
+  @Test
+  void setsDataAsideWhenTheFirstPeerAnswersLate() {
+    MemoryDisk disk = new MemoryDisk(new ReapMark(4, 4));
+    DiskCheck check = check(disk);
+    for (int i = 0; i < 3; i++) assertThat(check.mayUsePeers(List.of(), RING)).isTrue();
+    assertThat(check.mayUsePeers(List.of(current(BOB)), RING)).isFalse();
+  }
+
+  /** The ring reaps deletes while the node is not a member. */
+  @Test
+  void comparesAgainWhenTheNodeJoinsAgain() {
+    MemoryDisk disk = new MemoryDisk(new ReapMark(6, 6));
+    DiskCheck check = check(disk);
+    assertThat(check.mayUsePeers(List.of(answer(BOB, new ReapMark(6, 6), false)), RING)).isTrue();
+    disk.takePart(false);
+    assertThat(check.mayUsePeers(List.of(current(BOB)), RING)).isTrue();
+    disk.takePart(true);
+    assertThat(check.mayUsePeers(List.of(current(BOB)), RING)).isFalse();
+  }
+
+  @Test
+  void ignoresNonMembersAndNodesWithoutMark() {
+    MemoryDisk disk = new MemoryDisk(new ReapMark(4, 4));
+    ProbeAnswer released = answer(BOB, ReapMark.UNKNOWN, false);
+    assertThat(check(disk).mayUsePeers(List.of(released, current(DAN)), RING)).isTrue();
+    assertThat(disk.mark()).isEqualTo(new ReapMark(4, 4));
+  }
+
+  @Test
+  void ignoresMemberWithOutdatedDataUntilItIsSetAside() {
+    DiskCheck check = check(new MemoryDisk(new ReapMark(7, 7)));
+    assertThat(check.isOutdated(answer(BOB, new ReapMark(4, 4), false), RING)).isTrue();
+    assertThat(check.isOutdated(answer(BOB, ReapMark.NEW, false), RING)).isFalse();
+    assertThat(check.isOutdated(answer(BOB, ReapMark.UNKNOWN, false), RING)).isFalse();
+    assertThat(check.isOutdated(answer(DAN, new ReapMark(4, 4), false), RING)).isFalse();
+  }
+
+  private static DiskCheck check(OwnDisk disk) {
+    return new DiskCheck(ANN, disk);
+  }
+
+  private static ProbeAnswer current(NodeId id) {
+    return answer(id, new ReapMark(7, 7), false);
+  }
+
+  private static ProbeAnswer answer(NodeId id, ReapMark mark, boolean isEmptied) {
+    return new ProbeAnswer(
+        id,
+        1,
+        "",
+        "",
+        0,
+        id + ":8098",
+        "disk",
+        1,
+        RingId.NONE,
+        FormatVersions.OURS,
+        "",
+        Set.of(),
+        mark,
+        isEmptied);
+  }
+}

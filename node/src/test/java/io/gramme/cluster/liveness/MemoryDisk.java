@@ -1,0 +1,76 @@
+package io.gramme.cluster.liveness;
+
+import io.gramme.core.model.ReapMark;
+
+/** A disk in memory, whose state a test sets. */
+final class MemoryDisk implements OwnDisk {
+
+  private ReapMark mark;
+  private String setAside = "";
+  private int requests;
+  private boolean isServing;
+  private boolean isParticipant = true;
+  private boolean hasAcknowledgedWrites;
+
+  MemoryDisk(ReapMark mark) {
+    this.mark = mark;
+  }
+
+  void takePart(boolean now) {
+    isParticipant = now;
+  }
+
+  void acknowledgeWrite() {
+    hasAcknowledgedWrites = true;
+  }
+
+  /** The reason to set the data aside; empty if there is none. */
+  String setAsideReason() {
+    return setAside;
+  }
+
+  /** The number of requests to set the data aside. */
+  int requests() {
+    return requests;
+  }
+
+  boolean isServing() {
+    return isServing;
+  }
+
+  @Override
+  public ReapMark mark() {
+    return mark;
+  }
+
+  @Override
+  public boolean isEmptied() {
+    return false;
+  }
+
+  @Override
+  public boolean isParticipant() {
+    return isParticipant;
+  }
+
+  @Override
+  public boolean hasAcknowledgedWrites() {
+    return hasAcknowledgedWrites;
+  }
+
+  @Override
+  public void serve() {
+    isServing = true;
+  }
+
+  @Override
+  public void follow(ReapMark higher) {
+    mark = mark.merge(higher);
+  }
+
+  @Override
+  public void setAside(String reason) {
+    setAside = reason;
+    requests++;
+  }
+}

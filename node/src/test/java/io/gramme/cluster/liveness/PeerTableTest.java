@@ -1,0 +1,248 @@
+package io.gramme.cluster.liveness;
+
+import static io.gramme.cluster.ringstate.Nodes.ANN;
+import static io.gramme.cluster.ringstate.Nodes.BOB;
+import static io.gramme.cluster.ringstate.Nodes.CAT;
+import static io.gramme.cluster.ringstate.Nodes.DAN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.cluster.ringstate.Nodes;
+import io.gramme.core.model.Feature;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.ReapMark;
+import io.gramme.core.ring.RingId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+class PeerTableTest {
+
+  private static final PeerEndpoints RING =
+      new PeerEndpoints(
+          RingId.NONE, 3, 3, Map.of(BOB, "bob:1", CAT, "cat:1"), Map.of(DAN, "dan:1"), true);
+  private static final PeerTable TABLE = PeerTable.NONE.withEndpoints(RING);
+
+  /** With dan, who answers. */
+  private static final Set<NodeId> ROUND = Set.of(BOB, CAT, DAN);
+
+  private static final Function<PeerAddresses.Entry, ClusterReport> PRESENT =
+      entry -> ClusterReport.PRESENT;
+  private static final Function<PeerAddresses.Entry, ClusterReport> SUSPECTED =
+      entry -> ClusterReport.SUSPECTED;
+
+  @Test
+  void ignoresAnswersOfUnknownNodes() {
+    assertThat(TABLE.answered(answer(ANN, 1), 5)).isEqualTo(TABLE);
+    assertThat(TABLE.reported(new NodeStart(ANN, 7), "pekko://gramme@a:1", true)).isEqualTo(TABLE);
+    assertThat(peers(TABLE.answered(answer(BOB, 1), 5))).containsExactly(BOB);
+  }
+
+  @Test
+  void allowsBatchesAndQueriesOnlyForStartThatReportedThem() {
+    PeerTable released = TABLE.answered(answer(BOB, 1), 5);
+    PeerTable current = TABLE.answered(new ProbeAnswer(BOB, 1, address(BOB), "", 0), 5);
+    PeerTable restarted = current.reported(new NodeStart(BOB, 2), "pekko://gramme@bob:2", true);
+    assertThat(List.of(released, current, restarted))
+        .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().acceptsBatches())
+        .containsExactly(false, true, false);
+    assertThat(List.of(released, current, restarted))
+        .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().acceptsQueries())
+        .containsExactly(false, true, false);
+  }
+
+  @Test
+  void omitsIdentitiesExactlyWhileLatestStartOfPeerHasEarlierVersion() {
+    PeerTable released = TABLE.answered(answer(BOB, 1), 5);
+    PeerTable current = TABLE.answered(new ProbeAnswer(BOB, 1, address(BOB), "", 0), 5);
+    PeerTable upgraded = released.reported(new NodeStart(BOB, 20), address(BOB), true);
+    PeerTable goneBack = current.reported(new NodeStart(BOB, 20), address(BOB), false);
+    assertThat(List.of(released, current, upgraded, goneBack))
+        .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().acceptsIdentities())
+        .containsExactly(false, true, true, false);
+  }
+
+  /** Operators must see a peer with another version, but no message must reach it. */
+  @Test
+  void storesAnswerButNoAddressForOtherWireFormat() {
+    PeerTable before = TABLE.answered(answer(BOB, 1), 5);
+    ProbeAnswer unsupported = answer(BOB, 9);
+    PeerTable after = before.answered(unsupported, 6);
+    assertThat(peers(after)).isEmpty();
+    assertThat(after.lastAnswers()).containsEntry(BOB, unsupported);
+    assertThat(before.newRefusals(after)).singleElement().asString().contains("wire format 9");
+    assertThat(after.newRefusals(after.answered(unsupported, 7))).isEmpty();
+    assertThat(peers(after.reported(new NodeStart(BOB, 8), "pekko://gramme@b:1", true))).isEmpty();
+    assertThat(after.ofParticipants(List.of(unsupported))).isEmpty();
+  }
+
+  @Test
+  void removesAddressOfEarlierVersionWhenRingHasDataTypes() {
+    PeerTable before = TABLE.answered(answer(BOB, 1), 5);
+    assertThat(peers(before)).containsExactly(BOB);
+    PeerTable after = before.withFormats(FormatVersions.ours(Feature.DATA_TYPES.format()));
+    assertThat(peers(after)).isEmpty();
+    assertThat(before.newRefusals(after)).singleElement().asString().contains("upgrade it");
+  }
+
+  /** The address of a former member may belong to another ring, whose nodes have the same ids. */
+  @Test
+  void storesAnswerButNoAddressForOtherRing() {
+    RingId ours = Nodes.founded(ANN, BOB).root();
+    PeerTable table =
+        PeerTable.NONE.withEndpoints(
+            new PeerEndpoints(ours, 1, 2, Map.of(BOB, "bob:1"), Map.of(), true));
+    ProbeAnswer foreign = answer(BOB, 1, Nodes.founded(BOB).root());
+    assertThat(peers(table.answered(foreign, 5))).isEmpty();
+    assertThat(table.newRefusals(table.answered(foreign, 5)))
+        .singleElement()
+        .asString()
+        .contains("another ring");
+    assertThat(table.ofParticipants(List.of(foreign))).isEmpty();
+    assertThat(peers(table.answered(answer(BOB, 1, ours), 5))).containsExactly(BOB);
+    assertThat(peers(table.answered(answer(BOB, 1), 5))).containsExactly(BOB);
+  }
+
+  @Test
+  void guestsArePeersButDoNotCountForCluster() {
+    ProbeAnswer dan = answer(DAN, 1);
+    assertThat(peers(TABLE.answered(dan, 5))).containsExactly(DAN);
+    assertThat(TABLE.ofParticipants(List.of(dan, answer(CAT, 1)))).containsExactly(answer(CAT, 1));
+  }
+
+  @Test
+  void removesDataOfFormerPeers() {
+    PeerTable all = TABLE.answered(answer(BOB, 1), 5).answered(answer(CAT, 1), 5);
+    PeerTable fewer =
+        all.withEndpoints(
+            new PeerEndpoints(RingId.NONE, 4, 2, Map.of(CAT, "cat:1"), Map.of(), true));
+    assertThat(peers(fewer)).containsExactly(CAT);
+    assertThat(fewer.lastAnswers()).containsOnlyKeys(CAT);
+  }
+
+  @Test
+  void ringSizeIsZeroWhenNodeMayNotJoin() {
+    assertThat(TABLE.ringSize()).isEqualTo(3);
+    PeerEndpoints notAllowed =
+        new PeerEndpoints(RingId.NONE, 3, 3, RING.participants(), RING.guests(), false);
+    assertThat(TABLE.withEndpoints(notAllowed).ringSize()).isZero();
+  }
+
+  @Test
+  void probesAllMembersOfLargeRingInTurn() {
+    Map<NodeId, String> many = new HashMap<>();
+    for (int i = 0; i < 20; i++) many.put(new NodeId("n" + i), "n" + i + ":1");
+    PeerTable ring =
+        PeerTable.NONE.withEndpoints(new PeerEndpoints(RingId.NONE, 1, 21, many, Map.of(), true));
+    assertThat(ring.nodesToProbe(0, false, PRESENT, 0)).hasSize(20);
+    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), address(id), true);
+    Set<NodeId> probed = new HashSet<>();
+    for (int turn = 0; turn < 5; turn++) {
+      assertThat(ring.nodesToProbe(turn, true, PRESENT, 0)).hasSize(8);
+      probed.addAll(ring.nodesToProbe(turn, true, PRESENT, 0).keySet());
+    }
+    assertThat(probed).hasSize(20);
+  }
+
+  /** Other members monitor the peer, but only this node cannot reach it. */
+  @Test
+  void presentPeerIsUnreachableAfterTwoMissedProbes() {
+    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), address(BOB), true);
+    assertThat(table.peers(PRESENT, 9).reachable()).containsExactly(BOB);
+    PeerTable once = table.missed(ROUND, Set.of(BOB, CAT));
+    assertThat(once.peers(PRESENT, 9).reachable()).containsExactly(BOB);
+    PeerTable twice = once.missed(ROUND, Set.of(BOB));
+    assertThat(twice.peers(PRESENT, 9).reachable()).isEmpty();
+    PeerTable reportedAgain = twice.reported(new NodeStart(BOB, 1), address(BOB), true);
+    assertThat(reportedAgain.peers(PRESENT, 9).reachable()).isEmpty();
+    assertThat(twice.answered(answer(BOB, 1), 9).peers(PRESENT, 9).reachable())
+        .containsExactly(BOB);
+  }
+
+  @Test
+  void isolatedNodeDoesNotCountMissedProbes() {
+    PeerTable table = TABLE.reported(new NodeStart(BOB, 1), address(BOB), true);
+    for (int round = 0; round < 5; round++) table = table.missed(ROUND, ROUND);
+    assertThat(table.peers(PRESENT, 9).reachable()).containsExactly(BOB);
+  }
+
+  /** Another member's heartbeats can fail because of one broken connection. */
+  @Test
+  void suspectedPeerIsReachableWhileItAnswersProbes() {
+    PeerTable table = TABLE.answered(answer(BOB, 1), 4_000).after(SUSPECTED, 5_000);
+    assertThat(table.peers(SUSPECTED, 5_000).reachable()).as("an earlier answer").isEmpty();
+    PeerTable answered = table.answered(answer(BOB, 1), 5_100).after(SUSPECTED, 5_200);
+    assertThat(answered.peers(SUSPECTED, 60_000).reachable()).containsExactly(BOB);
+    PeerTable missed = answered.missed(ROUND, Set.of(BOB)).missed(ROUND, Set.of(BOB));
+    assertThat(missed.peers(SUSPECTED, 60_000).reachable()).isEmpty();
+    assertThat(missed.after(PRESENT, 61_000).peers(PRESENT, 61_000).reachable())
+        .as("all members reach it again")
+        .containsExactly(BOB);
+  }
+
+  @Test
+  void ownHeartbeatsDecideFirst() {
+    PeerTable table = TABLE.answered(answer(BOB, 1), 5);
+    assertThat(table.peers(entry -> ClusterReport.SILENT, 5).reachable()).isEmpty();
+    assertThat(table.peers(entry -> ClusterReport.ANSWERS, 1L << 40).reachable())
+        .containsExactly(BOB);
+  }
+
+  @Test
+  void probesSuspectedPeersOfLargeRingInEachRound() {
+    Map<NodeId, String> many = new HashMap<>();
+    for (int i = 0; i < 100; i++) many.put(new NodeId("n" + i), "n" + i + ":1");
+    PeerTable ring =
+        PeerTable.NONE.withEndpoints(new PeerEndpoints(RingId.NONE, 1, 101, many, Map.of(), true));
+    for (NodeId id : many.keySet()) ring = ring.reported(new NodeStart(id, 1), address(id), true);
+    NodeId suspected = new NodeId("n50");
+    Function<PeerAddresses.Entry, ClusterReport> reports =
+        entry ->
+            entry.address().equals(address(suspected))
+                ? ClusterReport.SUSPECTED
+                : ClusterReport.PRESENT;
+    for (int turn = 0; turn < 12; turn++)
+      assertThat(ring.nodesToProbe(turn, true, reports, 0))
+          .containsKey(suspected)
+          .hasSizeLessThanOrEqualTo(9);
+    PeerTable answered = ring.after(reports, 900).answered(answer(suspected, 1), 1_000);
+    assertThat(answered.nodesToProbe(0, true, reports, 2_000)).doesNotContainKey(suspected);
+    assertThat(answered.nodesToProbe(0, true, reports, 2_500)).containsKey(suspected);
+  }
+
+  private static String address(NodeId id) {
+    return "pekko://gramme@" + id + ":1";
+  }
+
+  private static Set<NodeId> peers(PeerTable peerTable) {
+    return peerTable
+        .addresses()
+        .peers((id, seen) -> new Peers.Peer(id, seen.address(), true))
+        .reachable();
+  }
+
+  private static ProbeAnswer answer(NodeId id, int wire) {
+    return answer(id, wire, RingId.NONE);
+  }
+
+  private static ProbeAnswer answer(NodeId id, int wire, RingId root) {
+    return new ProbeAnswer(
+        id,
+        1,
+        "pekko://gramme@" + id + ":1",
+        "",
+        0,
+        id + ":1",
+        "disk",
+        3,
+        root,
+        new FormatVersions(wire, 1),
+        "",
+        Set.of(),
+        ReapMark.UNKNOWN,
+        false);
+  }
+}

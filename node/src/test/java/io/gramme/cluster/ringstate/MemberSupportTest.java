@@ -1,0 +1,113 @@
+package io.gramme.cluster.ringstate;
+
+import static io.gramme.cluster.ringstate.Nodes.ANN;
+import static io.gramme.cluster.ringstate.Nodes.BOB;
+import static io.gramme.cluster.ringstate.Nodes.CAT;
+import static io.gramme.cluster.ringstate.Nodes.DAN;
+import static io.gramme.cluster.ringstate.Nodes.descriptor;
+import static io.gramme.cluster.ringstate.Nodes.founded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.cluster.liveness.FormatVersions;
+import io.gramme.cluster.liveness.ProbeAnswer;
+import io.gramme.core.model.Feature;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.ReapMark;
+import io.gramme.core.ring.RingId;
+import io.gramme.documents.Documents;
+import io.gramme.documents.NodeSelf;
+import io.gramme.service.NodeView;
+import io.gramme.service.TestViews;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Ann probes its peers. */
+class MemberSupportTest {
+
+  private static final RingRules RULES = new RingRules(descriptor(ANN, 1));
+  private static final RingState FOUNDED = founded(ANN, BOB, CAT);
+  private static final FormatVersions EARLIER = new FormatVersions(1, 1);
+
+  @Test
+  void keepsFeaturesOfMemberAfterRestartOfThisNode() {
+    RingState state = probed(FOUNDED, answer(BOB, 1, FormatVersions.OURS));
+    RingState restarted = RingState.BLANK.merge(EncodedRingDelta.of(state.history()).decoded());
+    assertThat(lacking(restarted, false)).containsExactly(CAT);
+  }
+
+  @Test
+  void gossipReachesNodeThatNeverProbedMember() {
+    RingState state = probed(FOUNDED, answer(BOB, 1, FormatVersions.OURS));
+    GossipMessage reply = GossipMessage.opening(FOUNDED).reply(state).orElseThrow();
+    assertThat(lacking(FOUNDED.merge(reply.delta()), false)).containsExactly(CAT);
+  }
+
+  @Test
+  void memberThatWentBackLacksFeatureDespiteLateAnswer() {
+    ProbeAnswer upgraded = answer(BOB, 1, FormatVersions.OURS);
+    RingState state = probed(probed(FOUNDED, upgraded), answer(BOB, 2, EARLIER));
+    assertThat(RULES.newSupport(state, List.of(upgraded))).isEmpty();
+    assertThat(lacking(state.merge(probed(FOUNDED, upgraded).everything()), true))
+        .containsExactly(BOB);
+  }
+
+  @Test
+  void unknownMemberPreventsOnlyFirstUse() {
+    assertThat(lacking(FOUNDED, false)).containsExactly(BOB, CAT);
+    assertThat(lacking(FOUNDED, true)).isEmpty();
+  }
+
+  /** Otherwise an operator could not take a right while bob has the earlier version. */
+  @Test
+  void memberThatStaysOutPreventsOnlyFirstUse() {
+    NodeView view = TestViews.create();
+    view.publishState(probed(founded(ANN, BOB), answer(BOB, 1, EARLIER, RingId.NONE)));
+    view.publishRing(view.state().ring().orElseThrow());
+    view.publishSelf(answer(ANN, 1, FormatVersions.OURS));
+    assertThat(view.membersLacking(Feature.USERS, true)).containsExactly(BOB);
+    view.publishFormat(Feature.DATA_TYPES.format());
+    assertThat(view.membersLacking(Feature.USERS, true)).isEmpty();
+    assertThat(view.membersLacking(Feature.USERS, false)).containsExactly(BOB);
+  }
+
+  @Test
+  void storesNothingForStrangersAndRepeatedAnswers() {
+    ProbeAnswer bob = answer(BOB, 1, FormatVersions.OURS);
+    List<ProbeAnswer> answers =
+        List.of(
+            bob,
+            answer(DAN, 1, FormatVersions.OURS),
+            answer(CAT, 1, FormatVersions.OURS, founded(CAT).root()));
+    assertThat(RULES.newSupport(probed(FOUNDED, bob), answers)).isEmpty();
+  }
+
+  @Test
+  void readsFeaturesOfLaterVersionsAndCertificate() {
+    Map<String, Object> formats =
+        Map.of("wire", 1, "disk", 1, "later", 1, "access", 0, "in valid", 1, "text", "1");
+    JsonNode self = Documents.tree(Map.of("formats", formats, "tls", Map.of()));
+    assertThat(FormatVersions.of(Documents.read(self, NodeSelf.class)).features())
+        .containsExactlyInAnyOrder("later", "tls");
+  }
+
+  private static Set<NodeId> lacking(RingState state, boolean isInUse) {
+    return state.support().lacking(Feature.DATA_TYPES, Set.of(BOB, CAT), isInUse);
+  }
+
+  private static RingState probed(RingState state, ProbeAnswer answer) {
+    return state.merge(RULES.newSupport(state, List.of(answer)).orElseThrow());
+  }
+
+  private static ProbeAnswer answer(NodeId id, long startCount, FormatVersions formats) {
+    return answer(id, startCount, formats, FOUNDED.root());
+  }
+
+  private static ProbeAnswer answer(
+      NodeId id, long startCount, FormatVersions formats, RingId root) {
+    return new ProbeAnswer(
+        id, startCount, "", "", 0, "", "", 1, root, formats, "", Set.of(), ReapMark.UNKNOWN, false);
+  }
+}

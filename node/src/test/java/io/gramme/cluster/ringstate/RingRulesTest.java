@@ -1,0 +1,170 @@
+package io.gramme.cluster.ringstate;
+
+import static io.gramme.cluster.ringstate.Nodes.ANN;
+import static io.gramme.cluster.ringstate.Nodes.BOB;
+import static io.gramme.cluster.ringstate.Nodes.CAT;
+import static io.gramme.cluster.ringstate.Nodes.DAN;
+import static io.gramme.cluster.ringstate.Nodes.addresses;
+import static io.gramme.cluster.ringstate.Nodes.descriptor;
+import static io.gramme.cluster.ringstate.Nodes.founded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.cluster.liveness.NodeDescriptor;
+import io.gramme.cluster.liveness.PeerEndpoints;
+import io.gramme.cluster.liveness.Peers;
+import io.gramme.cluster.liveness.Peers.Peer;
+import io.gramme.cluster.ringstate.RingRules.Accept;
+import io.gramme.cluster.ringstate.RingRules.Decision;
+import io.gramme.cluster.ringstate.RingRules.Refuse;
+import io.gramme.core.model.Member;
+import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.TransferMarks;
+import io.gramme.core.ring.plan.Change;
+import io.gramme.core.ring.plan.MembershipPlan;
+import io.gramme.core.ring.plan.PlanInputs;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class RingRulesTest {
+
+  private static final RingRules RULES = new RingRules(descriptor(ANN, 5));
+  private static final RingState STATE = founded(ANN, BOB, CAT);
+  private static final PeerAcceptance ACCEPTED = PeerAcceptance.NONE.with(BOB, "");
+
+  @Test
+  void rejectsInvalidChange() {
+    assertThat(refusal(stage(RingState.BLANK, new Change.Leave(ANN)))).contains("no ring");
+    assertThat(refusal(stage(STATE, new Change.Leave(DAN)))).contains("dan is not a member");
+    assertThat(refusal(stage(STATE, new Change.Join(Member.of(BOB))))).contains("member");
+    assertThat(refusal(stage(STATE, new Change.Join(Member.of(DAN)))))
+        .contains("the address of node dan");
+    RingState staged = merged(STATE, stageNewNode(STATE, new Change.Join(Member.of(DAN))));
+    assertThat(refusal(stageNewNode(staged, new Change.Replace(BOB, Member.of(DAN)))))
+        .contains("another staged change already adds");
+    assertThat(refusal(RULES.stageNewcomer(STATE, new Change.Leave(BOB), descriptor(DAN, 1), 9)))
+        .contains("does not add node dan");
+  }
+
+  @Test
+  void storesAddressOfNewNodeWhileItIsStaged() {
+    RingState staged = merged(STATE, stageNewNode(STATE, new Change.Join(Member.of(DAN))));
+    PeerEndpoints endpoints = RULES.endpoints(staged, ACCEPTED, AddressBook.EMPTY);
+    assertThat(endpoints.participants()).isEqualTo(Map.of(BOB, "bob:8098", CAT, "cat:8098"));
+    assertThat(endpoints.guests()).isEqualTo(Map.of(DAN, "dan:8098"));
+    RingState cleared = merged(staged, RULES.clear(staged, 10));
+    assertThat(cleared.addresses()).isEqualTo(addresses(ANN, BOB, CAT));
+  }
+
+  @Test
+  void rejectsCommitThatRunsTwiceOrAfterClear() {
+    RingState staged = merged(STATE, stage(STATE, new Change.Leave(BOB)));
+    MembershipPlan plan =
+        MembershipPlan.of(
+            staged.ring().orElseThrow(),
+            staged.staged().inOrder(),
+            new PlanInputs(new TreeMap<>(), 0));
+    RingState committed = merged(staged, RULES.commit(staged, plan, plan.id(), true, 10));
+    for (RingState later : List.of(committed, merged(staged, RULES.clear(staged, 10))))
+      assertThat(refusal(RULES.commit(later, plan, plan.id(), true, 11))).contains("outdated");
+  }
+
+  @Test
+  void rejectsInvalidNewRing() {
+    assertThat(refusal(RULES.create(RingState.BLANK, List.of(descriptor(BOB, 1)), 8, 2)))
+        .contains("must contain node ann");
+    assertThat(refusal(RULES.create(RingState.BLANK, List.of(descriptor(ANN, 1)), 7, 2)))
+        .contains("power of two");
+  }
+
+  /** A node must not continue to serve if another one took its id while it was away. */
+  @Test
+  void rejectsNodeWhenLaterStartIsKnown() {
+    RingState withLaterStart =
+        STATE.merge(
+            RULES.withAddress(STATE, new NodeDescriptor(ANN, 100, "", "x:1", "other", 6)).delta());
+    assertThat(RULES.membershipStatus(withLaterStart, ACCEPTED, "").kind())
+        .isEqualTo(MembershipStatus.Kind.REFUSED);
+    assertThat(RULES.endpoints(withLaterStart, ACCEPTED, AddressBook.EMPTY).mayJoin()).isFalse();
+    assertThat(RULES.membershipStatus(STATE, ACCEPTED, "").mayServe()).isTrue();
+  }
+
+  @Test
+  void onlyAcceptedParticipantMayJoinCluster() {
+    assertThat(mayJoin(STATE, PeerAcceptance.NONE)).isFalse();
+    assertThat(mayJoin(STATE, ACCEPTED)).isTrue();
+    assertThat(mayJoin(STATE, ACCEPTED.with(CAT, "no"))).isFalse();
+    assertThat(mayJoin(founded(ANN), PeerAcceptance.NONE)).isTrue();
+    assertThat(mayJoin(founded(BOB, CAT), ACCEPTED)).isFalse();
+    assertThat(mayJoin(RingState.BLANK, ACCEPTED)).isFalse();
+  }
+
+  @Test
+  void nodeThatHasLeftIsNoMember() {
+    RingVersion without =
+        STATE
+            .ring()
+            .orElseThrow()
+            .version()
+            .next(
+                BOB, 1, List.of(Member.of(BOB), Member.of(CAT)), TransferMarks.none(STATE.root()));
+    RingState leaving = STATE.merge(RingDelta.about(STATE.root()).with(without));
+    assertThat(RULES.membershipStatus(leaving, ACCEPTED, "").kind())
+        .as("until all partitions have settled")
+        .isEqualTo(MembershipStatus.Kind.MEMBER);
+    assertThat(RULES.membershipStatus(founded(BOB, CAT), ACCEPTED, "").kind())
+        .isEqualTo(MembershipStatus.Kind.NOT_A_MEMBER);
+    assertThat(RULES.membershipStatus(RingState.BLANK, PeerAcceptance.NONE, "waits"))
+        .isEqualTo(new MembershipStatus(MembershipStatus.Kind.NO_RING, "waits"));
+  }
+
+  @Test
+  void objectionEndsWhenPeerAcceptsOrIsReplacedByAcceptingPeer() {
+    PeerAcceptance refused = PeerAcceptance.NONE.with(CAT, "no");
+    assertThat(refused.withReachable(Set.of()).refusal()).contains("no");
+    assertThat(refused.with(BOB, "").refusal()).contains("no");
+    assertThat(refused.with(BOB, "").withReachable(Set.of(BOB, CAT)).refusal()).contains("no");
+    assertThat(refused.with(BOB, "").withReachable(Set.of(BOB)).refusal()).isEmpty();
+    assertThat(refused.with(CAT, "").isAccepted()).isTrue();
+  }
+
+  @Test
+  void searchesForMembersAtSeedsAndOwnEarlierAddress() {
+    List<String> seeds = List.of("ann:8098", "new:1");
+    assertThat(RULES.searchAddresses(STATE, seeds)).containsExactly("new:1");
+    RingRules moved = new RingRules(new NodeDescriptor(ANN, 100, "", "new:1", "disk-of-ann", 5));
+    assertThat(moved.searchAddresses(STATE, seeds)).containsExactly("ann:8098");
+  }
+
+  @Test
+  void missesMembersUntilAllAreReachable() {
+    Peer bob = new Peer(BOB, "pekko://gramme@bob:1", true);
+    Peer cat = new Peer(CAT, "pekko://gramme@cat:1", false);
+    assertThat(RULES.missesMembers(STATE, new Peers(Map.of(BOB, bob, CAT, cat)))).isTrue();
+    assertThat(RULES.missesMembers(founded(ANN, BOB), new Peers(Map.of(BOB, bob)))).isFalse();
+    assertThat(RULES.missesMembers(founded(ANN), Peers.NONE)).isFalse();
+    assertThat(RULES.missesMembers(RingState.BLANK, Peers.NONE)).isFalse();
+  }
+
+  private static boolean mayJoin(RingState state, PeerAcceptance acceptance) {
+    return RULES.endpoints(state, acceptance, AddressBook.EMPTY).mayJoin();
+  }
+
+  private static Decision stage(RingState state, Change change) {
+    return RULES.stage(state, change, 9);
+  }
+
+  private static Decision stageNewNode(RingState state, Change change) {
+    return RULES.stageNewcomer(state, change, descriptor(DAN, 1), 9);
+  }
+
+  private static RingState merged(RingState state, Decision decision) {
+    return state.merge(((Accept) decision).delta());
+  }
+
+  private static String refusal(Decision decision) {
+    return String.join("; ", ((Refuse) decision).reasons());
+  }
+}

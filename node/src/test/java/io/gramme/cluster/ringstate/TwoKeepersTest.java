@@ -1,0 +1,185 @@
+package io.gramme.cluster.ringstate;
+
+import static io.gramme.cluster.ringstate.Nodes.ANN;
+import static io.gramme.cluster.ringstate.Nodes.BOB;
+import static io.gramme.cluster.ringstate.Nodes.LATER;
+import static io.gramme.cluster.ringstate.Nodes.descriptor;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.gramme.cluster.liveness.NodeDescriptor;
+import io.gramme.cluster.liveness.PeerEndpoints;
+import io.gramme.cluster.liveness.Peers;
+import io.gramme.cluster.ringstate.RingProtocol.ChangesStaged;
+import io.gramme.cluster.ringstate.RingProtocol.Commit;
+import io.gramme.cluster.ringstate.RingProtocol.CreateRing;
+import io.gramme.cluster.ringstate.RingProtocol.GetPlan;
+import io.gramme.cluster.ringstate.RingProtocol.Outcome;
+import io.gramme.cluster.ringstate.RingProtocol.Planned;
+import io.gramme.cluster.ringstate.RingProtocol.PublishMark;
+import io.gramme.cluster.ringstate.RingProtocol.RingAdopted;
+import io.gramme.cluster.ringstate.RingProtocol.StageNewcomer;
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.plan.Change;
+import io.gramme.core.ring.plan.MembershipPlan;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Two nodes outside a Pekko cluster, which communicate over TCP. The second joins the ring of the
+ * first.
+ */
+class TwoKeepersTest {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  private final Host ann = new Host(ANN);
+  private final Host bob = new Host(BOB);
+
+  @AfterEach
+  void stop() {
+    ann.kit.shutdownTestKit();
+    bob.kit.shutdownTestKit();
+  }
+
+  @Test
+  void nodeJoinsRingAndPublishesItsMarks() {
+    ann.keeper.tell(new CreateRing(List.of(descriptor(ANN, 1)), 8, 2, ann.client.getRef()));
+    ann.client.expectMessageClass(RingAdopted.class);
+    ann.connectTo(bob);
+    ann.keeper.tell(
+        new StageNewcomer(
+            new Change.Join(Member.of(BOB)), descriptor(BOB, 1), LATER, ann.client.getRef()));
+    ann.client.expectMessageClass(ChangesStaged.class);
+    Awaitility.await().atMost(TIMEOUT).until(() -> bob.endpoints.participants().containsKey(ANN));
+    assertThat(bob.state.isBlank()).as("it has no ring before the commit").isTrue();
+
+    ann.keeper.tell(new GetPlan(ann.client.getRef()));
+    MembershipPlan plan = ann.client.expectMessageClass(Planned.class).plan();
+    assertThat(plan.problems()).isEmpty();
+    ann.keeper.tell(new Commit(plan.id(), false, LATER, ann.client.getRef()));
+    RingAdopted adopted = ann.client.expectMessageClass(RingAdopted.class);
+    Awaitility.await().atMost(TIMEOUT).until(() -> bob.state.digest().epoch() == 2);
+
+    bob.connectTo(ann);
+    Awaitility.await().atMost(TIMEOUT).until(() -> bob.endpoints.mayJoin());
+    Ring ring = bob.state.ring().orElseThrow();
+    for (int p = 0; p < ring.partitions(); p++) {
+      if (ring.gaining(p).contains(BOB)) {
+        bob.keeper.tell(new PublishMark(adopted.ring(), p, TransferMark.COMPLETE));
+      }
+    }
+    Awaitility.await().atMost(TIMEOUT).until(() -> ann.isSettled() && bob.isSettled());
+    Awaitility.await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() -> assertThat(ann.state.digest()).isEqualTo(bob.state.digest()));
+  }
+
+  /** The ring keeper and the gossip actor of one node, without its other parts. */
+  private static final class Host {
+    final NodeId id;
+    final ActorTestKit kit;
+    final TestProbe<Outcome> client;
+    final ActorRef<RingProtocol.Command> keeper;
+    private final CompletableFuture<ActorRef<RingGossip.Command>> gossip =
+        new CompletableFuture<>();
+    volatile RingState state = RingState.BLANK;
+    volatile PeerEndpoints endpoints = PeerEndpoints.NONE;
+
+    Host(NodeId id) {
+      this.id = id;
+      kit =
+          ActorTestKit.create(
+              "gramme",
+              ConfigFactory.parseString(
+                      "pekko { loglevel = OFF, actor.provider = cluster, cluster.jmx.enabled = off,"
+                          + " remote.artery.canonical { hostname = 127.0.0.1, port = 0 },"
+                          + " persistence.journal.plugin = pekko.persistence.journal.inmem,"
+                          + " persistence.journal.auto-start-journals = [],"
+                          + " persistence.snapshot-store.plugin ="
+                          + " pekko.persistence.no-snapshot-store,"
+                          + " persistence.snapshot-store.auto-start-snapshot-stores = [] }")
+                  .withFallback(ConfigFactory.parseResources("gramme-node.conf").resolve()));
+      client = kit.createTestProbe();
+      keeper =
+          kit.spawn(
+              RingKeeper.create(
+                  new RingKeeper.Dependencies(
+                      descriptor(id, 1),
+                      (endpoint, asker) -> CompletableFuture.completedFuture(Optional.empty()),
+                      () -> CompletableFuture.completedFuture(StorageReport.NONE),
+                      () -> 1_000,
+                      () -> false,
+                      ring -> {},
+                      this::onStateChanged,
+                      delta -> sendToGossip(new RingGossip.Broadcast(delta)),
+                      rejected -> {})),
+              RingKeeper.PATH);
+      gossip.complete(
+          kit.spawn(
+              RingGossip.create(
+                  new RingGossip.Dependencies(
+                      descriptor(id, 1),
+                      List.of(),
+                      new NoSeeds(),
+                      () -> CompletableFuture.completedFuture(StorageReport.NONE),
+                      bound -> 0,
+                      keeper,
+                      changed -> endpoints = changed,
+                      membershipStatus -> {},
+                      earlierStart -> {})),
+              RingGossip.PATH));
+    }
+
+    private void onStateChanged(RingState now) {
+      state = now;
+      sendToGossip(new RingGossip.RingStateChanged(now));
+    }
+
+    private void sendToGossip(RingGossip.Command command) {
+      gossip.thenAccept(ref -> ref.tell(command));
+    }
+
+    void connectTo(Host other) {
+      String there = other.kit.system().address().toString();
+      Peers peers = new Peers(Map.of(other.id, new Peers.Peer(other.id, there, true)));
+      keeper.tell(new RingKeeper.PeersChanged(peers));
+      sendToGossip(new RingGossip.PeersChanged(peers));
+    }
+
+    boolean isSettled() {
+      return state.ring().filter(Ring::isSettled).isPresent();
+    }
+  }
+
+  /** A client that no seed answers. */
+  private record NoSeeds() implements SeedClient {
+    @Override
+    public CompletionStage<Optional<NodeDescriptor>> identify(String hostAndPort) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    public CompletionStage<Optional<byte[]>> ringSnapshot(String hostAndPort) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    public CompletionStage<Reply> stage(String hostAndPort, Change change, NodeDescriptor self) {
+      return CompletableFuture.completedFuture(new NoAnswer());
+    }
+  }
+}

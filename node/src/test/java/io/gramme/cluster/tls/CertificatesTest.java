@@ -1,0 +1,224 @@
+package io.gramme.cluster.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import io.gramme.config.SavedForm;
+import io.gramme.config.SettingRefusedException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.X509KeyManager;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class CertificatesTest {
+
+  @TempDir static Path issued;
+  private static TestAuthority authority;
+  private static Path ann;
+  private static Path bob;
+
+  @TempDir Path folder;
+  @AutoClose private Certificates certificates;
+
+  @BeforeAll
+  static void issue() throws IOException {
+    authority = TestAuthority.create(Files.createDirectory(issued.resolve("ca")));
+    ann = authority.issue(issued.resolve("ann"), "gramme:node:ann");
+    bob = authority.issue(issued.resolve("bob"), "gramme:node:bob");
+  }
+
+  @BeforeEach
+  void open() throws IOException {
+    copy(ann, folder);
+    certificates = new Certificates(folder);
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.list(from)) {
+      for (Path file : files.toList())
+        Files.copy(
+            file,
+            to.resolve(file.getFileName()),
+            StandardCopyOption.REPLACE_EXISTING,
+            StandardCopyOption.COPY_ATTRIBUTES);
+    }
+  }
+
+  /** Reads changed files as the node does, which waits until two checks read the same. */
+  private void reload() {
+    certificates.check();
+    certificates.check();
+  }
+
+  private void assertRefused(String reason) {
+    assertThatThrownBy(() -> NodeCertificate.of(CertificateFiles.read(folder)))
+        .isInstanceOf(SettingRefusedException.class)
+        .hasMessageContaining(folder.toString())
+        .hasMessageContaining(reason);
+    SSLContext before = certificates.context();
+    reload();
+    assertThat(certificates.context()).isSameAs(before);
+  }
+
+  @Test
+  void isEmptyWithoutDirectory() {
+    assertThat(Certificates.open(ConfigFactory.parseMap(Map.of("gramme.tls.dir", "")))).isEmpty();
+  }
+
+  @Test
+  void readsNameAndExpiry() {
+    assertThat(certificates.name()).isEqualTo("gramme:node:ann");
+    assertThat(certificates.expiry()).isAfter(Instant.now().plus(Duration.ofDays(80)));
+  }
+
+  @Test
+  void identifiesPeerInBothDirections() throws SSLException {
+    Certificates peer = new Certificates(bob);
+    Handshake handshake = Handshake.between(certificates.context(), peer.context());
+    assertThat(certificates.identity(handshake.client())).contains("gramme:node:bob");
+    assertThat(peer.identity(handshake.server())).contains("gramme:node:ann");
+    peer.close();
+  }
+
+  /** To decrypt the key takes longer than the rest of a handshake. */
+  @Test
+  void decryptsKeyOnlyOnce() throws GeneralSecurityException {
+    CertificateFiles files = CertificateFiles.read(folder);
+    X509KeyManager keys =
+        NodeCertificate.keyManager(files.key(), files.certificates(CertificateFiles.CERTIFICATE));
+    assertThat(keys.getPrivateKey(keys.chooseServerAlias("EC", null, null)))
+        .isNotNull()
+        .isSameAs(keys.getPrivateKey(keys.chooseServerAlias("EC", null, null)));
+  }
+
+  @Test
+  void keepsPreviousFilesWhenKeyBelongsToOtherCertificate() throws IOException {
+    Files.copy(
+        bob.resolve("node.key"), folder.resolve("node.key"), StandardCopyOption.REPLACE_EXISTING);
+    assertRefused("node.key is not the key of node.pem");
+  }
+
+  @Test
+  void keepsPreviousFilesWhenCertificateNamesOtherNode() throws IOException {
+    SSLContext before = certificates.context();
+    copy(bob, folder);
+    reload();
+    assertThat(certificates.context()).isSameAs(before);
+    assertThat(certificates.name()).isEqualTo("gramme:node:ann");
+  }
+
+  @Test
+  void namesCommandThatDecryptsKey() throws IOException {
+    Path key = folder.resolve("node.key");
+    Files.writeString(key, Files.readString(key).replace("PRIVATE", "ENCRYPTED PRIVATE"));
+    assertRefused("openssl pkey -in " + key);
+  }
+
+  @Test
+  void namesWrongOrderOfChain() throws IOException {
+    Path chain = folder.resolve("node.pem");
+    Files.writeString(chain, authority.certificate() + Files.readString(chain));
+    assertRefused("node.pem has its certificates in the wrong order");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void readsAllFilesAsTheyAreSaved(SavedForm form) throws Exception {
+    String own = PeerTrust.fingerprint(NodeCertificate.of(CertificateFiles.read(folder)).leaf());
+    Files.writeString(folder.resolve("revoked"), "# Stolen\n" + own);
+    for (String name : List.of("node.key", "node.pem", "ca.pem", "revoked"))
+      Files.write(folder.resolve(name), form.bytesOf(Files.readString(folder.resolve(name))));
+    assertThat(Certificates.faultIn(folder)).get().asString().contains("node.pem is revoked");
+    assertThat(certificates.withoutFolder(Certificates.faultIn(folder).orElseThrow()))
+        .startsWith("${gramme.tls.dir}/node.pem is revoked in ${gramme.tls.dir}/revoked");
+  }
+
+  @Test
+  void refusesCertificateOfForeignCa() throws IOException {
+    TestAuthority other = TestAuthority.create(Files.createDirectory(issued.resolve("other")));
+    Files.writeString(folder.resolve("ca.pem"), other.certificate());
+    assertRefused("does not lead to a CA in ca.pem");
+  }
+
+  @Test
+  void refusesCertificateThatIsNotForClients() throws IOException {
+    Path server =
+        authority.issue(issued.resolve("server"), "gramme:node:ann", "-ext", "eku=serverAuth");
+    copy(server, folder);
+    assertRefused("node.pem lacks the extended key usage clientAuth");
+  }
+
+  @Test
+  void refusesInvalidFingerprint() throws IOException {
+    Files.writeString(folder.resolve("revoked"), "# stolen\nAB:CD\n");
+    assertRefused("AB:CD");
+  }
+
+  @Test
+  void keepsValidCertificateWhenNewOneIsExpired() throws IOException {
+    SSLContext before = certificates.context();
+    Path expired =
+        authority.issue(
+            issued.resolve("old"), "gramme:node:ann", "-startdate", "-3d", "-validity", "1");
+    copy(expired, folder);
+    reload();
+    assertThat(certificates.context()).isSameAs(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-3d, expired at", "+3d, is not valid before"})
+  void refusesPeerOutsideItsValidity(String start, String reason) {
+    Certificates peer =
+        new Certificates(
+            authority.issue(
+                issued.resolve(start), "gramme:node:bob", "-startdate", start, "-validity", "1"));
+    assertThatThrownBy(() -> Handshake.between(certificates.context(), peer.context()))
+        .hasStackTraceContaining("gramme:node:bob " + reason);
+    assertThat(peer.fault()).get().asString().startsWith(peer.folder() + "/node.pem " + reason);
+    assertThat(certificates.fault()).isEmpty();
+    peer.close();
+  }
+
+  @Test
+  void appliesNewCertificateOfSameNode() throws IOException {
+    SSLContext before = certificates.context();
+    copy(authority.issue(issued.resolve("new"), "gramme:node:ann"), folder);
+    certificates.check();
+    assertThat(certificates.context()).isSameAs(before);
+    certificates.check();
+    assertThat(certificates.context()).isNotSameAs(before);
+  }
+
+  @Test
+  void refusesRevokedPeerAlsoOnOpenConnection() throws Exception {
+    Certificates peer = new Certificates(bob);
+    Handshake open = Handshake.between(certificates.context(), peer.context());
+    assertThat(certificates.identity(open.client())).isPresent();
+    String fingerprint =
+        PeerTrust.fingerprint(NodeCertificate.of(CertificateFiles.read(bob)).leaf());
+    Files.writeString(folder.resolve("revoked"), "sha256 Fingerprint=" + fingerprint);
+    reload();
+    assertThat(certificates.identity(open.client())).isEmpty();
+    assertThatThrownBy(() -> Handshake.between(certificates.context(), peer.context()))
+        .hasStackTraceContaining("gramme:node:bob is revoked");
+    peer.close();
+  }
+}

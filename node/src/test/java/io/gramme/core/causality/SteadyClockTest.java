@@ -1,0 +1,274 @@
+package io.gramme.core.causality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+/** Nodes on machines whose clocks jump, stop, or are wrong from the start. */
+class SteadyClockTest {
+
+  private static final long EPOCH = 1_700_000_000_000L;
+  private static final long SECOND = 1_000;
+  private static final long MINUTE = 60 * SECOND;
+  private static final long HOUR = 60 * MINUTE;
+  private static final long TIMEOUT = 10 * MINUTE;
+
+  private final List<Node> nodes = new ArrayList<>();
+  private long trueMillis = EPOCH;
+
+  /** The content of the data directory. */
+  private static final class Stored implements SteadyClock.Memory {
+
+    private final boolean isNew;
+    private OptionalLong offset = OptionalLong.empty();
+
+    private Stored(boolean isNew) {
+      this.isNew = isNew;
+    }
+
+    @Override
+    public OptionalLong offsetMillis() {
+      return offset;
+    }
+
+    @Override
+    public boolean isNew() {
+      return isNew;
+    }
+
+    @Override
+    public void store(long offsetMillis) {
+      offset = OptionalLong.of(offsetMillis);
+    }
+  }
+
+  /** A node that receives the clocks of all others. */
+  private final class Node {
+
+    private final Stored stored;
+    private final SteadyClock clock;
+    private final long began = trueMillis;
+    private long wrongMillis;
+    private long sleptMillis;
+
+    private Node(long wrongMillis) {
+      this(wrongMillis, new Stored(true));
+    }
+
+    private Node(long wrongMillis, Stored stored) {
+      this.wrongMillis = wrongMillis;
+      this.stored = stored;
+      clock =
+          new SteadyClock(
+              new SteadyClock.Sources(
+                  this::wall, this::up, () -> OptionalLong.of(trueMillis - EPOCH), this::others),
+              stored,
+              10 * SECOND,
+              TIMEOUT);
+      nodes.add(this);
+    }
+
+    private long wall() {
+      return trueMillis + wrongMillis;
+    }
+
+    private long up() {
+      return trueMillis - began - sleptMillis;
+    }
+
+    private List<PeerClock> others() {
+      return nodes.stream()
+          .filter(node -> node != this)
+          .map(node -> new PeerClock(node.wall() - up(), node.clock.jumpMillis()))
+          .toList();
+    }
+
+    /** The difference between the node's time and the true time. */
+    private long error() {
+      return clock.getAsLong() - trueMillis;
+    }
+  }
+
+  private void pass(long millis) {
+    for (long end = trueMillis + millis; trueMillis < end; ) {
+      trueMillis += SECOND;
+      nodes.forEach(node -> node.clock.check());
+    }
+  }
+
+  private void assertRight() {
+    for (Node node : nodes) {
+      assertThat(node.error()).isZero();
+      assertThat(node.clock.isUncertain()).isFalse();
+    }
+  }
+
+  @Test
+  void keepsTimeOfSingleNodeDuringShortJump() {
+    Node ann = new Node(0);
+    pass(TIMEOUT);
+    assertRight();
+    for (long wrong : List.of(2 * HOUR, -2 * HOUR)) {
+      ann.wrongMillis = wrong;
+      assertThat(ann.error()).as("before the first check").isZero();
+      assertThat(ann.clock.isUncertain()).isTrue();
+      pass(MINUTE);
+      assertThat(ann.error()).isZero();
+      assertThat(ann.clock.jumpMillis()).isEqualTo(wrong);
+      assertThat(ann.clock.expiryStart(MINUTE)).isEqualTo(trueMillis);
+      assertThat(ann.clock.expiryStart(TIMEOUT))
+          .as("a value that lives longer than the jump timeout must not expire early")
+          .isEqualTo(trueMillis + Math.max(0, wrong));
+      ann.wrongMillis = 0;
+      pass(SECOND);
+      assertRight();
+      assertThat(ann.clock.expiryStart(TIMEOUT)).isEqualTo(trueMillis);
+    }
+  }
+
+  @Test
+  void isUncertainWhenMachineHasJustStarted() {
+    Node ann = new Node(0, new Stored(false));
+    pass(TIMEOUT - SECOND);
+    assertThat(ann.clock.isUncertain()).isTrue();
+    pass(SECOND);
+    assertRight();
+  }
+
+  @Test
+  void followsJumpAfterTimeout() {
+    Node ann = new Node(-HOUR);
+    pass(TIMEOUT);
+    ann.wrongMillis = 0;
+    pass(TIMEOUT);
+    assertThat(ann.error()).isEqualTo(-HOUR);
+    pass(SECOND);
+    assertRight();
+  }
+
+  /** The clock was right while an earlier process ran. */
+  @Test
+  void continuesTimeOfEarlierProcessWhenClockIsWrongAtStart() {
+    Stored stored = new Stored(true);
+    new Node(0, stored);
+    pass(MINUTE);
+    for (long wrong : List.of(2 * HOUR, -2 * HOUR)) {
+      nodes.clear();
+      Node ann = new Node(wrong, stored);
+      assertThat(ann.error()).isZero();
+      pass(MINUTE);
+      assertThat(ann.error()).isZero();
+      assertThat(ann.clock.isUncertain()).isTrue();
+      ann.wrongMillis = 0;
+      pass(SECOND);
+      assertRight();
+    }
+  }
+
+  @Test
+  void followsSmallCorrectionsAtOnce() {
+    Node ann = new Node(900);
+    pass(TIMEOUT);
+    ann.wrongMillis = 0;
+    assertRight();
+  }
+
+  @Test
+  void keepsRingTimeWhileOneMachineClockIsWrong() {
+    Node ann = new Node(0);
+    new Node(0);
+    new Node(0);
+    pass(2 * SECOND);
+    assertRight();
+    ann.wrongMillis = 2 * HOUR;
+    pass(HOUR);
+    assertThat(ann.error()).isZero();
+    assertThat(ann.clock.expiryStart(HOUR)).isEqualTo(trueMillis);
+    assertThat(ann.clock.isUncertain()).isTrue();
+    assertThat(nodes.get(1).clock.isUncertain()).isFalse();
+    ann.wrongMillis = 0;
+    pass(SECOND);
+    assertRight();
+  }
+
+  @Test
+  void usesRingTimeWhenMachineClockIsWrongAtStart() {
+    new Node(0);
+    new Node(0);
+    Node cat = new Node(-2 * HOUR);
+    pass(2 * SECOND);
+    assertThat(cat.error()).isZero();
+    assertThat(cat.clock.isUncertain()).isTrue();
+    cat.wrongMillis = 0;
+    pass(SECOND);
+    assertRight();
+  }
+
+  @Test
+  void keepsTimeWhenAllClocksJumpAndFollowsAfterTimeout() {
+    for (int i = 0; i < 3; i++) new Node(0);
+    pass(MINUTE);
+    nodes.forEach(node -> node.wrongMillis = 2 * HOUR);
+    pass(MINUTE);
+    for (Node node : nodes) {
+      assertThat(node.error()).isZero();
+      assertThat(node.clock.isUncertain()).isTrue();
+    }
+    nodes.forEach(node -> node.wrongMillis = 0);
+    pass(SECOND);
+    assertRight();
+    nodes.forEach(node -> node.wrongMillis = 20 * MINUTE);
+    pass(TIMEOUT + 2 * SECOND);
+    for (Node node : nodes) assertThat(node.error()).isEqualTo(20 * MINUTE);
+    for (Node node : nodes) assertThat(node.clock.isUncertain()).isFalse();
+  }
+
+  @Test
+  void isUncertainWhenTwoMachinesDiffer() {
+    Node ann = new Node(0);
+    Node bob = new Node(0);
+    pass(MINUTE);
+    bob.wrongMillis = HOUR;
+    pass(HOUR);
+    for (Node node : nodes) {
+      assertThat(node.error()).isZero();
+      assertThat(node.clock.isUncertain()).isTrue();
+    }
+    bob.wrongMillis = 0;
+    pass(SECOND);
+    assertRight();
+    assertThat(ann.clock.jumpMillis()).isZero();
+  }
+
+  @Test
+  void addsSleepOfMachine() {
+    Node ann = new Node(0);
+    pass(TIMEOUT);
+    trueMillis += HOUR;
+    ann.sleptMillis += HOUR;
+    assertThat(ann.clock.expiryStart(HOUR))
+        .as("a new value must not expire early")
+        .isEqualTo(trueMillis);
+    pass(SECOND);
+    assertRight();
+  }
+
+  @Test
+  void returnsMessageWhenClockChanges() {
+    Node ann = new Node(0);
+    pass(SECOND);
+    assertThat(ann.clock.check()).isEmpty();
+    ann.wrongMillis = 2 * HOUR;
+    assertThat(ann.clock.check().orElseThrow()).contains("7200 s ahead of").contains("no expired");
+    assertThat(ann.clock.check()).isEmpty();
+    ann.wrongMillis = 0;
+    assertThat(ann.clock.check().orElseThrow()).contains("followed again");
+    ann.stored.store(ann.stored.offset.orElseThrow() - HOUR);
+    nodes.clear();
+    Node again = new Node(0, ann.stored);
+    assertThat(again.clock.check().orElseThrow()).contains("3600 s ahead of");
+  }
+}

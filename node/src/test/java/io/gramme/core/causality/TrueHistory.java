@@ -1,0 +1,105 @@
+package io.gramme.core.causality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The oracle: each write to one key, with the exact set of writes that its client had read. It
+ * determines siblings without vectors, dots or clocks.
+ */
+public final class TrueHistory {
+
+  private final List<Version> versions = new ArrayList<>();
+  private final List<Events> seenByWriter = new ArrayList<>();
+  private final Map<Dot, Integer> numbers = new HashMap<>();
+
+  /** Records a new write and returns its number. It fails if the dot was used before. */
+  public int add(Version version, Events seen) {
+    int number = versions.size();
+    Integer earlier = numbers.putIfAbsent(version.dot(), number);
+    assertThat(earlier).as("an earlier write with the dot %s", version.dot()).isNull();
+    versions.add(version);
+    seenByWriter.add(seen);
+    return number;
+  }
+
+  /** All writes, by their numbers. */
+  public List<Version> versions() {
+    return versions;
+  }
+
+  /** The writes of a set that no other write of the set supersedes. A read must return them. */
+  public Events maximal(Events known) {
+    Events overwritten = Events.NONE;
+    for (int number : known.toArray()) overwritten = overwritten.and(seenByWriter.get(number));
+    return known.without(overwritten);
+  }
+
+  /** These writes and all writes that their clients had read. */
+  public Events knownThrough(Events shown) {
+    Events known = shown;
+    for (int number : shown.toArray()) known = known.and(seenByWriter.get(number));
+    return known;
+  }
+
+  /** The write with the latest time, for last-write-wins. Equal times are ordered by dot. */
+  public Events newest(Events known) {
+    return Arrays.stream(known.toArray())
+        .boxed()
+        .max(
+            Comparator.comparing((Integer number) -> versions.get(number).time())
+                .thenComparing(number -> versions.get(number).dot()))
+        .map(Events.NONE::and)
+        .orElse(Events.NONE);
+  }
+
+  /** The numbers of these versions. */
+  public Events numbersOf(Siblings siblings) {
+    Events held = Events.NONE;
+    for (Version version : siblings.versions()) held = held.and(numbers.get(version.dot()));
+    return held;
+  }
+
+  /** The numbers of the writes with these dots. */
+  public Events numbersOf(Set<Dot> dots) {
+    Events held = Events.NONE;
+    for (Dot dot : dots) held = held.and(numbers.get(dot));
+    return held;
+  }
+
+  /** All writes that a vector covers. */
+  public Events claimedBy(VersionVector vector) {
+    Events claimed = Events.NONE;
+    for (int number = 0; number < versions.size(); number++) {
+      if (vector.covers(versions.get(number).dot())) claimed = claimed.and(number);
+    }
+    return claimed;
+  }
+
+  /**
+   * Checks that a version supersedes only what its client had read, and has a later time.
+   *
+   * @param exact whether it must also supersede all of that
+   */
+  public void checkEveryPair(boolean exact, List<String> story) {
+    for (int a = 0; a < versions.size(); a++) {
+      for (int b = 0; b < versions.size(); b++) {
+        boolean hadSeen = seenByWriter.get(a).contains(b);
+        boolean supersedes = versions.get(a).supersedes(versions.get(b));
+        assertThat(exact ? supersedes == hadSeen : hadSeen || !supersedes)
+            .as("%d had seen %d: %s, supersedes it: %s; %s", a, b, hadSeen, supersedes, story)
+            .isTrue();
+        assertThat(!hadSeen || versions.get(a).time().compareTo(versions.get(b).time()) > 0)
+            .as("%d had seen %d and is later; %s", a, b, story)
+            .isTrue();
+      }
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package io.gramme.core.datatypes;
+
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.State;
+import io.gramme.core.causality.StateNode;
+import io.gramme.core.causality.Version;
+import io.gramme.core.model.DataType;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The oracle: all updates of one key, with the exact set of updates that each one had seen and
+ * removed. It determines the value without vectors and merges.
+ */
+public final class TrueUpdates {
+
+  /**
+   * One update. Paths name the key (an empty path), fields, elements and contents.
+   *
+   * @param past updates that the coordinating replica had seen
+   * @param removed for each removed path, the updates that its client had read
+   * @param puts texts by path
+   * @param amount amount of the increment, or null
+   */
+  record Update(
+      Dot dot,
+      Set<Dot> past,
+      HybridTime time,
+      Map<List<String>, Set<Dot>> removed,
+      Map<List<String>, String> puts,
+      Long amount) {}
+
+  private static final Comparator<List<String>> BY_PATH = Comparator.comparing(List::toString);
+
+  /** The path of the only counter. */
+  public static final List<String> COUNTER = List.of("visits_counter", "");
+
+  private final Map<Dot, Update> updates = new HashMap<>();
+
+  /**
+   * Records an update that a replica has applied.
+   *
+   * @param version version that it created
+   * @param past updates that the replica had seen
+   * @param read updates that the client had read
+   */
+  public void add(Version version, RandomUpdate update, Set<Dot> past, Set<Dot> read) {
+    Map<List<String>, Set<Dot>> removed = new TreeMap<>(BY_PATH);
+    for (List<String> path : update.removed) removed.put(path, read);
+    Update added =
+        new Update(version.dot(), past, version.time(), removed, update.puts, update.amount);
+    if (updates.put(added.dot(), added) != null)
+      throw new AssertionError("the dot " + added.dot() + " names two updates");
+  }
+
+  /** The latest time of some updates. */
+  HybridTime latest(Set<Dot> known) {
+    return known.stream()
+        .map(dot -> updates.get(dot).time())
+        .reduce(HybridTime.ZERO, HybridTime::latest);
+  }
+
+  /** The value of a replica that knows these updates, by path. */
+  public Map<List<String>, String> value(Set<Dot> known) {
+    Map<List<String>, Update> latest = new HashMap<>();
+    Map<Long, Dot> lastCounts = new HashMap<>();
+    for (Dot dot : known) {
+      Update update = updates.get(dot);
+      for (List<String> path : update.puts().keySet()) {
+        if (!isRemoved(dot, path, known)) latest.merge(path, update, TrueUpdates::later);
+      }
+      if (update.amount() != null)
+        lastCounts.merge(dot.writerId(), dot, (a, b) -> a.counter() > b.counter() ? a : b);
+    }
+    Map<List<String>, String> value = new TreeMap<>(BY_PATH);
+    latest.forEach((path, update) -> value.put(path, update.puts().get(path)));
+    lastCounts.values().stream()
+        .filter(dot -> !isRemoved(dot, COUNTER, known))
+        .map(this::total)
+        .reduce(Long::sum)
+        .ifPresent(sum -> value.put(COUNTER, sum.toString()));
+    return value;
+  }
+
+  /** What a map shows, in the form of {@link #value}. */
+  public static Map<List<String>, String> shownBy(State map) {
+    return shownBy(DataType.MAP, map);
+  }
+
+  /** What a set or a map shows, in the form of {@link #value}. */
+  public static Map<List<String>, String> shownBy(DataType type, State state) {
+    Map<List<String>, String> value = new TreeMap<>(BY_PATH);
+    collect(List.of(), type, state.root(), value);
+    return value;
+  }
+
+  private static void collect(
+      List<String> path, DataType type, StateNode node, Map<List<String>, String> value) {
+    if (node.exists()) value.put(path, "");
+    node.below()
+        .forEach(
+            (name, child) -> {
+              List<String> place = new ArrayList<>(path);
+              place.add(name.text());
+              if (type == DataType.MAP)
+                collect(place, Field.parse(name).orElseThrow().type(), child, value);
+              else if (child.exists()) value.put(place, contentOf(type, child));
+            });
+  }
+
+  private static String contentOf(DataType type, StateNode content) {
+    return switch (type) {
+      case COUNTER -> WriterTotals.sum(content.dots()).toString();
+      case REGISTER -> TimedText.latest(content.dots()).text();
+      default -> "";
+    };
+  }
+
+  private static Update later(Update one, Update two) {
+    Comparator<Update> order = Comparator.comparing(Update::time).thenComparing(Update::dot);
+    return order.compare(one, two) > 0 ? one : two;
+  }
+
+  /**
+   * The total of one writer after one of its increments: the amount, and the total before it unless
+   * that was removed.
+   */
+  private long total(Dot dot) {
+    Update update = updates.get(dot);
+    Set<Dot> known = new HashSet<>(update.past());
+    known.add(dot);
+    return update.amount()
+        + update.past().stream()
+            .filter(it -> it.writerId() == dot.writerId() && updates.get(it).amount() != null)
+            .max(Comparator.comparing(Dot::counter))
+            .filter(earlier -> !isRemoved(earlier, COUNTER, known))
+            .map(this::total)
+            .orElse(0L);
+  }
+
+  private boolean isRemoved(Dot dot, List<String> path, Set<Dot> known) {
+    for (Dot it : known) {
+      for (var removed : updates.get(it).removed().entrySet()) {
+        List<String> place = removed.getKey();
+        if (removed.getValue().contains(dot)
+            && place.size() <= path.size()
+            && path.subList(0, place.size()).equals(place)) return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,49 @@
+package io.gramme.platform.wire;
+
+import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Tombstone;
+import io.gramme.core.model.Value;
+import io.gramme.request.consensus.Condition;
+import io.gramme.request.consensus.ConsensusPlan;
+import io.gramme.request.consensus.ConsensusProtocol.Address;
+import io.gramme.request.consensus.ConsensusProtocol.Confirm;
+import io.gramme.request.consensus.ConsensusProtocol.Confirmed;
+import io.gramme.request.consensus.ConsensusProtocol.Decided;
+import io.gramme.request.consensus.ConsensusProtocol.Forward;
+import io.gramme.request.consensus.ConsensusProtocol.Withdrawn;
+import io.gramme.request.consensus.Decision;
+import io.gramme.request.consensus.KeyOperation;
+import java.util.List;
+
+/** An example of each form of the messages between the coordinators of consistent keys. */
+final class ConsensusMessages {
+
+  private static final Address ANN = new Address(new NodeId("ann"), -7);
+  private static final Value HOLDER = Value.text("h1");
+
+  private ConsensusMessages() {}
+
+  static List<WireMessage> all() {
+    Condition condition = Condition.revisionIn(List.of(4711L, 3L));
+    Siblings chosen = Siblings.of(Ballots.proposal(9, 5, new HybridTime(7), HOLDER));
+    return List.of(
+        forward(new KeyOperation.Read()),
+        forward(new KeyOperation.Write(condition, HOLDER.expiring(new Expiry.After(30)))),
+        forward(new KeyOperation.Write(Condition.unmodifiedSince(-1), new Tombstone())),
+        new Confirm(ANN, 1),
+        new Confirmed(ANN, 2),
+        new Withdrawn(ANN, 3),
+        new Decided(ANN, 4, new Decision.Chosen(chosen)),
+        new Decided(ANN, 5, new Decision.NothingToDelete()),
+        new Decided(ANN, 6, Decision.UNKNOWN));
+  }
+
+  private static Forward forward(KeyOperation operation) {
+    return new Forward(ANN, new ConsensusPlan(Key.of("locks", "report"), 63, 3, operation), 9_000);
+  }
+}

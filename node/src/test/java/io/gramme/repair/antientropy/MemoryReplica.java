@@ -1,0 +1,151 @@
+package io.gramme.repair.antientropy;
+
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Identities;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.merkle.EntryDigest;
+import io.gramme.core.merkle.HashTree;
+import io.gramme.core.merkle.LeafEntry;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Payload;
+import io.gramme.replica.vnode.RecordRules;
+import io.gramme.replica.vnode.RecordRules.VersionSource;
+import io.gramme.replica.vnode.TreeProtocol;
+import io.gramme.replica.vnode.TreeProtocol.GetLeaves;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
+import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.VnodeProtocol.Refused;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** A replica in memory. It replies like a vnode. */
+final class MemoryReplica {
+
+  private static final RecordRules RULES = new RecordRules(20, 100, 1 << 20);
+
+  private static final ActorRef<Reply> NOBODY = TestInbox.<Reply>create().getRef();
+
+  private final NodeId name;
+  private final Random random;
+  private final int maxEntries;
+  private final Map<Key, LocalRecord> records = new HashMap<>();
+  private final Map<Integer, Map<Key, EntryDigest>> byLeaf = new HashMap<>();
+  private final SortedMap<Integer, HashTree> trees = new TreeMap<>();
+  private final Set<Key> damaged = new HashSet<>();
+  private long clock;
+
+  /**
+   * @param maxEntries maximum number of entries in a reply
+   */
+  MemoryReplica(NodeId name, long seed, int maxEntries) {
+    this.name = name;
+    this.random = new Random(seed);
+    this.maxEntries = maxEntries;
+  }
+
+  Map<Key, Siblings> contents() {
+    Map<Key, Siblings> contents = new HashMap<>();
+    records.forEach((key, record) -> contents.put(key, record.siblings()));
+    return contents;
+  }
+
+  Map<Key, ReplicationPolicy> policy() {
+    Map<Key, ReplicationPolicy> policy = new HashMap<>();
+    records.forEach((key, record) -> policy.put(key, record.policy()));
+    return policy;
+  }
+
+  LocalRecord record(Key key) {
+    return records.getOrDefault(key, LocalRecord.NONE);
+  }
+
+  void damage(Key key) {
+    damaged.add(key);
+  }
+
+  /** A write by a client that has read this replica. */
+  void write(Key key, Payload payload, ReplicationPolicy policy) {
+    LocalRecord before = record(key);
+    VersionSource source =
+        new VersionSource(Identities.at(HybridTime.ofMillis(++clock)), clock, 1, random::nextLong);
+    take(key, RULES.createVersion(before, before.siblings().seen(), payload, policy, source));
+  }
+
+  void merge(Key key, Siblings siblings, ReplicationPolicy policy) {
+    take(key, RULES.merge(record(key), siblings, policy, MergeCause.ANTI_ENTROPY));
+  }
+
+  Reply answer(Question question) {
+    if (question instanceof Question.OfRoots) return roots();
+    if (question instanceof Question.OfBranches ask)
+      return new TreeProtocol.Branches(
+          0, name, ask.nodes().stream().map(tree(ask.replicas())::branch).toList());
+    if (question instanceof Question.OfLeaves ask) return leaves(ask);
+    Key key = ((Question.OfKey) question).key();
+    if (damaged.contains(key)) return new Refused(0, name, Reason.RECORD_DAMAGED);
+    if (question instanceof Question.OfMerge merge) {
+      merge(key, merge.siblings(), merge.policy());
+      return new VnodeProtocol.Stored(0, name);
+    }
+    Siblings stored = record(key).siblings();
+    if (stored.memoryBytes() > ((Question.OfRecord) question).digestAboveBytes())
+      return new VnodeProtocol.DigestRead(0, name, VnodeProtocol.DigestRead.of(key, stored));
+    return new VnodeProtocol.KeyRead(0, name, record(key).siblings(), record(key).policy(), true);
+  }
+
+  private Reply roots() {
+    SortedMap<Integer, Long> roots = new TreeMap<>();
+    trees.forEach((replicas, tree) -> roots.put(replicas, tree.root()));
+    return new TreeProtocol.Roots(0, name, roots);
+  }
+
+  private Reply leaves(Question.OfLeaves ask) {
+    GetLeaves message =
+        new GetLeaves(0, 0, ask.replicas(), ask.leaves(), ask.part(), ask.parts(), 0, NOBODY);
+    List<LeafEntry> entries = new ArrayList<>();
+    for (int leaf : ask.leaves())
+      byLeaf
+          .getOrDefault(leaf, Map.of())
+          .forEach(
+              (key, digest) -> {
+                if (record(key).policy().replicas() == ask.replicas()
+                    && message.asksFor(digest.keyHash()))
+                  entries.add(new LeafEntry(key, digest.digest()));
+              });
+    return entries.size() > maxEntries
+        ? new Refused(0, name, Reason.ANSWER_TOO_LARGE)
+        : new TreeProtocol.Leaves(0, name, entries);
+  }
+
+  private HashTree tree(int replicas) {
+    return trees.computeIfAbsent(replicas, none -> HashTree.empty(Question.SHAPE));
+  }
+
+  private void take(Key key, RecordRules.Change change) {
+    LocalRecord before = record(key);
+    LocalRecord after = ((RecordRules.Change.Store) change).record();
+    clock = Math.max(clock, after.siblings().latestTime().millis());
+    EntryDigest old = EntryDigest.of(key, before.siblings());
+    EntryDigest fresh = EntryDigest.of(key, after.siblings());
+    tree(before.policy().replicas()).replace(old.keyHash(), old.digest(), EntryDigest.ABSENT);
+    tree(after.policy().replicas()).replace(old.keyHash(), EntryDigest.ABSENT, fresh.digest());
+    records.put(key, after);
+    byLeaf
+        .computeIfAbsent(Question.SHAPE.leafOf(fresh.keyHash()), leaf -> new HashMap<>())
+        .put(key, fresh);
+  }
+}

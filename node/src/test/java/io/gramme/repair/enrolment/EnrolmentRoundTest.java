@@ -1,0 +1,69 @@
+package io.gramme.repair.enrolment;
+
+import static io.gramme.repair.enrolment.EnrolmentRound.COMPARISON_RETRY;
+import static io.gramme.repair.enrolment.EnrolmentRound.RETRY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.core.machine.Step;
+import io.gramme.core.model.NodeId;
+import io.gramme.repair.enrolment.EnrolmentEffect.AskForPromise;
+import io.gramme.repair.enrolment.EnrolmentEffect.Await;
+import io.gramme.repair.enrolment.EnrolmentEffect.Compare;
+import io.gramme.repair.enrolment.EnrolmentEffect.WriteVoterEntry;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A replica enrols with ann and bob. */
+class EnrolmentRoundTest {
+
+  private static final NodeId ANN = new NodeId("ann");
+  private static final NodeId BOB = new NodeId("bob");
+
+  private Step<EnrolmentRound, EnrolmentEffect> step = EnrolmentRound.begin(List.of(ANN, BOB));
+
+  @Test
+  void asksAllOthersOnlyAfterTheWait() {
+    assertThat(step.effects()).containsExactly(new Await(Duration.ofSeconds(5)));
+    assertThat(step.next().onTimer().effects())
+        .containsExactly(new AskForPromise(ANN), new AskForPromise(BOB), new Await(RETRY));
+  }
+
+  @Test
+  void repeatsQuestionOnlyWhereResponseIsMissing() {
+    step = step.next().onTimer().next().onPromise(ANN, 7);
+    step = step.next().onPromise(ANN, 7).next().onPromise(new NodeId("cat"), 9);
+    assertThat(step.effects()).isEmpty();
+    assertThat(step.next().onTimer().effects())
+        .containsExactly(new AskForPromise(BOB), new Await(RETRY));
+  }
+
+  @Test
+  void writesHighestPromiseAfterComparison() {
+    step = step.next().onTimer().next().onPromise(ANN, 7).next().onPromise(BOB, 3);
+    assertThat(step.effects()).containsExactly(new Compare(), new Await(COMPARISON_RETRY));
+    assertThat(step.next().onTimer()).isEqualTo(step);
+    step = step.next().onCompared();
+    assertThat(step.effects()).containsExactly(new WriteVoterEntry(7), new Await(RETRY));
+    assertThat(step.next().onTimer()).isEqualTo(step);
+    assertThat(step.next().onWritten().next()).isEqualTo(new EnrolmentRound.Enrolled());
+  }
+
+  @Test
+  void ignoresResponsesBeforeTheirRequests() {
+    EnrolmentRound waiting = step.next();
+    EnrolmentRound asking = waiting.onTimer().next();
+    EnrolmentRound comparing = asking.onPromise(ANN, 1).next().onPromise(BOB, 1).next();
+    assertThat(waiting.onPromise(ANN, 1)).isEqualTo(Step.to(waiting));
+    for (EnrolmentRound round : List.of(waiting, asking))
+      assertThat(round.onCompared()).isEqualTo(Step.to(round));
+    for (EnrolmentRound round : List.of(waiting, asking, comparing))
+      assertThat(round.onWritten()).isEqualTo(Step.to(round));
+  }
+
+  @Test
+  void onlyReplicaAsksNoOther() {
+    step = EnrolmentRound.begin(List.of()).next().onTimer();
+    assertThat(step.next().onCompared().effects()).contains(new WriteVoterEntry(0));
+  }
+}

@@ -1,0 +1,299 @@
+package io.gramme.repair.enrolment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferMarks;
+import io.gramme.replica.vnode.Voters.Standing;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The replicas of ann enrol, in virtual time. */
+class EnrolmentsTest implements Enrolments.Host {
+
+  private static final NodeId ANN = new NodeId("ann");
+  private static final NodeId BOB = new NodeId("bob");
+  private static final NodeId CAT = new NodeId("cat");
+  private static final NodeId DAN = new NodeId("dan");
+  private static final NodeId EVE = new NodeId("eve");
+  private static final Map<NodeId, Long> PROMISES = Map.of(BOB, 7L, CAT, 3L, DAN, 9L, EVE, 11L);
+  private static final long WAIT = EnrolmentRound.WAIT.toMillis();
+  private static final long TICK = Enrolments.TICK.toMillis();
+
+  private final Enrolments enrolments = new Enrolments(ANN, 0, this);
+  private final Map<Integer, Long> floors = new TreeMap<>();
+  private final Map<Integer, Long> losses = new HashMap<>();
+  private final Queue<Runnable> responses = new ArrayDeque<>();
+  private final List<Runnable> heldComparisons = new ArrayList<>();
+  private final Set<NodeId> asked = new HashSet<>();
+  private final List<Enrolment> questions = new ArrayList<>();
+  private final Set<Integer> unread = new HashSet<>();
+  private boolean holdsComparisons;
+  private int replies;
+  private long now;
+
+  @Test
+  void doesNothingWithoutConsistentType() {
+    enrolments.onRing(ring(4, ANN, BOB, CAT));
+    enrolments.onPeers(PROMISES.keySet());
+    run(3 * WAIT);
+    assertThat(questions).isEmpty();
+    assertThat(enrolments.withoutVote()).isEmpty();
+  }
+
+  @Test
+  void enrolsAllReplicasTogetherAfterTheWait() {
+    start(ring(1_024, ANN, BOB, CAT));
+    run(WAIT - TICK);
+    assertThat(questions).isEmpty();
+    assertThat(enrolments.withoutVote()).hasSize(1_024);
+    run(TICK);
+    assertThat(floors).hasSize(Enrolments.MAX_STEPS_PER_TICK);
+    run(3 * TICK);
+    assertThat(enrolments.withoutVote()).isEmpty();
+    assertThat(floors.values()).containsOnly(7L);
+    run(3 * WAIT);
+    assertThat(questions).hasSize(2 * 1_024);
+  }
+
+  @Test
+  void furtherReplicasFollowAtTheLimit() {
+    start(ring(2 * Enrolments.MAX_ROUNDS, ANN));
+    run(2 * WAIT - TICK);
+    assertThat(floors).hasSize(Enrolments.MAX_ROUNDS);
+    run(WAIT);
+    assertThat(enrolments.withoutVote()).isEmpty();
+  }
+
+  @Test
+  void enrolsOnlyOwnReplicasWhenRingFollowsType() {
+    Ring ring = ring(16, ANN, BOB, CAT, DAN, EVE);
+    enrolments.onConsistentType();
+    run(2 * WAIT);
+    enrolments.onPeers(PROMISES.keySet());
+    enrolments.onRing(ring);
+    run(WAIT);
+    for (int partition = 0; partition < 16; partition++)
+      assertThat(floors.containsKey(partition)).isEqualTo(ring.isPrimary(ANN, partition, 3));
+  }
+
+  @Test
+  void enrolsAfterStartOnlyWhereEntryIsMissing() {
+    unread.addAll(List.of(0, 1));
+    floors.put(0, 1L);
+    start(ring(2, ANN, BOB));
+    run(2 * WAIT);
+    assertThat(floors).isEqualTo(Map.of(0, 1L, 1, 7L));
+  }
+
+  @Test
+  void waitsForEveryOtherReplica() {
+    start(ring(1, ANN, BOB, CAT));
+    enrolments.onPeers(Set.of(CAT));
+    run(10 * WAIT);
+    assertThat(asked).containsExactly(CAT);
+    assertThat(floors).isEmpty();
+    enrolments.onPeers(Set.of(BOB, CAT));
+    run(EnrolmentRound.RETRY.toMillis());
+    assertThat(floors).containsEntry(0, 7L);
+  }
+
+  @Test
+  void beginsAgainAfterLossDuringComparison() {
+    startComparison(ring(1, ANN, BOB, CAT));
+    losses.put(0, 1L);
+    expectNewRound();
+  }
+
+  @Test
+  void beginsAgainAfterChangeOfRingDuringComparison() {
+    Ring first = ring(1, ANN, BOB, CAT);
+    startComparison(first);
+    enrolments.onRing(next(first, ANN, BOB, CAT));
+    expectNewRound();
+  }
+
+  @Test
+  void beginsAgainWhenRingOfSameEpochSupersedes() {
+    Ring first = ring(1, ANN, BOB, CAT);
+    startComparison(next(first, ANN, BOB, CAT));
+    enrolments.onRing(next(first, ANN, BOB));
+    expectNewRound();
+  }
+
+  @Test
+  void beginsAgainAndAsksNewReplicaWhenPartitionBecomesJoint() {
+    Ring pending = next(ring(1, ANN, BOB, CAT), ANN, BOB, DAN);
+    startComparison(pending);
+    assertThat(asked).containsExactlyInAnyOrder(BOB, CAT);
+    enrolments.onRing(marked(pending, TransferMark.READY));
+    expectNewRound();
+    assertThat(floors).containsEntry(0, 9L);
+  }
+
+  @Test
+  void enrolsAgainAfterLossOfVoterEntry() {
+    start(ring(2, ANN, BOB));
+    run(WAIT);
+    floors.remove(1);
+    losses.put(1, 1L);
+    assertThat(enrolments.withoutVote()).containsExactly(1);
+    expectNewRound();
+  }
+
+  @Test
+  void gainedReplicaEnrolsWithOldReplicasOnlyAfterItsFences() {
+    Ring joint = marked(next(ring(1, BOB, CAT, EVE), ANN, CAT, DAN), TransferMark.READY);
+    start(joint);
+    run(3 * WAIT);
+    assertThat(questions).isEmpty();
+    assertThat(enrolments.withoutVote()).containsExactly(0);
+    enrolments.onFenced(0, joint.id(), () -> replies++);
+    run(WAIT);
+    enrolments.onFenced(0, joint.id(), () -> replies++);
+    assertThat(replies).isZero();
+    run(TICK);
+    assertThat(replies).isOne();
+    assertThat(floors).containsEntry(0, 11L);
+  }
+
+  /** The entry lacks the promises from the time in which the node was no replica. */
+  @Test
+  void gainedReplicaEnrolsAlthoughItHasEntryFromEarlierRing() {
+    floors.put(0, 1L);
+    Ring joint = marked(next(ring(1, BOB, CAT, EVE), ANN, BOB, CAT), TransferMark.READY);
+    start(joint);
+    enrolments.onFenced(0, joint.id(), () -> replies++);
+    run(WAIT + TICK);
+    assertThat(floors).containsEntry(0, 11L);
+    assertThat(replies).isOne();
+  }
+
+  @Test
+  void roundFromBeforeFencesDoesNotEndTransfer() {
+    Ring joint = marked(next(ring(1, ANN, BOB, CAT), ANN), TransferMark.READY);
+    startComparison(joint);
+    enrolments.onFenced(0, joint.id(), () -> replies++);
+    expectNewRound();
+    assertThat(replies).isOne();
+  }
+
+  @Test
+  void forgetsRequestOfEarlierRing() {
+    Ring first = ring(1, BOB, CAT, EVE);
+    Ring joint = marked(next(first, ANN, BOB, CAT), TransferMark.READY);
+    start(joint);
+    enrolments.onFenced(0, joint.id(), () -> replies++);
+    enrolments.onRing(marked(next(first, ANN, BOB, DAN), TransferMark.READY));
+    enrolments.onFenced(0, joint.id(), () -> replies++);
+    run(3 * WAIT);
+    assertThat(questions).isEmpty();
+  }
+
+  @Test
+  void gainedReplicaEnrolsByItselfWhenTypeIsNewerThanItsTransfer() {
+    Ring joint = marked(next(ring(1, BOB, CAT, EVE), ANN, CAT, DAN), TransferMark.READY);
+    start(joint.with(joint.marks().with(0, ANN, TransferMark.COMPLETE)));
+    run(WAIT);
+    assertThat(floors).containsEntry(0, 11L);
+  }
+
+  private void start(Ring ring) {
+    enrolments.onRing(ring);
+    enrolments.onPeers(PROMISES.keySet());
+    enrolments.onConsistentType();
+  }
+
+  private void startComparison(Ring ring) {
+    holdsComparisons = true;
+    start(ring);
+    run(WAIT);
+    assertThat(heldComparisons).isNotEmpty();
+    holdsComparisons = false;
+  }
+
+  /** The responses to the earlier round have no effect, and the new one waits again. */
+  private void expectNewRound() {
+    heldComparisons.forEach(Runnable::run);
+    run(WAIT - TICK);
+    assertThat(enrolments.withoutVote()).isNotEmpty();
+    run(2 * TICK);
+    assertThat(enrolments.withoutVote()).isEmpty();
+  }
+
+  private void run(long millis) {
+    for (long end = now + millis; now < end; ) {
+      now += TICK;
+      enrolments.onTick();
+      while (!responses.isEmpty()) responses.remove().run();
+    }
+  }
+
+  private static Ring ring(int partitions, NodeId... members) {
+    return Ring.of(RingVersion.first(Stream.of(members).map(Member::of).toList(), partitions, 3));
+  }
+
+  private static Ring next(Ring ring, NodeId... members) {
+    List<Member> all = Stream.of(members).map(Member::of).toList();
+    return Ring.of(ring.version().next(BOB, 1, all, ring.marks()));
+  }
+
+  private static Ring marked(Ring ring, TransferMark mark) {
+    TransferMarks marks = ring.marks();
+    for (NodeId node : ring.gaining(0)) marks = marks.with(0, node, mark);
+    return ring.with(marks);
+  }
+
+  @Override
+  public long elapsedMillis() {
+    return now;
+  }
+
+  @Override
+  public Standing standing(int partition) {
+    if (unread.contains(partition)) return Standing.UNKNOWN;
+    return floors.containsKey(partition) ? Standing.VOTING : Standing.NOT_VOTING;
+  }
+
+  @Override
+  public void readVoterEntry(int partition) {
+    responses.add(() -> unread.remove(partition));
+  }
+
+  @Override
+  public long lossCount(int partition) {
+    return losses.getOrDefault(partition, 0L);
+  }
+
+  @Override
+  public void askForPromise(Enrolment enrolment, NodeId replica) {
+    asked.add(replica);
+    questions.add(enrolment);
+    responses.add(() -> enrolments.onPromise(enrolment.number(), replica, PROMISES.get(replica)));
+  }
+
+  @Override
+  public void compare(Enrolment enrolment) {
+    (holdsComparisons ? heldComparisons : responses)
+        .add(() -> enrolments.onCompared(enrolment.number()));
+  }
+
+  @Override
+  public void writeVoterEntry(Enrolment enrolment, long floor) {
+    floors.put(enrolment.partition(), floor);
+    responses.add(() -> enrolments.onWritten(enrolment.number()));
+  }
+}

@@ -1,0 +1,125 @@
+package io.gramme.repair.reaping;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.config.NodeSettings;
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.model.Expiry;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Tombstone;
+import io.gramme.core.model.Value;
+import io.gramme.platform.admission.FreeAdmission;
+import io.gramme.repair.antientropy.TwoReplicasFixture;
+import io.gramme.repair.scanning.ExpiryPlan;
+import io.gramme.replica.hints.HintBuffers;
+import io.gramme.replica.hints.HintProtocol;
+import io.gramme.replica.vnode.MaintenanceProtocol;
+import io.gramme.replica.vnode.TestNodes;
+import io.gramme.replica.vnode.VnodeProtocol;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+class TombstoneReaperTest extends TwoReplicasFixture {
+
+  private final AtomicReference<TombstonesView> tombstones =
+      new AtomicReference<>(TombstonesView.NONE);
+
+  @Test
+  void reapsTombstoneThatAllReplicasStore() {
+    delete(ann, OWNED);
+    start(0);
+    Awaitility.await()
+        .until(
+            () -> find(ann, OWNED).siblings().isEmpty() && find(bob, OWNED).siblings().isEmpty());
+    Awaitility.await().until(() -> tombstones.get().count() == 0);
+  }
+
+  /** Bob's vnodes replace expired values only when the test sends the command. */
+  @Test
+  void reapsExpiredValueAfterAllReplicasHaveReplacedIt() {
+    Siblings fading =
+        Siblings.of(
+            new Version(
+                new Dot(1, 1),
+                HybridTime.ofMillis(1),
+                VersionVector.EMPTY,
+                Value.text("milk").expiring(new Expiry.At(2))));
+    merge(ann, fading);
+    merge(bob, fading);
+    start(0);
+    Awaitility.await().until(() -> find(ann, OWNED).siblings().isDeleted());
+    Awaitility.await().until(() -> tombstones.get().lastBlockReason().equals("NOT_HELD_BY_ALL"));
+    assertThat(find(bob, OWNED).siblings()).isEqualTo(fading);
+    bob.tell(new MaintenanceProtocol.Expire(1, OWNED, 3, 1, LATER, replies.getRef()));
+    replies.expectMessageClass(MaintenanceProtocol.Expired.class);
+    Awaitility.await()
+        .until(
+            () -> find(ann, OWNED).siblings().isEmpty() && find(bob, OWNED).siblings().isEmpty());
+  }
+
+  @Test
+  void keepsTombstoneWhileAnyNodeStoresHints() {
+    delete(ann, OWNED);
+    start(1);
+    Awaitility.await().until(() -> tombstones.get().lastBlockReason().equals("HINTS_OUTSTANDING"));
+    assertThat(find(ann, OWNED).siblings().isDeleted()).isTrue();
+    assertThat(tombstones.get().count()).isEqualTo(1);
+  }
+
+  /** Starts the reaper of ann, and the actors on which it depends. */
+  private void start(long hintsOfBob) {
+    kit.spawn(hints(BOB, hintsOfBob), HintBuffers.PATH);
+    startAntiEntropy();
+    setPeers(true);
+    var expiry = new NodeSettings.ExpirySettings(Duration.ofSeconds(1), Duration.ZERO, 16);
+    startScanner(new ExpiryPlan(expiry, () -> false));
+    var reaper =
+        kit.spawn(
+            TombstoneReaper.create(
+                new TombstoneReaper.Dependencies(
+                    TestNodes.of(ANN),
+                    ann,
+                    kit.spawn(hints(ANN, 0)),
+                    antiEntropy.narrow(),
+                    kit.system().ignoreRef(),
+                    peer -> false,
+                    kit.spawn(FreeAdmission.create()),
+                    new NodeSettings.TombstoneSettings(
+                        Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofMillis(500), 16, 8),
+                    TIMEOUT,
+                    tombstones::set)));
+    reaper.tell(new TombstoneReaper.RingChanged(ring()));
+    reaper.tell(new TombstoneReaper.PeersChanged(peers(true)));
+  }
+
+  private static Behavior<HintProtocol.Command> hints(NodeId node, long count) {
+    return Behaviors.receive(HintProtocol.Command.class)
+        .onMessage(
+            HintProtocol.CountHints.class,
+            ask -> {
+              ask.replyTo().tell(new HintProtocol.HintsCounted(ask.request(), node, count));
+              return Behaviors.same();
+            })
+        .build();
+  }
+
+  private void merge(ActorRef<VnodeProtocol.Command> vnodes, Siblings siblings) {
+    merge(vnodes, OWNED, siblings, new ReplicationPolicy(2, Reconciliation.KEEP_SIBLINGS));
+  }
+
+  private void delete(ActorRef<VnodeProtocol.Command> vnodes, int partition) {
+    Siblings milk = create(vnodes, partition, CART, "milk");
+    create(vnodes, partition, CART, milk.seen(), new Tombstone());
+  }
+}

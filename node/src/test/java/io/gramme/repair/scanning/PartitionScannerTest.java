@@ -1,0 +1,119 @@
+package io.gramme.repair.scanning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.FastTicks;
+import io.gramme.config.NodeSettings.ExpirySettings;
+import io.gramme.core.model.NodeId;
+import io.gramme.platform.admission.Admission;
+import io.gramme.platform.admission.WorkKind;
+import io.gramme.replica.vnode.MaintenanceProtocol.Expire;
+import io.gramme.replica.vnode.MaintenanceProtocol.Expired;
+import io.gramme.replica.vnode.VnodeProtocol;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A scanner with an {@link ExpiryPlan}, and probes for the vnodes and admission control. */
+class PartitionScannerTest {
+
+  private static final NodeId ANN = new NodeId("ann");
+  private static final long NOW = 1_000_000;
+  private static final long MARGIN = 60_000;
+  private static final int SLICE = 16;
+
+  @AutoClose("shutdownTestKit")
+  private static ActorTestKit kit;
+
+  private final TestProbe<VnodeProtocol.Command> vnodes = kit.createTestProbe();
+  private final TestProbe<Admission.Command> admission = kit.createTestProbe();
+
+  private final AtomicBoolean isClockUncertain = new AtomicBoolean();
+
+  @BeforeEach
+  void start() {
+    var settings = new ExpirySettings(Duration.ofMillis(1), Duration.ofMillis(MARGIN), SLICE);
+    ActorRef<PartitionScanner.Command> scanner =
+        kit.spawn(
+            PartitionScanner.create(
+                new ExpiryPlan(settings, isClockUncertain::get),
+                new PartitionScanner.Dependencies(
+                    vnodes.getRef(), admission.getRef(), Duration.ofSeconds(30), () -> NOW)));
+    scanner.tell(new PartitionScanner.PartitionsChanged(4));
+  }
+
+  @BeforeAll
+  static void startKit() {
+    kit = ActorTestKit.create("scanner", FastTicks.CONFIG);
+  }
+
+  @Test
+  void scansPartitionsInTurnWithoutSlicesWhenNothingHasExpired() {
+    int first = scan(false).partition();
+    for (int i = 1; i < 4; i++) assertThat(scan(false).partition()).isEqualTo((first + i) % 4);
+    admission.expectNoMessage(Duration.ZERO);
+  }
+
+  @Test
+  void expiresNothingWhileClockIsUncertain() {
+    int partition = scan(true).partition();
+    isClockUncertain.set(true);
+    grant();
+    vnodes.expectNoMessage(Duration.ofMillis(150));
+    isClockUncertain.set(false);
+    assertThat(scan(false).partition()).isNotEqualTo(partition);
+  }
+
+  @Test
+  void expiresValuesInSlicesUntilNoneIsLeft() {
+    int partition = scan(true).partition();
+    grant();
+    assertThat(expire(partition, SLICE, true).beforeMillis()).isEqualTo(NOW - MARGIN);
+    grant();
+    expire(partition, 3, false);
+    assertThat(scan(false).partition()).isNotEqualTo(partition);
+  }
+
+  @Test
+  void scansNextPartitionWhenSliceReplacesNothing() {
+    int partition = scan(true).partition();
+    grant();
+    expire(partition, 0, true);
+    assertThat(scan(false).partition()).isNotEqualTo(partition);
+  }
+
+  @Test
+  void scansNextPartitionWhenVnodeRejectsScan() {
+    Expire refused = vnodes.expectMessageClass(Expire.class);
+    refused
+        .replyTo()
+        .tell(new VnodeProtocol.Refused(refused.request(), ANN, VnodeProtocol.Reason.STORE_FAILED));
+    assertThat(scan(false).partition()).isNotEqualTo(refused.partition());
+  }
+
+  private Expire scan(boolean isMore) {
+    Expire scan = vnodes.expectMessageClass(Expire.class);
+    assertThat(scan.limit()).isZero();
+    scan.replyTo().tell(new Expired(scan.request(), ANN, 0, isMore));
+    return scan;
+  }
+
+  private void grant() {
+    Admission.Ask ask = admission.expectMessageClass(Admission.Ask.class);
+    ask.replyTo().tell(new Admission.Granted(WorkKind.REAPING));
+  }
+
+  private Expire expire(int partition, int keys, boolean isMore) {
+    Expire expire = vnodes.expectMessageClass(Expire.class);
+    assertThat(expire.partition()).isEqualTo(partition);
+    assertThat(expire.limit()).isEqualTo(SLICE);
+    expire.replyTo().tell(new Expired(expire.request(), ANN, keys, isMore));
+    return expire;
+  }
+}

@@ -1,0 +1,81 @@
+package io.gramme.replica.hints;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.config.NodeSettings.HintSettings;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferMarks;
+import io.gramme.replica.hints.HintRules.ClusterView;
+import io.gramme.replica.hints.HintRules.Recipient;
+import io.gramme.replica.vnode.RecordRules;
+import io.gramme.storage.records.HintStore.Hint;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Ann leaves the ring. From then on bob and cat store every key twice. */
+class MovingHintsTest {
+
+  private static final NodeId ANN = new NodeId("ann");
+  private static final NodeId BOB = new NodeId("bob");
+  private static final NodeId CAT = new NodeId("cat");
+  private static final Key CART = Key.of("carts", "ann");
+  private static final HintRules RULES =
+      new HintRules(
+          new HintSettings(
+              1 << 20, Duration.ofHours(3), Duration.ZERO, 4, 1_000, Duration.ofSeconds(1)),
+          new RecordRules(20, 100, 10_000));
+  private static final Hint HINT =
+      new Hint(
+          LocalRecord.NONE.withPolicy(new ReplicationPolicy(2, Reconciliation.KEEP_SIBLINGS)), 0);
+
+  private static final RingVersion BEFORE = RingVersion.first(members("ann", "bob", "cat"), 8, 2);
+  private static final Ring LEAVING =
+      Ring.of(BEFORE.next(BOB, 1, members("bob", "cat"), TransferMarks.none(BEFORE.id())));
+
+  /** A partition that ann stores until its transfer is settled. */
+  private static final int MOVING =
+      Stream.iterate(0, p -> p + 1).filter(p -> LEAVING.rank(p, ANN) < 2).findFirst().orElseThrow();
+
+  @Test
+  void sendsHintToLeavingNodeUntilPartitionIsSettled() {
+    assertThat(recipient(LEAVING, Set.of(ANN, BOB, CAT))).contains(new Recipient(ANN, false));
+    assertThat(recipient(LEAVING, Set.of(BOB, CAT))).isEmpty();
+  }
+
+  @Test
+  void sendsHintToAnyReplicaWhenPartitionIsSettled() {
+    Ring settled = settled();
+    assertThat(settled.participants()).doesNotContain(ANN);
+    assertThat(recipient(settled, Set.of(ANN, CAT))).contains(new Recipient(CAT, false));
+    assertThat(RULES.mayDeliver(ANN, 0, new ClusterView(settled, Set.of(CAT)), 1)).isTrue();
+  }
+
+  private static Optional<Recipient> recipient(Ring ring, Set<NodeId> reachable) {
+    return RULES.recipient(
+        ANN, new HintPosition(MOVING, CART), HINT, new ClusterView(ring, reachable), 1);
+  }
+
+  private static Ring settled() {
+    TransferMarks marks = LEAVING.marks();
+    for (int p = 0; p < LEAVING.partitions(); p++) {
+      for (NodeId node : LEAVING.gaining(p)) marks = marks.with(p, node, TransferMark.COMPLETE);
+    }
+    return LEAVING.with(marks);
+  }
+
+  private static List<Member> members(String... names) {
+    return Stream.of(names).map(NodeId::new).map(Member::of).toList();
+  }
+}

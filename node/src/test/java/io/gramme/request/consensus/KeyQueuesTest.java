@@ -1,0 +1,88 @@
+package io.gramme.request.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.core.model.Key;
+import io.gramme.request.consensus.KeyQueues.Place;
+import io.gramme.request.coordination.Refusal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class KeyQueuesTest {
+
+  private static final Key CART = Key.of("carts", "ann");
+  private static final Key LOCK = Key.of("locks", "ann");
+  private static final Duration ANY = Duration.ofSeconds(1);
+
+  /** Two requests wait for a key, three for all keys, with 100 bytes. */
+  private final KeyQueues queues = new KeyQueues(new ConsensusLimits(ANY, ANY, ANY, 1, 2, 3, 100));
+
+  private final List<String> turns = new ArrayList<>();
+
+  @Test
+  void givesKeyToOneRequestAfterTheOther() {
+    Place first = enter(CART, "first", 0);
+    Place second = enter(CART, "second", 0);
+    Place third = enter(CART, "third", 0);
+    assertThat(List.of(first, second, third)).filteredOn(queues::hasTurn).containsExactly(first);
+    queues.leave(first);
+    queues.leave(first);
+    assertThat(turns).containsExactly("second");
+    queues.leave(second);
+    queues.leave(third);
+    assertThat(turns).containsExactly("second", "third");
+    assertThat(queues.hasTurn(enter(CART, "fourth", 0))).isTrue();
+  }
+
+  @Test
+  void skipsRequestThatLeftWhileItWaited() {
+    Place first = enter(CART, "first", 0);
+    queues.leave(enter(CART, "second", 100));
+    enter(CART, "third", 100);
+    queues.leave(first);
+    assertThat(turns).containsExactly("third");
+  }
+
+  @Test
+  void movesRequestToEndOnlyIfOthersWait() {
+    Place first = enter(CART, "first", 100);
+    assertThat(queues.moveToEnd(first)).isFalse();
+    Place second = enter(CART, "second", 0);
+    assertThat(queues.moveToEnd(first)).isTrue();
+    assertThat(queues.enter(place(CART, "", 1))).containsInstanceOf(Refusal.Overloaded.class);
+    queues.leave(second);
+    assertThat(turns).containsExactly("second", "first");
+  }
+
+  @Test
+  void limitsRequestsForOneKeyAndForAll() {
+    for (int i = 0; i < 3; i++) enter(CART, "", 0);
+    assertThat(queues.enter(place(CART, "", 0)))
+        .contains(new Refusal.Overloaded("2 requests wait for this key"));
+    for (int i = 0; i < 2; i++) enter(LOCK, "", 0);
+    assertThat(queues.enter(place(LOCK, "", 0)))
+        .contains(new Refusal.Overloaded("3 requests wait for the keys of consistent types"));
+    assertThat(queues.hasTurn(enter(Key.of("locks", "bob"), "", 500))).isTrue();
+  }
+
+  @Test
+  void countsBytesOnlyWhileRequestWaits() {
+    Place first = enter(CART, "", 500);
+    enter(CART, "", 100);
+    assertThat(queues.enter(place(CART, "", 1))).containsInstanceOf(Refusal.Overloaded.class);
+    queues.leave(first);
+    assertThat(queues.enter(place(CART, "", 100))).isEmpty();
+  }
+
+  private Place enter(Key key, String name, long bytes) {
+    Place place = place(key, name, bytes);
+    assertThat(queues.enter(place)).isEmpty();
+    return place;
+  }
+
+  private Place place(Key key, String name, long bytes) {
+    return new Place(key, bytes, () -> turns.add(name));
+  }
+}

@@ -1,0 +1,59 @@
+package io.gramme.request.consensus;
+
+import io.gramme.core.causality.HybridClock;
+import io.gramme.core.model.NodeId;
+import io.gramme.request.coordination.Coordinators;
+import io.gramme.request.coordination.ReplicaSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The ports of a node whose ring does not change.
+ *
+ * @param peers receives the messages to all other nodes
+ */
+public record TestConsensusHost(
+    List<NodeId> primaries,
+    Consumer<Coordinators.Run> coordinators,
+    Consumer<ConsensusProtocol.Message> peers,
+    LongSupplier time)
+    implements ConsensusHost {
+
+  @Override
+  public void run(Coordinators.Run request) {
+    coordinators.accept(request);
+  }
+
+  @Override
+  public void send(NodeId node, ConsensusProtocol.Message message) {
+    peers.accept(message);
+  }
+
+  @Override
+  public Optional<ReplicaSet> replicas(int partition, int n) {
+    return Optional.of(ReplicaSet.unfenced(primaries));
+  }
+
+  @Override
+  public long highestPromise(int partition) {
+    return 0;
+  }
+
+  @Override
+  public HybridClock clock() {
+    return new HybridClock(time, 0);
+  }
+
+  @Override
+  public long wallMillis() {
+    return time.getAsLong();
+  }
+
+  @Override
+  public long random() {
+    return ThreadLocalRandom.current().nextLong();
+  }
+}

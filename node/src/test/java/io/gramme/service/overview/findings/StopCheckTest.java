@@ -1,0 +1,81 @@
+package io.gramme.service.overview.findings;
+
+import static io.gramme.service.overview.findings.Clusters.ONE_DOWN;
+import static io.gramme.service.overview.findings.Clusters.TWO_DOWN;
+import static io.gramme.service.overview.findings.Clusters.WHOLE;
+import static io.gramme.service.overview.findings.Clusters.cluster;
+import static io.gramme.service.overview.findings.Clusters.member;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.documents.overview.Installation;
+import io.gramme.documents.overview.MemberReport;
+import io.gramme.service.overview.findings.MemberState.Condition;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class StopCheckTest {
+
+  private static final MemberState ANN = member("ann", Condition.UP);
+  private static final MemberState BOB = member("bob", Condition.UP);
+
+  private static StopCheck check(ClusterState cluster, RingHealth without) {
+    return new StopCheck(cluster, "ann", true, without.failing(), FailingRequests.NONE);
+  }
+
+  @Test
+  void memberCanStopWhileOthersHaveQuorum() {
+    StopCheck check = check(cluster(WHOLE, ANN, BOB), ONE_DOWN);
+    assertThat(check.verdict().canStop()).isTrue();
+    assertThat(check.warnings()).isEmpty();
+  }
+
+  @Test
+  void memberMustRunForQuorum() {
+    assertThat(check(cluster(ONE_DOWN, ANN, BOB), TWO_DOWN).reasons())
+        .containsExactly(
+            "Without ann, reads fail for all keys in all buckets.",
+            "Without ann, writes fail for all keys in all buckets.");
+  }
+
+  @Test
+  void waitsForTransfers() {
+    StopCheck moving =
+        new StopCheck(
+            cluster(WHOLE, ANN, BOB), "ann", false, FailingRequests.NONE, FailingRequests.NONE);
+    assertThat(moving.reasons()).containsExactly("Transfers are in progress.");
+  }
+
+  @Test
+  void waitsForRepairs() {
+    Map<String, Object> report =
+        Map.of("hints", Map.of("pending_ranges", 1), "unverified", Map.of("partitions", 2));
+    assertThat(check(cluster(WHOLE, ANN, member("bob", report)), ONE_DOWN).reasons())
+        .containsExactly(
+            "bob has 1 partition to repair with other members.",
+            "bob has 2 unverified partitions.");
+  }
+
+  @Test
+  void waitsForHints() {
+    MemberState back = member("bob", Condition.UP, 12, Map.of());
+    assertThat(check(cluster(WHOLE, ANN, back), ONE_DOWN).reasons())
+        .containsExactly("12 hints wait for bob.");
+  }
+
+  @Test
+  void waitsForReportsOfAllMembers() {
+    MemberState late =
+        new MemberState(
+            "bob",
+            "bob:1",
+            100,
+            Condition.UP,
+            0,
+            "0.1.0",
+            0,
+            MemberReport.NONE,
+            Installation.DEFAULT);
+    assertThat(check(cluster(WHOLE, ANN, late), ONE_DOWN).reasons())
+        .containsExactly("bob has not reported its state in time. Repeat this check.");
+  }
+}
