@@ -4,7 +4,7 @@ import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.config.HeapFraction;
 import io.gramme.core.model.Bucket;
 import io.gramme.platform.admission.Admission;
-import io.gramme.repair.antientropy.Compactor;
+import io.gramme.repair.scanning.Compactor;
 import io.gramme.replica.changes.ChangeProtocol.ReadChanges;
 import io.gramme.replica.changes.LogResponder;
 import io.gramme.replica.changes.LogServer;

@@ -1,6 +1,5 @@
 /**
- * Background repair of replicas. It compares replicas by their hash trees (Dynamo §4.7), and
- * compacts the ranges of deleted entries.
+ * Background repair of replicas. It compares replicas by their hash trees (Dynamo §4.7).
  *
  * <p>Main types: {@link io.gramme.repair.antientropy.AntiEntropy} (the actor), {@link
  * io.gramme.repair.antientropy.SessionScheduler} (which pair of replicas to compare next) and

@@ -1,4 +1,4 @@
-package io.gramme.repair.antientropy;
+package io.gramme.repair.scanning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

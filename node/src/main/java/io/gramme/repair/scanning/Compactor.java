@@ -1,4 +1,4 @@
-package io.gramme.repair.antientropy;
+package io.gramme.repair.scanning;
 
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.WorkKind;
