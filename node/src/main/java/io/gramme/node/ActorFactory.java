@@ -158,7 +158,9 @@ final class ActorFactory {
             NodeRefs.of(Vnodes.PATH, system, node.id(), vnodes),
             coordinators,
             dependencies.settings().requests().timeout(),
-            new HeapFraction(8).ofThisProcess()));
+            new HeapFraction(8).ofThisProcess(),
+            Runtime.getRuntime().availableProcessors(),
+            dependencies.stats()::keyRequestsInFlight));
   }
 
   FeedActors feeds() {

@@ -183,7 +183,7 @@ public final class Admission extends AbstractBehavior<Admission.Command> {
     return new LoadSignals(
         new ForegroundLatency(reads.tailOfMinute(now), writes.tailOfMinute(now)),
         new ForegroundLatency(reads.tailSince(now, sinceNanos), writes.tailSince(now, sinceNanos)),
-        reads.inFlight() + writes.inFlight(),
+        dependencies.stats().keyRequestsInFlight(),
         dependencies.writeQueueMicros().getAsLong());
   }
 

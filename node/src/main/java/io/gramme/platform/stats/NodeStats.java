@@ -115,4 +115,9 @@ public final class NodeStats {
   public Latency writes() {
     return writes;
   }
+
+  /** The number of reads and writes of clients that have not ended. */
+  public long keyRequestsInFlight() {
+    return reads.inFlight() + writes.inFlight();
+  }
 }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -34,7 +35,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * The actor that runs the {@link IndexRound} of each page in progress. The upper half of a request
  * number names the page, so that all responses go to one ref, which peers cache. A page waits until
- * the {@link PageMemory} has room for it.
+ * the {@link PageMemory} has room for it, and until the {@link PagePace} permits it.
  */
 public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Command> {
 
@@ -66,19 +67,24 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
 
   private record TickDue(int page) implements Command {}
 
+  private record PauseEnded() implements Command {}
+
   /**
    * The parts of the node that pages use.
    *
    * @param vnodes the vnodes of all nodes
    * @param replicaTimeout time after which the next primary is asked
    * @param memoryBytes the memory for all pages
+   * @param keyRequests the number of reads and writes of clients that are in flight
    */
   public record Dependencies(
       NodeView view,
       NodeRefs<VnodeProtocol.Command> vnodes,
       ActorRef<Coordinators.Command> coordinators,
       Duration replicaTimeout,
-      long memoryBytes) {}
+      long memoryBytes,
+      int cores,
+      LongSupplier keyRequests) {}
 
   private record WaitingPage(CreatePage create, long deadlineMillis) {}
 
@@ -86,6 +92,7 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
   private final TimerScheduler<Command> timers;
   private final ActorRef<Reply> replies;
   private final PageMemory memory;
+  private final PagePace pace;
   private final Map<Integer, WaitingPage> waiting = new HashMap<>();
   private final Map<Integer, RunningPage> pages = new HashMap<>();
 
@@ -105,6 +112,7 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
     this.timers = timers;
     this.node = node;
     memory = new PageMemory(node.memoryBytes());
+    pace = new PagePace(node.cores(), System.nanoTime());
     replies = context.messageAdapter(Reply.class, reply -> new ReplicasReplied(List.of(reply)));
     // All adapters of an actor have the same ref, so batches for "replies" arrive here.
     context.messageAdapter(ReplyBatch.class, batch -> new ReplicasReplied(batch.replies()));
@@ -118,6 +126,7 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
         .onMessage(ReplicasReplied.class, this::onReplicasReplied)
         .onMessage(KeyRead.class, this::onKeyRead)
         .onMessage(TickDue.class, this::onTickDue)
+        .onMessage(PauseEnded.class, this::onPauseEnded)
         .build();
   }
 
@@ -126,7 +135,7 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
     Duration timeout = create.request().timeout();
     waiting.put(create.page(), new WaitingPage(create, nowMillis + timeout.toMillis()));
     memory.add(create.page(), create.request().query().bucket());
-    followMemory(nowMillis);
+    followLimits(nowMillis);
     if (waiting.containsKey(create.page()))
       timers.startSingleTimer(new TickDue(create.page()), timeout);
     return this;
@@ -134,7 +143,7 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
 
   private Behavior<Command> onCancelPage(CancelPage cancel) {
     remove(cancel.page());
-    followMemory(node.view().nowMillis());
+    followLimits(node.view().nowMillis());
     return this;
   }
 
@@ -153,8 +162,16 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
   }
 
   private Behavior<Command> onTickDue(TickDue tick) {
-    if (waiting.containsKey(tick.page())) refuse(waiting.get(tick.page()).create());
+    if (waiting.containsKey(tick.page())) {
+      boolean isPaused = timers.isTimerActive(new PauseEnded());
+      refuse(waiting.get(tick.page()).create(), isPaused ? PagePace.REFUSAL : memory.refusal());
+    }
     return apply(tick.page(), (page, now) -> page.round.onTick(page.currentPlan(), now));
+  }
+
+  private Behavior<Command> onPauseEnded(PauseEnded ended) {
+    followLimits(node.view().nowMillis());
+    return this;
   }
 
   private Behavior<Command> apply(
@@ -163,27 +180,36 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
     if (page == null) return this;
     long nowMillis = node.view().nowMillis();
     page.perform(input.apply(page, nowMillis));
-    followMemory(nowMillis);
+    followLimits(nowMillis);
     return this;
   }
 
-  private void followMemory(long nowMillis) {
+  private void followLimits(long nowMillis) {
     for (var page = memory.excess(); page.isPresent(); page = memory.excess())
-      refuse(pages.get(page.get()).create);
-    for (var page = memory.takeNext(); page.isPresent(); page = memory.takeNext())
+      refuse(pages.get(page.get()).create, memory.refusal());
+    for (var page = takeNext(); page.isPresent(); page = takeNext())
       begin(waiting.remove(page.get()), nowMillis);
+  }
+
+  private Optional<Integer> takeNext() {
+    if (waiting.isEmpty()) return Optional.empty();
+    Duration delay = pace.delay(System.nanoTime(), pages.size(), node.keyRequests().getAsLong());
+    if (delay.isZero()) return memory.takeNext();
+    if (!timers.isTimerActive(new PauseEnded())) timers.startSingleTimer(new PauseEnded(), delay);
+    return Optional.empty();
   }
 
   private void begin(WaitingPage next, long nowMillis) {
     Duration left = Duration.ofMillis(next.deadlineMillis() - nowMillis);
+    pace.onBegin(System.nanoTime(), next.create().plan().ring().partitions());
     RunningPage page = new RunningPage(next.create(), left);
     pages.put(next.create().page(), page);
     page.perform(page.round.begin(nowMillis));
   }
 
-  private void refuse(CreatePage create) {
+  private void refuse(CreatePage create, String why) {
     remove(create.page());
-    create.replyTo().tell(new Queries.Refused(new Refusal.Overloaded(memory.refusal())));
+    create.replyTo().tell(new Queries.Refused(new Refusal.Overloaded(why)));
   }
 
   private void remove(int page) {

@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -60,6 +61,7 @@ class CoordinatedQueriesTest {
   private final TestProbe<VnodeProtocol.Input> vnodes = KIT.createTestProbe();
   private final TestProbe<Admission.Command> admission = KIT.createTestProbe();
   private final FailedRequests failed = new FailedRequests();
+  private final AtomicLong keyRequests = new AtomicLong();
   private final Queries queries =
       new CoordinatedQueries(
           ANN,
@@ -71,7 +73,9 @@ class CoordinatedQueriesTest {
                       NodeRefs.of(Vnodes.PATH, KIT.system(), ANN, vnodes.ref().narrow()),
                       KIT.system().ignoreRef(),
                       LONG,
-                      PageMemory.MIN_BYTES))),
+                      PageMemory.MIN_BYTES,
+                      1,
+                      keyRequests::get))),
           admission.ref(),
           KIT.scheduler(),
           failed);
@@ -154,6 +158,18 @@ class CoordinatedQueriesTest {
     first.cancel(false);
     respond();
     assertThat(second.join()).isEqualTo(new Page(List.of(), true));
+  }
+
+  @Test
+  void beginsPagesAfterPausesWhileKeysNeedAllCores() {
+    keyRequests.set(1);
+    long startNanos = System.nanoTime();
+    for (int i = 0; i < 30; i++) page("bucket" + i, Turn.FIRST, LONG);
+
+    for (int i = 0; i < 30; i++) respond();
+
+    long pauseNanos = 8 * PagePace.NANOS_PER_PARTITION;
+    assertThat(System.nanoTime() - startNanos).isGreaterThan(20 * pauseNanos);
   }
 
   @Test

@@ -1,0 +1,53 @@
+package io.gramme.service.query;
+
+import java.time.Duration;
+
+/**
+ * Decides when a page of a query may begin, so that reads and writes of keys go first. While they
+ * and the running pages need all cores, pages begin at a fixed pace. It does not depend on the end
+ * of a page, so neither a silent member nor a steady load of keys stops the queries. Not
+ * thread-safe.
+ */
+final class PagePace {
+
+  /** The pause of one core for each partition of a page: about five times the cost of its scans. */
+  static final long NANOS_PER_PARTITION = 300_000;
+
+  /** Keys count as served for this time after a request for one was in flight. */
+  static final long KEYS_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** Timers are up to this much late, and later pages make up for that. */
+  private static final long LATE_NANOS = Duration.ofMillis(10).toNanos();
+
+  /** The sentence for a page that has waited until its timeout. */
+  static final String REFUSAL =
+      "the queries of this node wait behind reads and writes of keys; send fewer at once";
+
+  private final int cores;
+  private long nextNanos;
+  private long keysUntilNanos;
+
+  PagePace(int cores, long nowNanos) {
+    this.cores = cores;
+    nextNanos = nowNanos;
+    keysUntilNanos = nowNanos;
+  }
+
+  /**
+   * The time for which the next page waits, unless a request ends earlier.
+   *
+   * @param pages the pages that run on this node
+   * @param keyRequests the reads and writes of clients that are in flight on this node
+   */
+  Duration delay(long nowNanos, int pages, long keyRequests) {
+    if (keyRequests > 0) keysUntilNanos = nowNanos + KEYS_NANOS;
+    boolean hasRoom = keysUntilNanos - nowNanos <= 0 || pages + keyRequests < cores;
+    return hasRoom ? Duration.ZERO : Duration.ofNanos(Math.max(0, nextNanos - nowNanos));
+  }
+
+  /** A page that begins ahead of the pace leaves no debt beyond its own pause. */
+  void onBegin(long nowNanos, int partitions) {
+    long lateNanos = Math.max(0, Math.min(LATE_NANOS, nowNanos - nextNanos));
+    nextNanos = nowNanos - lateNanos + partitions * NANOS_PER_PARTITION / cores;
+  }
+}
