@@ -294,7 +294,7 @@ final class RequestHandler implements Responder {
   }
 
   private CompletionStage<HttpResponse> afterWait(Request request, DeferredResponse.Waiting wait) {
-    var last = waiting.await(wait.poll(), wait.time(), new WaitingClient(request, access));
+    var last = waiting.await(wait.attempts(), wait.time(), new WaitingClient(request, access));
     return complete(request, DeferredResponse.later(request.client().untimed(last), Supplier::get));
   }
 

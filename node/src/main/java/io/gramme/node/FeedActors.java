@@ -42,7 +42,7 @@ final class FeedActors {
         new LogResponder(node, dependencies.directory().changeLogs(), this::replicasOf),
         read -> {
           if (surveys.beginsAt(read, dependencies.view().nowMillis()))
-            started.ifPresent(it -> it.tell(new FeedCoordinator.Survey(read.bucket())));
+            started.ifPresent(it -> it.tell(new FeedCoordinator.FindLogEnds(read.bucket())));
         });
   }
 

@@ -46,7 +46,7 @@ public record ChangesResource(Feeds feeds, LongSupplier nowMillis, Limits limits
     var responses = new FeedResponse(path, properties, isEncoded, nowMillis);
     // A consumer takes its first cursor before it lists the bucket, so that request never waits.
     return new DeferredResponse.Waiting(
-        new FeedPoll(feeds, first, responses, measurements),
+        new PageAttempts(feeds, first, responses, measurements),
         cursor.isPresent() ? time : Duration.ZERO);
   }
 }

@@ -1,6 +1,6 @@
 package io.gramme.http.exchange;
 
-import io.gramme.api.waiting.Poll;
+import io.gramme.api.waiting.Attempts;
 import io.gramme.core.model.Blob;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -31,10 +31,12 @@ public sealed interface DeferredResponse {
   /**
    * A response that waits for a change.
    *
-   * @param poll its attempts; the server calls only the supplier of the response that it sends
+   * @param attempts the reads or pages; the server calls only the supplier of the response that it
+   *     sends
    * @param time the time after which the client receives a result that is not final
    */
-  record Waiting(Poll<Supplier<Response>> poll, Duration time) implements DeferredResponse {}
+  record Waiting(Attempts<Supplier<Response>> attempts, Duration time)
+      implements DeferredResponse {}
 
   /**
    * A response with status 200 whose length is unknown.

@@ -168,7 +168,9 @@ public final class RouteTable {
     return new TreeSet<>(ROWS.keySet());
   }
 
-  /** What a request needs. Empty for an unknown path outside of all areas: nobody may use it. */
+  /**
+   * What a request needs. Empty for an unknown path outside of all areas: no permission allows it.
+   */
   public static Optional<Requirement> needs(Request head) {
     Route route = head.route();
     if (route.isData()) return DataPermissions.needs(head);

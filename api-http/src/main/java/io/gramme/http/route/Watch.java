@@ -1,7 +1,7 @@
 package io.gramme.http.route;
 
 import io.gramme.api.datatypes.DataTypeRead;
-import io.gramme.api.waiting.Poll;
+import io.gramme.api.waiting.Attempts;
 import io.gramme.api.waiting.WatchPause;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Key;
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * A read of a key with the parameter {@code wait}. Each attempt is the ordinary read with the same
  * parameters and headers, so a watch has its guarantees.
  */
-final class Watch implements Poll<Supplier<Response>> {
+final class Watch implements Attempts<Supplier<Response>> {
 
   private final Key key;
   private final KeyValue store;

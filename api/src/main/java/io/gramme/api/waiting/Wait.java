@@ -1,6 +1,6 @@
 package io.gramme.api.waiting;
 
-import io.gramme.api.waiting.Poll.Result;
+import io.gramme.api.waiting.Attempts.Result;
 import io.gramme.api.waiting.Waiter.Interruption;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,7 +22,7 @@ final class Wait<T> {
 
   private final WaitingRequests all;
   private final WaitingRequests.Timer timer;
-  private final Poll<T> poll;
+  private final Attempts<T> attempts;
   private final Waiter<T> waiter;
   private final long endNanos;
   private final CompletableFuture<T> response = new CompletableFuture<>();
@@ -40,18 +40,18 @@ final class Wait<T> {
   Wait(
       WaitingRequests all,
       WaitingRequests.Timer timer,
-      Poll<T> poll,
+      Attempts<T> attempts,
       Waiter<T> waiter,
       Duration time) {
     this.all = all;
     this.timer = timer;
-    this.poll = poll;
+    this.attempts = attempts;
     this.waiter = waiter;
     this.endNanos = timer.nanos() + time.toNanos();
   }
 
   CompletionStage<T> begin() {
-    run(poll::attempt, this::onFirstResult);
+    run(attempts::attempt, this::onFirstResult);
     return response;
   }
 
@@ -71,7 +71,7 @@ final class Wait<T> {
       return;
     }
     // A change between the first attempt and this call is found after the first, short pause.
-    Runnable removeListener = poll.listen(this::onChange);
+    Runnable removeListener = attempts.listen(this::onChange);
     response.whenComplete(
         (done, failure) -> {
           removeListener.run();
@@ -83,7 +83,7 @@ final class Wait<T> {
 
   private void onChecked(boolean isUnchanged) {
     if (isUnchanged) ifPermitted(this::pause);
-    else run(poll::attempt, this::onResult);
+    else run(attempts::attempt, this::onResult);
   }
 
   private void onResult(Result<T> result) {
@@ -114,8 +114,8 @@ final class Wait<T> {
   }
 
   private void pause() {
-    long longestNanos = poll.longestPause(all.count()).toNanos();
-    boolean hasSigns = poll.hasSigns();
+    long longestNanos = attempts.longestPause(all.count()).toNanos();
+    boolean hasSigns = attempts.hasSigns();
     long nowNanos = timer.nanos();
     synchronized (this) {
       long nanos = Math.min(pauseNanos, longestNanos);
@@ -143,8 +143,8 @@ final class Wait<T> {
       if (number != timers) return;
       isPausing = false;
     }
-    if (isOver()) run(poll::attempt, this::onResult);
-    else run(poll::isUnchanged, this::onChecked);
+    if (isOver()) run(attempts::attempt, this::onResult);
+    else run(attempts::isUnchanged, this::onChecked);
   }
 
   /** Runs a step unless the request has ended. An exception is a bug, and fails the request. */

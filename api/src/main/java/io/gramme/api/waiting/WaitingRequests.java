@@ -36,11 +36,11 @@ public final class WaitingRequests {
   }
 
   /**
-   * Repeats a poll until its result is final, or until an attempt has ended after {@code time}. A
+   * Makes attempts until a result is final, or until an attempt has ended after {@code time}. A
    * request whose first result is final does not count toward the limit.
    */
-  public <T> CompletionStage<T> await(Poll<T> poll, Duration time, Waiter<T> waiter) {
-    return new Wait<>(this, timer, poll, waiter, time).begin();
+  public <T> CompletionStage<T> await(Attempts<T> attempts, Duration time, Waiter<T> waiter) {
+    return new Wait<>(this, timer, attempts, waiter, time).begin();
   }
 
   /** Ends all waiting requests, and lets no further one wait. */

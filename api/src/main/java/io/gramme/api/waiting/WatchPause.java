@@ -22,7 +22,7 @@ public record WatchPause(boolean hasReplica, OptionalLong expiresInMillis) {
    * @param waiting the number of requests that wait at this node
    */
   public Duration longest(int waiting) {
-    long shortest = Poll.LONGEST_PAUSE.toMillis();
+    long shortest = Attempts.LONGEST_PAUSE.toMillis();
     long shared = Math.max(shortest, waiting * PER_REQUEST.toMillis());
     long millis =
         hasReplica ? WITH_REPLICA.toMillis() : Math.min(shared, WITHOUT_REPLICA.toMillis());

@@ -45,7 +45,7 @@ class WaitingRequestsTest {
     request.hasSigns = true;
     CompletableFuture<String> response = request.await(60_000);
     timer.advance(100);
-    request.next = CompletableFuture.completedFuture(new Poll.Result<>("changed", true));
+    request.next = CompletableFuture.completedFuture(new Attempts.Result<>("changed", true));
     request.signal();
     timer.advance(0);
     assertThat(response).isCompletedWithValue("changed");
@@ -89,7 +89,7 @@ class WaitingRequestsTest {
     timer.advance(200);
     request.signal();
     timer.advance(100);
-    request.next.complete(new Poll.Result<>("unchanged", false));
+    request.next.complete(new Attempts.Result<>("unchanged", false));
     timer.advance(20);
     assertThat(request.attemptMillis).containsExactly(550L, 720L);
   }
@@ -100,7 +100,7 @@ class WaitingRequestsTest {
     request.next = new CompletableFuture<>();
     timer.advance(20);
     request.refusal = Optional.of("forbidden");
-    request.next.complete(new Poll.Result<>("secret", true));
+    request.next.complete(new Attempts.Result<>("secret", true));
     assertThat(response).isCompletedWithValue("forbidden");
   }
 
@@ -144,7 +144,7 @@ class WaitingRequestsTest {
     assertThat(new WatchPause(true, OptionalLong.of(0)).longest(1)).hasMillis(250);
   }
 
-  private final class Request implements Poll<String>, Waiter<String> {
+  private final class Request implements Attempts<String>, Waiter<String> {
 
     final List<Long> attemptMillis = new ArrayList<>();
     final List<Runnable> listeners = new ArrayList<>();

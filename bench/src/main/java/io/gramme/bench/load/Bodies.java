@@ -9,7 +9,7 @@ final class Bodies {
   /** The body of a read. */
   static final ByteBuffer NONE = ByteBuffer.allocateDirect(0);
 
-  /** So many more bytes than a block of a table that its values hardly ever overlap. */
+  /** Much larger than a block of a table, so that its values hardly ever overlap. */
   private static final int CHOICES = 4 << 20;
 
   private final ByteBuffer source;

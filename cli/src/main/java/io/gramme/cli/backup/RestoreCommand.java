@@ -3,9 +3,9 @@ package io.gramme.cli.backup;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.records.InterruptNotice;
-import io.gramme.cli.records.Patience;
 import io.gramme.cli.records.RecordSender;
 import io.gramme.cli.records.RingProperties;
+import io.gramme.cli.records.RingRetries;
 import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Option;
@@ -268,7 +268,7 @@ public final class RestoreCommand {
 
   private Upload send(BackupSelection selection) {
     RecordSender sender =
-        new RecordSender(session.node(), session.client(), new Patience(session.console()));
+        new RecordSender(session.node(), session.client(), new RingRetries(session.console()));
     sender.begin();
     RingProperties ring = new RingProperties(session, sender.isEarlierVersion());
     try (BackupSet backups = open(selection)) {

@@ -24,7 +24,7 @@ import org.apache.hc.core5.http.HttpStatus;
  */
 final class FeedReads {
 
-  /** So many keys of the greatest length fit into the response to a query. */
+  /** The number of keys of the greatest length that fit into the response to a query. */
   private static final int PAGE_SIZE = 1_000;
 
   private static final int MAX_READS = 20;

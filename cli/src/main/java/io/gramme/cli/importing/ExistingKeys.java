@@ -6,6 +6,6 @@ public enum ExistingKeys {
   PROTECT,
   /** It writes only the keys that have no value. */
   KEEP,
-  /** It replaces the versions that it has read, whoever has written them. */
+  /** It replaces the versions that it has read, also those of clients. */
   OVERWRITE
 }

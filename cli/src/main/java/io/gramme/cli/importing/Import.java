@@ -1,9 +1,9 @@
 package io.gramme.cli.importing;
 
 import io.gramme.cli.records.InterruptNotice;
-import io.gramme.cli.records.Patience;
 import io.gramme.cli.records.RecordSender;
 import io.gramme.cli.records.RingRecords;
+import io.gramme.cli.records.RingRetries;
 import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
@@ -25,7 +25,7 @@ public final class Import {
   private final Function<Path, Source> sources;
   private final ProgressMeter meter;
   private final Report report;
-  private final Patience patience;
+  private final RingRetries retries;
   private final RingRecords records;
 
   private Import(NodeSession session, ImportOptions options, Function<Path, Source> sources) {
@@ -34,8 +34,8 @@ public final class Import {
     this.sources = sources;
     this.meter = session.console().meter();
     this.report = new Report(session.console(), meter, options);
-    this.patience = new Patience(session.console());
-    this.records = new RingRecords(session, patience);
+    this.retries = new RingRetries(session.console());
+    this.records = new RingRecords(session, retries);
   }
 
   /**
@@ -75,7 +75,7 @@ public final class Import {
   }
 
   private void copy() throws IOException {
-    RecordSender sender = new RecordSender(session.node(), session.client(), patience);
+    RecordSender sender = new RecordSender(session.node(), session.client(), retries);
     sender.begin();
     if (sender.isEarlierVersion())
       throw new StoppedException(

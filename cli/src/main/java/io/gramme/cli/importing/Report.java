@@ -14,7 +14,7 @@ import java.util.Optional;
 /** What the operator sees of an import or a comparison. Not thread-safe. */
 final class Report {
 
-  /** The document and the error stream name this many problems, and the document so many notes. */
+  /** The most problems in the document and on the error stream, and the most notes. */
   private static final int MAX_NAMED = 20;
 
   private final Console console;

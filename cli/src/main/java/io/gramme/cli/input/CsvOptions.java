@@ -10,8 +10,10 @@ import java.util.Optional;
  * @param headerLine the line with the names of the columns, or 0 for none; empty to find it
  * @param columns names in place of those of the header; empty for none
  * @param isRagged whether rows can lack their last cells, or have more empty ones
- * @param hasQuotes whether quotes enclose cells; empty to assume it unless the file raises a doubt
- * @param hasEscapes whether a backslash escapes; empty to deny it unless the file raises a doubt
+ * @param hasQuotes whether quotes enclose cells; empty to assume it unless the file suggests
+ *     otherwise
+ * @param hasEscapes whether a backslash escapes; empty to deny it unless the file suggests
+ *     otherwise
  * @param isPadded whether spaces outside quotes are decoration; empty to follow the header
  * @param missing the text of a missing value
  */

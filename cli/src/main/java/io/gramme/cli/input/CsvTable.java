@@ -47,7 +47,7 @@ public final class CsvTable {
    * Reads the whole table, because a late row can show that the first ones have another meaning.
    *
    * @param onProgress runs after each row
-   * @throws InvalidFileException if the dialect or the header is doubtful
+   * @throws InvalidFileException if the dialect or the header is ambiguous
    */
   public Findings check(List<String> keys, Runnable onProgress) {
     DialectCheck check = new DialectCheck(file, options, layout);

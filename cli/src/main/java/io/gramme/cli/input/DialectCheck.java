@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /**
  * Compares the cells of a whole file with its lines, and finds the signs of another dialect. It
- * doubts only what no option has decided.
+ * checks only what no option has decided.
  */
 final class DialectCheck {
 
@@ -62,7 +62,7 @@ final class DialectCheck {
   /**
    * Receives each row of the table, from the header on.
    *
-   * @throws InvalidFileException at a doubt that no later row can remove
+   * @throws InvalidFileException at an ambiguity that no later row can remove
    */
   void add(CsvCells row) {
     List<String> lines = new ArrayList<>();
@@ -147,7 +147,7 @@ final class DialectCheck {
   /**
    * Returns the warnings, after the last row.
    *
-   * @throws InvalidFileException if the dialect is doubtful
+   * @throws InvalidFileException if the dialect is ambiguous
    */
   List<String> finish() {
     List<String> warnings = new ArrayList<>();

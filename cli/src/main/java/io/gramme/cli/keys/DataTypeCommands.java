@@ -31,7 +31,7 @@ public final class DataTypeCommands {
             "counter",
             "Increments or decrements a counter. After an unknown outcome, read it with get before"
                 + " you repeat the command.",
-            "counter increment pages/home 5 --type counters",
+            "counter increment pages/start 5 --type counters",
             List.of(
                 Argument.any(
                     "increment|decrement BUCKET/KEY AMOUNT",

@@ -17,7 +17,7 @@ record EmptyQuery(AdvisoryReads reads, ObjectPath bucket, String index, String p
 
   private static final String ALL_KEYS = "%24bucket/_";
 
-  // A range needs both ends. Terms beyond these do not occur in practice.
+  // A range needs both ends. In practice, no term lies beyond these.
   private static final String ALL_TEXTS = "%00/" + "%FF".repeat(32);
   private static final String ALL_INTEGERS = "-" + "9".repeat(100) + "/" + "9".repeat(100);
 

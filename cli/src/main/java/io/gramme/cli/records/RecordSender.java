@@ -32,7 +32,7 @@ public final class RecordSender {
 
   private final String node;
   private final NodeClient client;
-  private final Patience patience;
+  private final RingRetries retries;
   private final SortedSet<String> pendingRepair = new ConcurrentSkipListSet<>();
 
   /** Empty until the first response, and for nodes of earlier versions. */
@@ -42,10 +42,10 @@ public final class RecordSender {
    * @param node the address of the node, {@code host:port}
    * @param client the client for all nodes
    */
-  public RecordSender(String node, NodeClient client, Patience patience) {
+  public RecordSender(String node, NodeClient client, RingRetries retries) {
     this.node = node;
     this.client = client;
-    this.patience = patience;
+    this.retries = retries;
   }
 
   /**
@@ -84,7 +84,7 @@ public final class RecordSender {
   public Sent sendIf(Supplier<RecordBatch> batches) {
     record Attempt(RecordBatch batch, NodeResponse response) {}
     Attempt last =
-        patience.of(
+        retries.of(
             () -> {
               RecordBatch batch = batches.get();
               return new Attempt(batch, exchange(request(batch, "")));
@@ -117,7 +117,7 @@ public final class RecordSender {
 
   private boolean post(RecordBatch batch, String query) {
     ObjectRequest request = request(batch, query);
-    return stored(patience.of(() -> exchange(request), RecordSender::isTemporary, each -> each))
+    return stored(retries.of(() -> exchange(request), RecordSender::isTemporary, each -> each))
         .isPresent();
   }
 

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 public record Retries(int attempts, Duration pause) {
 
   /** Waits for 19 seconds in all, in which a ring notices that a member has failed. */
-  static final Retries PATIENT = new Retries(20, Duration.ofMillis(100));
+  static final Retries LONG = new Retries(20, Duration.ofMillis(100));
 
   /** Returns the first result that is not temporary, or the last one. */
   public <T> T of(Supplier<T> request, Predicate<T> isTemporary) {

@@ -45,16 +45,16 @@ public final class RingRecords {
   private record Begun(List<Key> keys, RecordPage page) {}
 
   private final NodeSession session;
-  private final Patience patience;
+  private final RingRetries retries;
 
   /** For a command that sends no other requests that wait. */
   public RingRecords(NodeSession session) {
-    this(session, new Patience(session.console()));
+    this(session, new RingRetries(session.console()));
   }
 
-  public RingRecords(NodeSession session, Patience patience) {
+  public RingRecords(NodeSession session, RingRetries retries) {
     this.session = session;
-    this.patience = patience;
+    this.retries = retries;
   }
 
   /**
@@ -191,7 +191,7 @@ public final class RingRecords {
 
   private ObjectResponse get(String verb, Scope scope, String path) {
     ObjectResponse response =
-        patience.of(
+        retries.of(
             () -> exchange(ObjectRequest.of("GET", path)),
             each -> each.status() == HttpStatus.SC_SERVICE_UNAVAILABLE,
             NodeResponse::of);

@@ -36,7 +36,7 @@ final class RiakKeys {
   private static final ByteString OLD_COUNTER = Bytes.of("application/riak_counter");
   private static final long MICROS_PER_SECOND = 1_000_000;
 
-  /** After so many keys in a row with a temporary error, Riak itself is unavailable. */
+  /** After this number of keys in a row with a temporary error, Riak itself is unavailable. */
   private static final int MAX_FAILURES = 32;
 
   private final RiakClient client;

@@ -157,7 +157,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   /** The client whose change is being written; the journal writes one event at a time. */
   private Optional<ActorRef<Outcome>> writing = Optional.empty();
 
-  private final NodeRefs<Command> keepers;
+  private final NodeRefs<Command> refsOfPeers;
   private Peers peers = Peers.NONE;
   private final PeerTurn turn;
 
@@ -188,7 +188,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
     this.timers = timers;
     this.rules = rules;
     this.dependencies = dependencies;
-    this.keepers = NodeRefs.ofPeers(rules.path(), context.getSystem());
+    this.refsOfPeers = NodeRefs.ofPeers(rules.path(), context.getSystem());
     this.turn = new PeerTurn(dependencies.self());
     this.transfers = new CatalogTransfers<>(rules::bytesOf);
     this.completeness = Completeness.atStart(dependencies.isJournalWhole());
@@ -486,6 +486,6 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   }
 
   private ActorRef<Command> ref(NodeId peer) {
-    return keepers.on(peer, peers);
+    return refsOfPeers.on(peer, peers);
   }
 }

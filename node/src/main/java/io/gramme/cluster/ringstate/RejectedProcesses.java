@@ -15,7 +15,7 @@ final class RejectedProcesses {
   /** The highest number of processes. A further one displaces the oldest. */
   static final int LIMIT = 64;
 
-  /** After so many probes in a row without its answer, a process counts as stopped. */
+  /** After this number of probes in a row without its answer, a process counts as stopped. */
   private static final int MAX_MISSED_PROBES = 2;
 
   private record Rejection(String reason, int missedProbes) {

@@ -141,7 +141,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
   private final Dependencies dependencies;
   private final RingRules rules;
   private final NodeRefs<Command> gossips;
-  private final NodeRefs<RingProtocol.Command> keepers;
+  private final NodeRefs<RingProtocol.Command> refsOfPeers;
   private final GossipSender gossipSender;
   private final ActorRef<IntroductionReply> introductionReplies;
   private final SeedTasks seedTasks;
@@ -172,7 +172,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
     this.rules = new RingRules(dependencies.self());
     this.seedTasks = new SeedTasks(context, dependencies, rules);
     this.gossips = NodeRefs.ofPeers(PATH, context.getSystem());
-    this.keepers = NodeRefs.ofPeers(RingKeeper.PATH, context.getSystem());
+    this.refsOfPeers = NodeRefs.ofPeers(RingKeeper.PATH, context.getSystem());
     this.gossipSender = new GossipSender(this, dependencies.random(), PeerAcceptance.NONE);
     this.introductionReplies = context.messageAdapter(IntroductionReply.class, Introduced::new);
     timers.startTimerWithFixedDelay(new GossipDue(), GOSSIP_EVERY);
@@ -290,7 +290,7 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
 
   @Override
   public void introduce(NodeId peer) {
-    keepers.on(peer, peers).tell(new Introduce(dependencies.self(), introductionReplies));
+    refsOfPeers.on(peer, peers).tell(new Introduce(dependencies.self(), introductionReplies));
   }
 
   @Override

@@ -141,7 +141,7 @@ public final class RequestMarks {
   }
 
   /**
-   * Whether so many requests have followed one that the mark of another copy would be gone. Only a
+   * Whether the requests after this one would have displaced the mark of another copy. Only a
    * repeat has a copy that was marked as single. A request that is repeated by now may have counted
    * as single when it displaced that mark.
    */

@@ -15,9 +15,9 @@ public record IndexName(Blob bytes) implements Comparable<IndexName> {
 
   /** The kinds of indexes. */
   public enum Kind {
-    /** Terms are any bytes. */
+    /** A term is any bytes. */
     BINARY("_bin", true),
-    /** Terms are decimal integers of any size. */
+    /** A term is a decimal integer of any size. */
     INTEGER("_int", true),
     /** The term is the key. */
     KEY("$key", false),

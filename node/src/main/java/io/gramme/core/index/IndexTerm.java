@@ -1,6 +1,6 @@
 package io.gramme.core.index;
 
-/** A term of a value in one index. Terms sort by index first. */
+/** A term of a value in one index. The order is by index first. */
 public record IndexTerm(IndexName index, Term term) implements Comparable<IndexTerm> {
 
   @Override

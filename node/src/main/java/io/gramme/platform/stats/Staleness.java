@@ -36,7 +36,7 @@ public final class Staleness {
    * @param r replicas that a read waits for
    * @param w replicas that a write waits for
    * @param afterMicros the times
-   * @return one share per time; empty if no sampled requests reached so many replicas
+   * @return one share per time; empty if no sampled requests reached that number of replicas
    */
   public List<Double> shares(int r, int w, List<Long> afterMicros) {
     List<ReplicaDelays> enoughReads = reads.stream().filter(it -> it.micros().size() >= r).toList();

@@ -13,7 +13,7 @@ public interface ChangeProtocol {
   /**
    * Reads the log of a bucket.
    *
-   * @param id the log that the sender knows, or {@link LogPage#NO_LOG}. A log with another id
+   * @param id the log of the sender's position, or {@link LogPage#NO_LOG}. A log with another id
    *     responds from its beginning
    * @param after the sender's position in that log
    * @param max the maximum number of entries, up to {@link LogPage#MAX_ENTRIES}; with 0, the
@@ -38,8 +38,8 @@ public interface ChangeProtocol {
   }
 
   /**
-   * @param replicas the {@code n_val} of the bucket, as far as the member knows; 0 if it has no
-   *     confirmed properties yet
+   * @param replicas the {@code n_val} of the bucket at that member; 0 if it has no confirmed
+   *     properties yet
    */
   record ChangesRead(long request, NodeId from, int replicas, LogPage page) implements Reply {}
 

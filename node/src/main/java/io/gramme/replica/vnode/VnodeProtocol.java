@@ -441,7 +441,7 @@ public interface VnodeProtocol {
      * far in the future, which no stored version explains.
      */
     CONTEXT_OUTDATED,
-    /** So many writes have followed that the replica cannot tell whether another copy ran. */
+    /** Later writes have displaced the marks that show whether another copy has run. */
     REPEAT_TOO_LATE,
     /**
      * Only for queries: the replica may have lost data, and is not compared with the others yet.

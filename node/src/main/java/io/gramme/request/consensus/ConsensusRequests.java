@@ -105,11 +105,11 @@ public final class ConsensusRequests {
 
   private void reject(Forward forward, Refusal why) {
     Address origin = forward.from();
-    Address nobody = new Address(node.self(), node.host().random());
+    Address unused = new Address(node.self(), node.host().random());
     node.host()
         .send(
             origin.node(),
-            new ConsensusProtocol.Decided(nobody, origin.id(), new Decision.Refused(why)));
+            new ConsensusProtocol.Decided(unused, origin.id(), new Decision.Refused(why)));
     onForwardEnded();
   }
 

@@ -44,7 +44,7 @@ record DryRun(NodeConditions conditions) {
     Deque<ReadEffect> effects = new ArrayDeque<>(step.effects());
     while (!effects.isEmpty()) {
       ReadEffect effect =
-          effects.stream().filter(it -> isDoubtful(it, plan)).findFirst().orElse(effects.peek());
+          effects.stream().filter(it -> isUncounted(it, plan)).findFirst().orElse(effects.peek());
       effects.remove(effect);
       if (effect instanceof ReadEffect.Reply reply)
         return !(reply.outcome() instanceof ReadOutcome.Refused);
@@ -67,7 +67,7 @@ record DryRun(NodeConditions conditions) {
    * the worst order: with {@code basic_quorum}, a majority that is faster would end the read
    * before.
    */
-  private boolean isDoubtful(ReadEffect effect, ReadPlan plan) {
+  private boolean isUncounted(ReadEffect effect, ReadPlan plan) {
     return effect instanceof ReadEffect.AskFallback
         || effect instanceof ReadEffect.Ask ask
             && !conditions.isVerified(ask.primary(), plan.partition());

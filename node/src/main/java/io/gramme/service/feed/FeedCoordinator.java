@@ -63,7 +63,7 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
       implements Command {}
 
   /** Asks all members for the ends of their logs; see {@link Surveys}. */
-  public record Survey(Bucket bucket) implements Command {}
+  public record FindLogEnds(Bucket bucket) implements Command {}
 
   private record LastSurvey(long number, Bucket bucket, long feed) {}
 
@@ -125,7 +125,7 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
         .onMessage(CreatePage.class, this::onCreatePage)
-        .onMessage(Survey.class, this::onSurvey)
+        .onMessage(FindLogEnds.class, this::onFindLogEnds)
         .onMessage(LogReplied.class, this::onLogReplied)
         .onMessage(KeyRead.class, this::onKeyRead)
         .onMessage(TickDue.class, this::onTickDue)
@@ -155,7 +155,7 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
     return lastPage;
   }
 
-  private Behavior<Command> onSurvey(Survey asked) {
+  private Behavior<Command> onFindLogEnds(FindLogEnds asked) {
     NodeView view = node.view();
     Bucket bucket = asked.bucket();
     OptionalLong feed = view.catalog().map(all -> all.feedOf(bucket)).orElse(OptionalLong.empty());

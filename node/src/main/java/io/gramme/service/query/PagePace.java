@@ -45,7 +45,7 @@ final class PagePace {
     return hasRoom ? Duration.ZERO : Duration.ofNanos(Math.max(0, nextNanos - nowNanos));
   }
 
-  /** A page that begins ahead of the pace leaves no debt beyond its own pause. */
+  /** A page that begins ahead of the pace delays the next one only by its own pause. */
   void onBegin(long nowNanos, int partitions) {
     long lateNanos = Math.max(0, Math.min(LATE_NANOS, nowNanos - nextNanos));
     nextNanos = nowNanos - lateNanos + partitions * NANOS_PER_PARTITION / cores;

@@ -57,7 +57,7 @@ public record QueryPlan(
     return Math.max(1, Math.max(answers, bucket.quorum("pr").among(replicas)));
   }
 
-  /** The R that a client is told: that of a partition with the most replicas. */
+  /** The R in a response to a client: that of a partition with the most replicas. */
   int required(Quorum r) {
     return required(r, ReplicaSet.of(ring, 0, bucket.replicas()).replicas());
   }

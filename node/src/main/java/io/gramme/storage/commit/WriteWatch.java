@@ -71,8 +71,8 @@ public final class WriteWatch {
 
   /** Examines the disk, and can wait for it. Call it about once a second. */
   public synchronized void check() {
-    boolean isInDoubt = lastFailure.get().isPresent() || !isWritable.getAsBoolean();
-    if (isInDoubt && writer.stats().queuedObjects() == 0)
+    boolean mayFail = lastFailure.get().isPresent() || !isWritable.getAsBoolean();
+    if (mayFail && writer.stats().queuedObjects() == 0)
       writer.submit(List.of(), Durability.OS, UNHEARD);
     Optional<String> error = lastFailure.get();
     failedChecks = error.isEmpty() ? 0 : Math.min(MIN_FAILED_CHECKS, failedChecks + 1);

@@ -156,8 +156,8 @@ public final class ChangeLogs {
    * its head and this start are synced, so a loss of power keeps the reader's position valid. A
    * reader at the end of a log causes no access to the disk.
    *
-   * @param id the log that the reader knows, or {@link LogPage#NO_LOG}. Another id than the current
-   *     one requests a {@link LogRefill}
+   * @param id the log of the reader's position, or {@link LogPage#NO_LOG}. Another id than the
+   *     current one requests a {@link LogRefill}
    * @param after the reader's position in that log
    * @param max the maximum number of entries; with 0 the page ends at the end of the log
    */

@@ -35,7 +35,7 @@ class UnmarkedMessagesTest {
       BucketKeeper: Change Create Reset
       CatalogKeeper: PeersChanged RingCreated RingKnown RingMissing
       Coordinators: ChangeLimits PeersChanged Read Run Write
-      FeedCoordinator: CreatePage Survey
+      FeedCoordinator: CreatePage FindLogEnds
       HintBuffers: DamageFound PeersChanged PendingRepairFound RingChanged TargetChanged TargetCounted
       HintProtocol: CreateHintedVersion RequireRepair
       MaintenanceProtocol: BuildIndexes Expire FindTombstones ScrubEntries

@@ -149,7 +149,7 @@ class CoordinatedFeedsTest {
     var node = new FeedCoordinator.Dependencies(ANN, view, logs, LONG, LONG, 64 << 20);
     ActorRef<FeedCoordinator.Command> coordinator = KIT.spawn(FeedCoordinator.create(node));
     feeds = service(coordinator);
-    coordinator.tell(new FeedCoordinator.Survey(ORDERS));
+    coordinator.tell(new FeedCoordinator.FindLogEnds(ORDERS));
     await().until(() -> asked.contains(CAT));
     view.publishPeers(new Peers(Map.of(BOB, peer(BOB))));
     await().until(() -> begin().cursor().places().get(Digest.of(CAT)).isKnown());

@@ -1,6 +1,6 @@
 package io.gramme.http.bucket;
 
-import io.gramme.api.waiting.Poll;
+import io.gramme.api.waiting.Attempts;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.metrics.MeasuredRequest;
 import io.gramme.service.feed.Feeds;
@@ -10,14 +10,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Requests pages until one has changes. Each continues from the cursor of the empty one. */
-final class FeedPoll implements Poll<Supplier<Response>> {
+final class PageAttempts implements Attempts<Supplier<Response>> {
 
   private final Feeds feeds;
   private final FeedResponse responses;
   private final Supplier<MeasuredRequest> measurements;
   private volatile PageRequest next;
 
-  FeedPoll(
+  PageAttempts(
       Feeds feeds,
       PageRequest first,
       FeedResponse responses,

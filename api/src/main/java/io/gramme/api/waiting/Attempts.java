@@ -5,13 +5,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What a waiting request repeats. Its attempts follow each other, on any thread.
+ * The attempts of a waiting request. They follow each other, on any thread.
  *
  * @param <T> the response
  */
-public interface Poll<T> {
+public interface Attempts<T> {
 
-  /** The pause between attempts doubles up to this time, unless a poll has another limit. */
+  /** The pause between attempts doubles up to this time, unless {@link #longestPause} differs. */
   Duration LONGEST_PAUSE = Duration.ofMillis(250);
 
   /**

@@ -11,12 +11,12 @@ import java.util.function.Supplier;
  * Repeats the requests of a command while the ring is unavailable, and says once why the command
  * waits. Thread-safe.
  */
-public final class Patience {
+public final class RingRetries {
 
   private final Console console;
   private final AtomicBoolean hasSaid = new AtomicBoolean();
 
-  public Patience(Console console) {
+  public RingRetries(Console console) {
     this.console = console;
   }
 
@@ -26,7 +26,7 @@ public final class Patience {
    * @param response provides the reasons of a temporary result
    */
   <T> T of(Supplier<T> request, Predicate<T> isTemporary, Function<T, NodeResponse> response) {
-    return Retries.PATIENT.of(
+    return Retries.LONG.of(
         request,
         result -> {
           if (!isTemporary.test(result)) return false;

@@ -12,13 +12,13 @@ import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class PatienceTest {
+class RingRetriesTest {
 
   private static final NodeResponse DONE = NodeResponse.text(200, "");
 
   private final StringWriter err = new StringWriter();
-  private final Patience patience =
-      new Patience(
+  private final RingRetries retries =
+      new RingRetries(
           new Console(
               new PrintWriter(new StringWriter()),
               new PrintWriter(err),
@@ -28,7 +28,7 @@ class PatienceTest {
 
   private NodeResponse request(NodeResponse... responses) {
     Iterator<NodeResponse> next = List.of(responses).iterator();
-    return patience.of(next::next, each -> !each.isDone(), each -> each);
+    return retries.of(next::next, each -> !each.isDone(), each -> each);
   }
 
   @Test
