@@ -30,7 +30,7 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- Only for its generated messages. -->
+      <!-- Only for its generated messages and their codes. -->
       <groupId>io.gramme</groupId>
       <artifactId>gramme-api-pb</artifactId>
       <version>${project.version}</version>

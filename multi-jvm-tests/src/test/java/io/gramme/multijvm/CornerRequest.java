@@ -3,8 +3,8 @@ package io.gramme.multijvm;
 import com.google.protobuf.MessageLite;
 import io.gramme.bench.fuzz.FrameConnection;
 import io.gramme.bench.http.Node;
-import io.gramme.bench.pb.Code;
 import io.gramme.bench.pb.Frame;
+import io.gramme.pb.frame.Code;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest;
@@ -49,7 +49,7 @@ record CornerRequest(String name, String expected, Function<NodeProcess, String>
   }
 
   static CornerRequest frame(Code code, MessageLite.Builder message) {
-    Frame frame = code.frame(message.build());
+    Frame frame = Frame.of(code, message.build());
     return new CornerRequest(code.name(), "frame ok", node -> send(node, frame));
   }
 

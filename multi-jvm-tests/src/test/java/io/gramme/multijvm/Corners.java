@@ -7,13 +7,13 @@ import static io.gramme.multijvm.CornerRequest.http;
 import static io.gramme.multijvm.CornerRequest.post;
 
 import com.google.protobuf.ByteString;
-import io.gramme.bench.pb.Code;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
+import io.gramme.pb.frame.Code;
 import io.gramme.pb.wire.Content;
 import io.gramme.pb.wire.GetDataTypeRequest;
 import io.gramme.pb.wire.GetRequest;

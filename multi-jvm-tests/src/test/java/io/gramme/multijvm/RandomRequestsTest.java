@@ -6,7 +6,7 @@ import io.gramme.bench.fuzz.FuzzReport;
 import io.gramme.bench.fuzz.FuzzRun;
 import io.gramme.bench.http.Node;
 import io.gramme.bench.options.Protocol;
-import io.gramme.bench.pb.Code;
+import io.gramme.pb.frame.Code;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -18,6 +18,7 @@ import io.gramme.pb.bucket.PropertyRequests;
 import io.gramme.pb.datatype.CounterHandlers;
 import io.gramme.pb.datatype.DataTypeHandlers;
 import io.gramme.pb.exchange.Needs;
+import io.gramme.pb.frame.Code;
 import io.gramme.pb.key.KeyDeletes;
 import io.gramme.pb.key.KeyReads;
 import io.gramme.pb.key.KeyWrites;
@@ -45,50 +46,64 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The message codes that a node serves, with their permissions and handlers. */
+/** The permissions and the handler of each {@link Code}. */
 final class CodeTable {
-
-  /** The request that starts TLS, and its response. */
-  static final int START_TLS = 255;
 
   private static final List<Row<?>> ROWS =
       List.of(
-          Row.ofConnection(1, "ping", Empty.parser(), ANY_USER, ConnectionRequests::ping),
+          Row.ofConnection(Code.PING, "ping", Empty.parser(), ANY_USER, ConnectionRequests::ping),
           Row.ofConnection(
-              3, "get client id", Empty.parser(), ANY_USER, ConnectionRequests::clientId),
+              Code.GET_CLIENT_ID,
+              "get client id",
+              Empty.parser(),
+              ANY_USER,
+              ConnectionRequests::clientId),
           Row.ofConnection(
-              5, "set client id", ClientId.parser(), ANY_USER, ConnectionRequests::setClientId),
+              Code.SET_CLIENT_ID,
+              "set client id",
+              ClientId.parser(),
+              ANY_USER,
+              ConnectionRequests::setClientId),
           Row.ofConnection(
-              7, "server info", Empty.parser(), ANY_USER, ConnectionRequests::serverInfo),
-          Row.of(9, "get", GetRequest.parser(), KeyReads::needs, KeyReads::get)
+              Code.SERVER_INFO,
+              "server info",
+              Empty.parser(),
+              ANY_USER,
+              ConnectionRequests::serverInfo),
+          Row.of(Code.GET, "get", GetRequest.parser(), KeyReads::needs, KeyReads::get)
               .measuredAs(Operation.GET),
-          Row.of(11, "put", PutRequest.parser(), KeyWrites::needs, KeyWrites::put)
+          Row.of(Code.PUT, "put", PutRequest.parser(), KeyWrites::needs, KeyWrites::put)
               .measuredAs(Operation.PUT),
-          Row.of(13, "delete", DeleteRequest.parser(), KeyDeletes::needs, KeyDeletes::delete)
+          Row.of(
+                  Code.DELETE,
+                  "delete",
+                  DeleteRequest.parser(),
+                  KeyDeletes::needs,
+                  KeyDeletes::delete)
               .measuredAs(Operation.DELETE),
           Row.of(
-                  15,
+                  Code.LIST_BUCKETS,
                   "list buckets",
                   ListBucketsRequest.parser(),
                   it -> Needs.onType(it.getType(), LIST_BUCKETS),
                   (it, call) -> new ListRequests(call).buckets(it))
               .measuredAs(Operation.LIST),
           Row.of(
-                  17,
+                  Code.LIST_KEYS,
                   "list keys",
                   ListKeysRequest.parser(),
                   it -> Needs.onBucket(it.getType(), it.getBucket(), LIST_KEYS),
                   (it, call) -> new ListRequests(call).keys(it))
               .measuredAs(Operation.LIST),
           Row.of(
-                  19,
+                  Code.GET_BUCKET,
                   "get bucket",
                   BucketRequest.parser(),
                   it -> Needs.onBucket(it.getType(), it.getBucket(), GET_BUCKET),
                   (it, call) -> new PropertyRequests(call).getBucket(it))
               .measuredAs(Operation.PROPERTIES),
           Row.of(
-                  21,
+                  Code.SET_BUCKET,
                   "set bucket",
                   SetBucketRequest.parser(),
                   it -> Needs.onBucket(it.getType(), it.getBucket(), SET_BUCKET),
@@ -96,14 +111,14 @@ final class CodeTable {
               .measuredAs(Operation.PROPERTIES)
               .logged(),
           Row.of(
-                  25,
+                  Code.INDEX,
                   "index query",
                   IndexRequest.parser(),
                   QueryRequests::needs,
                   QueryRequests::query)
               .measuredAs(Operation.INDEX),
           Row.of(
-                  29,
+                  Code.RESET_BUCKET,
                   "reset bucket",
                   BucketRequest.parser(),
                   it -> Needs.onBucket(it.getType(), it.getBucket(), SET_BUCKET),
@@ -111,49 +126,47 @@ final class CodeTable {
               .measuredAs(Operation.PROPERTIES)
               .logged(),
           Row.of(
-                  31,
-                  "get type",
-                  GetTypeRequest.parser(),
-                  it -> Needs.onType(it.getType(), GET_BUCKET_TYPE),
-                  (it, call) -> new PropertyRequests(call).getType(it))
-              .respondsWith(20),
+              Code.GET_TYPE,
+              "get type",
+              GetTypeRequest.parser(),
+              it -> Needs.onType(it.getType(), GET_BUCKET_TYPE),
+              (it, call) -> new PropertyRequests(call).getType(it)),
           Row.of(
-                  32,
+                  Code.SET_TYPE,
                   "set type",
                   SetTypeRequest.parser(),
                   it -> Needs.onType(it.getType(), SET_BUCKET_TYPE),
                   (it, call) -> new PropertyRequests(call).setType(it))
-              .respondsWith(22)
               .logged(),
           Row.of(
-              33,
+              Code.PREFLIST,
               "get preflist",
               PreflistRequest.parser(),
               it -> Needs.onBucket(it.getType(), it.getBucket(), GET_PREFLIST),
               (it, call) -> new PreflistRequests(call).get(it)),
           Row.of(
-                  50,
+                  Code.UPDATE_COUNTER,
                   "update counter",
                   UpdateCounterRequest.parser(),
                   CounterHandlers::needsToUpdate,
                   CounterHandlers::update)
               .measuredAs(Operation.PUT),
           Row.of(
-                  52,
+                  Code.GET_COUNTER,
                   "get counter",
                   GetCounterRequest.parser(),
                   CounterHandlers::needsToGet,
                   CounterHandlers::get)
               .measuredAs(Operation.GET),
           Row.of(
-                  80,
+                  Code.GET_DATA_TYPE,
                   "get data type",
                   GetDataTypeRequest.parser(),
                   DataTypeHandlers::needsToGet,
                   DataTypeHandlers::get)
               .measuredAs(Operation.GET),
           Row.of(
-                  82,
+                  Code.UPDATE_DATA_TYPE,
                   "update data type",
                   UpdateDataTypeRequest.parser(),
                   DataTypeHandlers::needsToUpdate,
@@ -161,13 +174,13 @@ final class CodeTable {
               .measuredAs(Operation.PUT),
           // The login checks the credentials in its message.
           Row.ofConnection(
-              253, "log in", LoginRequest.parser(), NOTHING, ConnectionRequests::logIn),
+              Code.LOG_IN, "log in", LoginRequest.parser(), NOTHING, ConnectionRequests::logIn),
           Row.ofConnection(
-                  START_TLS, "start TLS", Empty.parser(), NOTHING, ConnectionRequests::startTls)
-              .respondsWith(START_TLS));
+              Code.START_TLS, "start TLS", Empty.parser(), NOTHING, ConnectionRequests::startTls));
 
   private static final Map<Integer, Row<?>> BY_CODE =
-      ROWS.stream().collect(Collectors.toUnmodifiableMap(Row::code, Function.identity()));
+      ROWS.stream()
+          .collect(Collectors.toUnmodifiableMap(row -> row.code().request(), Function.identity()));
 
   private CodeTable() {}
 

@@ -16,6 +16,7 @@ import io.gramme.core.model.Bucket;
 import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.Reply;
 import io.gramme.pb.field.RejectedException;
+import io.gramme.pb.frame.Code;
 import io.gramme.pb.frame.Frame;
 import io.gramme.pb.frame.FrameHead;
 import java.util.Optional;
@@ -77,7 +78,7 @@ public final class Exchange {
     Optional<Reply> fatal = limits.fatalError(head);
     if (fatal.isPresent())
       return CompletableFuture.completedFuture(new Admission.Close(fatal.get()));
-    if (!call.peer().isEncrypted() && head.code() != CodeTable.START_TLS)
+    if (!call.peer().isEncrypted() && head.code() != Code.START_TLS.request())
       shared.plain().add(call.peer().address(), System.nanoTime());
     Optional<Reply> error =
         row.isPresent()
@@ -212,7 +213,7 @@ public final class Exchange {
 
   /** The frame of a reply, with memory reserved until the next one; empty above the budget. */
   public Optional<Frame> frame(Reply reply) {
-    int code = reply.isError() ? Frame.ERROR : row.orElseThrow().responseCode();
+    int code = reply.isError() ? Frame.ERROR : row.orElseThrow().code().response();
     Frame frame = new Frame(code, reply.earlier(), reply.message());
     return responseBytes.resize(frame.size()) ? Optional.of(frame) : Optional.empty();
   }

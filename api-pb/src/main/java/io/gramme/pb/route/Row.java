@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.gramme.api.access.Requirement;
 import io.gramme.api.metrics.Operation;
+import io.gramme.pb.frame.Code;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -17,16 +18,14 @@ import java.util.function.Function;
  * @param <M> its message
  * @param name the request in logs
  * @param needs what the sender of a message needs
- * @param responseCode the code of its responses
  * @param operation how the metrics count it; empty if they do not
  */
 record Row<M extends Message>(
-    int code,
+    Code code,
     String name,
     Parser<M> parser,
     Function<M, Requirement> needs,
     Handler<M> handler,
-    int responseCode,
     Optional<Operation> operation,
     Subject subject) {
 
@@ -40,26 +39,26 @@ record Row<M extends Message>(
     PROPERTIES
   }
 
-  /** A request for data, whose response has the next code. */
+  /** A request for data. */
   static <M extends Message> Row<M> of(
-      int code, String name, Parser<M> parser, Function<M, Requirement> needs, Handler<M> handler) {
+      Code code,
+      String name,
+      Parser<M> parser,
+      Function<M, Requirement> needs,
+      Handler<M> handler) {
     // Unknown fields would occupy many times their size.
     Parser<M> ofKnown = DiscardUnknownFieldsParser.wrap(parser);
-    return new Row<>(code, name, ofKnown, needs, handler, code + 1, Optional.empty(), Subject.DATA);
+    return new Row<>(code, name, ofKnown, needs, handler, Optional.empty(), Subject.DATA);
   }
 
   /** A request that concerns no data. */
   static <M extends Message> Row<M> ofConnection(
-      int code, String name, Parser<M> parser, Requirement needs, Handler<M> handler) {
+      Code code, String name, Parser<M> parser, Requirement needs, Handler<M> handler) {
     return of(code, name, parser, message -> needs, handler).about(Subject.CONNECTION);
   }
 
-  Row<M> respondsWith(int other) {
-    return new Row<>(code, name, parser, needs, handler, other, operation, subject);
-  }
-
   Row<M> measuredAs(Operation label) {
-    return new Row<>(code, name, parser, needs, handler, responseCode, Optional.of(label), subject);
+    return new Row<>(code, name, parser, needs, handler, Optional.of(label), subject);
   }
 
   /** A change for the audit log. */
@@ -68,7 +67,7 @@ record Row<M extends Message>(
   }
 
   private Row<M> about(Subject other) {
-    return new Row<>(code, name, parser, needs, handler, responseCode, operation, other);
+    return new Row<>(code, name, parser, needs, handler, operation, other);
   }
 
   /** The number of fields in a message, at all depths. It creates none of them. */

@@ -1,6 +1,6 @@
 package io.gramme.bench.fuzz;
 
-import io.gramme.bench.pb.Code;
+import io.gramme.pb.frame.Code;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

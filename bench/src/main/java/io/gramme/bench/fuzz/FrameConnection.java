@@ -1,9 +1,9 @@
 package io.gramme.bench.fuzz;
 
 import io.gramme.bench.http.Node;
-import io.gramme.bench.pb.Code;
 import io.gramme.bench.pb.Frame;
 import io.gramme.bench.pb.FrameParser;
+import io.gramme.pb.frame.Code;
 import io.gramme.pb.wire.IndexRequest;
 import io.gramme.pb.wire.IndexResponse;
 import io.gramme.pb.wire.ListBucketsRequest;
@@ -61,7 +61,7 @@ public final class FrameConnection implements AutoCloseable {
     while (true) {
       Frame response = receive();
       if (response.isError()) return response;
-      Optional<Code> code = Code.of(request).filter(known -> known.isAnsweredBy(response));
+      Optional<Code> code = Code.ofRequest(request.code()).filter(response::isResponseTo);
       if (code.isEmpty()) throw new ProtocolException("a response has the code " + response.code());
       if (isLast(code.get(), request, response)) return response;
     }

@@ -3,7 +3,7 @@ package io.gramme.bench.fuzz;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import io.gramme.bench.pb.Code;
+import io.gramme.pb.frame.Code;
 import io.gramme.pb.wire.BucketRequest;
 import io.gramme.pb.wire.ClientId;
 import io.gramme.pb.wire.DeleteRequest;

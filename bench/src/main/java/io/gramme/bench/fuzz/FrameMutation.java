@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.gramme.bench.fuzz.FrameCorpus.Request;
-import io.gramme.bench.pb.Code;
 import io.gramme.bench.pb.Frame;
+import io.gramme.pb.frame.Code;
 import io.gramme.pb.wire.MapField;
 import io.gramme.pb.wire.MapOp;
 import io.gramme.pb.wire.MapUpdate;
@@ -82,10 +82,10 @@ final class FrameMutation {
     if (random.nextInt(EXTREME_EVERY) == 0) return extreme(request.code(), message);
     return switch (random.nextInt(20)) {
       case 0 -> new Frame(random.nextInt(256), message.toByteString());
-      case 1 -> anyOf(FrameCorpus.REQUESTS).code().frame(message);
-      case 2 -> request.code().frame(fields.repeated(message, 2 + random.nextInt(40)));
-      case 3, 4, 5, 6, 7, 8, 9 -> request.code().frame(withChangedFields(message));
-      default -> request.code().frame(withChangedBytes(message));
+      case 1 -> Frame.of(anyOf(FrameCorpus.REQUESTS).code(), message);
+      case 2 -> Frame.of(request.code(), fields.repeated(message, 2 + random.nextInt(40)));
+      case 3, 4, 5, 6, 7, 8, 9 -> Frame.of(request.code(), withChangedFields(message));
+      default -> Frame.of(request.code(), withChangedBytes(message));
     };
   }
 
@@ -111,9 +111,9 @@ final class FrameMutation {
   private Frame extreme(Code code, Message message) {
     return switch (random.nextInt(6)) {
       case 0 -> nestedMaps(anyOf(DEPTHS));
-      case 1 -> code.frame(message.toByteString().concat(nestedGroups(anyOf(DEPTHS))));
-      case 2 -> code.frame(fields.enlarged(message, anyOf(LENGTHS)));
-      default -> code.frame(fields.repeated(message, anyOf(COUNTS)));
+      case 1 -> Frame.of(code, message.toByteString().concat(nestedGroups(anyOf(DEPTHS))));
+      case 2 -> Frame.of(code, fields.enlarged(message, anyOf(LENGTHS)));
+      default -> Frame.of(code, fields.repeated(message, anyOf(COUNTS)));
     };
   }
 
@@ -127,7 +127,8 @@ final class FrameMutation {
       Message inner = FieldChanges.with(update, MapUpdate.MAP_FIELD_NUMBER, List.of(map));
       map = MapOp.newBuilder().addUpdates((MapUpdate) inner).build().toByteString();
     }
-    return Code.UPDATE_DATA_TYPE.frame(
+    return Frame.of(
+        Code.UPDATE_DATA_TYPE,
         UpdateDataTypeRequest.newBuilder()
             .setType(ByteString.copyFromUtf8("fuzz-map"))
             .setBucket(name)

@@ -1,8 +1,8 @@
 package io.gramme.bench.fuzz;
 
 import io.gramme.bench.http.Node;
-import io.gramme.bench.pb.Code;
 import io.gramme.bench.pb.Frame;
+import io.gramme.pb.frame.Code;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -49,7 +49,7 @@ final class FrameSender implements Sender {
   /** Gives the bucket of old counters its properties. */
   static void prepare(Node port) throws IOException {
     FrameCorpus.Request change = FrameCorpus.ALLOW_COUNTERS;
-    Frame response = FrameConnection.ask(port, change.code().frame(change.message()));
+    Frame response = FrameConnection.ask(port, Frame.of(change.code(), change.message()));
     if (response.isError()) throw new IOException(port + " responds " + response.errorText());
   }
 
@@ -90,7 +90,7 @@ final class FrameSender implements Sender {
       unread.add(frame);
       bytes += frame.size();
       // A node may close the connection if bytes follow this request before its response.
-      mustWait = Code.of(frame).filter(Code.START_TLS::equals).isPresent();
+      mustWait = Code.ofRequest(frame.code()).filter(Code.START_TLS::equals).isPresent();
     }
     return isAnsweredTogether(connection, unread);
   }
@@ -114,7 +114,7 @@ final class FrameSender implements Sender {
 
   private void check(Frame request, Frame response) throws IOException {
     counts.addAnswered(1);
-    if (!response.isError()) Code.of(request).ifPresent(counts::addAccepted);
+    if (!response.isError()) Code.ofRequest(request.code()).ifPresent(counts::addAccepted);
     else if (response.errorText().toLowerCase(Locale.ROOT).startsWith("internal error"))
       counts.addFault("internal error after " + shown(request));
   }

@@ -3,8 +3,8 @@ package io.gramme.bench.fuzz;
 import com.google.protobuf.ByteString;
 import io.gramme.bench.http.Node;
 import io.gramme.bench.options.Protocol;
-import io.gramme.bench.pb.Code;
 import io.gramme.bench.pb.Frame;
+import io.gramme.pb.frame.Code;
 import io.gramme.pb.wire.Content;
 import io.gramme.pb.wire.Pair;
 import io.gramme.pb.wire.PutRequest;
@@ -112,7 +112,7 @@ final class WrittenValues {
                     .setValue(ByteString.copyFrom(valueOf(number)))
                     .addUsermeta(header))
             .build();
-    Frame response = FrameConnection.ask(port, Code.PUT.frame(put));
+    Frame response = FrameConnection.ask(port, Frame.of(Code.PUT, put));
     if (!response.isError()) return true;
     if (UNAVAILABLE.matcher(response.errorText()).matches()) return false;
     throw new IOException(response.errorText());

@@ -43,7 +43,7 @@ final class FrameConversation implements Conversation {
       if (read.isEmpty()) return Progress.MORE;
       Frame response = read.get();
       if (response.isError()) error = Optional.of(shortened(response.errorText()));
-      else if (!requests.code(kind).isAnsweredBy(response)) return Progress.MALFORMED;
+      else if (!response.isResponseTo(requests.code(kind))) return Progress.MALFORMED;
       else if (!kind.reads() || hasStoredLength(response)) error = Optional.empty();
       else error = Optional.of(Failure.WRONG_LENGTH.text());
       return Progress.WHOLE;

@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnsafeByteOperations;
-import io.gramme.bench.pb.Code;
 import io.gramme.bench.pb.Frame;
+import io.gramme.pb.frame.Code;
 import io.gramme.pb.wire.Content;
 import io.gramme.pb.wire.GetDataTypeRequest;
 import io.gramme.pb.wire.GetRequest;
@@ -33,7 +33,7 @@ final class RequestFrames {
 
   Frame of(Request request) {
     ByteString key = ByteString.copyFromUtf8(request.kind().keyPrefix() + "" + request.key());
-    return code(request.kind()).frame((request.kind().reads() ? read : write).apply(key));
+    return Frame.of(code(request.kind()), (request.kind().reads() ? read : write).apply(key));
   }
 
   Code code(Request.Kind kind) {

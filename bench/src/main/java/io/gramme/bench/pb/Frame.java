@@ -2,6 +2,8 @@ package io.gramme.bench.pb;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import io.gramme.pb.frame.Code;
 import io.gramme.pb.wire.ErrorResponse;
 import java.nio.ByteBuffer;
 
@@ -17,6 +19,21 @@ public record Frame(int code, ByteString message) {
   public static final int HEAD_BYTES = Integer.BYTES + 1;
 
   private static final int ERROR = 0;
+
+  /** The frame of a request. */
+  public static Frame of(Code code, MessageLite message) {
+    return of(code, message.toByteString());
+  }
+
+  /** The frame of a request, with any bytes as its message. */
+  public static Frame of(Code code, ByteString message) {
+    return new Frame(code.request(), message);
+  }
+
+  /** Whether this is a response to the request, and not an error. */
+  public boolean isResponseTo(Code request) {
+    return code == request.response();
+  }
 
   public boolean isError() {
     return code == ERROR;

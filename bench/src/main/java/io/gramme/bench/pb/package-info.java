@@ -1,7 +1,7 @@
 /**
- * The client's side of the Protocol Buffers port: {@link io.gramme.bench.pb.Frame}, and the {@link
- * io.gramme.bench.pb.Code} of each request.
+ * The client's side of the Protocol Buffers port: {@link io.gramme.bench.pb.Frame} and its parser.
  *
- * <p>Rule: it shares only the generated messages with the nodes, so that it checks their frames.
+ * <p>Rule: it shares only the generated messages and their codes with the nodes, so that it checks
+ * their frames.
  */
 package io.gramme.bench.pb;

@@ -2,8 +2,8 @@ package io.gramme.bench.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.bench.pb.Code;
 import io.gramme.bench.pb.Frame;
+import io.gramme.pb.frame.Code;
 import java.util.IntSummaryStatistics;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;

@@ -8,6 +8,7 @@ import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.Credentials;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.ServerTrust;
+import io.gramme.pb.frame.Code;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.net.SocketTimeoutException;

@@ -4,6 +4,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
 import io.gramme.cli.session.Credentials;
 import io.gramme.pb.field.Bytes;
+import io.gramme.pb.frame.Code;
 import io.gramme.pb.frame.Frame;
 import io.gramme.pb.wire.ErrorResponse;
 import io.gramme.pb.wire.LoginRequest;

@@ -14,6 +14,7 @@ import io.gramme.core.quorum.Quorum;
 import io.gramme.pb.field.Bytes;
 import io.gramme.pb.field.QuorumNumber;
 import io.gramme.pb.field.RejectedException;
+import io.gramme.pb.frame.Code;
 import io.gramme.pb.key.SentContent;
 import io.gramme.pb.wire.CounterResponse;
 import io.gramme.pb.wire.GetCounterRequest;
@@ -121,7 +122,7 @@ final class RiakKeys {
             .setR(ALL)
             .setNotfoundOk(true)
             .build();
-    CounterResponse response = client.call(Code.GET_OLD_COUNTER, request, CounterResponse.parser());
+    CounterResponse response = client.call(Code.GET_COUNTER, request, CounterResponse.parser());
     if (!response.hasValue())
       throw new RejectedKeyException("Riak has deleted the counter while the import read it");
     return new Content.Typed(DataType.COUNTER, number(response.getValue()));

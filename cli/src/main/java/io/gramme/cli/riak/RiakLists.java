@@ -13,6 +13,7 @@ import io.gramme.core.model.Bucket;
 import io.gramme.pb.bucket.PropsView;
 import io.gramme.pb.field.Bytes;
 import io.gramme.pb.field.RejectedException;
+import io.gramme.pb.frame.Code;
 import io.gramme.pb.wire.BucketRequest;
 import io.gramme.pb.wire.GetTypeRequest;
 import io.gramme.pb.wire.IndexRequest;
@@ -81,7 +82,7 @@ record RiakLists(RiakClient client) {
             .setKey(Bytes.of(bucket.name()))
             .setMaxResults(KEYS_PER_PAGE);
     do {
-      IndexResponse page = client.call(Code.QUERY, request.build(), IndexResponse.parser());
+      IndexResponse page = client.call(Code.INDEX, request.build(), IndexResponse.parser());
       page.getKeysList().forEach(name -> action.accept(Bytes.blob(name)));
       request.setContinuation(page.getContinuation());
     } while (!request.getContinuation().isEmpty());
