@@ -1,10 +1,16 @@
 package io.gramme.bench.orders;
 
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.csv.CsvFactory;
+import com.fasterxml.jackson.dataformat.csv.CsvParser;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,6 +27,7 @@ public record Invoice(String number, String date, String customer, String countr
   private static final String ANONYMOUS = "(blank)";
 
   private static final int FIELDS = 6;
+  private static final CsvFactory CSV = new CsvFactory();
   private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("M/d/uuuu H:mm");
 
   public Invoice {
@@ -33,11 +40,22 @@ public record Invoice(String number, String date, String customer, String countr
    * @throws IllegalArgumentException if the row is invalid
    */
   public static Invoice parse(String row) {
-    var fields = CsvLine.parse(row).fields();
+    var fields = fields(row);
     if (fields.size() != FIELDS) throw new IllegalArgumentException("invalid invoice: " + row);
     String customer = fields.get(2).equals(ANONYMOUS) ? "" : fields.get(2);
     CartLine line = new CartLine(Long.parseLong(fields.get(4)), new BigDecimal(fields.get(5)));
     return new Invoice(fields.get(0), fields.get(1), customer, fields.get(3), line);
+  }
+
+  private static List<String> fields(String row) {
+    List<String> fields = new ArrayList<>();
+    try (CsvParser parser = CSV.createParser(row)) {
+      while (parser.nextToken() != null)
+        if (parser.hasToken(JsonToken.VALUE_STRING)) fields.add(parser.getText());
+    } catch (IOException e) {
+      throw new IllegalArgumentException("invalid invoice: " + row, e);
+    }
+    return fields;
   }
 
   /** The customer; empty for an anonymous sale. */

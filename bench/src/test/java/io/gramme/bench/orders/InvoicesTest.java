@@ -59,6 +59,19 @@ class InvoicesTest {
   }
 
   @Test
+  void readsCommasAndQuotesInQuotedField() {
+    assertThat(Invoice.parse("1,12/1/2010 8:26,,\"Korea, \"\"South\"\"\",4,3.9").country())
+        .isEqualTo("Korea, \"South\"");
+  }
+
+  @Test
+  void rejectsUnclosedQuoteAndTextAfterClosingQuote() {
+    for (String price : List.of("\"3.9", "\"3.9\"1"))
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> Invoice.parse("1,12/1/2010 8:26,17850,EIRE,4," + price));
+  }
+
+  @Test
   void rejectsInvalidFile() {
     assertThatIllegalArgumentException().isThrownBy(() -> Invoices.parse(List.of()));
     assertThatIllegalArgumentException().isThrownBy(() -> Invoices.parse(List.of("a,b,c")));
