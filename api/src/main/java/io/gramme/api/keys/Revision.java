@@ -34,7 +34,7 @@ public record Revision(long number) {
    * found none. The context of an ordinary bucket matches nothing.
    */
   public static Condition requiredBy(Context context) {
-    return context.seen().isEmpty() ? Condition.HAS_NO_VALUE : Condition.of(context);
+    return Condition.of(context, Condition.HAS_NO_VALUE);
   }
 
   /** The entity tag of the value. */

@@ -36,12 +36,13 @@ public record Condition(List<Long> revisions, boolean isExcluding, long latestMi
   }
 
   /**
-   * Holds for the value that a context came with. An empty context is no condition, and that of an
-   * ordinary type never holds.
+   * Holds for the value that a context came with. That of an ordinary type never holds.
+   *
+   * @param ifEmpty the meaning of an empty context: its read found no value, or there was no read
    */
-  public static Condition of(Context context) {
+  public static Condition of(Context context, Condition ifEmpty) {
     return context.seen().isEmpty()
-        ? NONE
+        ? ifEmpty
         : revisionIn(List.of(Ballots.revisionOf(context.seen())));
   }
 

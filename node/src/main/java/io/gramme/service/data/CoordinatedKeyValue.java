@@ -323,7 +323,7 @@ public final class CoordinatedKeyValue implements KeyValue {
     Optional<RequestPlanner> planner = planner(key);
     if (planner.isEmpty()) return writeRefused(figures.failed(key, notReady()));
     if (planner.get().bucket().isConsistent())
-      return writeIf(key, Condition.of(seen), payload, options);
+      return writeIf(key, Condition.of(seen, Condition.NONE), payload, options);
     RequestPlanner.Planned<WritePlan> planned = planner.get().write(key, seen, payload, options);
     if (planned instanceof Impossible<WritePlan> impossible) return writeRefused(impossible.why());
     WritePlan plan = ((Plan<WritePlan>) planned).plan();

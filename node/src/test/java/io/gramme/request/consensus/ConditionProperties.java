@@ -72,9 +72,11 @@ class ConditionProperties {
   @Example
   void contextNamesItsRevision() {
     VersionVector ordinary = VersionVector.EMPTY.with(new Dot(7, 2), HybridTime.ZERO);
-    assertThat(satisfying(Condition.of(new Context(Ballots.context(2), "")))).containsExactly(2L);
-    assertThat(satisfying(Condition.of(new Context(ordinary, "")))).isEmpty();
-    assertThat(Condition.of(Context.NONE)).isEqualTo(Condition.NONE);
+    assertThat(satisfying(Condition.of(new Context(Ballots.context(2), ""), Condition.NONE)))
+        .containsExactly(2L);
+    assertThat(satisfying(Condition.of(new Context(ordinary, ""), Condition.NONE))).isEmpty();
+    for (Condition ifEmpty : List.of(Condition.NONE, Condition.HAS_NO_VALUE))
+      assertThat(Condition.of(Context.NONE, ifEmpty)).isEqualTo(ifEmpty);
   }
 
   private static List<Long> satisfying(Condition condition) {
