@@ -25,8 +25,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 /**
  * Several messages of {@link VnodeProtocol} in one frame: those of reads and writes of clients.
  *
- * <p>A coordinator sends batches only to a peer that reports this format. Commands of a batch may
- * receive their responses in batches, and no others do. Earlier versions therefore receive none.
+ * <p>A coordinator sends batches only to a peer that reports this format. Only commands of a batch,
+ * and searches of several partitions, receive their responses in batches. A version without batches
+ * sends neither, and therefore receives none.
  */
 public final class BatchProtocol {
 
@@ -43,7 +44,10 @@ public final class BatchProtocol {
     }
   }
 
-  /** Responses to commands of batches. It goes to their {@code replyTo}, which must accept it. */
+  /**
+   * Responses to commands of batches, or to one search. It goes to their {@code replyTo}, which
+   * must accept it.
+   */
   public record ReplyBatch(List<Reply> replies) implements WireMessage {
 
     public ReplyBatch {
