@@ -181,23 +181,6 @@ public final class NodeView {
     return support.lacking(feature, others, isInUse);
   }
 
-  /**
-   * The formats of a peer, according to its last probe answer. Empty before the first answer since
-   * its start, because another version may have started.
-   */
-  public Optional<FormatVersions> formats(NodeId peer) {
-    Optional<String> address = peers.peer(peer).map(Peers.Peer::address);
-    return Optional.ofNullable(probeAnswers.get(peer))
-        .filter(answer -> address.isEmpty() || address.get().equals(answer.address()))
-        .map(ProbeAnswer::formats);
-  }
-
-  /** Whether the version of a peer stores reap marks, according to its last probe answer. */
-  public boolean storesReapMarks(NodeId peer) {
-    ProbeAnswer answer = probeAnswers.get(peer);
-    return answer != null && answer.mark().isKnown();
-  }
-
   public void publishCatalog(BucketCatalog now) {
     catalog = now;
   }

@@ -6,17 +6,18 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.cluster.catalog.CatalogKeeper.Outcome;
 import io.gramme.cluster.catalog.CatalogRules;
-import io.gramme.cluster.liveness.FormatVersions;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Deadline;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -69,14 +70,12 @@ public final class AccessKeeper
    * The dependencies of {@link CatalogKeeper}, and others.
    *
    * @param writerIds returns 64 random bits per call
-   * @param formats the formats of a peer; empty before its first answer to a probe
    * @param lacking the members that prevent changes, depending on whether the ring has entries
    */
   public record Dependencies(
       NodeId self,
       HybridClock clock,
       LongSupplier writerIds,
-      Function<NodeId, Optional<FormatVersions>> formats,
       Function<Boolean, Set<NodeId>> lacking,
       BooleanSupplier isDiskFull,
       boolean isJournalWhole,
@@ -84,7 +83,6 @@ public final class AccessKeeper
 
   private final HybridClock clock;
   private final LongSupplier writerIds;
-  private final Function<NodeId, Optional<FormatVersions>> formats;
   private final Function<Boolean, Set<NodeId>> lacking;
 
   /** New after each read of the journal: a restored journal may lack dots that peers have seen. */
@@ -95,7 +93,6 @@ public final class AccessKeeper
   private AccessKeeper(Dependencies dependencies) {
     clock = dependencies.clock();
     writerIds = dependencies.writerIds();
-    formats = dependencies.formats();
     lacking = dependencies.lacking();
   }
 
@@ -191,18 +188,19 @@ public final class AccessKeeper
                 + ". Upgrade or start them first");
   }
 
-  private PeerSupport support(Peers peers) {
-    return new PeerSupport(peers, formats);
-  }
-
   @Override
   public Set<NodeId> readers(Peers peers) {
-    return support(peers).readers();
+    Set<NodeId> readers = new TreeSet<>(peers.reachable());
+    readers.removeIf(peer -> !peers.supports(peer, Feature.USERS));
+    return readers;
   }
 
   @Override
   public boolean hasOnlyEarlierPeers(Peers peers) {
-    return support(peers).hasOnlyEarlierPeers();
+    List<Peers.Peer> reachable =
+        peers.byId().values().stream().filter(Peers.Peer::isReachable).toList();
+    return !reachable.isEmpty()
+        && reachable.stream().allMatch(peer -> peer.hasAnswered() && !peer.supports(Feature.USERS));
   }
 
   @Override

@@ -75,7 +75,7 @@ public record FormatVersions(int wire, int disk, Set<String> features) {
         format,
         format,
         Arrays.stream(Feature.values())
-            .filter(feature -> feature != Feature.TLS)
+            .filter(feature -> feature != Feature.TLS && feature != Feature.REAP_MARKS)
             .map(Feature::text)
             .collect(Collectors.toSet()));
   }

@@ -3,6 +3,7 @@ package io.gramme.cluster.liveness;
 import io.gramme.cluster.liveness.Peers.Peer;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -28,7 +29,7 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
    *
    * @param address of its actors
    * @param startCount the number of the start with that address
-   * @param acceptsIdentities whether that start reads writes with an identity
+   * @param features those that the start is known to support
    * @param answeredMillis the time of the last answer of that start, by a monotonic clock
    * @param missedProbes the number of probes since then without an answer
    * @param suspectedMillis the time since which the cluster suspects the peer; {@link
@@ -37,7 +38,7 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
   record Entry(
       String address,
       long startCount,
-      boolean acceptsIdentities,
+      Set<Feature> features,
       long answeredMillis,
       int missedProbes,
       long suspectedMillis) {
@@ -51,8 +52,12 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
     private static final long VALID_MILLIS = 2_500;
 
     /** A start that has not answered a probe. */
-    static Entry reported(String address, long startCount, boolean acceptsIdentities) {
-      return new Entry(address, startCount, acceptsIdentities, NEVER, 0, NOT_SUSPECTED);
+    static Entry reported(String address, long startCount, Set<Feature> features) {
+      return new Entry(address, startCount, Set.copyOf(features), NEVER, 0, NOT_SUSPECTED);
+    }
+
+    boolean hasAnswered() {
+      return answeredMillis != NEVER;
     }
 
     /**
@@ -93,7 +98,7 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
           : new Entry(
               address,
               startCount,
-              acceptsIdentities,
+              features,
               answeredMillis,
               0,
               isSuspected ? nowMillis : NOT_SUSPECTED);
@@ -101,12 +106,7 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
 
     private Entry missed() {
       return new Entry(
-          address,
-          startCount,
-          acceptsIdentities,
-          answeredMillis,
-          missedProbes + 1,
-          suspectedMillis);
+          address, startCount, features, answeredMillis, missedProbes + 1, suspectedMillis);
     }
   }
 
@@ -120,19 +120,28 @@ record PeerAddresses(Map<NodeId, Entry> byId) {
         new Entry(
             answer.address(),
             answer.startCount(),
-            answer.formats().supports(Feature.WRITE_IDENTITIES),
+            Set.copyOf(answer.features()),
             nowMillis,
             0,
             suspectedMillis));
   }
 
-  /** Adds a peer that the Pekko cluster reports. It may not have answered a probe yet. */
-  PeerAddresses reported(NodeStart start, String address, boolean acceptsIdentities) {
+  /**
+   * Adds a peer that the Pekko cluster reports. A new start may have another version, so the
+   * features of the last one end. Only reap marks stay until the answer: a peer without them makes
+   * reaping omit the marks of all members.
+   */
+  PeerAddresses reported(NodeStart start, String address, boolean hasIdentitiesRole) {
     long startCount = start.startCount();
     Entry before = byId.get(start.id());
     boolean isSame =
         before != null && before.startCount() == startCount && before.address().equals(address);
-    return isSame ? this : with(start.id(), Entry.reported(address, startCount, acceptsIdentities));
+    if (isSame) return this;
+    Set<Feature> features = EnumSet.noneOf(Feature.class);
+    if (hasIdentitiesRole) features.add(Feature.WRITE_IDENTITIES);
+    if (before != null && before.features().contains(Feature.REAP_MARKS))
+      features.add(Feature.REAP_MARKS);
+    return with(start.id(), Entry.reported(address, startCount, features));
   }
 
   /** Adds probes that these peers have not answered. */

@@ -344,8 +344,8 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   private void onReported(NodeStart reported, Member member) {
     boolean isSelf = reported.id().equals(dependencies.bootstrapSelf().self());
     cluster.removeEarlierStarts(reported, isSelf);
-    boolean acceptsIdentities = member.hasRole(NodeStart.IDENTITIES_ROLE);
-    update(peerTable.reported(reported, member.address().toString(), acceptsIdentities));
+    boolean hasIdentitiesRole = member.hasRole(NodeStart.IDENTITIES_ROLE);
+    update(peerTable.reported(reported, member.address().toString(), hasIdentitiesRole));
   }
 
   /** Checks whether the suspected peers still listen. */

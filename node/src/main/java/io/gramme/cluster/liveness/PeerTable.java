@@ -1,6 +1,5 @@
 package io.gramme.cluster.liveness;
 
-import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import java.util.Collections;
 import java.util.HashSet;
@@ -88,10 +87,10 @@ record PeerTable(
   }
 
   /** Adds a start of a node that the Pekko cluster reports. */
-  PeerTable reported(NodeStart reported, String address, boolean acceptsIdentities) {
+  PeerTable reported(NodeStart reported, String address, boolean hasIdentitiesRole) {
     if (endpoints.of(reported.id()).isEmpty() || isRejected(reported.id())) return this;
     return new PeerTable(
-        endpoints, addresses.reported(reported, address, acceptsIdentities), lastAnswers, formats);
+        endpoints, addresses.reported(reported, address, hasIdentitiesRole), lastAnswers, formats);
   }
 
   private boolean isRejected(NodeId id) {
@@ -136,17 +135,8 @@ record PeerTable(
                 entry.address(),
                 entry.isReachable(reports.apply(entry), nowMillis),
                 false,
-                supports(id, entry, Feature.BATCHES),
-                supports(id, entry, Feature.INDEXES),
-                entry.acceptsIdentities()));
-  }
-
-  /** Another start of the peer may have an earlier version. */
-  private boolean supports(NodeId peer, PeerAddresses.Entry entry, Feature feature) {
-    ProbeAnswer last = lastAnswers.get(peer);
-    return last != null
-        && last.startCount() == entry.startCount()
-        && last.formats().supports(feature);
+                entry.hasAnswered(),
+                entry.features()));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.gramme.cluster.liveness;
 
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import java.util.Collection;
 import java.util.Map;
@@ -25,23 +26,25 @@ public record Peers(Map<NodeId, Peer> byId) {
    *     it reaches the current start
    * @param isReachable according to this node only (Dynamo §4.8: failure detection is local)
    * @param isSuspected whether the peer became unreachable a moment ago, so that it may be alive
-   * @param acceptsBatches whether this start of the peer has reported the format of batches
-   * @param acceptsQueries whether this start of the peer has reported the format of queries
-   * @param acceptsIdentities false if the peer has last reported a version without the identities
-   *     of writes
+   * @param hasAnswered whether this start of the peer has answered a probe
+   * @param features those that the peer is known to support. Before its answer, only {@link
+   *     Feature#WRITE_IDENTITIES} and {@link Feature#REAP_MARKS} can be known
    */
   public record Peer(
       NodeId id,
       String address,
       boolean isReachable,
       boolean isSuspected,
-      boolean acceptsBatches,
-      boolean acceptsQueries,
-      boolean acceptsIdentities) {
+      boolean hasAnswered,
+      Set<Feature> features) {
 
-    /** A peer that receives each message alone, and no queries. */
+    public Peer {
+      features = Set.copyOf(features);
+    }
+
+    /** A peer of this version that has not answered a probe. */
     public Peer(NodeId id, String address, boolean isReachable, boolean isSuspected) {
-      this(id, address, isReachable, isSuspected, false, false, true);
+      this(id, address, isReachable, isSuspected, false, Set.of(Feature.WRITE_IDENTITIES));
     }
 
     /** A peer that is reachable or down. */
@@ -49,9 +52,13 @@ public record Peers(Map<NodeId, Peer> byId) {
       this(id, address, isReachable, false);
     }
 
+    /** Whether the peer is known to support a feature. */
+    public boolean supports(Feature feature) {
+      return features.contains(feature);
+    }
+
     Peer suspected(boolean isTrue) {
-      return new Peer(
-          id, address, isReachable, isTrue, acceptsBatches, acceptsQueries, acceptsIdentities);
+      return new Peer(id, address, isReachable, isTrue, hasAnswered, features);
     }
   }
 
@@ -73,6 +80,12 @@ public record Peers(Map<NodeId, Peer> byId) {
   public boolean isSuspected(NodeId id) {
     Peer peer = byId.get(id);
     return peer != null && peer.isSuspected();
+  }
+
+  /** Whether a peer has a known address, and is known to support a feature. */
+  public boolean supports(NodeId id, Feature feature) {
+    Peer peer = byId.get(id);
+    return peer != null && peer.supports(feature);
   }
 
   /** All reachable peers. */

@@ -1,9 +1,11 @@
 package io.gramme.cluster.liveness;
 
 import io.gramme.core.model.BuildVersion;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.RingId;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
@@ -95,6 +97,14 @@ public record ProbeAnswer(
         && startCount == node.startCount()
         && directoryId.equals(node.directoryId())
         && http.equals(node.http());
+  }
+
+  /** The features of the node that this version has too. */
+  Set<Feature> features() {
+    Set<Feature> features = EnumSet.allOf(Feature.class);
+    features.removeIf(feature -> !formats.supports(feature));
+    if (mark.isKnown()) features.add(Feature.REAP_MARKS);
+    return features;
   }
 
   public boolean isInCluster() {

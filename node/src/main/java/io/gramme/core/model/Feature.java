@@ -23,6 +23,8 @@ public enum Feature {
   PUT_ONCE("put_once", 1, "consistent types in which a put without a context only creates"),
   /** Earlier versions would store records without logging them. */
   CHANGE_FEEDS("changes", 4, "change feeds"),
+  /** Nodes do not name it. It follows from the reap mark in their answers to probes. */
+  REAP_MARKS("reap_marks", 1, "marks that reveal outdated disks"),
   /** The only feature that depends on the settings of a node: it needs a certificate. */
   TLS("tls", 1, "encrypted connections");
 

@@ -3,6 +3,7 @@ package io.gramme.repair.reaping;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.config.NodeSettings.TombstoneSettings;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.platform.admission.Admission;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -70,7 +70,6 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
    * @param hints ref of this node's hint buffers
    * @param antiEntropy compares partitions on request
    * @param marks ref of the actor that stores this node's reap mark
-   * @param storesMarks whether the version of a peer stores reap marks
    * @param timeout for replies of other nodes
    * @param view receives the view at each tick
    */
@@ -80,7 +79,6 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
       ActorRef<HintProtocol.Command> hints,
       ActorRef<AntiEntropy.Command> antiEntropy,
       ActorRef<ReapMarks.Command> marks,
-      Predicate<NodeId> storesMarks,
       ActorRef<Admission.Command> admission,
       TombstoneSettings settings,
       Duration timeout,
@@ -258,7 +256,7 @@ public final class TombstoneReaper extends AbstractBehavior<TombstoneReaper.Comm
   }
 
   private boolean storesMarks(NodeId node) {
-    return node.equals(dependencies.node().id()) || dependencies.storesMarks().test(node);
+    return node.equals(dependencies.node().id()) || peers.supports(node, Feature.REAP_MARKS);
   }
 
   private Set<NodeId> reachable() {

@@ -4,6 +4,7 @@ import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.Suspicions;
 import io.gramme.config.NodeSettings;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.hints.HintBuffers;
 import io.gramme.replica.hints.HintProtocol;
@@ -304,7 +305,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
   }
 
   private Consumer<VnodeProtocol.Command> senderTo(NodeId id, ActorRef<VnodeProtocol.Command> ref) {
-    return peers.peer(id).filter(Peers.Peer::acceptsBatches).isPresent()
+    return peers.supports(id, Feature.BATCHES)
         ? BatchProtocol.batchingCommands(ref, getContext().getExecutionContext())
         : ref::tell;
   }
@@ -318,7 +319,7 @@ public final class Coordinators extends AbstractBehavior<Coordinators.Command> {
         .forEach((id, ref) -> vnodes.put(id, senderTo(id, ref)));
     Set<NodeId> withoutIdentities = new HashSet<>();
     for (Peers.Peer peer : peers.byId().values()) {
-      if (!peer.acceptsIdentities()) withoutIdentities.add(peer.id());
+      if (!peer.supports(Feature.WRITE_IDENTITIES)) withoutIdentities.add(peer.id());
     }
     return new ActorTransport(
         vnodes,

@@ -6,6 +6,7 @@ import io.gramme.cluster.buckets.FilledReplicas;
 import io.gramme.cluster.buckets.RaisedReplicas;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.platform.admission.Admission;
@@ -134,7 +135,7 @@ public final class CoordinatedQueries implements Queries {
   private static Standing standing(NodeId node, Peers peers) {
     Peers.Peer peer = peers.byId().get(node);
     if (peer == null || !(peer.isReachable() || peer.isSuspected())) return Standing.UNREACHABLE;
-    if (!peer.acceptsQueries()) return Standing.WITHOUT_INDEXES;
+    if (!peer.supports(Feature.INDEXES)) return Standing.WITHOUT_INDEXES;
     return peer.isReachable() ? Standing.REACHABLE : Standing.SUSPECTED;
   }
 

@@ -26,7 +26,6 @@ import io.gramme.platform.wire.ShippedConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -214,7 +213,7 @@ class AccessKeeperTest {
     operator.expectMessageClass(Refused.class);
     assertThat(received).isEmpty();
     formats.put(BOB, FormatVersions.OURS);
-    time.timePasses(Duration.ofSeconds(1));
+    keeper.tell(new PeersChanged(bob(true)));
     assertThat(next(received)).isInstanceOf(Compare.class);
   }
 
@@ -329,8 +328,13 @@ class AccessKeeperTest {
   }
 
   /** The address of the peer is that of this actor system, which has no network. */
-  private static Peers bob(boolean isReachable) {
-    return new Peers(Map.of(BOB, new Peers.Peer(BOB, "pekko://access", isReachable)));
+  private Peers bob(boolean isReachable) {
+    boolean hasAnswered = formats.containsKey(BOB);
+    Set<Feature> features =
+        hasAnswered && formats.get(BOB).supports(Feature.USERS) ? Set.of(Feature.USERS) : Set.of();
+    return new Peers(
+        Map.of(
+            BOB, new Peers.Peer(BOB, "pekko://access", isReachable, false, hasAnswered, features)));
   }
 
   private ActorRef<CatalogKeeper.Command> start(boolean isJournalWhole) {
@@ -340,7 +344,6 @@ class AccessKeeperTest {
                 ANN,
                 new HybridClock(() -> 1_000, 1_000),
                 writerIds::incrementAndGet,
-                peer -> Optional.ofNullable(formats.get(peer)),
                 this::lacking,
                 () -> false,
                 isJournalWhole,

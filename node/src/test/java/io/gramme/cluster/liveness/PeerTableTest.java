@@ -5,6 +5,7 @@ import static io.gramme.cluster.ringstate.Nodes.BOB;
 import static io.gramme.cluster.ringstate.Nodes.CAT;
 import static io.gramme.cluster.ringstate.Nodes.DAN;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.gramme.cluster.ringstate.Nodes;
 import io.gramme.core.model.Feature;
@@ -47,10 +48,10 @@ class PeerTableTest {
     PeerTable current = TABLE.answered(new ProbeAnswer(BOB, 1, address(BOB), "", 0), 5);
     PeerTable restarted = current.reported(new NodeStart(BOB, 2), "pekko://gramme@bob:2", true);
     assertThat(List.of(released, current, restarted))
-        .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().acceptsBatches())
+        .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().supports(Feature.BATCHES))
         .containsExactly(false, true, false);
     assertThat(List.of(released, current, restarted))
-        .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().acceptsQueries())
+        .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().supports(Feature.INDEXES))
         .containsExactly(false, true, false);
   }
 
@@ -61,8 +62,29 @@ class PeerTableTest {
     PeerTable upgraded = released.reported(new NodeStart(BOB, 20), address(BOB), true);
     PeerTable goneBack = current.reported(new NodeStart(BOB, 20), address(BOB), false);
     assertThat(List.of(released, current, upgraded, goneBack))
-        .map(table -> table.peers(PRESENT, 5).peer(BOB).orElseThrow().acceptsIdentities())
+        .map(
+            table ->
+                table.peers(PRESENT, 5).peer(BOB).orElseThrow().supports(Feature.WRITE_IDENTITIES))
         .containsExactly(false, true, true, false);
+  }
+
+  @Test
+  void keepsReapMarksOfRestartedPeerUntilItAnswers() {
+    PeerTable marked = TABLE.answered(answer(BOB, 1, RingId.NONE, ReapMark.FIRST), 5);
+    PeerTable restarted = marked.reported(new NodeStart(BOB, 2), "pekko://gramme@bob:2", true);
+    PeerTable goneBack = restarted.answered(new ProbeAnswer(BOB, 2, address(BOB), "", 0), 6);
+    PeerTable unknown = TABLE.reported(new NodeStart(BOB, 1), address(BOB), true);
+    assertThat(List.of(marked, restarted, goneBack, unknown))
+        .map(table -> table.peers(PRESENT, 6).peer(BOB).orElseThrow())
+        .extracting(Peers.Peer::hasAnswered, peer -> peer.supports(Feature.REAP_MARKS))
+        .containsExactly(
+            tuple(true, true), tuple(false, true), tuple(true, false), tuple(false, false));
+  }
+
+  /** Journals store the names, so a further one would change the bytes of every node. */
+  @Test
+  void doesNotNameReapMarksToPeers() {
+    assertThat(FormatVersions.OURS.document()).doesNotContainKey(Feature.REAP_MARKS.text());
   }
 
   /** Operators must see a peer with another version, but no message must reach it. */
@@ -229,6 +251,10 @@ class PeerTableTest {
   }
 
   private static ProbeAnswer answer(NodeId id, int wire, RingId root) {
+    return answer(id, wire, root, ReapMark.UNKNOWN);
+  }
+
+  private static ProbeAnswer answer(NodeId id, int wire, RingId root, ReapMark mark) {
     return new ProbeAnswer(
         id,
         1,
@@ -242,7 +268,7 @@ class PeerTableTest {
         new FormatVersions(wire, 1),
         "",
         Set.of(),
-        ReapMark.UNKNOWN,
+        mark,
         false);
   }
 }

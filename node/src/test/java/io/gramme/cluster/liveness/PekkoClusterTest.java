@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.gramme.core.model.Feature;
 import io.gramme.platform.wire.ShippedConfig;
 import io.gramme.storage.FirstStart;
 import java.time.Duration;
@@ -76,7 +77,9 @@ class PekkoClusterTest {
       reports.add(
           new PekkoCluster(kit.system())
               .reports()
-              .apply(PeerAddresses.Entry.reported(address, startCount, true)));
+              .apply(
+                  PeerAddresses.Entry.reported(
+                      address, startCount, Set.of(Feature.WRITE_IDENTITIES))));
     return reports;
   }
 

@@ -1,5 +1,6 @@
 package io.gramme.cluster.liveness;
 
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,7 +41,8 @@ public final class SimulatedPeers {
     addresses.forEach(
         (id, address) -> {
           if (table.endpoints().of(id).isPresent())
-            known.putIfAbsent(id, PeerAddresses.Entry.reported(address, 1, true));
+            known.putIfAbsent(
+                id, PeerAddresses.Entry.reported(address, 1, Set.of(Feature.WRITE_IDENTITIES)));
         });
     table = new PeerTable(table.endpoints(), new PeerAddresses(known), answers, table.formats());
   }

@@ -93,7 +93,6 @@ class TombstoneReaperTest extends TwoReplicasFixture {
                     kit.spawn(hints(ANN, 0)),
                     antiEntropy.narrow(),
                     kit.system().ignoreRef(),
-                    peer -> false,
                     kit.spawn(FreeAdmission.create()),
                     new NodeSettings.TombstoneSettings(
                         Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofMillis(500), 16, 8),
