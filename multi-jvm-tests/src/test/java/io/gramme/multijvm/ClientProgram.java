@@ -18,11 +18,17 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 
 /**
  * A program with the Java client and its default settings. It writes and reads new keys, and adds
  * lines to a value that all threads share. No request may fail while at least two of three nodes
  * are available.
+ *
+ * <p>HTTP has one exception (RFC 9112, 9.5): a node that stops closes its idle connections, and a
+ * request may be on its way at that moment. The client does not repeat a write without a context
+ * then. The program accepts this failure only while that node stops, and only if the write has no
+ * effect: a node responds to each request that it performs.
  */
 final class ClientProgram implements AutoCloseable {
 
@@ -33,7 +39,16 @@ final class ClientProgram implements AutoCloseable {
 
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+  /** How the client reports a connection that ends before a response, after the node's address. */
+  private static final String ENDING =
+      ": (org.apache.hc.core5.http.NoHttpResponseException"
+          + "|java\\.\\S+Exception: (Connection reset|Broken pipe))";
+
+  /** A write that has met the end of its connection. */
+  private record Unanswered(ObjectPath path, String line) {}
+
   private final String name;
+  private final List<NodeProcess> nodes;
   private final GrammeClient client;
   private final Bucket<String> own;
   private final Bucket<String> shared;
@@ -41,11 +56,13 @@ final class ClientProgram implements AutoCloseable {
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
   private final AtomicInteger rounds = new AtomicInteger();
   private final List<Thread> threads = new ArrayList<>();
-  private volatile List<String> endings = List.of();
+  private final Queue<Unanswered> unanswered = new ConcurrentLinkedQueue<>();
+  private volatile List<NodeProcess> resetting = List.of();
   private volatile boolean closed;
 
-  private ClientProgram(String name, ClientSettings settings) {
+  private ClientProgram(String name, ClientSettings settings, List<NodeProcess> nodes) {
     this.name = name;
+    this.nodes = List.copyOf(nodes);
     this.client = GrammeClient.connect(settings);
     this.own = client.bucket(name, Codec.text());
     this.shared =
@@ -65,33 +82,33 @@ final class ClientProgram implements AutoCloseable {
     return begin(
         name,
         ClientSettings.of(
-            nodes.stream().map(node -> node.client().address()).toArray(String[]::new)));
+            nodes.stream().map(node -> node.client().address()).toArray(String[]::new)),
+        nodes);
   }
 
-  /** Starts the program with other settings. */
+  /** Starts the program with other settings, in a ring whose nodes do not stop. */
   static ClientProgram begin(String name, ClientSettings settings) {
-    ClientProgram program = new ClientProgram(name, settings);
+    return begin(name, settings, List.of());
+  }
+
+  private static ClientProgram begin(
+      String name, ClientSettings settings, List<NodeProcess> nodes) {
+    ClientProgram program = new ClientProgram(name, settings, nodes);
     program.threads.forEach(Thread::start);
     return program;
   }
 
   /**
-   * Accepts that a stopping node of a release ends a connection without a response. It can do so
-   * with a request that arrives at that moment, and the client must not repeat a blind write there.
+   * Accepts that a node of a release ends a connection without a response, whatever the effect of
+   * the request.
    */
   void acceptResetsBy(NodeProcess node) {
-    String address = node.client().address();
-    endings =
-        List.of(
-            address + ": java.net.SocketException: Connection reset",
-            // The JDK has another text if the client is writing at that moment.
-            address + ": java.io.IOException: Connection reset by peer",
-            address + ": org.apache.hc.core5.http.NoHttpResponseException");
+    resetting = List.of(node);
   }
 
   /** Ends {@link #acceptResetsBy}, when no node of a release is left. */
   void acceptNoResets() {
-    endings = List.of();
+    resetting = List.of();
   }
 
   /** Waits for more requests, and asserts that none has failed. */
@@ -103,12 +120,20 @@ final class ClientProgram implements AutoCloseable {
   }
 
   /** Stops the program, and asserts that each node returns all acknowledged writes. */
-  void closeAndCheck(List<NodeProcess> nodes) {
+  void closeAndCheck(List<NodeProcess> readers) {
     close();
     assertThat(failures).as("failed requests of the Java client").isEmpty();
     assertThat(acknowledged.size()).isPositive();
-    for (NodeProcess node : nodes)
+    for (NodeProcess node : readers)
       assertThat(acknowledged.missingFor(node.client(), 2)).as("missing at %s", node).isEmpty();
+    StoreClient reader = readers.get(0).client();
+    for (Unanswered write : unanswered) {
+      NodeResponse found = StoreClient.retrying(() -> reader.get(write.path().with("r", "all")));
+      assertThat(found.status()).as("%s", found).isIn(200, 300, 404);
+      assertThat(found.lines())
+          .as("a stopping node has performed %s without a response", write)
+          .doesNotContain(write.line());
+    }
   }
 
   private void run() {
@@ -116,31 +141,44 @@ final class ClientProgram implements AutoCloseable {
       int round = rounds.getAndIncrement();
       String key = "key-" + round;
       String sharedKey = "key-" + round / ROUNDS_PER_KEY;
-      request(
-          "put " + key,
-          () -> {
-            own.put(key, "line-" + round);
-            acknowledged.acknowledged(ObjectPath.plain(name, key), "line-" + round);
-          });
-      request("get " + key, () -> own.get(key));
-      request(
-          "update " + sharedKey,
-          () -> {
-            shared.update(sharedKey, "", value -> union(value, "line-" + round));
-            acknowledged.acknowledged(ObjectPath.siblings(name, sharedKey), "line-" + round);
-          });
+      String line = "line-" + round;
+      write(ObjectPath.plain(name, key), line, () -> own.put(key, line));
+      read(key);
+      write(
+          ObjectPath.siblings(name, sharedKey),
+          line,
+          () -> shared.update(sharedKey, "", value -> union(value, line)));
       LockSupport.parkNanos(INTERVAL_NANOS);
     }
   }
 
-  private void request(String what, Runnable request) {
+  private void read(String key) {
     LocalTime begun = LocalTime.now();
     try {
-      request.run();
+      own.get(key);
     } catch (GrammeException e) {
-      boolean isAccepted = endings.stream().anyMatch(String.valueOf(e.getMessage())::contains);
-      if (!isAccepted) failures.add(what + " at " + begun + ": " + e);
+      failures.add("read of " + key + " at " + begun + ": " + e);
     }
+  }
+
+  private void write(ObjectPath path, String line, Runnable request) {
+    LocalTime begun = LocalTime.now();
+    long begunNanos = System.nanoTime();
+    try {
+      request.run();
+      acknowledged.acknowledged(path, line);
+    } catch (GrammeException e) {
+      if (resetting.stream().anyMatch(node -> isEndedBy(node, e))) return;
+      if (nodes.stream().anyMatch(node -> node.wasStoppingSince(begunNanos) && isEndedBy(node, e)))
+        unanswered.add(new Unanswered(path, line));
+      else failures.add("write of " + line + " to " + path + " at " + begun + ": " + e);
+    }
+  }
+
+  private static boolean isEndedBy(NodeProcess node, GrammeException failure) {
+    return Pattern.compile(Pattern.quote(node.client().address()) + ENDING)
+        .matcher(String.valueOf(failure.getMessage()))
+        .find();
   }
 
   private static String union(String some, String others) {

@@ -27,6 +27,10 @@ final class NodeProcess {
   private NodeClasses classes = NodeClasses.ofThisBuild();
   private Optional<Jvm> running = Optional.empty();
   private boolean paused;
+  private volatile boolean isStopping;
+
+  /** The end of the last {@link #stop}, as {@link System#nanoTime}. */
+  private volatile long stoppedNanos = System.nanoTime();
 
   /**
    * A node on this machine.
@@ -210,8 +214,19 @@ final class NodeProcess {
 
   /** Stops the process (SIGTERM), and returns its exit code. */
   int stop() {
-    jvm().askToStop();
-    return jvm().exitCode();
+    isStopping = true;
+    try {
+      jvm().askToStop();
+      return jvm().exitCode();
+    } finally {
+      stoppedNanos = System.nanoTime();
+      isStopping = false;
+    }
+  }
+
+  /** Whether a {@link #stop} has run at any moment since a {@link System#nanoTime}. */
+  boolean wasStoppingSince(long nanos) {
+    return isStopping || stoppedNanos - nanos > 0;
   }
 
   void pause() {

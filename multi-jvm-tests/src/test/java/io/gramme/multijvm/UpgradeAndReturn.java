@@ -96,6 +96,7 @@ abstract class UpgradeAndReturn {
       upgrade.replace(second, thisVersion, registers, program);
       program.acceptResetsBy(third);
       upgrade.replace(third, thisVersion, registers, program);
+      program.acceptNoResets();
       upgrade.fillJournals();
       write("only-today", second);
       updateEverywhere();
