@@ -191,13 +191,23 @@ public final class DataDirectory implements AutoCloseable {
       int firstStart,
       StorageSettings settings,
       LongSupplier randomness) {
-    Naming naming = node.map(id -> Naming.only(root, id)).orElse(Naming.any(randomness));
-    return open(root, naming, firstStart, settings, dependencies(root, randomness));
+    return open(root, node, firstStart, settings, dependencies(root, randomness));
   }
 
   public static DataDirectory open(
       Path root, Naming naming, StorageSettings settings, Dependencies dependencies) {
     return open(root, naming, 1, settings, dependencies);
+  }
+
+  static DataDirectory open(
+      Path root,
+      Optional<NodeId> node,
+      int firstStart,
+      StorageSettings settings,
+      Dependencies dependencies) {
+    Naming naming =
+        node.map(id -> Naming.only(root, id)).orElse(Naming.any(dependencies.randomness()));
+    return open(root, naming, firstStart, settings, dependencies);
   }
 
   private static DataDirectory open(
