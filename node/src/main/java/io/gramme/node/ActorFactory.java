@@ -124,8 +124,7 @@ final class ActorFactory {
             : VerifiedReplicas.noneVerified();
     votingGate = new VotingGate(dependencies.view());
     voters =
-        new Voters(
-            node.id(), dependencies.directory().voterPermit(), Voters.Limits.DEFAULT, votingGate);
+        new Voters(node.id(), dependencies.directory().permit(), Voters.Limits.DEFAULT, votingGate);
     lateRecords = new LateRecords(dependencies.view()::catalog);
     journalRoom = JournalRoom.of(settings.dataDirectory().resolve(JournalCopy.JOURNAL));
   }

@@ -18,13 +18,13 @@ import io.gramme.storage.files.DurableFolder;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.ChangeLogs;
 import io.gramme.storage.records.Compactions;
+import io.gramme.storage.records.ContinuityPermit;
 import io.gramme.storage.records.DatabaseSnapshot;
 import io.gramme.storage.records.FailureMarkingEngine;
 import io.gramme.storage.records.HintStore;
 import io.gramme.storage.records.IndexState;
 import io.gramme.storage.records.Store;
 import io.gramme.storage.records.Sweep;
-import io.gramme.storage.records.VoterPermit;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,7 +129,7 @@ public final class DataDirectory implements AutoCloseable {
         new ChangeLogs(
             writer,
             state,
-            state.voterPermit(),
+            state.permit(),
             state.validity().firstValidStart(),
             first,
             dependencies.randomness());
@@ -291,9 +291,9 @@ public final class DataDirectory implements AutoCloseable {
     return state.incarnation();
   }
 
-  /** The permit of the votes. A kill or a loss of power keeps it, and any loss of data ends it. */
-  public VoterPermit voterPermit() {
-    return state.voterPermit();
+  /** The permit of the votes and change logs. {@link Loss} shows what ends it. */
+  public ContinuityPermit permit() {
+    return state.permit();
   }
 
   public EngineKind engineKind() {

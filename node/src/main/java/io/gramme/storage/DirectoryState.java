@@ -6,11 +6,11 @@ import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.records.ContinuityPermit;
 import io.gramme.storage.records.DamageReporter;
 import io.gramme.storage.records.IndexSeries;
 import io.gramme.storage.records.PendingRepairs;
-import io.gramme.storage.records.TreeValidity;
-import io.gramme.storage.records.VoterPermit;
+import io.gramme.storage.records.StartValidity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,9 +67,9 @@ final class DirectoryState implements DamageReporter {
   private final ReapMarkFile reapMark;
   private final Database.Past past;
   private final int previousStart;
-  private final TreeValidity validity;
+  private final StartValidity validity;
   private final IndexSeries indexSeries;
-  private final VoterPermit voterPermit;
+  private final ContinuityPermit permit;
   private Identity identity;
   private volatile long incarnation;
   private volatile boolean isEmptied;
@@ -112,10 +112,10 @@ final class DirectoryState implements DamageReporter {
     Optional<String> repairReason = aside.or(() -> repairReason(before, start));
     if (repairReason.isPresent()) repairs.add(identity.startCount(), repairReason.get());
     this.validity =
-        TreeValidity.read(new DurableFile(root.resolve("failed-writes")), identity.startCount());
-    var permitFile = new VoterPermitFile(root, database, identity.startCount());
-    this.voterPermit =
-        new VoterPermit(permitFile.read(validity.firstValidStart()), permitFile, randomness);
+        StartValidity.read(new DurableFile(root.resolve("failed-writes")), identity.startCount());
+    var permitFile = new ContinuityPermitFile(root, database, identity.startCount());
+    this.permit =
+        new ContinuityPermit(permitFile.read(validity.firstValidStart()), permitFile, randomness);
     boolean mayHaveGap =
         before.isPresent()
             && mayBeRestarted(before.get(), start)
@@ -126,9 +126,9 @@ final class DirectoryState implements DamageReporter {
     this.isEmptied = areEmptied(repairs);
     this.indexSeries = recordIndexSeries(before, mayHaveGap);
     // A conversion marks damage that the checks of this start may take for the end of a crash.
-    if (past == Database.Past.SUSPECT) voterPermit.revoke();
-    boolean hasVotes = voterPermit.id() != VoterPermit.NONE;
-    if (past == Database.Past.CRASHED && hasVotes && !permitFile.secureLogs()) voterPermit.revoke();
+    if (past == Database.Past.SUSPECT) permit.revoke();
+    boolean hasVotes = permit.id() != ContinuityPermit.NONE;
+    if (past == Database.Past.CRASHED && hasVotes && !permitFile.secureLogs()) permit.revoke();
   }
 
   /**
@@ -136,9 +136,9 @@ final class DirectoryState implements DamageReporter {
    * then covers a lost record, and no comparison would fetch that. No synced write is lost, so the
    * votes remain valid.
    */
-  private void discardTrees(VoterPermitFile permitFile) throws IOException {
+  private void discardTrees(ContinuityPermitFile permitFile) throws IOException {
     validity.discardEarlier();
-    if (voterPermit.id() != VoterPermit.NONE) permitFile.store(voterPermit.id());
+    if (permit.id() != ContinuityPermit.NONE) permitFile.store(permit.id());
   }
 
   /**
@@ -240,7 +240,7 @@ final class DirectoryState implements DamageReporter {
     return incarnation;
   }
 
-  TreeValidity validity() {
+  StartValidity validity() {
     return validity;
   }
 
@@ -248,8 +248,8 @@ final class DirectoryState implements DamageReporter {
     return indexSeries;
   }
 
-  VoterPermit voterPermit() {
-    return voterPermit;
+  ContinuityPermit permit() {
+    return permit;
   }
 
   /** The pending repairs by start count, with their reasons. */
@@ -290,7 +290,7 @@ final class DirectoryState implements DamageReporter {
 
   /** Requests that the next start sets the data aside and begins empty. */
   void requestSetAside(String reason) {
-    voterPermit.revoke();
+    permit.revoke();
     try {
       outdated.request(reason);
     } catch (IOException e) {
@@ -300,7 +300,7 @@ final class DirectoryState implements DamageReporter {
 
   /** The database is damaged and is about to be set aside. */
   synchronized void onSetAside(String what, Database.Loss loss) throws IOException {
-    voterPermit.revoke();
+    permit.revoke();
     repairs.add(identity.startCount(), what);
     if (loss == Database.Loss.TABLES) validity.discardEarlier();
     renewIncarnation();
@@ -319,7 +319,7 @@ final class DirectoryState implements DamageReporter {
     String reason = String.format(COPIED, knownStart);
     LOG.error("{}: {}", root, reason);
     renewIncarnation();
-    voterPermit.revoke();
+    permit.revoke();
     try {
       repairs.add(identity.startCount(), reason);
     } catch (IOException e) {
@@ -345,10 +345,10 @@ final class DirectoryState implements DamageReporter {
     if (reason instanceof StoreDamagedException damage) reportDamage(damage);
   }
 
-  /** If the file stays, the record of the failure in {@link TreeValidity} voids it. */
+  /** If the file stays, the record of the failure in {@link StartValidity} voids it. */
   private void revokeAfterFailure() {
     try {
-      voterPermit.revoke();
+      permit.revoke();
     } catch (StorageFailedException e) {
       LOG.debug("The voter permit of {} is void, but its file may remain", root, e);
     }
@@ -397,7 +397,7 @@ final class DirectoryState implements DamageReporter {
         root,
         damage.getMessage());
     renewIncarnation();
-    voterPermit.revoke();
+    permit.revoke();
     try {
       repairs.add(identity.startCount(), damage.getMessage());
     } catch (IOException e) {

@@ -12,8 +12,8 @@ import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.entries.EntryKind;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.records.IndexSeries;
+import io.gramme.storage.records.StartValidity;
 import io.gramme.storage.records.Store;
-import io.gramme.storage.records.TreeValidity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ public final class IndexedStores implements AutoCloseable {
           new SpaceGuard(() -> Long.MAX_VALUE, 0, () -> 0),
           cause -> {});
 
-  private final TreeValidity validity = withoutFailure();
+  private final StartValidity validity = withoutFailure();
   private int partitions;
 
   /** A new empty store. */
@@ -49,9 +49,9 @@ public final class IndexedStores implements AutoCloseable {
     writer.close();
   }
 
-  private static TreeValidity withoutFailure() {
+  private static StartValidity withoutFailure() {
     try {
-      return TreeValidity.read(new DurableFile(Path.of("there-is-no-such-file")), 1);
+      return StartValidity.read(new DurableFile(Path.of("there-is-no-such-file")), 1);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -7,8 +7,8 @@ import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.records.ChangeLogs;
 import io.gramme.storage.records.DamageReporter;
 import io.gramme.storage.records.IndexSeries;
+import io.gramme.storage.records.StartValidity;
 import io.gramme.storage.records.Store;
-import io.gramme.storage.records.TreeValidity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ public record Harmless() implements DamageReporter {
 
   public static Store store(GroupCommit writer, IndexSeries series) {
     try {
-      TreeValidity none = TreeValidity.read(new DurableFile(Path.of("there-is-no-such-file")), 1);
+      StartValidity none = StartValidity.read(new DurableFile(Path.of("there-is-no-such-file")), 1);
       return new Store(1, writer, new Harmless(), none, series, logs(writer));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

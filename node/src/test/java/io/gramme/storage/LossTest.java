@@ -142,14 +142,14 @@ class LossTest {
 
   private void repairAndEnrol() {
     directory.pendingRepairs().forEach(directory::completeRepair);
-    permit = directory.voterPermit().grant();
+    permit = directory.permit().grant();
     incarnation = directory.incarnation();
   }
 
   private Set<Guarantee> voidedNow() {
     Set<Guarantee> voided = EnumSet.noneOf(Guarantee.class);
     if (directory.incarnation() != incarnation) voided.add(INCARNATION);
-    if (directory.voterPermit().id() != permit) voided.add(PERMIT);
+    if (directory.permit().id() != permit) voided.add(PERMIT);
     if (!directory.pendingRepairs().isEmpty()) voided.add(VERIFICATION);
     return voided;
   }

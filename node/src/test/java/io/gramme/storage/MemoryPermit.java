@@ -1,13 +1,13 @@
 package io.gramme.storage;
 
-import io.gramme.storage.records.VoterPermit;
+import io.gramme.storage.records.ContinuityPermit;
 import java.util.function.LongSupplier;
 
-/** Creates voter permits without a file. Such a permit survives a restart as the same object. */
-public record MemoryPermit() implements VoterPermit.Disk {
+/** Creates permits without a file. Such a permit survives a restart as the same object. */
+public record MemoryPermit() implements ContinuityPermit.Disk {
 
-  public static VoterPermit create(LongSupplier randomness) {
-    return new VoterPermit(VoterPermit.NONE, new MemoryPermit(), randomness);
+  public static ContinuityPermit create(LongSupplier randomness) {
+    return new ContinuityPermit(ContinuityPermit.NONE, new MemoryPermit(), randomness);
   }
 
   @Override

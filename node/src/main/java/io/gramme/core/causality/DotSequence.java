@@ -10,7 +10,7 @@ import io.gramme.core.codec.ByteWriter;
  * have lost data starts a new incarnation, so that a lost counter is never used again.
  *
  * <p>The sequence of a vote has the reserved writer id of {@link Ballots}, the ballot as its
- * counter, and the id of the voter permit in place of an incarnation.
+ * counter, and the id of the continuity permit in place of an incarnation.
  *
  * @param incarnation incarnation of the store that created the writer id
  * @param writerId 64 random bits

@@ -89,14 +89,14 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    * The record of a replica that has accepted a proposal. The vote ends with any change of the
    * siblings, also with the expiry of the value: a copy and a tombstone are written without a sync.
    *
-   * @param permit id of the voter permit of the store
+   * @param permit id of the continuity permit of the store
    */
   public static LocalRecord ofVote(Version proposal, long permit, ReplicationPolicy policy) {
     return new LocalRecord(
         Siblings.of(proposal), DotSequence.ofVote(permit, Ballots.ballotOf(proposal)), policy);
   }
 
-  /** Whether this replica has accepted the siblings as they are, under a voter permit. */
+  /** Whether this replica has accepted the siblings as they are, under a continuity permit. */
   public boolean isVote(long permit) {
     return dots.equals(DotSequence.ofVote(permit, Ballots.ballotOf(siblings)));
   }

@@ -1,9 +1,9 @@
 package io.gramme.replica.vnode;
 
 import io.gramme.storage.commit.WriteListener;
+import io.gramme.storage.records.ContinuityPermit;
 import io.gramme.storage.records.Store;
 import io.gramme.storage.records.VoterEntry;
-import io.gramme.storage.records.VoterPermit;
 
 /**
  * The voter entry of one partition: what is written, and what of it is synced. Thread-safe; the
@@ -15,17 +15,17 @@ import io.gramme.storage.records.VoterPermit;
 final class Registration {
 
   private final Store store;
-  private final VoterPermit permit;
+  private final ContinuityPermit permit;
   private final long ceilingStep;
 
   /** The last entry that the store has taken. Its write may be under way, or have failed. */
   private VoterEntry written = VoterEntry.NONE;
 
   private long syncedCeiling;
-  private volatile long syncedPermit = VoterPermit.NONE;
+  private volatile long syncedPermit = ContinuityPermit.NONE;
   private volatile long resignations;
 
-  Registration(Store store, VoterPermit permit, long ceilingStep) {
+  Registration(Store store, ContinuityPermit permit, long ceilingStep) {
     this.store = store;
     this.permit = permit;
     this.ceilingStep = ceilingStep;
@@ -38,10 +38,10 @@ final class Registration {
     syncedPermit = stored.permit();
   }
 
-  /** The id of the permit under which the replica votes, or {@link VoterPermit#NONE}. */
+  /** The id of the permit under which the replica votes, or {@link ContinuityPermit#NONE}. */
   long votingPermit() {
     long id = syncedPermit;
-    return id == permit.id() ? id : VoterPermit.NONE;
+    return id == permit.id() ? id : ContinuityPermit.NONE;
   }
 
   /** A number that grows whenever the replica stops voting or an enrolment becomes outdated. */
@@ -85,8 +85,9 @@ final class Registration {
    */
   synchronized boolean resign(WriteListener listener) {
     if (written.equals(VoterEntry.NONE)) listener.stored();
-    else if (!write(new VoterEntry(written.ceiling(), VoterPermit.NONE), listener)) return false;
-    syncedPermit = VoterPermit.NONE;
+    else if (!write(new VoterEntry(written.ceiling(), ContinuityPermit.NONE), listener))
+      return false;
+    syncedPermit = ContinuityPermit.NONE;
     resignations++;
     return true;
   }

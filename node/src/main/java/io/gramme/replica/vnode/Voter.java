@@ -22,9 +22,9 @@ import io.gramme.replica.vnode.VoteProtocol.VoteCommand;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.records.ContinuityPermit;
 import io.gramme.storage.records.Store;
 import io.gramme.storage.records.VoterEntry;
-import io.gramme.storage.records.VoterPermit;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -46,7 +46,7 @@ public final class Voter {
 
   private final NodeId self;
   private final Store store;
-  private final VoterPermit permit;
+  private final ContinuityPermit permit;
   private final BooleanSupplier mayVote;
   private final Promises promises;
   private final Registration registration;
@@ -57,7 +57,11 @@ public final class Voter {
   private volatile boolean hasReadEntry;
 
   Voter(
-      NodeId self, Store store, VoterPermit permit, Voters.Limits limits, BooleanSupplier mayVote) {
+      NodeId self,
+      Store store,
+      ContinuityPermit permit,
+      Voters.Limits limits,
+      BooleanSupplier mayVote) {
     this.mayVote = mayVote;
     this.self = self;
     this.store = store;
@@ -124,7 +128,8 @@ public final class Voter {
 
   private void vote(VoteCommand command, Consumer<Reply> respond) {
     var tenure = new Tenure(losses(), registration.votingPermit());
-    if (tenure.permit() == VoterPermit.NONE) respond.accept(refused(command, Reason.NOT_ENROLLED));
+    if (tenure.permit() == ContinuityPermit.NONE)
+      respond.accept(refused(command, Reason.NOT_ENROLLED));
     else if (command instanceof Prepare prepare) onPrepare(prepare, tenure, respond);
     else onAccept((Accept) command, tenure, respond);
   }
@@ -185,7 +190,7 @@ public final class Voter {
   }
 
   private boolean isVoting() {
-    return registration.votingPermit() != VoterPermit.NONE;
+    return registration.votingPermit() != ContinuityPermit.NONE;
   }
 
   private VoteRules rulesOf(Key key) {

@@ -1,8 +1,8 @@
 package io.gramme.replica.vnode;
 
 import io.gramme.core.model.NodeId;
+import io.gramme.storage.records.ContinuityPermit;
 import io.gramme.storage.records.Store;
-import io.gramme.storage.records.VoterPermit;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -38,20 +38,20 @@ public final class Voters {
   }
 
   private final NodeId self;
-  private final VoterPermit permit;
+  private final ContinuityPermit permit;
   private final Limits limits;
   private final BooleanSupplier mayVote;
   private final ConcurrentMap<Integer, Voter> voters = new ConcurrentHashMap<>();
 
   /** The voters of a disk that is known to be no old copy. */
-  public Voters(NodeId self, VoterPermit permit, Limits limits) {
+  public Voters(NodeId self, ContinuityPermit permit, Limits limits) {
     this(self, permit, limits, () -> true);
   }
 
   /**
    * @param mayVote false while the node is starting, and its disk may turn out to be an old copy
    */
-  public Voters(NodeId self, VoterPermit permit, Limits limits, BooleanSupplier mayVote) {
+  public Voters(NodeId self, ContinuityPermit permit, Limits limits, BooleanSupplier mayVote) {
     this.mayVote = mayVote;
     this.self = self;
     this.permit = permit;
@@ -66,7 +66,7 @@ public final class Voters {
 
   /** The standing of a partition now. Damage or a failed write can end the votes at any time. */
   public Standing standing(int partition) {
-    if (permit.id() == VoterPermit.NONE) return Standing.NOT_VOTING;
+    if (permit.id() == ContinuityPermit.NONE) return Standing.NOT_VOTING;
     return existing(partition).map(Voter::standing).orElse(Standing.UNKNOWN);
   }
 

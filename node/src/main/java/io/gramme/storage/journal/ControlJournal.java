@@ -175,7 +175,7 @@ public record ControlJournal(Path root, DataDirectory directory) {
 
   /** An earlier ring state lowers the fences, behind which the replicas have voted. */
   private void onDamage() throws IOException {
-    directory.voterPermit().revoke();
+    directory.permit().revoke();
     mark().set();
   }
 

@@ -26,9 +26,10 @@ import java.util.function.Predicate;
  * An entry shares the batch of its record, so both survive a crash or neither does.
  *
  * <p><b>A log has no gap.</b> Whatever could cause one ends the log, and the next log of the bucket
- * has another id. A log ends with the {@link VoterPermit} under which it began, that is with any
- * damage, failed write, restore or known copy. It also ends with the feed: until {@link LogUpkeep}
- * has found the heads of all such logs, each write without an entry deletes the head of its bucket.
+ * has another id. A log ends with the {@link ContinuityPermit} under which it began, that is with
+ * any damage, failed write, restore or known copy. It also ends with the feed: until {@link
+ * LogUpkeep} has found the heads of all such logs, each write without an entry deletes the head of
+ * its bucket.
  *
  * <p>Before the first call of {@link #follow}, this class neither reads nor writes. Thread-safe.
  */
@@ -52,7 +53,7 @@ public final class ChangeLogs {
   private final LongAdder written = new LongAdder();
 
   /**
-   * @param firstValidStart as in {@link TreeValidity}; the logs of earlier starts are refilled
+   * @param firstValidStart as in {@link StartValidity}; the logs of earlier starts are refilled
    * @param first the position before the first entry of this start. Its counter is random and below
    *     2^62, because a copy of the directory can repeat the number of the start
    * @param randomness supplies 64 random bits for the ids of logs
@@ -60,7 +61,7 @@ public final class ChangeLogs {
   public ChangeLogs(
       GroupCommit writer,
       DamageReporter damage,
-      VoterPermit permit,
+      ContinuityPermit permit,
       int firstValidStart,
       LogPosition first,
       LongSupplier randomness) {

@@ -34,13 +34,14 @@ final class CurrentLogs {
   private final LogHeads heads;
   private final LogCounters counters;
   private final DamageReporter damage;
-  private final VoterPermit permit;
+  private final ContinuityPermit permit;
   private final LongAdder trimmed = new LongAdder();
   private volatile Feeds feeds = UNKNOWN;
   private volatile boolean mayHaveStaleHeads;
   private volatile long upkeepRequests;
 
-  CurrentLogs(LogHeads heads, LogCounters counters, DamageReporter damage, VoterPermit permit) {
+  CurrentLogs(
+      LogHeads heads, LogCounters counters, DamageReporter damage, ContinuityPermit permit) {
     this.heads = heads;
     this.counters = counters;
     this.damage = damage;

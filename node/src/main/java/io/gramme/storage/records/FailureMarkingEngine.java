@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An engine that accepts no write after a failed one until {@link TreeValidity} has recorded the
+ * An engine that accepts no write after a failed one until {@link StartValidity} has recorded the
  * failure on disk. Only one thread writes.
  */
 public final class FailureMarkingEngine implements Engine {
@@ -20,11 +20,11 @@ public final class FailureMarkingEngine implements Engine {
   private static final Logger LOG = LoggerFactory.getLogger(FailureMarkingEngine.class);
 
   private final Engine engine;
-  private final TreeValidity validity;
+  private final StartValidity validity;
   private boolean failed;
   private volatile Optional<String> lastFailure = Optional.empty();
 
-  public FailureMarkingEngine(Engine engine, TreeValidity validity) {
+  public FailureMarkingEngine(Engine engine, StartValidity validity) {
     this.engine = engine;
     this.validity = validity;
   }

@@ -41,7 +41,7 @@ public record IndexSeries(int first, int start) {
   }
 
   /** The series without the starts up to that of a failed write, which can leave wrong entries. */
-  public IndexSeries after(TreeValidity validity) {
+  public IndexSeries after(StartValidity validity) {
     return new IndexSeries(Math.max(first, validity.firstValidStart()), start);
   }
 

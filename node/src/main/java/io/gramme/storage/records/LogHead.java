@@ -12,8 +12,8 @@ import io.gramme.storage.entries.EntryKind;
  * The entry that names the current change log of a bucket. A log that no head names is lost.
  *
  * @param id 64 random bits
- * @param permit the {@link VoterPermit} under which the log began; the log is lost with it
- * @param validFrom {@link TreeValidity#firstValidStart} when the log began or its refill was due
+ * @param permit the {@link ContinuityPermit} under which the log began; the log is lost with it
+ * @param validFrom {@link StartValidity#firstValidStart} when the log began or its refill was due
  * @param trimmed the last position that was deleted for its age
  */
 record LogHead(long id, long permit, int validFrom, LogPosition trimmed, Refill refill) {

@@ -46,18 +46,18 @@ final class LogHeads {
 
   private final GroupCommit writer;
   private final DamageReporter damage;
-  private final VoterPermit permit;
+  private final ContinuityPermit permit;
   private final int firstValidStart;
   private final LogPosition first;
   private final LongSupplier randomness;
   private final Map<Bucket, Log> inMemory = new LinkedHashMap<>(16, 0.75f, true);
   private LogStarts starts = LogStarts.NONE;
-  private long permitOfStarts = VoterPermit.NONE;
+  private long permitOfStarts = ContinuityPermit.NONE;
 
   LogHeads(
       GroupCommit writer,
       DamageReporter damage,
-      VoterPermit permit,
+      ContinuityPermit permit,
       int firstValidStart,
       LogPosition first,
       LongSupplier randomness) {
@@ -80,7 +80,7 @@ final class LogHeads {
     Log known = inMemory.get(bucket);
     if (known != null && known.head.permit() == permit.id()) return known;
     Optional<LogHead> stored = current(bucket);
-    long permitId = permit.id() == VoterPermit.NONE ? permit.grant() : permit.id();
+    long permitId = permit.id() == ContinuityPermit.NONE ? permit.grant() : permit.id();
     LogHead head = stored.orElseGet(() -> newHead(permitId));
     List<EntryChange> changes = new ArrayList<>();
     if (permitOfStarts != permitId) {

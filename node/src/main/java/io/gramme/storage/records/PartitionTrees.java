@@ -26,13 +26,13 @@ final class PartitionTrees {
   private static final int MAX_RECOUNTS = 3;
 
   private final PartitionEntries entries;
-  private final TreeValidity validity;
+  private final StartValidity validity;
   private final SortedMap<Integer, HashTree> trees = new TreeMap<>();
   private boolean loaded;
   private boolean unreadable;
   private long failuresSeen;
 
-  PartitionTrees(PartitionEntries entries, TreeValidity validity) {
+  PartitionTrees(PartitionEntries entries, StartValidity validity) {
     this.entries = entries;
     this.validity = validity;
   }

@@ -97,7 +97,7 @@ public final class Store {
       int partition,
       GroupCommit writer,
       DamageReporter damage,
-      TreeValidity validity,
+      StartValidity validity,
       IndexSeries series,
       ChangeLogs logs) {
     this.logs = logs;

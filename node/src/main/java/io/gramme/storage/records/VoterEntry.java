@@ -11,13 +11,13 @@ import io.gramme.storage.entries.EntryKind;
  * What a partition stores about its votes.
  *
  * @param ceiling a number that no promise of the replica exceeds
- * @param permit id of the {@link VoterPermit} under which the replica has enrolled; {@link
- *     VoterPermit#NONE} if it only stores a ceiling
+ * @param permit id of the {@link ContinuityPermit} under which the replica has enrolled; {@link
+ *     ContinuityPermit#NONE} if it only stores a ceiling
  */
 public record VoterEntry(long ceiling, long permit) {
 
   /** The entry of a partition that stores none. */
-  public static final VoterEntry NONE = new VoterEntry(0, VoterPermit.NONE);
+  public static final VoterEntry NONE = new VoterEntry(0, ContinuityPermit.NONE);
 
   static byte[] keyOf(int partition) {
     return EntryKind.VOTER.firstOf(partition);

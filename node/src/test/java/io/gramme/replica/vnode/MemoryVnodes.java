@@ -51,7 +51,7 @@ public final class MemoryVnodes {
         directory::incarnation,
         verified,
         fences,
-        new Voters(directory.nodeId(), directory.voterPermit(), Voters.Limits.DEFAULT),
+        new Voters(directory.nodeId(), directory.permit(), Voters.Limits.DEFAULT),
         records);
   }
 

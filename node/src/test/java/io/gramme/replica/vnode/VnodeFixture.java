@@ -62,7 +62,7 @@ abstract class VnodeFixture {
                     directory::incarnation,
                     verified,
                     new Fences(),
-                    new Voters(ANN, directory.voterPermit(), Voters.Limits.DEFAULT),
+                    new Voters(ANN, directory.permit(), Voters.Limits.DEFAULT),
                     (partition, bucket, replicas) -> {})));
   }
 

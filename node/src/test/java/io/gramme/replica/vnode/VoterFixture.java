@@ -93,7 +93,7 @@ abstract class VoterFixture {
   void forgetPromises() {
     fences = new Fences();
     fences.adopt(PARTITION, STAMP);
-    voters = new Voters(ANN, directory.voterPermit(), Voters.Limits.DEFAULT, mayVote::get);
+    voters = new Voters(ANN, directory.permit(), Voters.Limits.DEFAULT, mayVote::get);
     var usual =
         MemoryVnodes.dependencies(directory, () -> NOW, VerifiedReplicas.allVerified(), fences);
     vnode =

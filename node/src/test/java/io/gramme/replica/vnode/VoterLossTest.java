@@ -188,7 +188,7 @@ class VoterLossTest extends VoterFixture {
     directory.close();
     try (DataDirectory later =
         DataDirectory.open(root, Optional.of(ANN), 1_000, EngineContract.SMALL, random::nextLong)) {
-      assertThat(later.voterPermit().id()).isNotZero();
+      assertThat(later.permit().id()).isNotZero();
       assertThat(later.repairIfCopied(500)).isTrue();
     }
     open(root, ENGINE, "monday");

@@ -13,9 +13,9 @@ import io.gramme.core.ring.RingHistory;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.storage.MemoryPermit;
+import io.gramme.storage.records.ContinuityPermit;
 import io.gramme.storage.records.HintStore.Hint;
 import io.gramme.storage.records.Store;
-import io.gramme.storage.records.VoterPermit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class Machine {
   final World world;
 
   private Disk disk;
-  private VoterPermit permit;
+  private ContinuityPermit permit;
   private Ring ring;
   private RingHistory history;
   private BucketCatalog catalog;
@@ -71,7 +71,7 @@ final class Machine {
     return disk;
   }
 
-  VoterPermit permit() {
+  ContinuityPermit permit() {
     return permit;
   }
 
@@ -140,7 +140,7 @@ final class Machine {
 
   /** Whether the disk has a permit, without which no voter entry counts. */
   boolean mayVote() {
-    return permit.id() != VoterPermit.NONE && !disk.isDamaged();
+    return permit.id() != ContinuityPermit.NONE && !disk.isDamaged();
   }
 
   /** Whether the ring still depends on votes that this machine has lost. */

@@ -36,8 +36,8 @@ import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.records.ChangeLogs;
 import io.gramme.storage.records.DamageReporter;
 import io.gramme.storage.records.IndexSeries;
+import io.gramme.storage.records.StartValidity;
 import io.gramme.storage.records.Store;
-import io.gramme.storage.records.TreeValidity;
 import io.gramme.storage.records.VoterEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,7 +66,7 @@ final class Replica implements DamageReporter {
         public void failed(WriteFailure why) {}
       };
 
-  private static final TreeValidity NO_FAILED_WRITE = withoutFailedWrite();
+  private static final StartValidity NO_FAILED_WRITE = withoutFailedWrite();
   private static final ActorRef<Reply> NOBODY = new ReplyTo<Reply>(reply -> {});
   private static final long NO_DEADLINE = Long.MAX_VALUE / 2;
 
@@ -239,9 +239,9 @@ final class Replica implements DamageReporter {
     writer.commitNext();
   }
 
-  private static TreeValidity withoutFailedWrite() {
+  private static StartValidity withoutFailedWrite() {
     try {
-      return TreeValidity.read(new DurableFile(Path.of("there-is-no-such-file")), 1);
+      return StartValidity.read(new DurableFile(Path.of("there-is-no-such-file")), 1);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -13,7 +13,7 @@ import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.FailureMarkingEngine;
-import io.gramme.storage.records.TreeValidity;
+import io.gramme.storage.records.StartValidity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +43,7 @@ class WriteWatchTest {
   @BeforeEach
   void start(@TempDir Path folder) throws IOException {
     engine =
-        new FailureMarkingEngine(disk, TreeValidity.read(new DurableFile(folder.resolve("f")), 1));
+        new FailureMarkingEngine(disk, StartValidity.read(new DurableFile(folder.resolve("f")), 1));
     space = new SpaceGuard(() -> freeBytes, 1 << 20, () -> nanos);
     writer = new GroupCommit(engine, StorageSettings.DEFAULTS, space, cause -> {});
     watch = watch(NEVER);

@@ -68,7 +68,7 @@ class LogGapTest {
       var roots = store.roots();
       assertThat(store.recount()).isZero();
       assertThat(store.roots()).isEqualTo(roots);
-      assertThat(directory.voterPermit().id()).isEqualTo(permit);
+      assertThat(directory.permit().id()).isEqualTo(permit);
     }
   }
 
@@ -165,7 +165,7 @@ class LogGapTest {
 
   private Path crashedWithGap() throws IOException {
     try (DataDirectory directory = open(scratch.at("data"), "monday")) {
-      permit = directory.voterPermit().grant();
+      permit = directory.permit().grant();
       put(directory, LOST, 1);
       put(directory, KEPT, 2);
       return copyWithGap();

@@ -4,7 +4,7 @@ import io.gramme.storage.engine.CrashedLogs;
 import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
-import io.gramme.storage.records.VoterPermit;
+import io.gramme.storage.records.ContinuityPermit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,29 +14,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The file of a {@link VoterPermit}, with its id and the start that granted it. It exists from the
- * first enrolment on.
+ * The file of a {@link ContinuityPermit}, with its id and the start that granted it. It exists from
+ * the first enrolment on.
  *
  * @param root the data directory
  * @param database the folder of its database
  * @param startCount the count of this start
  */
-record VoterPermitFile(Path root, Path database, int startCount) implements VoterPermit.Disk {
+record ContinuityPermitFile(Path root, Path database, int startCount)
+    implements ContinuityPermit.Disk {
 
   private static final Pattern TEXT = Pattern.compile("id=(\\p{XDigit}{16})\nstart=(\\d{1,10})\n");
 
   /**
-   * The stored id; {@link VoterPermit#NONE} if the file is missing, malformed or too old.
+   * The stored id; {@link ContinuityPermit#NONE} if the file is missing, malformed or too old.
    *
    * @param firstValidStart the start after the last one with a failed write or damage. An engine
    *     can restore a failed batch at the next start, so even a permit from after the failure ends
    *     with its start
    */
   long read(int firstValidStart) throws IOException {
-    if (!Files.exists(path())) return VoterPermit.NONE;
+    if (!Files.exists(path())) return ContinuityPermit.NONE;
     Matcher text = TEXT.matcher(Files.readString(path(), StandardCharsets.ISO_8859_1));
     boolean isValid = text.matches() && Long.parseLong(text.group(2)) >= firstValidStart;
-    return isValid ? HexFormat.fromHexDigitsToLong(text.group(1)) : VoterPermit.NONE;
+    return isValid ? HexFormat.fromHexDigitsToLong(text.group(1)) : ContinuityPermit.NONE;
   }
 
   /**

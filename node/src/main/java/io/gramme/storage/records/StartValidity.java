@@ -14,17 +14,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last start in which a write failed, or of which a table or the middle of the logs may be
- * lost, in a small file. A partition records the start in which its hash trees were last rebuilt.
- * Trees from before the failure are invalid.
+ * The starts whose hash trees, secondary indexes and permit are still valid. A small file has the
+ * last start in which a write failed, or of which a table or the middle of the logs may be lost.
+ * The trees and the indexes of a partition, and the {@link ContinuityPermit}, each name the start
+ * that made them. They are invalid unless that start is a later one.
  *
  * <p>An engine can restore a failed batch from its log at the next start, although later writes
  * changed the leaves without it. The engine therefore accepts no write after a failed one until
  * this file records the failure: see {@link FailureMarkingEngine}.
  */
-public final class TreeValidity {
+public final class StartValidity {
 
-  private static final Logger LOG = LoggerFactory.getLogger(TreeValidity.class);
+  private static final Logger LOG = LoggerFactory.getLogger(StartValidity.class);
   private static final int NEVER = 0;
 
   private final DurableFile file;
@@ -32,7 +33,7 @@ public final class TreeValidity {
   private volatile int failedBefore;
   private volatile int recorded;
 
-  private TreeValidity(DurableFile file, int startCount, int failedBefore) {
+  private StartValidity(DurableFile file, int startCount, int failedBefore) {
     this.file = file;
     this.startCount = startCount;
     this.failedBefore = failedBefore;
@@ -44,15 +45,15 @@ public final class TreeValidity {
    *
    * @param startCount the count of this start
    */
-  public static TreeValidity read(DurableFile file, int startCount) throws IOException {
-    if (!file.exists()) return new TreeValidity(file, startCount, NEVER);
+  public static StartValidity read(DurableFile file, int startCount) throws IOException {
+    if (!file.exists()) return new StartValidity(file, startCount, NEVER);
     String text = file.text().strip();
     boolean plain = text.matches("\\d{1,9}");
-    return new TreeValidity(file, startCount, plain ? Integer.parseInt(text) : startCount - 1);
+    return new StartValidity(file, startCount, plain ? Integer.parseInt(text) : startCount - 1);
   }
 
   /**
-   * Records that all current trees are invalid at the next start.
+   * Records that this start is invalid at the next start.
    *
    * @throws StorageFailedException if the file cannot be written
    */
@@ -61,8 +62,8 @@ public final class TreeValidity {
   }
 
   /**
-   * Records that the trees of all earlier starts are invalid, before this start uses any. Throws
-   * like {@link #record()}.
+   * Records that all earlier starts are invalid, before this start uses a store. Throws like {@link
+   * #record()}.
    */
   public synchronized void discardEarlier() {
     record(startCount - 1);

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  * once, needs no free space, and works while the database accepts no writes. A backup does not
  * contain it. Thread-safe.
  */
-public final class VoterPermit {
+public final class ContinuityPermit {
 
   /** The id that no permit has. */
   public static final long NONE = 0;
@@ -39,7 +39,7 @@ public final class VoterPermit {
    * @param id the stored id, or {@link #NONE}
    * @param randomness supplies 64 random bits for ids
    */
-  public VoterPermit(long id, Disk disk, LongSupplier randomness) {
+  public ContinuityPermit(long id, Disk disk, LongSupplier randomness) {
     this.id = id;
     this.disk = disk;
     this.randomness = randomness;
