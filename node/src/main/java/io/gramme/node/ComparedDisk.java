@@ -100,7 +100,7 @@ final class ComparedDisk implements OwnDisk {
     try {
       if (isCopied || !directory.repairIfCopied(known)) return;
       isCopied = true;
-      hints.renewIncarnation();
+      hints.onHintsCopied();
       restart.run();
     } catch (StorageFailedException e) {
       LOG.error(

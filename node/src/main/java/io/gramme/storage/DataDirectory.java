@@ -140,7 +140,7 @@ public final class DataDirectory implements AutoCloseable {
     this.compactions = new Compactions(engine, writer, space, state, sweep);
   }
 
-  private void onSetAside(String what, Database.Loss loss) throws IOException {
+  private void onSetAside(String what, Loss loss) throws IOException {
     new OldDatabase(databaseFolder()).setAside(startCount());
     state.onSetAside(what, loss);
   }
@@ -278,12 +278,18 @@ public final class DataDirectory implements AutoCloseable {
     return state.repairIfCopied(knownStart);
   }
 
+  /** Applies {@link Loss#HINTS_OF_OLDER_COPY}, so that no dot continues from these hints. */
+  public void onHintsCopied() {
+    state.apply(Loss.HINTS_OF_OLDER_COPY);
+  }
+
   /**
-   * Changes the incarnation, because the database contains the data of another directory. No dot
-   * may continue from it.
+   * Applies {@link Loss#DAMAGED_JOURNAL}. Call it before the journal is replaced.
+   *
+   * @throws StorageFailedException if the disk fails
    */
-  public void renewIncarnation() {
-    state.renewIncarnation();
+  public void onJournalDamaged() {
+    state.apply(Loss.DAMAGED_JOURNAL);
   }
 
   /** The current incarnation, never 0. Read records before it. */

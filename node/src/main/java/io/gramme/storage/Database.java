@@ -54,19 +54,6 @@ public record Database(Path folder, StorageSettings settings) {
     SUSPECT
   }
 
-  /** What the database loses through damage. */
-  enum Loss {
-    /**
-     * The writes from a damaged record of a log on. A loss of power that affects all replicas then
-     * costs only the end of their logs.
-     */
-    LAST_WRITES,
-    /** The entries of some tables; see {@link Tables#remove}. Trees and records then differ. */
-    TABLES,
-    /** All entries. */
-    ALL
-  }
-
   /** Receives a description of the damage before any file is moved. */
   @FunctionalInterface
   interface DamageListener {
@@ -105,7 +92,7 @@ public record Database(Path folder, StorageSettings settings) {
         if (gone) {
           LOG.error(
               "The database {} is missing. The node starts empty, and its peers fill it", folder);
-          listener.damaged("it is missing", Loss.ALL);
+          listener.damaged("it is missing", Loss.LOST_DATABASE);
         }
         return new Opened(create(kind), kind, gone);
       }
@@ -145,7 +132,7 @@ public record Database(Path folder, StorageSettings settings) {
       } catch (StoreDamagedException e) {
         DamagedFolder damaged = new DamagedFolder(folder);
         damaged.finish();
-        damaged.setAside(report(e.getMessage(), Loss.ALL, "an empty database"));
+        damaged.setAside(report(e.getMessage(), Loss.LOST_DATABASE, "an empty database"));
         return new Opened(create(kind), kind, true);
       }
     }
@@ -158,7 +145,7 @@ public record Database(Path folder, StorageSettings settings) {
       if (damage.get().log().equals(folder)) throw new StoreDamagedException(what);
       Successor successor = Successor.of(folder);
       successor.endAt(damage.get());
-      successor.replace(report(what, Loss.LAST_WRITES, "the earlier writes"), List.of());
+      successor.replace(report(what, Loss.DAMAGED_LOG, "the earlier writes"), List.of());
     }
 
     /** Opens the engine after checks that read no data block; empty if tables need more. */
@@ -213,7 +200,7 @@ public record Database(Path folder, StorageSettings settings) {
               live.size(),
               mebibytes(live) - mebibytes(lost),
               mebibytes(live));
-      successor.replace(report(what, Loss.TABLES, rest), lost);
+      successor.replace(report(what, Loss.DAMAGED_TABLE, rest), lost);
     }
 
     /**

@@ -21,12 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The small files of a data directory beside its database: identity, start count, clean mark,
- * pending repairs, reap mark and voter permit. The incarnation follows from them.
+ * The state of an open data directory beside its database. It recognizes each {@link Loss}, at the
+ * start and later, and applies it to the {@link DirectoryMarks}.
  *
  * <p>A repair is recorded before the identity that would hide its cause. After a crash between the
- * two, the repair is still pending. Likewise, the voter permit is revoked before a loss takes
- * effect. Thread-safe.
+ * two, the repair is still pending. Likewise, the permit is revoked before a loss takes effect.
+ * Thread-safe.
  */
 final class DirectoryState implements DamageReporter {
 
@@ -60,18 +60,12 @@ final class DirectoryState implements DamageReporter {
   record Start(Naming naming, int firstStart, boolean isLasting, BootId boot) {}
 
   private final Path root;
-  private final LongSupplier randomness;
-  private final DurableFile file;
-  private final PendingRepairs repairs;
+  private final DirectoryMarks marks;
   private final OutdatedData outdated;
   private final ReapMarkFile reapMark;
   private final Database.Past past;
   private final int previousStart;
-  private final StartValidity validity;
   private final IndexSeries indexSeries;
-  private final ContinuityPermit permit;
-  private Identity identity;
-  private volatile long incarnation;
   private volatile boolean isEmptied;
   private volatile boolean hasDamagedFile;
 
@@ -85,72 +79,55 @@ final class DirectoryState implements DamageReporter {
   DirectoryState(Path root, Path database, Start start, LongSupplier randomness)
       throws IOException {
     this.root = root;
-    this.randomness = randomness;
-    this.file = new DurableFile(root.resolve("identity"));
-    this.repairs = new PendingRepairs(root.resolve("owed-repairs"));
     this.outdated = new OutdatedData(root);
-    Optional<Identity> recorded = recorded(file, database);
+    Optional<Identity> recorded = recorded(new DurableFile(root.resolve("identity")), database);
     Optional<String> aside = moveOutdatedData(recorded);
     Optional<Identity> before = recorded.filter(identity -> aside.isEmpty());
     this.reapMark = before.isEmpty() ? ReapMarkFile.create(root) : ReapMarkFile.read(root);
     this.past = before.map(DirectoryState::past).orElse(Database.Past.NEW);
     this.previousStart = before.map(Identity::startCount).orElse(0);
-    this.incarnation =
-        past == Database.Past.CLEAN && start.isLasting()
-            ? before.get().incarnation()
-            : freshIncarnation();
-    this.identity =
+    LongSupplier newId = () -> DirectoryMarks.newId(randomness);
+    var identity =
         new Identity(
             before.map(Identity::format).orElse(Identity.FIRST_FORMAT),
             start.naming().name(recorded.map(Identity::node)),
-            before.map(Identity::directory).filter(id -> id != 0).orElseGet(this::freshIncarnation),
+            before.map(Identity::directory).filter(id -> id != 0).orElseGet(newId::getAsLong),
             startCount(recorded, before, start),
-            incarnation,
+            before.map(Identity::incarnation).orElseGet(newId::getAsLong),
             false,
             past == Database.Past.SUSPECT,
             start.boot());
-    Optional<String> repairReason = aside.or(() -> repairReason(before, start));
-    if (repairReason.isPresent()) repairs.add(identity.startCount(), repairReason.get());
-    this.validity =
-        StartValidity.read(new DurableFile(root.resolve("failed-writes")), identity.startCount());
-    var permitFile = new ContinuityPermitFile(root, database, identity.startCount());
-    this.permit =
-        new ContinuityPermit(permitFile.read(validity.firstValidStart()), permitFile, randomness);
-    boolean mayHaveGap =
-        before.isPresent()
-            && mayBeRestarted(before.get(), start)
-            && new CrashedLogs(database).mayHaveGap();
-    if (mayHaveGap) discardTrees(permitFile);
-    identity.writeTo(file);
+    this.marks = new DirectoryMarks(root, identity, identity.startCount(), randomness);
+    Optional<Loss> loss = lossSince(before, start, database);
+    if (loss.isPresent()) marks.apply(loss.get(), aside.orElse(repairReason(before, start)));
+    marks.writeIdentity();
     if (aside.isPresent()) outdated.finish();
-    this.isEmptied = areEmptied(repairs);
-    this.indexSeries = recordIndexSeries(before, mayHaveGap);
-    // A conversion marks damage that the checks of this start may take for the end of a crash.
-    if (past == Database.Past.SUSPECT) permit.revoke();
-    boolean hasVotes = permit.id() != ContinuityPermit.NONE;
-    if (past == Database.Past.CRASHED && hasVotes && !permitFile.secureLogs()) permit.revoke();
+    this.isEmptied = areEmptied(marks.repairs());
+    this.indexSeries = recordIndexSeries(loss);
+    // The identity does not hide these two causes, so a start that ends here finds them again.
+    if (past == Database.Past.SUSPECT) apply(Loss.EARLIER_DAMAGE);
+    if (past == Database.Past.CRASHED && !marks.secureVotes()) apply(Loss.CHANGED_LAST_WRITE);
   }
 
-  /**
-   * A machine that stops can lose the end of one log and keep the next log. A leaf of a hash tree
-   * then covers a lost record, and no comparison would fetch that. No synced write is lost, so the
-   * votes remain valid.
-   */
-  private void discardTrees(ContinuityPermitFile permitFile) throws IOException {
-    validity.discardEarlier();
-    if (permit.id() != ContinuityPermit.NONE) permitFile.store(permit.id());
+  /** What the end of the previous start can have lost. The new identity hides it. */
+  private static Optional<Loss> lossSince(Optional<Identity> before, Start start, Path database)
+      throws IOException {
+    if (before.isEmpty()) return Optional.of(Loss.EMPTY_DIRECTORY);
+    boolean mayBeRestarted = mayBeRestarted(before.get(), start);
+    if (mayBeRestarted && new CrashedLogs(database).mayHaveGap())
+      return Optional.of(Loss.POWER_LOSS_WITH_GAP);
+    if (!start.isLasting()) return Optional.of(Loss.MEMORY_ENGINE);
+    if (mayBeRestarted) return Optional.of(Loss.POWER_LOSS);
+    return before.get().clean() ? Optional.empty() : Optional.of(Loss.KILL);
   }
 
-  /**
-   * A machine that stops can lose the end of one log and keep the next log. The terms of the later
-   * writes then lack those of the earlier ones.
-   */
-  private IndexSeries recordIndexSeries(Optional<Identity> before, boolean mayHaveGap) {
-    DurableFile seriesFile = new DurableFile(root.resolve("index-series"));
-    int count = identity.startCount();
+  private IndexSeries recordIndexSeries(Optional<Loss> loss) {
+    DurableFile seriesFile = marks.indexSeriesFile();
+    int count = marks.identity().startCount();
     IndexSeries series;
-    if (before.isEmpty()) series = IndexSeries.ofEmpty(count);
-    else if (mayHaveGap) series = IndexSeries.beginningAt(count);
+    if (past == Database.Past.NEW) series = IndexSeries.ofEmpty(count);
+    else if (loss.filter(it -> it.voids(Loss.Guarantee.INDEXES)).isPresent())
+      series = IndexSeries.beginningAt(count);
     else series = IndexSeries.continuing(seriesFile, previousStart, count);
     series.writeTo(seriesFile);
     return series;
@@ -205,15 +182,11 @@ final class DirectoryState implements DamageReporter {
     return before.clean() ? Database.Past.CLEAN : Database.Past.CRASHED;
   }
 
-  /**
-   * The reason why replicas may lack records from this start on. Writes without a sync survive the
-   * end of the process, but not of the machine. Nothing on disk shows their loss.
-   */
-  private static Optional<String> repairReason(Optional<Identity> before, Start start) {
-    if (before.isEmpty()) return Optional.of(NEW);
-    if (!start.isLasting()) return Optional.of(FORGETFUL);
-    if (!mayBeRestarted(before.get(), start)) return Optional.empty();
-    return Optional.of(before.get().boot().equals(start.boot()) ? WITHOUT_BOOT_ID : RESTARTED);
+  /** The text of the repair, if the result of {@link #lossSince} requires one. */
+  private static String repairReason(Optional<Identity> before, Start start) {
+    if (before.isEmpty()) return NEW;
+    if (!start.isLasting()) return FORGETFUL;
+    return before.get().boot().equals(start.boot()) ? WITHOUT_BOOT_ID : RESTARTED;
   }
 
   /** Without a boot id, nothing distinguishes a loss of power from the end of the process. */
@@ -232,16 +205,16 @@ final class DirectoryState implements DamageReporter {
   }
 
   synchronized Identity identity() {
-    return identity;
+    return marks.identity();
   }
 
   /** The current incarnation, never 0. */
   long incarnation() {
-    return incarnation;
+    return marks.incarnation();
   }
 
   StartValidity validity() {
-    return validity;
+    return marks.validity();
   }
 
   IndexSeries indexSeries() {
@@ -249,13 +222,13 @@ final class DirectoryState implements DamageReporter {
   }
 
   ContinuityPermit permit() {
-    return permit;
+    return marks.permit();
   }
 
   /** The pending repairs by start count, with their reasons. */
   synchronized SortedMap<Integer, String> repairReasons() {
     try {
-      return repairs.reasons();
+      return marks.repairs().reasons();
     } catch (IOException e) {
       throw new StorageFailedException("reading " + root + ": " + e.getMessage(), e);
     }
@@ -263,8 +236,8 @@ final class DirectoryState implements DamageReporter {
 
   synchronized void completeRepair(int startCount) {
     try {
-      repairs.remove(startCount);
-      isEmptied = areEmptied(repairs);
+      marks.repairs().remove(startCount);
+      isEmptied = areEmptied(marks.repairs());
     } catch (IOException e) {
       throw new StorageFailedException("writing " + root + ": " + e.getMessage(), e);
     }
@@ -290,7 +263,7 @@ final class DirectoryState implements DamageReporter {
 
   /** Requests that the next start sets the data aside and begins empty. */
   void requestSetAside(String reason) {
-    permit.revoke();
+    apply(Loss.OUTDATED_DATA);
     try {
       outdated.request(reason);
     } catch (IOException e) {
@@ -299,11 +272,8 @@ final class DirectoryState implements DamageReporter {
   }
 
   /** The database is damaged and is about to be set aside. */
-  synchronized void onSetAside(String what, Database.Loss loss) throws IOException {
-    permit.revoke();
-    repairs.add(identity.startCount(), what);
-    if (loss == Database.Loss.TABLES) validity.discardEarlier();
-    renewIncarnation();
+  synchronized void onSetAside(String what, Loss loss) throws IOException {
+    marks.apply(loss, what);
   }
 
   /**
@@ -314,44 +284,33 @@ final class DirectoryState implements DamageReporter {
    * @return whether the directory is such a copy; then the node restarts
    */
   synchronized boolean repairIfCopied(long knownStart) {
-    boolean isOurs = knownStart <= previousStart || knownStart >= identity.startCount();
+    boolean isOurs = knownStart <= previousStart || knownStart >= identity().startCount();
     if (previousStart == 0 || isOurs) return false;
     String reason = String.format(COPIED, knownStart);
     LOG.error("{}: {}", root, reason);
-    renewIncarnation();
-    permit.revoke();
-    try {
-      repairs.add(identity.startCount(), reason);
-    } catch (IOException e) {
-      throw new StorageFailedException("writing " + root + ": " + e.getMessage(), e);
-    }
+    apply(Loss.OLDER_COPY, reason);
     return true;
   }
 
   /** The database has passed its checks and is open. */
   synchronized void onOpened() throws IOException {
-    if (identity.suspect()) rewrite(identity.withoutSuspicion(incarnation));
+    if (identity().suspect()) marks.rewrite(it -> it.withoutSuspicion(incarnation()));
   }
 
   /** The database is flushed, synced and closed. */
   synchronized void onClosed() throws IOException {
-    rewrite(identity.closedCleanly(incarnation));
+    marks.rewrite(it -> it.closedCleanly(incarnation()));
   }
 
   /** The engine failed a write. The writer calls this before reads return the previous content. */
   void onWriteFailed(Throwable reason) {
-    renewIncarnation();
-    revokeAfterFailure();
-    if (reason instanceof StoreDamagedException damage) reportDamage(damage);
-  }
-
-  /** If the file stays, the record of the failure in {@link StartValidity} voids it. */
-  private void revokeAfterFailure() {
     try {
-      permit.revoke();
+      apply(Loss.FAILED_WRITE);
     } catch (StorageFailedException e) {
-      LOG.debug("The voter permit of {} is void, but its file may remain", root, e);
+      // FailureMarkingEngine reports this, and accepts no write until the failure is recorded.
+      LOG.debug("Cannot record the failed write in {}", root, e);
     }
+    if (reason instanceof StoreDamagedException damage) reportDamage(damage);
   }
 
   /**
@@ -368,18 +327,14 @@ final class DirectoryState implements DamageReporter {
   }
 
   private void markSuspect(StoreDamagedException damage) {
-    if (identity.suspect()) return;
+    if (identity().suspect()) return;
     LOG.error(
         "Found damage in {}. The next start checks all files, and the peers of the node repair its"
             + " data: {}",
         root,
         damage.getMessage());
-    renewIncarnation();
-    revokeAfterFailure();
     try {
-      rewrite(identity.foundSuspect(incarnation));
-      repairs.add(identity.startCount(), damage.getMessage());
-      validity.record();
+      marks.apply(Loss.DAMAGED_ENTRY, damage.getMessage());
     } catch (IOException | StorageFailedException e) {
       LOG.error(
           "Cannot record the damage in {}. Restart the node after the disk accepts writes",
@@ -396,39 +351,30 @@ final class DirectoryState implements DamageReporter {
         "Removing a damaged entry from {}. The peers of the node restore its data: {}",
         root,
         damage.getMessage());
-    renewIncarnation();
-    permit.revoke();
-    try {
-      repairs.add(identity.startCount(), damage.getMessage());
-    } catch (IOException e) {
-      throw new StorageFailedException("writing " + root + ": " + e.getMessage(), e);
-    }
+    apply(Loss.REMOVED_ENTRY, damage.getMessage());
   }
 
   /** Records that the database may contain data of a format, unless it has a higher one. */
   synchronized void raiseFormat(int format) {
-    if (identity.format() >= format) return;
+    if (identity().format() >= format) return;
     try {
-      rewrite(identity.withFormat(format, incarnation));
+      marks.rewrite(it -> it.withFormat(format, incarnation()));
     } catch (IOException e) {
       LOG.error(
           "Cannot record the disk format of {}. Do not start an earlier version on it", root, e);
     }
   }
 
-  private void rewrite(Identity changed) throws IOException {
-    changed.writeTo(file);
-    identity = changed;
+  /** Applies a loss that requires no repair. It does not wait for the lock of this state. */
+  void apply(Loss loss) {
+    apply(loss, loss.name());
   }
 
-  /** Changes the incarnation, so that no dot continues from the content of the database. */
-  void renewIncarnation() {
-    incarnation = freshIncarnation();
-  }
-
-  private long freshIncarnation() {
-    long fresh = randomness.getAsLong();
-    while (fresh == 0) fresh = randomness.getAsLong();
-    return fresh;
+  private void apply(Loss loss, String reason) {
+    try {
+      marks.apply(loss, reason);
+    } catch (IOException e) {
+      throw new StorageFailedException("writing " + root + ": " + e.getMessage(), e);
+    }
   }
 }

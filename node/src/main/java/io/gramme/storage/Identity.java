@@ -59,6 +59,10 @@ public record Identity(
     return new Identity(format, node, directory, startCount, incarnation, clean, false, boot);
   }
 
+  Identity withIncarnation(long incarnation) {
+    return new Identity(format, node, directory, startCount, incarnation, clean, suspect, boot);
+  }
+
   Identity withFormat(int higher, long incarnation) {
     return new Identity(higher, node, directory, startCount, incarnation, clean, suspect, boot);
   }

@@ -14,7 +14,8 @@ import java.util.Set;
 
 /**
  * A cause of possible data loss, and the guarantees of a data directory that it voids. One event
- * can have several causes: a start after a loss of power can also find a damaged table.
+ * can have several causes: a start after a loss of power can also find a damaged table. {@link
+ * DirectoryMarks#apply} applies a row.
  *
  * <p>An empty database has no votes, trees or indexes, so its causes need not void them.
  */
@@ -75,7 +76,10 @@ public enum Loss {
   /** A damaged entry is about to be removed, perhaps after a repair and an enrolment. */
   REMOVED_ENTRY(WHILE_RUNNING, INCARNATION, PERMIT, VERIFICATION),
 
-  /** A change log lacks an entry, and the writer cannot end that log alone. */
+  /**
+   * A change log cannot continue, and cannot be ended alone. The change logs lie below this
+   * package, so they revoke the permit themselves.
+   */
   INCOMPLETE_CHANGE_LOG(WHILE_RUNNING, PERMIT),
 
   /** A peer knows a start that the original of this directory had after the copy was made. */

@@ -116,13 +116,14 @@ class LossTest {
       case DAMAGED_LOG -> this::damageLog;
       case DAMAGED_TABLE -> this::damageTable;
       case LOST_DATABASE -> this::deleteDatabase;
+      // No node has created a journal here, so the check after the restart finds it missing.
       case DAMAGED_JOURNAL -> directory::close;
       case FAILED_WRITE -> this::failWrite;
       case DAMAGED_ENTRY -> this::readDamagedEntry;
       case REMOVED_ENTRY -> this::removeDamagedEntry;
       case INCOMPLETE_CHANGE_LOG -> this::findDamagedLabelOfChangeLog;
       case OLDER_COPY -> () -> assertThat(directory.repairIfCopied(START_STEP / 2)).isTrue();
-      case HINTS_OF_OLDER_COPY -> directory::renewIncarnation;
+      case HINTS_OF_OLDER_COPY -> directory::onHintsCopied;
       case OUTDATED_DATA -> this::requestSetAside;
       case DAMAGE_IN_CONVERSION -> this::convertDamagedLog;
       case RESTORE -> this::restore;

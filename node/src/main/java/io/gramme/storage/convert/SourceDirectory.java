@@ -1,7 +1,9 @@
 package io.gramme.storage.convert;
 
 import io.gramme.storage.ClosedFiles;
+import io.gramme.storage.DirectoryMarks;
 import io.gramme.storage.Identity;
+import io.gramme.storage.Loss;
 import io.gramme.storage.engine.CrashedLogs;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineChoice;
@@ -14,6 +16,7 @@ import io.gramme.storage.records.Sweep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -146,7 +149,9 @@ record SourceDirectory(Path root) {
   DirectoryRefusedException onDamage(Part part, StoreDamagedException damage) throws IOException {
     if (part != Part.JOURNAL) {
       Identity identity = Identity.readFrom(identityFile(part));
-      identity.foundSuspect(identity.incarnation()).writeTo(identityFile(part));
+      DirectoryMarks.ofStopped(
+              part.folderIn(root).getParent(), identity, new SecureRandom()::nextLong)
+          .apply(Loss.DAMAGE_IN_CONVERSION, damage.getMessage());
     }
     return needsStart(part.folderIn(root) + " is damaged: " + damage.getMessage());
   }

@@ -173,9 +173,8 @@ public record ControlJournal(Path root, DataDirectory directory) {
     }
   }
 
-  /** An earlier ring state lowers the fences, behind which the replicas have voted. */
   private void onDamage() throws IOException {
-    directory.permit().revoke();
+    directory.onJournalDamaged();
     mark().set();
   }
 

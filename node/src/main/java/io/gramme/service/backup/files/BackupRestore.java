@@ -2,8 +2,10 @@ package io.gramme.service.backup.files;
 
 import io.gramme.service.backup.files.BackupManifest.Entry;
 import io.gramme.storage.BootId;
+import io.gramme.storage.DirectoryMarks;
 import io.gramme.storage.FirstStart;
 import io.gramme.storage.Identity;
+import io.gramme.storage.Loss;
 import io.gramme.storage.ReapMarkFile;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineKind;
@@ -18,7 +20,6 @@ import io.gramme.storage.files.OwnerOnly;
 import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.journal.JournalCopy;
 import io.gramme.storage.journal.PartialMark;
-import io.gramme.storage.records.PendingRepairs;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -68,12 +69,17 @@ public record BackupRestore(Path manifest, Path root) {
         new DurableFile(target.marker()).replace(backup.name() + "\n");
         for (Entry file : backup.files()) restoreFile(backup, repository, file, listener);
         requireUsable(backup);
-        requireRepair(backup, startCount(backup, now));
+        var marks =
+            DirectoryMarks.ofStopped(root, newIdentity(backup, now, randomness), randomness);
+        marks.apply(Loss.RESTORE, "the store was restored from the backup " + backup.name());
         ReapMarkFile.create(root);
         new PartialMark(root).setRestored();
-        writeIdentity(root.resolve("hints"), backup, startCount(backup, now), randomness);
+        Path hints = root.resolve("hints");
+        prepareForIdentity(hints);
+        newIdentity(backup, now, randomness).writeTo(new DurableFile(hints.resolve("identity")));
         for (Path each : target.entries()) syncFolders(each);
-        writeIdentity(root, backup, startCount(backup, now), randomness);
+        prepareForIdentity(root);
+        marks.writeIdentity();
         target.handOver();
         Files.delete(target.marker());
         new DurableFolder(root).sync();
@@ -142,37 +148,26 @@ public record BackupRestore(Path manifest, Path root) {
     }
   }
 
-  private void requireRepair(BackupManifest backup, int startCount) throws IOException {
-    new PendingRepairs(root.resolve("owed-repairs"))
-        .add(startCount + 1, "the store was restored from the backup " + backup.name());
-  }
-
-  private static void writeIdentity(
-      Path directory, BackupManifest backup, int startCount, LongSupplier randomness)
-      throws IOException {
+  private static void prepareForIdentity(Path directory) throws IOException {
     OwnerOnly.createDirectory(directory);
     new DurableFolder(directory).sync();
-    new Identity(
-            backup.format(),
-            backup.origin().node(),
-            newId(randomness),
-            startCount,
-            newId(randomness),
-            false,
-            false,
-            BootId.readFrom(BootId.LINUX))
-        .writeTo(new DurableFile(directory.resolve("identity")));
+  }
+
+  private static Identity newIdentity(BackupManifest backup, Instant now, LongSupplier randomness) {
+    return new Identity(
+        backup.format(),
+        backup.origin().node(),
+        DirectoryMarks.newId(randomness),
+        startCount(backup, now),
+        DirectoryMarks.newId(randomness),
+        false,
+        false,
+        BootId.readFrom(BootId.LINUX));
   }
 
   private static void syncFolders(Path top) throws IOException {
     try (Stream<Path> all = Files.walk(top)) {
       for (Path folder : all.filter(Files::isDirectory).toList()) new DurableFolder(folder).sync();
     }
-  }
-
-  private static long newId(LongSupplier randomness) {
-    long newId = randomness.getAsLong();
-    while (newId == 0) newId = randomness.getAsLong();
-    return newId;
   }
 }
