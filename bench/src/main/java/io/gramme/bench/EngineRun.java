@@ -96,6 +96,8 @@ record EngineRun(EngineChoice engine, Path parent, Load load) {
             load.cacheMebibytes() * MEBIBYTE, StorageSettings.DEFAULTS.memory().writeBufferBytes());
     return DataDirectory.open(
         folder,
+        Optional.empty(),
+        1,
         StorageSettings.DEFAULTS.withEngine(engine).with(memory),
         new SecureRandom()::nextLong);
   }

@@ -67,7 +67,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
   /** The environment of a directory, which tests replace. */
-  public record Dependencies(
+  record Dependencies(
       LongSupplier randomness,
       LongSupplier freeBytes,
       LongSupplier nanos,
@@ -146,33 +146,6 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Opens the directory of any node, or creates one with a new node id.
-   *
-   * @param root the directory, which is created if it is missing
-   * @param randomness supplies 64 random bits for incarnations and ids
-   * @throws DirectoryRefusedException if this process must not use the directory
-   * @throws StorageFailedException if the directory cannot be read or written
-   */
-  public static DataDirectory open(Path root, StorageSettings settings, LongSupplier randomness) {
-    return open(root, Naming.any(randomness), settings, dependencies(root, randomness));
-  }
-
-  /**
-   * Opens the directory of a given node, or creates one.
-   *
-   * @param root the directory, which is created if it is missing
-   * @param node the id of the node, which must match an existing directory
-   * @param randomness supplies 64 random bits for incarnations
-   * @throws DirectoryRefusedException if this process must not use the directory, or another node
-   *     owns it
-   * @throws StorageFailedException if the directory cannot be read or written
-   */
-  public static DataDirectory open(
-      Path root, NodeId node, StorageSettings settings, LongSupplier randomness) {
-    return open(root, Naming.only(root, node), settings, dependencies(root, randomness));
-  }
-
-  /**
    * Opens the directory, or creates one with a given first start count. Peers remember the start
    * counts of a node, and treat a lower count as an older process. A node that lost its disk must
    * therefore begin with a higher count.
@@ -182,7 +155,8 @@ public final class DataDirectory implements AutoCloseable {
    * @param firstStart the start count of a new directory, at least 1; greater than all counts of a
    *     lost directory of the node
    * @param randomness supplies 64 random bits for incarnations and ids
-   * @throws DirectoryRefusedException if this process must not use the directory
+   * @throws DirectoryRefusedException if this process must not use the directory, or another node
+   *     owns it
    * @throws StorageFailedException if the directory cannot be read or written
    */
   public static DataDirectory open(
@@ -194,11 +168,6 @@ public final class DataDirectory implements AutoCloseable {
     return open(root, node, firstStart, settings, dependencies(root, randomness));
   }
 
-  public static DataDirectory open(
-      Path root, Naming naming, StorageSettings settings, Dependencies dependencies) {
-    return open(root, naming, 1, settings, dependencies);
-  }
-
   static DataDirectory open(
       Path root,
       Optional<NodeId> node,
@@ -207,15 +176,6 @@ public final class DataDirectory implements AutoCloseable {
       Dependencies dependencies) {
     Naming naming =
         node.map(id -> Naming.only(root, id)).orElse(Naming.any(dependencies.randomness()));
-    return open(root, naming, firstStart, settings, dependencies);
-  }
-
-  private static DataDirectory open(
-      Path root,
-      Naming naming,
-      int firstStart,
-      StorageSettings settings,
-      Dependencies dependencies) {
     DirectoryRoot folder = new DirectoryRoot(root);
     DataDirectory directory =
         folder.open(
@@ -225,7 +185,7 @@ public final class DataDirectory implements AutoCloseable {
     return directory;
   }
 
-  public static Dependencies dependencies(Path root, LongSupplier randomness) {
+  static Dependencies dependencies(Path root, LongSupplier randomness) {
     File disk = root.toFile();
     return new Dependencies(
         randomness,

@@ -4,6 +4,7 @@ import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.StorageSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -21,6 +22,7 @@ public record HintDirectory(Path root, DataDirectory records) {
         Files.exists(root.resolve("db").resolve("engine"))
             ? settings.engine()
             : EngineChoice.valueOf(records.engineKind().name());
-    return DataDirectory.open(root, records.nodeId(), settings.withEngine(engine), randomness);
+    return DataDirectory.open(
+        root, Optional.of(records.nodeId()), 1, settings.withEngine(engine), randomness);
   }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** Selects the id of the node, based on the recorded one. */
-public interface Naming {
+interface Naming {
 
   NodeId name(Optional<NodeId> recorded);
 

@@ -9,7 +9,6 @@ import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.records.Store;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
@@ -42,8 +41,7 @@ final class CrashWriter {
   }
 
   static DataDirectory open(Path data, EngineChoice engine) {
-    return DataDirectory.open(
-        data, EngineContract.SMALL.withEngine(engine), new SecureRandom()::nextLong);
+    return TestDirectory.at(data, EngineContract.SMALL.withEngine(engine)).open();
   }
 
   /** Returns when each write has a result. */

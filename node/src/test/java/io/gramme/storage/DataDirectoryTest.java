@@ -198,15 +198,11 @@ class DataDirectoryTest {
   }
 
   private DataDirectory openBreakable(FailingEngine.Switch broken) {
-    DataDirectory.Dependencies usual = DataDirectory.dependencies(data, random::nextLong);
-    DataDirectory.Dependencies failing =
-        new DataDirectory.Dependencies(
-            usual.randomness(),
-            usual.freeBytes(),
-            usual.nanos(),
-            engine -> new FailingEngine(engine, broken),
-            usual.boot());
-    return DataDirectory.open(data, Naming.only(data, ANN), SETTINGS, failing);
+    return TestDirectory.at(data, SETTINGS)
+        .node(ANN)
+        .randomness(random::nextLong)
+        .engines(engine -> new FailingEngine(engine, broken))
+        .open();
   }
 
   @Test
@@ -242,11 +238,17 @@ class DataDirectoryTest {
   @Test
   void refusesDirectoryOfAnotherNode() {
     open(data, SETTINGS).close();
-    DataDirectory.open(scratch.at("ann"), ANN, SETTINGS, random::nextLong).close();
+    TestDirectory.at(scratch.at("ann"), SETTINGS)
+        .node(ANN)
+        .randomness(random::nextLong)
+        .open()
+        .close();
     assertThatThrownBy(
             () ->
-                DataDirectory.open(
-                    scratch.at("ann"), new NodeId("bob"), SETTINGS, random::nextLong))
+                TestDirectory.at(scratch.at("ann"), SETTINGS)
+                    .node(new NodeId("bob"))
+                    .randomness(random::nextLong)
+                    .open())
         .isInstanceOf(DirectoryRefusedException.class)
         .hasMessageContaining("belongs to node 'ann'")
         .hasMessageContaining("Configure the id ann");
@@ -278,7 +280,10 @@ class DataDirectoryTest {
       assertThat(hints.engineKind()).isEqualTo(EngineKind.LEVELDB_JNI);
     }
     Path existing = scratch.at("existing");
-    DataDirectory.open(existing, records.nodeId(), SETTINGS, new SplittableRandom()::nextLong)
+    TestDirectory.at(existing, SETTINGS)
+        .node(records.nodeId())
+        .randomness(new SplittableRandom()::nextLong)
+        .open()
         .close();
     try (DataDirectory hints =
         new HintDirectory(existing, records).open(SETTINGS, new SplittableRandom()::nextLong)) {
@@ -366,7 +371,7 @@ class DataDirectoryTest {
   }
 
   private DataDirectory open(Path directory, StorageSettings settings) {
-    DataDirectory open = DataDirectory.open(directory, settings, random::nextLong);
+    DataDirectory open = TestDirectory.at(directory, settings).randomness(random::nextLong).open();
     opened.add(open);
     return open;
   }

@@ -25,7 +25,6 @@ import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -265,10 +264,10 @@ class FullDiskTest {
   private static DataDirectory open(Path disk, EngineChoice engine) {
     StorageSettings small = EngineContract.SMALL.withEngine(engine);
     StorageSettings.Safeguards safeguards = new StorageSettings.Safeguards(0, 100, 30_000);
-    return DataDirectory.open(
-        disk.resolve("data"),
-        new StorageSettings(
-            small.engine(), small.memory(), small.batching(), small.queue(), safeguards),
-        new SecureRandom()::nextLong);
+    return TestDirectory.at(
+            disk.resolve("data"),
+            new StorageSettings(
+                small.engine(), small.memory(), small.batching(), small.queue(), safeguards))
+        .open();
   }
 }

@@ -82,12 +82,14 @@ class OutdatedDataTest {
   @EnumSource(names = {"LEVELDB_JNI", "LEVELDB_JAVA", "ROCKSDB"})
   void keepsEngineAlsoWhenCrashFollowsTheMove(EngineChoice engine) throws IOException {
     try (DataDirectory before =
-        DataDirectory.open(data, SETTINGS.withEngine(engine), random::nextLong)) {
+        TestDirectory.at(data, SETTINGS.withEngine(engine)).randomness(random::nextLong).open()) {
       before.requestSetAside("outdated");
     }
     new OutdatedData(data).setAside(1);
     try (DataDirectory after =
-        DataDirectory.open(data, SETTINGS.withEngine(EngineChoice.AUTO), random::nextLong)) {
+        TestDirectory.at(data, SETTINGS.withEngine(EngineChoice.AUTO))
+            .randomness(random::nextLong)
+            .open()) {
       assertThat(after.engineKind().name()).isEqualTo(engine.name());
       assertThat(after.damageSetAside()).isFalse();
     }

@@ -114,18 +114,12 @@ class RestartTest {
   }
 
   private DataDirectory reopened(Path root, String boot) {
-    DataDirectory.Dependencies usual = DataDirectory.dependencies(root, random::nextLong);
     DataDirectory directory =
-        DataDirectory.open(
-            root,
-            Naming.only(root, Cart.ANN),
-            EngineContract.SMALL,
-            new DataDirectory.Dependencies(
-                usual.randomness(),
-                usual.freeBytes(),
-                usual.nanos(),
-                usual.engines(),
-                new BootId(boot)));
+        TestDirectory.at(root, EngineContract.SMALL)
+            .node(Cart.ANN)
+            .randomness(random::nextLong)
+            .boot(new BootId(boot))
+            .open();
     opened.add(directory);
     return directory;
   }

@@ -175,7 +175,8 @@ class TableWatchTest {
    */
   private long fill(EngineKind kind) throws RocksDBException {
     StorageSettings large = settings(kind).with(new StorageSettings.Memory(1 << 20, 1 << 22));
-    try (DataDirectory directory = DataDirectory.open(data, large, random::nextLong)) {
+    try (DataDirectory directory =
+        TestDirectory.at(data, large).randomness(random::nextLong).open()) {
       for (int i = 0; i < IN_TABLE; i++) put(directory.store(1), i);
     }
     if (kind == EngineKind.ROCKSDB) {
@@ -183,7 +184,8 @@ class TableWatchTest {
         rocks.compactRange();
       }
     }
-    try (DataDirectory directory = DataDirectory.open(data, large, random::nextLong)) {
+    try (DataDirectory directory =
+        TestDirectory.at(data, large).randomness(random::nextLong).open()) {
       for (int i = IN_TABLE; i < RECORDS; i++) put(directory.store(1), i);
       directory.completeRepair(1);
       return directory.incarnation();
@@ -225,7 +227,7 @@ class TableWatchTest {
   }
 
   private DataDirectory open(EngineKind kind) {
-    return DataDirectory.open(data, settings(kind), random::nextLong);
+    return TestDirectory.at(data, settings(kind)).randomness(random::nextLong).open();
   }
 
   private static StorageSettings settings(EngineKind kind) {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -56,7 +57,8 @@ public class StoreBench {
   public void fill() throws IOException, InterruptedException {
     folder = Files.createTempDirectory("gramme-micro");
     directory =
-        DataDirectory.open(folder, new NodeId("n1"), StorageSettings.DEFAULTS, random::nextLong);
+        DataDirectory.open(
+            folder, Optional.of(new NodeId("n1")), 1, StorageSettings.DEFAULTS, random::nextLong);
     store = directory.store(0);
     one = record(1);
     other = record(2);

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -210,10 +211,15 @@ class BackupCommandTest {
     Path root = scratch.resolve("data");
     NodeId ann = new NodeId("ann");
     try (DataDirectory data =
-            DataDirectory.open(root, ann, StorageSettings.DEFAULTS, random::nextLong);
+            DataDirectory.open(
+                root, Optional.of(ann), 1, StorageSettings.DEFAULTS, random::nextLong);
         DataDirectory hints =
             DataDirectory.open(
-                root.resolve("hints"), ann, StorageSettings.DEFAULTS, random::nextLong)) {
+                root.resolve("hints"),
+                Optional.of(ann),
+                1,
+                StorageSettings.DEFAULTS,
+                random::nextLong)) {
       data.raiseFormat(format);
       Path folder = scratch.resolve("backups");
       new NodeBackup(root, data, hints, new BackupRepository(folder))

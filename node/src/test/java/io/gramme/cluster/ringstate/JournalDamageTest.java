@@ -14,6 +14,7 @@ import io.gramme.config.Configuration;
 import io.gramme.core.causality.HybridClock;
 import io.gramme.core.model.Bucket;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.commit.SpareRoom;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.journal.ControlJournal;
@@ -21,7 +22,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -167,8 +167,7 @@ class JournalDamageTest {
     private volatile Optional<RingState> state = Optional.empty();
 
     Host(Path data) {
-      directory =
-          DataDirectory.open(data, ANN, StorageSettings.DEFAULTS, new SecureRandom()::nextLong);
+      directory = TestDirectory.at(data, StorageSettings.DEFAULTS).node(ANN).open();
       journal = new ControlJournal(data, directory);
       isWhole = journal.isWhole();
       kit =

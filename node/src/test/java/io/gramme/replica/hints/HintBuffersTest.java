@@ -46,6 +46,7 @@ import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import io.gramme.replica.vnode.VnodeProtocol.Stored;
 import io.gramme.replica.vnode.VnodeProtocol.VersionCreated;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.records.BrokenDisk;
@@ -112,8 +113,10 @@ class HintBuffersTest {
     kit.spawn(forwarding(antiEntropy.getRef()), "anti-entropy");
     Random random = new Random(1);
     directory =
-        DataDirectory.open(
-            root, ANN, StorageSettings.DEFAULTS.withEngine(EngineChoice.MEMORY), random::nextLong);
+        TestDirectory.at(root, StorageSettings.DEFAULTS.withEngine(EngineChoice.MEMORY))
+            .node(ANN)
+            .randomness(random::nextLong)
+            .open();
   }
 
   @AfterEach

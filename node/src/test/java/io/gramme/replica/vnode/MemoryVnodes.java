@@ -5,6 +5,7 @@ import io.gramme.core.model.Durability;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.stats.NodeStats;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.engine.EngineChoice;
@@ -24,11 +25,10 @@ public final class MemoryVnodes {
 
   /** Opens the data directory of a node. Only its identity is on disk. */
   public static DataDirectory open(Path folder, NodeId node) {
-    return DataDirectory.open(
-        folder,
-        node,
-        StorageSettings.DEFAULTS.withEngine(EngineChoice.MEMORY),
-        new Random(node.hashCode())::nextLong);
+    return TestDirectory.at(folder, StorageSettings.DEFAULTS.withEngine(EngineChoice.MEMORY))
+        .node(node)
+        .randomness(new Random(node.hashCode())::nextLong)
+        .open();
   }
 
   /** The dependencies of the vnodes of a data directory. */

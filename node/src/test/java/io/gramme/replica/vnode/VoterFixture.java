@@ -23,8 +23,8 @@ import io.gramme.replica.vnode.VoteProtocol.Promised;
 import io.gramme.storage.BootId;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FailingEngine;
-import io.gramme.storage.Naming;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import java.nio.file.Path;
@@ -76,16 +76,14 @@ abstract class VoterFixture {
    */
   void open(Path folder, EngineChoice engine, String boot) {
     directory =
-        DataDirectory.open(
-            folder,
-            Naming.only(folder, ANN),
-            EngineContract.SMALL.withEngine(engine),
-            new DataDirectory.Dependencies(
-                random::nextLong,
-                freeBytes::get,
-                nanos::get,
-                real -> new FailingEngine(real, disk),
-                new BootId(boot)));
+        TestDirectory.at(folder, EngineContract.SMALL.withEngine(engine))
+            .node(ANN)
+            .randomness(random::nextLong)
+            .freeBytes(freeBytes::get)
+            .nanos(nanos::get)
+            .engines(real -> new FailingEngine(real, disk))
+            .boot(new BootId(boot))
+            .open();
     forgetPromises();
   }
 

@@ -18,6 +18,7 @@ import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FailingEngine;
 import io.gramme.storage.Identity;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.convert.Conversion;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
@@ -201,11 +202,10 @@ class VoterLossTest extends VoterFixture {
     var options =
         new NodeBackup.Options(new BackupManifest.RingInfo(3, 64, NOW), 1, () -> Long.MAX_VALUE);
     try (DataDirectory hints =
-        DataDirectory.open(
-            root.resolve("hints"),
-            ANN,
-            EngineContract.SMALL.withEngine(ENGINE),
-            random::nextLong)) {
+        TestDirectory.at(root.resolve("hints"), EngineContract.SMALL.withEngine(ENGINE))
+            .node(ANN)
+            .randomness(random::nextLong)
+            .open()) {
       var node = new NodeBackup(root, directory, hints, repository);
       node.run(options, NOW, progress -> {}, () -> false);
     }

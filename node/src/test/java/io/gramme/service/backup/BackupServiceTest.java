@@ -12,6 +12,7 @@ import io.gramme.service.TestViews;
 import io.gramme.service.backup.files.BackupManifest;
 import io.gramme.service.backup.files.NodeBackup;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.files.DurableFolder;
@@ -172,7 +173,9 @@ class BackupServiceTest {
   }
 
   private DataDirectory open(Path root, EngineChoice engine) {
-    return DataDirectory.open(
-        root, ANN, StorageSettings.DEFAULTS.withEngine(engine), random::nextLong);
+    return TestDirectory.at(root, StorageSettings.DEFAULTS.withEngine(engine))
+        .node(ANN)
+        .randomness(random::nextLong)
+        .open();
   }
 }

@@ -23,6 +23,7 @@ import io.gramme.replica.hints.HintsView;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.StorageSettings;
 import java.nio.file.Files;
@@ -63,8 +64,12 @@ class NodeMetricsTest {
   void open() {
     SplittableRandom random = new SplittableRandom(7);
     StorageSettings memory = StorageSettings.DEFAULTS.withEngine(EngineChoice.MEMORY);
-    records = DataDirectory.open(root, ANN, memory, random::nextLong);
-    hints = DataDirectory.open(root.resolve("hints"), ANN, memory, random::nextLong);
+    records = TestDirectory.at(root, memory).node(ANN).randomness(random::nextLong).open();
+    hints =
+        TestDirectory.at(root.resolve("hints"), memory)
+            .node(ANN)
+            .randomness(random::nextLong)
+            .open();
     metrics = new NodeMetrics(root, records, hints, view, stats, diskTasks::add);
   }
 

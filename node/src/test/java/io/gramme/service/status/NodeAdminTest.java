@@ -30,6 +30,7 @@ import io.gramme.service.Introduction;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.StorageSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,7 +81,11 @@ class NodeAdminTest {
   @BeforeEach
   void open() {
     SplittableRandom random = new SplittableRandom(7);
-    directory = DataDirectory.open(data, ANN, StorageSettings.DEFAULTS, random::nextLong);
+    directory =
+        TestDirectory.at(data, StorageSettings.DEFAULTS)
+            .node(ANN)
+            .randomness(random::nextLong)
+            .open();
     NodeDescriptor self =
         new NodeDescriptor(
             ANN, 100, "east", "h1:8098", directory.directoryId(), directory.startCount());

@@ -6,6 +6,7 @@ import io.gramme.core.model.Durability;
 import io.gramme.storage.Answer;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
@@ -95,6 +96,9 @@ record StoppedNode(Path root) {
   }
 
   static DataDirectory open(Path folder, EngineChoice engine) {
-    return DataDirectory.open(folder, Cart.ANN, SETTINGS.withEngine(engine), RANDOM::nextLong);
+    return TestDirectory.at(folder, SETTINGS.withEngine(engine))
+        .node(Cart.ANN)
+        .randomness(RANDOM::nextLong)
+        .open();
   }
 }

@@ -7,8 +7,8 @@ import io.gramme.core.model.Key;
 import io.gramme.storage.Answer;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.Naming;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.records.Store;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,10 +67,9 @@ class ObsoleteLogTest {
   }
 
   private DataDirectory open(Path root, EngineChoice engine) {
-    return DataDirectory.open(
-        root,
-        Naming.only(root, Cart.ANN),
-        EngineContract.SMALL.withEngine(engine),
-        DataDirectory.dependencies(root, random::nextLong));
+    return TestDirectory.at(root, EngineContract.SMALL.withEngine(engine))
+        .node(Cart.ANN)
+        .randomness(random::nextLong)
+        .open();
   }
 }

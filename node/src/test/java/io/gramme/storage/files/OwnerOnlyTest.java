@@ -8,6 +8,7 @@ import io.gramme.service.backup.files.BackupRestore;
 import io.gramme.service.backup.files.NodeBackup;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineContract;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -93,7 +94,7 @@ class OwnerOnlyTest {
   }
 
   private static DataDirectory open(Path directory) {
-    return DataDirectory.open(directory, EngineContract.SMALL, new SecureRandom()::nextLong);
+    return TestDirectory.at(directory, EngineContract.SMALL).open();
   }
 
   private static List<Path> readableByOthers(Path directory) throws IOException {

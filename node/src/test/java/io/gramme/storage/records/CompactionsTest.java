@@ -7,11 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.model.Durability;
 import io.gramme.storage.Answer;
-import io.gramme.storage.BootId;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
-import io.gramme.storage.Naming;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.commit.SpaceGuard;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.Engine;
@@ -30,7 +29,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -263,15 +261,11 @@ class CompactionsTest {
   }
 
   private DataDirectory open(Path root, EngineChoice engine) {
-    return DataDirectory.open(
-        root,
-        Naming.only(root, Cart.ANN),
-        StorageSettings.DEFAULTS.withEngine(engine),
-        new DataDirectory.Dependencies(
-            random::nextLong,
-            freeBytes::get,
-            nanos::get,
-            UnaryOperator.identity(),
-            BootId.readFrom(BootId.LINUX)));
+    return TestDirectory.at(root, StorageSettings.DEFAULTS.withEngine(engine))
+        .node(Cart.ANN)
+        .randomness(random::nextLong)
+        .freeBytes(freeBytes::get)
+        .nanos(nanos::get)
+        .open();
   }
 }

@@ -11,6 +11,7 @@ import io.gramme.storage.Answer;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.Identity;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.LogInspection;
@@ -262,7 +263,7 @@ class DamageTest {
 
   private long fill(EngineChoice engine, StorageSettings settings, int records) {
     try (DataDirectory directory =
-        DataDirectory.open(data, settings.withEngine(engine), random::nextLong)) {
+        TestDirectory.at(data, settings.withEngine(engine)).randomness(random::nextLong).open()) {
       List<Answer> answers = new ArrayList<>();
       for (int i = 0; i < records; i++) {
         Answer answer = new Answer();
@@ -290,7 +291,9 @@ class DamageTest {
   }
 
   private DataDirectory open(EngineChoice engine) {
-    return DataDirectory.open(data, EngineContract.SMALL.withEngine(engine), random::nextLong);
+    return TestDirectory.at(data, EngineContract.SMALL.withEngine(engine))
+        .randomness(random::nextLong)
+        .open();
   }
 
   @ParameterizedTest

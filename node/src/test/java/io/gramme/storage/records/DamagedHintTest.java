@@ -10,6 +10,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.storage.Answer;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.EntryChange;
@@ -37,10 +38,9 @@ class DamagedHintTest {
   private final SecureRandom random = new SecureRandom();
   private final Scratch scratch = Scratch.create();
   private final DataDirectory directory =
-      DataDirectory.open(
-          scratch.at("data"),
-          EngineContract.SMALL.withEngine(EngineChoice.MEMORY),
-          random::nextLong);
+      TestDirectory.at(scratch.at("data"), EngineContract.SMALL.withEngine(EngineChoice.MEMORY))
+          .randomness(random::nextLong)
+          .open();
   private final HintStore hints = directory.hints();
 
   @BeforeEach

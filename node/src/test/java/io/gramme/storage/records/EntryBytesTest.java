@@ -18,6 +18,7 @@ import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.Identity;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.EntryChange;
@@ -70,11 +71,10 @@ class EntryBytesTest {
 
   private final Scratch scratch = Scratch.create();
   private final DataDirectory directory =
-      DataDirectory.open(
-          scratch.at("data"),
-          new NodeId("ann"),
-          EngineContract.SMALL.withEngine(EngineChoice.MEMORY),
-          () -> 7);
+      TestDirectory.at(scratch.at("data"), EngineContract.SMALL.withEngine(EngineChoice.MEMORY))
+          .node(new NodeId("ann"))
+          .randomness(() -> 7)
+          .open();
 
   @AfterEach
   void close() {

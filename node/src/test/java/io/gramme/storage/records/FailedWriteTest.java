@@ -17,6 +17,7 @@ import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FailingEngine;
 import io.gramme.storage.FailingEngine.Next;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.StorageSettings;
@@ -236,18 +237,12 @@ class FailedWriteTest {
   private DataDirectory open(Path root, StorageSettings.Queue queue) {
     StorageSettings settings =
         EngineContract.SMALL.withEngine(EngineChoice.LEVELDB_JNI).with(queue);
-    DataDirectory.Dependencies usual = DataDirectory.dependencies(root, random::nextLong);
     DataDirectory directory =
-        DataDirectory.open(
-            root,
-            recorded -> Cart.ANN,
-            settings,
-            new DataDirectory.Dependencies(
-                usual.randomness(),
-                usual.freeBytes(),
-                usual.nanos(),
-                engine -> new FailingEngine(engine, broken),
-                usual.boot()));
+        TestDirectory.at(root, settings)
+            .node(Cart.ANN)
+            .randomness(random::nextLong)
+            .engines(engine -> new FailingEngine(engine, broken))
+            .open();
     opened.add(directory);
     return directory;
   }

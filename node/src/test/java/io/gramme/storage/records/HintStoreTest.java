@@ -11,8 +11,8 @@ import io.gramme.core.model.NodeId;
 import io.gramme.storage.Answer;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FailingEngine;
-import io.gramme.storage.Naming;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.StorageClosedException;
@@ -215,7 +215,9 @@ class HintStoreTest {
     var copy = scratch.copyOf(scratch.at("data"), "crashed");
     directory.close();
     return opened(
-        DataDirectory.open(copy, EngineContract.SMALL.withEngine(engine), random::nextLong));
+        TestDirectory.at(copy, EngineContract.SMALL.withEngine(engine))
+            .randomness(random::nextLong)
+            .open());
   }
 
   private DataDirectory open(EngineChoice engine) {
@@ -224,18 +226,12 @@ class HintStoreTest {
 
   private DataDirectory open(EngineChoice engine, FailingEngine.Switch watched) {
     var root = scratch.at("data");
-    DataDirectory.Dependencies usual = DataDirectory.dependencies(root, random::nextLong);
     return opened(
-        DataDirectory.open(
-            root,
-            Naming.only(root, ANN),
-            EngineContract.SMALL.withEngine(engine),
-            new DataDirectory.Dependencies(
-                usual.randomness(),
-                usual.freeBytes(),
-                usual.nanos(),
-                inner -> new FailingEngine(inner, watched),
-                usual.boot())));
+        TestDirectory.at(root, EngineContract.SMALL.withEngine(engine))
+            .node(ANN)
+            .randomness(random::nextLong)
+            .engines(inner -> new FailingEngine(inner, watched))
+            .open());
   }
 
   private DataDirectory opened(DataDirectory directory) {

@@ -12,8 +12,8 @@ import io.gramme.storage.BootId;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FailingEngine;
-import io.gramme.storage.Naming;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StorageSettings;
@@ -68,19 +68,18 @@ abstract class LogFixture {
   void open(Path folder, EngineChoice engine, String boot) {
     if (directory != null) directory.close();
     directory =
-        DataDirectory.open(
-            folder,
-            Naming.only(folder, Cart.ANN),
-            StorageSettings.DEFAULTS.withEngine(engine),
-            new DataDirectory.Dependencies(
-                random::nextLong,
-                freeBytes::get,
+        TestDirectory.at(folder, StorageSettings.DEFAULTS.withEngine(engine))
+            .node(Cart.ANN)
+            .randomness(random::nextLong)
+            .freeBytes(freeBytes::get)
+            .nanos(
                 () -> {
                   inNextSubmit.getAndSet(() -> {}).run();
                   return nanos.get();
-                },
-                real -> engine == EngineChoice.MEMORY ? new FailingEngine(real, disk) : real,
-                new BootId(boot)));
+                })
+            .engines(real -> engine == EngineChoice.MEMORY ? new FailingEngine(real, disk) : real)
+            .boot(new BootId(boot))
+            .open();
     logs = directory.changeLogs();
     upkeep = new LogUpkeep(logs, RETENTION);
   }

@@ -12,8 +12,8 @@ import io.gramme.storage.BootId;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.LogReader;
-import io.gramme.storage.Naming;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.CrashedLogs;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
@@ -216,16 +216,10 @@ class LogGapTest {
   }
 
   private DataDirectory open(Path root, String boot) {
-    DataDirectory.Dependencies usual = DataDirectory.dependencies(root, random::nextLong);
-    return DataDirectory.open(
-        root,
-        Naming.only(root, Cart.ANN),
-        EngineContract.SMALL.withEngine(engine),
-        new DataDirectory.Dependencies(
-            usual.randomness(),
-            usual.freeBytes(),
-            usual.nanos(),
-            usual.engines(),
-            new BootId(boot)));
+    return TestDirectory.at(root, EngineContract.SMALL.withEngine(engine))
+        .node(Cart.ANN)
+        .randomness(random::nextLong)
+        .boot(new BootId(boot))
+        .open();
   }
 }

@@ -20,6 +20,7 @@ import io.gramme.storage.DataDirectory;
 import io.gramme.storage.EngineWithoutTerms;
 import io.gramme.storage.FailingEngine;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
@@ -30,7 +31,6 @@ import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -277,13 +277,6 @@ class PartitionIndexesTest {
             usual.batching(),
             usual.queue(),
             new StorageSettings.Safeguards(minFreeBytes, 1, 30_000));
-    DataDirectory.Dependencies world =
-        DataDirectory.dependencies(data, new SecureRandom()::nextLong);
-    return DataDirectory.open(
-        data,
-        recorded -> Cart.ANN,
-        settings,
-        new DataDirectory.Dependencies(
-            world.randomness(), world.freeBytes(), world.nanos(), engines, boot));
+    return TestDirectory.at(data, settings).node(Cart.ANN).engines(engines).boot(boot).open();
   }
 }

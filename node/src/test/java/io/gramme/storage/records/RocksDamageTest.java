@@ -10,6 +10,7 @@ import io.gramme.core.model.Durability;
 import io.gramme.storage.Answer;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.LogInspection;
@@ -181,7 +182,8 @@ class RocksDamageTest {
   }
 
   private void fill(StorageSettings settings, int records) {
-    try (DataDirectory directory = DataDirectory.open(data, settings, random::nextLong)) {
+    try (DataDirectory directory =
+        TestDirectory.at(data, settings).randomness(random::nextLong).open()) {
       for (int i = 0; i < records; i++) {
         Answer answer = new Answer();
         Store store = directory.store(1);
@@ -194,6 +196,6 @@ class RocksDamageTest {
   }
 
   private DataDirectory open() {
-    return DataDirectory.open(data, TABLES, random::nextLong);
+    return TestDirectory.at(data, TABLES).randomness(random::nextLong).open();
   }
 }

@@ -16,13 +16,13 @@ import io.gramme.core.model.Key;
 import io.gramme.storage.Answer;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.entries.ChecksummedValue;
 import io.gramme.storage.entries.EntryKind;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,10 +44,9 @@ class ScrubPassTest {
 
   private final Scratch scratch = Scratch.create();
   private final DataDirectory directory =
-      DataDirectory.open(
-          scratch.at("data"),
-          EngineContract.SMALL.withEngine(EngineChoice.LEVELDB_JNI),
-          new SecureRandom()::nextLong);
+      TestDirectory.at(
+              scratch.at("data"), EngineContract.SMALL.withEngine(EngineChoice.LEVELDB_JNI))
+          .open();
   private final Store store = directory.store(PARTITION);
 
   /**

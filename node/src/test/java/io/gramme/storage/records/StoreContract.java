@@ -11,6 +11,7 @@ import io.gramme.core.model.Key;
 import io.gramme.storage.Answer;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
 import java.security.SecureRandom;
@@ -141,8 +142,9 @@ abstract class StoreContract {
   }
 
   private DataDirectory open(Scratch scratch) {
-    return DataDirectory.open(
-        scratch.at("data"), EngineContract.SMALL.withEngine(engine()), random::nextLong);
+    return TestDirectory.at(scratch.at("data"), EngineContract.SMALL.withEngine(engine()))
+        .randomness(random::nextLong)
+        .open();
   }
 
   @Provide

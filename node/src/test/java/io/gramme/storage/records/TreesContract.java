@@ -16,6 +16,7 @@ import io.gramme.storage.DataDirectory;
 import io.gramme.storage.EngineWithoutTerms;
 import io.gramme.storage.FailingEngine;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
@@ -219,13 +220,11 @@ abstract class TreesContract {
               usual.batching(),
               usual.queue(),
               new StorageSettings.Safeguards(0, 1, 30_000));
-      DataDirectory.Dependencies world = DataDirectory.dependencies(data, random::nextLong);
-      return DataDirectory.open(
-          data,
-          recorded -> Cart.ANN,
-          shortTimeout,
-          new DataDirectory.Dependencies(
-              world.randomness(), world.freeBytes(), world.nanos(), engines, world.boot()));
+      return TestDirectory.at(data, shortTimeout)
+          .node(Cart.ANN)
+          .randomness(random::nextLong)
+          .engines(engines)
+          .open();
     }
 
     @Override

@@ -31,6 +31,7 @@ import io.gramme.storage.Answer;
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineChoice;
 import io.gramme.storage.engine.EngineContract;
@@ -257,8 +258,10 @@ class BackupSetTest {
   }
 
   private DataDirectory directory(Path root, String node, EngineChoice engine) {
-    return DataDirectory.open(
-        root, new NodeId(node), EngineContract.SMALL.withEngine(engine), random::nextLong);
+    return TestDirectory.at(root, EngineContract.SMALL.withEngine(engine))
+        .node(new NodeId(node))
+        .randomness(random::nextLong)
+        .open();
   }
 
   private BackupSelection selection(Path... more) {

@@ -22,6 +22,7 @@ import io.gramme.storage.DataDirectory;
 import io.gramme.storage.FirstStart;
 import io.gramme.storage.LogReader;
 import io.gramme.storage.Scratch;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.WaitingEngine;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.commit.SpaceGuard;
@@ -481,12 +482,12 @@ class NodeBackupTest {
 
   private DataDirectory open(Path root, EngineChoice engine) {
     DataDirectory directory =
-        DataDirectory.open(
-            root,
-            Cart.ANN,
-            // Buffered writes stay in memory until a synced write follows.
-            EngineContract.SMALL.withEngine(engine).withFlush(60_000, 5_000),
-            random::nextLong);
+        TestDirectory.at(
+                root, // Buffered writes stay in memory until a synced write follows.
+                EngineContract.SMALL.withEngine(engine).withFlush(60_000, 5_000))
+            .node(Cart.ANN)
+            .randomness(random::nextLong)
+            .open();
     opened.add(directory);
     return directory;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.storage.Cart;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.TestDirectory;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.files.FileOwner;
@@ -119,7 +120,10 @@ class RestoreTargetTest {
   }
 
   private static DataDirectory open(Path root) {
-    return DataDirectory.open(root, Cart.ANN, EngineContract.SMALL, RANDOM::nextLong);
+    return TestDirectory.at(root, EngineContract.SMALL)
+        .node(Cart.ANN)
+        .randomness(RANDOM::nextLong)
+        .open();
   }
 
   private static List<Path> all(Path folder) throws IOException {
