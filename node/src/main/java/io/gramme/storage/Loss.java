@@ -91,8 +91,8 @@ public enum Loss {
   /** The data is older than a reaped delete. The next start finds an {@link #EMPTY_DIRECTORY}. */
   OUTDATED_DATA(WHILE_RUNNING, PERMIT),
 
-  /** A conversion found damage, which it leaves to the next start. */
-  DAMAGE_IN_CONVERSION(WHILE_STOPPED, FILES),
+  /** A conversion found damage. The next start removes it, perhaps without recognizing it. */
+  DAMAGE_IN_CONVERSION(WHILE_STOPPED, FILES, VERIFICATION),
 
   /** The directory is restored from a backup. */
   RESTORE(WHILE_STOPPED, INCARNATION, PERMIT, VERIFICATION, INDEXES);

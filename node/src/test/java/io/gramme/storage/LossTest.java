@@ -9,6 +9,7 @@ import static io.gramme.storage.Loss.Guarantee.VERIFICATION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.model.Durability;
 import io.gramme.service.backup.files.BackupManifest;
 import io.gramme.service.backup.files.BackupRepository;
@@ -102,6 +103,16 @@ class LossTest {
       assertThat(new ControlJournal(root, directory).isWhole()).isFalse();
     expected.addAll(ofOtherCauses);
     assertThat(voidedAfterRestart()).containsExactlyElementsOf(expected);
+  }
+
+  /** The start takes the damaged write for the end of a crash, and reports nothing itself. */
+  @Test
+  void requiresRepairOfLastWriteThatConversionFoundDamaged() throws IOException {
+    begin();
+    convertDamagedLog();
+    restart();
+    assertThat(store().get(Cart.key(2))).isEqualTo(LocalRecord.NONE);
+    assertThat(directory.pendingRepairs()).isNotEmpty();
   }
 
   private Cause causeOf(Loss loss) {

@@ -24,8 +24,7 @@ import java.util.Optional;
 
 /**
  * A locked data directory before its conversion: which databases need a copy, and what prevents it.
- * A start repairs damage and records that a full repair is pending, so a conversion leaves damage
- * to a start.
+ * Only a start sets damaged files aside, so a conversion leaves damage to a start.
  *
  * @param root the data directory
  */
@@ -141,8 +140,8 @@ record SourceDirectory(Path root) {
   }
 
   /**
-   * Makes the next start check all files of a database, as after a read that found damage. Every
-   * start checks the journal.
+   * Makes the next start check all files of a database and repair it, as after a read that found
+   * damage. Every start checks the journal.
    *
    * @return the refusal for the operator
    */
