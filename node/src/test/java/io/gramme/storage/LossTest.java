@@ -36,9 +36,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +117,29 @@ class LossTest {
     restart();
     assertThat(store().get(Cart.key(2))).isEqualTo(LocalRecord.NONE);
     assertThat(directory.pendingRepairs()).isNotEmpty();
+  }
+
+  @Test
+  void equalsTheTableInTheManual() throws IOException {
+    List<String> table =
+        Files.readAllLines(Path.of("../docs/ARCHITECTURE.md")).stream()
+            .dropWhile(line -> !line.startsWith("| loss | cause |"))
+            .takeWhile(line -> !line.isEmpty())
+            .filter(line -> !line.startsWith("|---"))
+            .map(line -> line.replaceFirst("^(\\|[^|]+\\|)[^|]+\\|", "$1"))
+            .toList();
+    List<String> expected = new ArrayList<>();
+    expected.add(line("loss", it -> " " + it.name().toLowerCase(Locale.ROOT)));
+    for (Loss loss : Loss.values())
+      expected.add(line("`" + loss + "`", it -> loss.voids(it) ? " x" : ""));
+    assertThat(table).containsExactlyElementsOf(expected);
+  }
+
+  /** A line of the table, without the text of its cause. */
+  private static String line(String name, Function<Guarantee, String> cell) {
+    return Stream.of(Guarantee.values())
+        .map(cell)
+        .collect(Collectors.joining(" |", "| " + name + " |", " |"));
   }
 
   private Cause causeOf(Loss loss) {
