@@ -25,7 +25,9 @@ import io.gramme.storage.engine.FolderInspection;
 import io.gramme.storage.entries.EntryKind;
 import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.DurableFolder;
+import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.journal.ControlJournal;
+import io.gramme.storage.records.ContinuityPermit;
 import io.gramme.storage.records.LogUpkeep;
 import io.gramme.storage.records.Store;
 import java.io.IOException;
@@ -117,6 +119,53 @@ class LossTest {
     restart();
     assertThat(store().get(Cart.key(2))).isEqualTo(LocalRecord.NONE);
     assertThat(directory.pendingRepairs()).isNotEmpty();
+  }
+
+  @Test
+  void findsLossOfPowerAgainWhenItsRepairCouldNotBeRecorded() throws IOException {
+    begin();
+    Path obstacle = obstruct("owed-repairs/" + (directory.startCount() + 1));
+    losePower();
+    assertThatThrownBy(this::restart).isInstanceOf(StorageFailedException.class);
+    Files.delete(obstacle);
+    restart();
+    assertThat(voidedAfterRestart()).containsExactlyElementsOf(rowOf(Loss.POWER_LOSS));
+  }
+
+  @Test
+  void voidsIncarnationAndPermitWhenDamageCannotBeRecorded() throws IOException {
+    begin();
+    obstruct("identity");
+    readDamagedEntry();
+    assertThat(voidedNow()).containsExactly(INCARNATION, PERMIT);
+    assertThat(root.resolve("voter-permit")).doesNotExist();
+  }
+
+  @Test
+  void voidsPermitWhoseFileSurvivesDamage() throws IOException {
+    begin();
+    Path file = root.resolve("voter-permit");
+    byte[] granted = Files.readAllBytes(file);
+    Files.delete(file);
+    Files.createDirectories(file.resolve("obstacle"));
+    readDamagedEntry();
+    assertThat(voidedNow()).containsExactly(INCARNATION, PERMIT, VERIFICATION);
+    assertThatThrownBy(() -> directory.requestSetAside("a delete was reaped since"))
+        .isInstanceOf(StorageFailedException.class);
+    directory.close();
+    new DurableFolder(file).delete();
+    Files.write(file, granted);
+    var marks = DirectoryMarks.ofStopped(root, Identity.readFrom(identityFile()), random::nextLong);
+    assertThat(marks.permit().id()).isEqualTo(ContinuityPermit.NONE);
+  }
+
+  /** Lets each write of a small file fail, as on a full disk. */
+  private Path obstruct(String name) throws IOException {
+    return Files.createDirectory(root.resolve(name + ".new"));
+  }
+
+  private DurableFile identityFile() {
+    return new DurableFile(root.resolve("identity"));
   }
 
   @Test
@@ -263,8 +312,7 @@ class LossTest {
 
   private void markSuspect() throws IOException {
     directory.close();
-    DurableFile file = new DurableFile(root.resolve("identity"));
-    Identity.readFrom(file).foundSuspect(incarnation).writeTo(file);
+    Identity.readFrom(identityFile()).foundSuspect(incarnation).writeTo(identityFile());
     ofOtherCauses.add(FILES);
   }
 
