@@ -109,6 +109,10 @@ class LossTest {
       assertThat(new ControlJournal(root, directory).isWhole()).isFalse();
     expected.addAll(ofOtherCauses);
     assertThat(voidedAfterRestart()).containsExactlyElementsOf(expected);
+    restart();
+    assertThat(directory.permit().id() != permit)
+        .as("the stored permit is void")
+        .isEqualTo(expected.contains(PERMIT));
   }
 
   /** The start takes the damaged write for the end of a crash, and reports nothing itself. */
