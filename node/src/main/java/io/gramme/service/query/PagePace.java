@@ -4,14 +4,17 @@ import java.time.Duration;
 
 /**
  * Decides when a page of a query may begin, so that reads and writes of keys go first. While they
- * and the running pages need all cores, pages begin at a fixed pace. It does not depend on the end
- * of a page, so neither a silent member nor a steady load of keys stops the queries. Not
- * thread-safe.
+ * and the running pages need all cores, a pause follows the beginning of each page. It grows with
+ * the requests for keys, up to a limit, and does not depend on the end of a page. Neither a silent
+ * member nor a steady load of keys therefore stops the queries. Not thread-safe.
  */
 final class PagePace {
 
-  /** The pause of one core for each partition of a page: about five times the cost of its scans. */
+  /** The shortest pause of one core, for each partition: about five times the cost of its scans. */
   static final long NANOS_PER_PARTITION = 300_000;
+
+  /** The longest pause, as a multiple of the shortest. */
+  static final int MAX_STRETCH = 10;
 
   /** Keys count as served for this time after a request for one was in flight. */
   static final long KEYS_NANOS = Duration.ofSeconds(1).toNanos();
@@ -46,8 +49,9 @@ final class PagePace {
   }
 
   /** A page that begins ahead of the pace delays the next one only by its own pause. */
-  void onBegin(long nowNanos, int partitions) {
+  void onBegin(long nowNanos, int partitions, long keyRequests) {
     long lateNanos = Math.max(0, Math.min(LATE_NANOS, nowNanos - nextNanos));
-    nextNanos = nowNanos - lateNanos + partitions * NANOS_PER_PARTITION / cores;
+    long stretch = Math.min(MAX_STRETCH, 1 + keyRequests / cores);
+    nextNanos = nowNanos - lateNanos + stretch * partitions * NANOS_PER_PARTITION / cores;
   }
 }

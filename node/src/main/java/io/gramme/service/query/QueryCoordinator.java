@@ -201,7 +201,8 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
 
   private void begin(WaitingPage next, long nowMillis) {
     Duration left = Duration.ofMillis(next.deadlineMillis() - nowMillis);
-    pace.onBegin(System.nanoTime(), next.create().plan().ring().partitions());
+    int partitions = next.create().plan().ring().partitions();
+    pace.onBegin(System.nanoTime(), partitions, node.keyRequests().getAsLong());
     RunningPage page = new RunningPage(next.create(), left);
     pages.put(next.create().page(), page);
     page.perform(page.round.begin(nowMillis));
