@@ -174,6 +174,11 @@ class ArchitectureTest {
           "RangeRepairEffects",
           "TargetHints",
           "RecordStream",
+          "Host",
+          "ActorHost",
+          "RunningReaps",
+          "ReapRunner",
+          "RunningSessions",
           "PekkoCluster",
           "SeedTasks");
 

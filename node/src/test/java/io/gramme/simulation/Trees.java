@@ -39,7 +39,7 @@ final class Trees {
   }
 
   private Reply answer(int partition, Question question) {
-    if (question instanceof Question.OfRoots) return roots(partition);
+    if (question instanceof Question.OfRoots) return roots(0, partition);
     if (question instanceof Question.OfBranches ask) {
       HashTree tree = tree(partition, ask.replicas());
       return new TreeProtocol.Branches(
@@ -75,10 +75,10 @@ final class Trees {
     return all;
   }
 
-  Reply roots(int partition) {
+  Reply roots(long request, int partition) {
     SortedMap<Integer, Long> roots = new TreeMap<>();
     replicasOf(partition).forEach(some -> roots.put(some, tree(partition, some).root()));
-    return new TreeProtocol.Roots(0, process.id(), roots);
+    return new TreeProtocol.Roots(request, process.id(), roots);
   }
 
   private Reply leaves(int partition, Question.OfLeaves ask) {

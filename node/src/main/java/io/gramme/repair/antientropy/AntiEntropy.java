@@ -118,7 +118,6 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   private final RunningSessions<ActorRef<Session.Command>> sessions;
   private AntiEntropyStatus.Totals totals = AntiEntropyStatus.Totals.NONE;
   private Peers peers = Peers.NONE;
-  private Optional<Ring> ring = Optional.empty();
   private Optional<BucketCatalog> catalog = Optional.empty();
   private FilledReplicas filled = FilledReplicas.UNKNOWN;
 
@@ -205,13 +204,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   }
 
   private Behavior<Command> onCompare(Compare message) {
-    int partition = message.partition();
-    long number = message.number();
-    var requester = message.replyTo();
-    boolean isOfRing = ring.filter(known -> known.id().equals(message.of())).isPresent();
-    if (isOfRing)
-      sessions.compare(
-          partition, requester, number, () -> requester.tell(new Compared(partition, number)));
+    sessions.onCompare(message);
     return this;
   }
 
@@ -222,7 +215,6 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   }
 
   private Behavior<Command> onRingChanged(RingChanged message) {
-    ring = Optional.of(message.ring());
     sessions.onRing(message.ring());
     return this;
   }

@@ -7,6 +7,7 @@ import io.gramme.config.NodeSettings.AntiEntropySettings;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingId;
 import io.gramme.documents.AntiEntropyStatus;
 import io.gramme.repair.antientropy.AntiEntropyView.PairView;
 import io.gramme.replica.vnode.VerifiedReplicas;
@@ -78,6 +79,7 @@ public final class RunningSessions<S> {
   private final ReplicaVerification verification;
   private final Map<Long, Running<S>> sessions = new LinkedHashMap<>();
   private Optional<BucketCatalog> catalog = Optional.empty();
+  private Optional<RingId> ringId = Optional.empty();
   private boolean isInRing;
   private RaisedReplicas raised = RaisedReplicas.NONE;
   private int ticksUntilRepeat;
@@ -100,6 +102,7 @@ public final class RunningSessions<S> {
 
   /** The ring was read from disk, or has changed. */
   public void onRing(Ring ring) {
+    ringId = Optional.of(ring.id());
     isInRing = ring.participants().contains(dependencies.self());
     scheduler
         .onRing(ring, now(), dependencies.random())
@@ -184,10 +187,18 @@ public final class RunningSessions<S> {
     beginDue();
   }
 
-  /** The same, but a call with the requester's last number has no effect while that one waits. */
-  public void compare(int partition, Object requester, long number, Runnable reply) {
+  /** A repeated request has no effect while the first one waits. */
+  public void onCompare(AntiEntropy.Compare request) {
+    int partition = request.partition();
+    long number = request.number();
+    var requester = request.replyTo();
+    if (ringId.filter(request.of()::equals).isEmpty()) return;
     if (comparisons.contains(partition, requester, number)) return;
-    comparisons.add(partition, requester, number, reply);
+    comparisons.add(
+        partition,
+        requester,
+        number,
+        () -> requester.tell(new AntiEntropy.Compared(partition, number)));
     beginDue();
   }
 

@@ -12,14 +12,14 @@ public sealed interface ReapEffect {
   record CountHints(NodeId member) implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.messages().countHints(member);
+      shell.countHints(member);
     }
   }
 
   record ReadRoots(NodeId member) implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.messages().readRoots(member);
+      shell.readRoots(member);
     }
   }
 
@@ -27,14 +27,14 @@ public sealed interface ReapEffect {
   record Compare() implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.messages().compare();
+      shell.compare();
     }
   }
 
   record Confirm(NodeId member, List<LeafEntry> entries) implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.messages().confirm(member, entries);
+      shell.confirm(member, entries);
     }
   }
 
@@ -42,14 +42,14 @@ public sealed interface ReapEffect {
   record StoreMark(NodeId member, ReapMark mark) implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.messages().storeMark(member, mark);
+      shell.storeMark(member, mark);
     }
   }
 
   record Reap(NodeId primary, List<LeafEntry> entries) implements ReapEffect {
     @Override
     public void performOn(Shell shell) {
-      shell.messages().reap(primary, entries);
+      shell.reap(primary, entries);
     }
   }
 
@@ -84,8 +84,8 @@ public sealed interface ReapEffect {
     }
   }
 
-  /** Sends the messages of a round. */
-  interface Messages {
+  /** Performs the effects. Each effect has a method, so that no shell can omit one. */
+  interface Shell {
     void countHints(NodeId member);
 
     void readRoots(NodeId member);
@@ -97,11 +97,6 @@ public sealed interface ReapEffect {
     void storeMark(NodeId member, ReapMark mark);
 
     void reap(NodeId primary, List<LeafEntry> entries);
-  }
-
-  /** Performs the effects. Each effect has a method, so that no shell can omit one. */
-  interface Shell {
-    Messages messages();
 
     void awaitAnswers();
 

@@ -2,50 +2,70 @@ package io.gramme.repair.reaping;
 
 import io.gramme.config.NodeSettings.TombstoneSettings;
 import io.gramme.core.machine.Step;
+import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
+import io.gramme.core.ring.RingId;
+import io.gramme.platform.admission.Admission;
+import io.gramme.platform.admission.WorkKind;
+import io.gramme.repair.Host;
+import io.gramme.repair.antientropy.AntiEntropy;
+import io.gramme.repair.reaping.ReapSchedule.Page;
+import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.MaintenanceProtocol.DeletedKey;
+import io.gramme.replica.vnode.MaintenanceProtocol.FindTombstones;
 import io.gramme.replica.vnode.MaintenanceProtocol.MatchingSynced;
+import io.gramme.replica.vnode.MaintenanceProtocol.ReapTombstones;
+import io.gramme.replica.vnode.MaintenanceProtocol.SyncMatching;
 import io.gramme.replica.vnode.MaintenanceProtocol.TombstonesFound;
 import io.gramme.replica.vnode.MaintenanceProtocol.TombstonesReaped;
+import io.gramme.replica.vnode.TreeProtocol.GetRoots;
 import io.gramme.replica.vnode.TreeProtocol.Roots;
+import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Finds a page of old tombstones of one partition, waits for a slice, and runs a {@link ReapRound}
- * with its timer. Not thread-safe.
+ * with its messages and its timer. Not thread-safe.
  */
-public final class ReapRunner {
+final class ReapRunner {
 
-  /** The messages and the timer of a round: an actor, or a simulation. */
-  public interface Host extends ReapEffect.Messages {
+  /** Receives the progress of a round. */
+  interface Listener {
 
-    /**
-     * Asks this node's replica. {@link ReapRunner#onReply} may follow.
-     *
-     * @param after the end of the previous page
-     * @param minAge only tombstones that are older
-     * @param limit maximum number of tombstones
-     */
-    void findTombstones(Blob after, Duration minAge, int limit);
-
-    /** Asks admission control. {@link ReapRunner#onSliceAnswered} follows. */
-    void askForSlice();
-
-    /** Starts the only timer anew. {@link ReapRunner#onDeadline} follows. */
-    void startTimer(Duration delay);
+    /** Passes a later input to the round, unless it has stopped. */
+    void tell(Page page, Consumer<ReapRunner> input);
 
     /** Reports, at most once, that the round only waits for {@code reap-delay} from now on. */
-    void reportProven(ReapSchedule.Proof proof);
+    void proven(Page page, ReapSchedule.Proof proof);
 
     /** Reports the end of a round that has begun. */
-    void report(ReapEnding ending, int reapedCount);
+    void ended(Page page, ReapEnding ending, int reapedCount);
   }
+
+  /** The refs at which all rounds of a node receive their replies. */
+  record Refs(
+      ActorRef<Reply> replies,
+      ActorRef<HintProtocol.HintsCounted> counts,
+      ActorRef<AntiEntropy.Compared> comparisons,
+      ActorRef<ReapMarks.MarkStored> marked) {}
+
+  /**
+   * The parameters of a round.
+   *
+   * @param page the tombstones, and the number that replies repeat
+   * @param of the ring version
+   * @param plan the nodes that take part, without tombstones
+   * @param members at their addresses of the round's beginning
+   */
+  record Request(Page page, RingId of, ReapPlan plan, RunningReaps.Members members, Refs refs) {}
 
   private enum Phase {
     FINDING,
@@ -55,46 +75,39 @@ public final class ReapRunner {
   }
 
   private final Host host;
-  private final TombstoneSettings settings;
-  private final Duration timeout;
+  private final RunningReaps.Dependencies dependencies;
+  private final Request request;
+  private final Page page;
+  private final Listener listener;
   private final Effects effects = new Effects();
-  private final ReapPlan plan;
-  private final Blob after;
   private List<DeletedKey> found = List.of();
   private Blob next = Blob.EMPTY;
   private Set<NodeId> reachable;
   private Phase phase = Phase.FINDING;
   private ReapRound round = new ReapRound.Finished();
 
-  /**
-   * @param timeout for replies
-   * @param plan the nodes that take part, without tombstones
-   * @param after the end of the previous page; {@link Blob#EMPTY} for the first one
-   * @param reachable the reachable nodes, including this one
-   */
-  public ReapRunner(
-      Host host,
-      TombstoneSettings settings,
-      Duration timeout,
-      ReapPlan plan,
-      Blob after,
-      Set<NodeId> reachable) {
+  ReapRunner(
+      Host host, RunningReaps.Dependencies dependencies, Request request, Listener listener) {
     this.host = host;
-    this.settings = settings;
-    this.timeout = timeout;
-    this.plan = plan;
-    this.after = after;
-    this.reachable = reachable;
+    this.dependencies = dependencies;
+    this.request = request;
+    this.page = request.page();
+    this.listener = listener;
+    this.reachable = request.members().reachable();
   }
 
-  public void begin() {
+  Page page() {
+    return page;
+  }
+
+  void begin() {
     findTombstones();
-    host.startTimer(timeout);
+    startTimer(dependencies.timeout());
   }
 
   /** A replica replied. */
-  public void onReply(Reply reply) {
-    if (reply instanceof TombstonesFound page) onFound(page);
+  void onReply(Reply reply) {
+    if (reply instanceof TombstonesFound it) onFound(it);
     else if (phase != Phase.RUNNING) phase = Phase.FINISHED;
     else if (reply instanceof Roots roots)
       apply(round.onRoots(roots.from(), roots.roots().keySet()));
@@ -104,37 +117,41 @@ public final class ReapRunner {
     else apply(round.onFailure(reply.from()));
   }
 
-  private void onFound(TombstonesFound page) {
-    if (phase == Phase.RUNNING) apply(round.onCompared(page.tombstones()));
+  private void onFound(TombstonesFound reply) {
+    if (phase == Phase.RUNNING) apply(round.onCompared(reply.tombstones()));
     if (phase != Phase.FINDING) return;
-    found = page.tombstones();
-    next = page.next();
+    found = reply.tombstones();
+    next = reply.next();
     phase = found.isEmpty() ? Phase.FINISHED : Phase.WAITING_FOR_SLICE;
-    if (!isFinished()) host.askForSlice();
+    if (isFinished()) return;
+    host.askForSlice(
+        WorkKind.REAPING,
+        answer ->
+            listener.tell(page, it -> it.onSliceAnswered(answer instanceof Admission.Granted)));
   }
 
-  public void onSliceAnswered(boolean isGranted) {
+  private void onSliceAnswered(boolean isGranted) {
     if (phase != Phase.WAITING_FOR_SLICE) return;
     phase = isGranted ? Phase.RUNNING : Phase.FINISHED;
-    if (isGranted) apply(ReapRound.begin(plan.with(found), reachable));
+    if (isGranted) apply(ReapRound.begin(request.plan().with(found), reachable));
     found = List.of();
   }
 
-  public void onHints(NodeId from, long count) {
-    apply(round.onHints(from, count));
+  void onHints(HintProtocol.HintsCounted reply) {
+    apply(round.onHints(reply.from(), reply.count()));
   }
 
   /** Reads the tombstones again, because the comparison can have changed them. */
-  public void onCompared() {
+  void onCompared() {
     if (phase == Phase.RUNNING) findTombstones();
   }
 
-  public void onMarked(NodeId from, ReapMark mark) {
-    apply(round.onMarked(from, mark));
+  void onMarked(ReapMarks.MarkStored reply) {
+    apply(round.onMarked(reply.from(), new ReapMark(reply.stored(), reply.agreed())));
   }
 
   /** The reachable nodes have changed. The set includes this one. */
-  public void onReachable(Set<NodeId> now) {
+  void onReachable(Set<NodeId> now) {
     Set<NodeId> lost = new TreeSet<>(reachable);
     lost.removeAll(now);
     reachable = now;
@@ -142,17 +159,37 @@ public final class ReapRunner {
   }
 
   /** The wait for a slice has no deadline, because admission control always responds. */
-  public void onDeadline() {
+  private void onDeadline() {
     if (phase == Phase.FINDING) phase = Phase.FINISHED;
     else apply(round.onDeadline());
   }
 
-  public boolean isFinished() {
+  boolean isFinished() {
     return phase == Phase.FINISHED;
   }
 
   private void findTombstones() {
-    host.findTombstones(after, settings.grace(), settings.sliceLimit());
+    TombstoneSettings settings = dependencies.settings();
+    long before = host.node().nowMillis() - settings.grace().toMillis();
+    host.send(
+        host.node().id(),
+        new FindTombstones(
+            page.number(),
+            page.partition(),
+            page.after(),
+            before,
+            settings.sliceLimit(),
+            deadline(),
+            request.refs().replies()));
+  }
+
+  /** The page is the key of the round's only timer. */
+  private void startTimer(Duration delay) {
+    host.startTimer(page, delay, () -> listener.tell(page, ReapRunner::onDeadline));
+  }
+
+  private long deadline() {
+    return host.deadline(dependencies.timeout());
   }
 
   private void apply(Step<ReapRound, ReapEffect> step) {
@@ -163,26 +200,72 @@ public final class ReapRunner {
   private final class Effects implements ReapEffect.Shell {
 
     @Override
-    public ReapEffect.Messages messages() {
-      return host;
+    public void countHints(NodeId member) {
+      var count =
+          new HintProtocol.CountHints(
+              page.number(), page.partition(), deadline(), request.refs().counts());
+      request.members().hints().accept(member, count);
+    }
+
+    @Override
+    public void readRoots(NodeId member) {
+      send(member, new GetRoots(page.number(), page.partition(), deadline(), replies()));
+    }
+
+    @Override
+    public void compare() {
+      var compare =
+          new AntiEntropy.Compare(
+              page.partition(), request.of(), page.number(), request.refs().comparisons());
+      dependencies.antiEntropy().tell(compare);
+    }
+
+    @Override
+    public void confirm(NodeId member, List<LeafEntry> entries) {
+      send(
+          member,
+          new SyncMatching(page.number(), page.partition(), entries, deadline(), replies()));
+    }
+
+    @Override
+    public void storeMark(NodeId member, ReapMark mark) {
+      var store =
+          new ReapMarks.StoreMark(
+              page.number(), mark.stored(), mark.agreed(), request.refs().marked());
+      request.members().marks().accept(member, store);
+    }
+
+    @Override
+    public void reap(NodeId primary, List<LeafEntry> entries) {
+      send(
+          primary,
+          new ReapTombstones(page.number(), page.partition(), entries, deadline(), replies()));
     }
 
     @Override
     public void awaitAnswers() {
-      host.startTimer(timeout);
+      startTimer(dependencies.timeout());
     }
 
     @Override
     public void awaitDrained() {
-      host.startTimer(settings.reapDelay());
+      startTimer(dependencies.settings().reapDelay());
       if (round instanceof ReapRound.Draining draining)
-        host.reportProven(new ReapSchedule.Proof(next, draining.packed().bytes().size()));
+        listener.proven(page, new ReapSchedule.Proof(next, draining.packed().bytes().size()));
     }
 
     @Override
     public void report(ReapEnding ending, int reapedCount) {
       phase = Phase.FINISHED;
-      host.report(ending, reapedCount);
+      listener.ended(page, ending, reapedCount);
+    }
+
+    private void send(NodeId member, VnodeProtocol.Command command) {
+      request.members().vnodes().accept(member, command);
+    }
+
+    private ActorRef<Reply> replies() {
+      return request.refs().replies();
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.gramme.simulation.vnodes;
 
+import io.gramme.repair.ReplyTo;
 import io.gramme.replica.vnode.TreeProtocol.GetRoots;
 import io.gramme.replica.vnode.VnodeProtocol.Command;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.gramme.simulation.vnodes;
 
 import io.gramme.core.model.NodeId;
+import io.gramme.repair.ReplyTo;
 import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Command;
 import io.gramme.replica.vnode.VnodeProtocol.Merge;

@@ -6,6 +6,7 @@ import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.core.ring.Ring;
+import io.gramme.repair.ReplyTo;
 import io.gramme.replica.changes.ChangeProtocol.ChangesRead;
 import io.gramme.replica.changes.ChangeProtocol.ReadChanges;
 import io.gramme.replica.changes.ChangeProtocol.Reply;

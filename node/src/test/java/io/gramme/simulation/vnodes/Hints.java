@@ -79,7 +79,7 @@ final class Hints {
         });
   }
 
-  long countIn(int partition) {
+  private long countIn(int partition) {
     return stored.keySet().stream().filter(place -> place.partition == partition).count();
   }
 
@@ -87,6 +87,9 @@ final class Hints {
     if (command instanceof StoreHint store) onStore(store);
     else if (command instanceof CreateHintedVersion create) onCreate(create);
     else if (command instanceof GetHints get) onGet(get);
+    else if (command instanceof HintProtocol.CountHints it)
+      it.replyTo()
+          .tell(new HintProtocol.HintsCounted(it.request(), process.id(), countIn(it.partition())));
     else if (command instanceof RequireRepair it) requestRepair(it.target(), it.partition());
   }
 

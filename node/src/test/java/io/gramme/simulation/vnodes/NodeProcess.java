@@ -7,6 +7,8 @@ import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.Stage;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.platform.stats.NodeStats;
+import io.gramme.repair.ReplyTo;
+import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.antientropy.LateRecords;
 import io.gramme.repair.enrolment.Enrolments;
 import io.gramme.repair.transfer.HostedCleanup;
@@ -18,6 +20,7 @@ import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import io.gramme.service.feed.SeenLogs;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,9 +44,11 @@ final class NodeProcess implements SimulatedHost {
   final Hints hints;
   final Comparisons comparisons;
   final LateRecords lateRecords;
+  final ActorRef<AntiEntropy.Command> antiEntropy = new ReplyTo<>(this::onAntiEntropyCommand);
 
   private final Enroller enroller;
   private final Reaper reaper;
+  private final Map<Object, Map<Long, ActorRef<AntiEntropy.Compared>>> requesters = new HashMap<>();
   private final Map<Integer, HostedTransfer> transfers = new TreeMap<>();
   private final Map<Integer, HostedCleanup> cleanups = new TreeMap<>();
 
@@ -129,7 +134,7 @@ final class NodeProcess implements SimulatedHost {
     replica.onRing(ring);
     enroller.enrolments.onRing(ring);
     comparisons.sessions.onRing(ring);
-    reaper.onRing(ring);
+    reaper.reaps.onRing(ring);
     cleanups.values().forEach(it -> it.onRing(ring));
     transfers.values().forEach(it -> it.onRing(ring));
     transfers.values().removeIf(HostedTransfer::isFinished);
@@ -169,7 +174,7 @@ final class NodeProcess implements SimulatedHost {
     hints.onTick();
     replica.scan();
     replica.logs.onTick();
-    reaper.onTick();
+    reaper.reaps.onTick();
     cleanups.values().removeIf(HostedCleanup::isFinished);
     for (int partition = 0; partition < ring.partitions(); partition++) {
       boolean isDue = ring.stage(partition) == Stage.SETTLED && !cleanups.containsKey(partition);
@@ -226,11 +231,15 @@ final class NodeProcess implements SimulatedHost {
 
   @Override
   public void compare(RingId of, int partition, Object requester, long number, Runnable reply) {
-    enqueue(
-        () -> {
-          if (of.equals(machine.ring().id()))
-            comparisons.sessions.compare(partition, requester, number, () -> enqueue(reply));
-        });
+    var replyTo =
+        requesters
+            .computeIfAbsent(requester, any -> new HashMap<>())
+            .computeIfAbsent(number, any -> new ReplyTo<>(done -> enqueue(reply)));
+    antiEntropy.tell(new AntiEntropy.Compare(partition, of, number, replyTo));
+  }
+
+  private void onAntiEntropyCommand(AntiEntropy.Command command) {
+    enqueue(() -> comparisons.sessions.onCompare((AntiEntropy.Compare) command));
   }
 
   @Override

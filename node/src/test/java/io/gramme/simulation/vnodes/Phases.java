@@ -4,6 +4,7 @@ import static io.gramme.simulation.vnodes.Scenario.PARTITION;
 
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Stage;
+import io.gramme.repair.ReplyTo;
 import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Command;
 import io.gramme.replica.vnode.VnodeProtocol.Reason;

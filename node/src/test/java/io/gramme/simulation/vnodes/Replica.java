@@ -7,6 +7,7 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.LogPosition;
 import io.gramme.core.ring.Ring;
+import io.gramme.repair.ReplyTo;
 import io.gramme.replica.vnode.Fences;
 import io.gramme.replica.vnode.MaintenanceProtocol.Expire;
 import io.gramme.replica.vnode.MaintenanceProtocol.Expired;

@@ -1,11 +1,11 @@
-package io.gramme.simulation.vnodes;
+package io.gramme.repair;
 
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** A ref that passes responses to a function, in the thread of their sender. */
-record ReplyTo<T>(Consumer<T> receiver) implements ActorRef<T> {
+public record ReplyTo<T>(Consumer<T> receiver) implements ActorRef<T> {
 
   @Override
   public void tell(T reply) {

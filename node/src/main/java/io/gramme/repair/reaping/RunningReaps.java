@@ -1,0 +1,175 @@
+package io.gramme.repair.reaping;
+
+import io.gramme.config.NodeSettings.TombstoneSettings;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.repair.Host;
+import io.gramme.repair.antientropy.AntiEntropy;
+import io.gramme.repair.reaping.ReapSchedule.Page;
+import io.gramme.replica.hints.HintProtocol;
+import io.gramme.replica.vnode.MaintenanceProtocol.TombstonesFound;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The reaping rounds of one node. It begins a {@link ReapRunner} for each page that the {@link
+ * ReapSchedule} selects, and passes each reply to the round with its number. Not thread-safe.
+ */
+public final class RunningReaps {
+
+  /**
+   * The collaborators of the rounds.
+   *
+   * @param antiEntropy compares partitions on request
+   * @param storesMarks whether the version of a member stores reap marks
+   * @param timeout for replies of other nodes
+   * @param failed receives the exception of a round, which then stops; the other rounds continue
+   */
+  public record Dependencies(
+      ActorRef<AntiEntropy.Command> antiEntropy,
+      Predicate<NodeId> storesMarks,
+      TombstoneSettings settings,
+      Duration timeout,
+      Consumer<RuntimeException> failed) {}
+
+  /**
+   * The members at one moment, and the ways to their actors. A round keeps those of its beginning,
+   * so it sends nothing to a process that has started at another address since.
+   *
+   * @param reachable the reachable nodes, including this one
+   */
+  public record Members(
+      Set<NodeId> reachable,
+      BiConsumer<NodeId, VnodeProtocol.Command> vnodes,
+      BiConsumer<NodeId, HintProtocol.CountHints> hints,
+      BiConsumer<NodeId, ReapMarks.StoreMark> marks) {}
+
+  private record Count(long total, long oldestMillis) {}
+
+  private final Host host;
+  private final Dependencies dependencies;
+  private final ReapSchedule schedule;
+  private final ReapRunner.Refs refs;
+  private final Progress progress = new Progress();
+  private final Map<Long, ReapRunner> rounds = new LinkedHashMap<>();
+  private final Map<Integer, Count> counts = new HashMap<>();
+  private Members members;
+  private Optional<Ring> ring = Optional.empty();
+  private long blockedRounds;
+  private String lastBlockReason = "";
+
+  public RunningReaps(Host host, Dependencies dependencies, Members members) {
+    this.host = host;
+    this.dependencies = dependencies;
+    this.members = members;
+    this.schedule = new ReapSchedule(host.node().id(), dependencies.settings());
+    this.refs =
+        new ReapRunner.Refs(
+            host.replyTo(Reply.class, this::onReply),
+            host.replyTo(
+                HintProtocol.HintsCounted.class,
+                reply -> tell(reply.request(), it -> it.onHints(reply))),
+            host.replyTo(
+                AntiEntropy.Compared.class, reply -> tell(reply.number(), ReapRunner::onCompared)),
+            host.replyTo(
+                ReapMarks.MarkStored.class,
+                reply -> tell(reply.request(), it -> it.onMarked(reply))));
+  }
+
+  /** Another ring version stops all rounds, because other nodes may have to take part. */
+  public void onRing(Ring now) {
+    ring = Optional.of(now);
+    if (!schedule.onRing(now)) return;
+    List.copyOf(rounds.values()).forEach(this::stop);
+    counts.clear();
+  }
+
+  /** The reachable peers or their addresses have changed. */
+  public void onMembers(Members now) {
+    members = now;
+    for (long number : List.copyOf(rounds.keySet()))
+      tell(number, it -> it.onReachable(now.reachable()));
+  }
+
+  /** Follows at the interval {@link ReapSchedule#TICK}. */
+  public void onTick() {
+    schedule.onTick(host.node().nowMillis()).forEach(this::begin);
+  }
+
+  TombstonesView view() {
+    long count = counts.values().stream().mapToLong(Count::total).sum();
+    long oldest =
+        counts.values().stream().mapToLong(Count::oldestMillis).min().orElse(Long.MAX_VALUE);
+    return new TombstonesView(count, oldest, blockedRounds, lastBlockReason);
+  }
+
+  private void onReply(Reply reply) {
+    tell(
+        reply.request(),
+        round -> {
+          if (reply instanceof TombstonesFound found)
+            counts.put(round.page().partition(), new Count(found.total(), found.oldestMillis()));
+          round.onReply(reply);
+        });
+  }
+
+  private void begin(Page page) {
+    Ring now = ring.orElseThrow();
+    ReapPlan plan = ReapPlan.of(now, page.partition(), dependencies.storesMarks());
+    var request = new ReapRunner.Request(page, now.id(), plan, members, refs);
+    rounds.put(page.number(), new ReapRunner(host, dependencies, request, progress));
+    tell(page.number(), ReapRunner::begin);
+  }
+
+  private void tell(long number, Consumer<ReapRunner> input) {
+    ReapRunner round = rounds.get(number);
+    if (round == null) return;
+    try {
+      input.accept(round);
+      if (round.isFinished()) stop(round);
+    } catch (RuntimeException e) {
+      stop(round);
+      dependencies.failed().accept(e);
+    }
+  }
+
+  private void stop(ReapRunner round) {
+    rounds.remove(round.page().number());
+    host.cancelTimer(round.page());
+    schedule.onStopped(round.page());
+  }
+
+  private final class Progress implements ReapRunner.Listener {
+
+    @Override
+    public void tell(Page page, Consumer<ReapRunner> input) {
+      RunningReaps.this.tell(page.number(), input);
+    }
+
+    @Override
+    public void proven(Page page, ReapSchedule.Proof proof) {
+      schedule.onProven(page, proof, host.node().nowMillis()).forEach(RunningReaps.this::begin);
+    }
+
+    @Override
+    public void ended(Page page, ReapEnding ending, int reapedCount) {
+      if (ending == ReapEnding.REAPED) {
+        schedule.onReaped(page.partition(), reapedCount);
+      } else {
+        blockedRounds++;
+        lastBlockReason = ending.name();
+      }
+    }
+  }
+}
