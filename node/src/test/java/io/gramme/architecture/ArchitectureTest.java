@@ -179,6 +179,7 @@ class ArchitectureTest {
           "RunningReaps",
           "ReapRunner",
           "RunningSessions",
+          "CleanupRunner",
           "PekkoCluster",
           "SeedTasks");
 

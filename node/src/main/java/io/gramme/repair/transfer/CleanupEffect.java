@@ -6,7 +6,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.TransferProtocol.RecordCopy;
 import java.util.List;
 
-/** An effect of a {@link CleanupRound} that the actor performs. */
+/** An effect of a {@link CleanupRound} that the {@link CleanupRunner} performs. */
 sealed interface CleanupEffect {
   void performOn(Shell shell);
 
@@ -67,9 +67,7 @@ sealed interface CleanupEffect {
     }
   }
 
-  /**
-   * The actor that performs the effects. Each effect has a method, so that no actor can omit one.
-   */
+  /** Performs the effects. Each effect has a method, so that no shell can omit one. */
   interface Shell {
     void askSlice();
 

@@ -15,11 +15,11 @@ import io.gramme.repair.transfer.CleanupEffect.Report;
 import io.gramme.replica.vnode.TransferProtocol.RecordCopy;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The protocol that deletes the records of a settled partition that this node no longer replicates.
@@ -134,7 +134,8 @@ sealed interface CleanupRound {
    * The records of one page.
    *
    * @param copies the records by their hash tree entry
-   * @param missing the replicas that have not confirmed the record, by entry
+   * @param missing the replicas that have not confirmed the record, by entry; sorted, so that the
+   *     numbers of the requests are the same in every run
    */
   record Batch(Map<LeafEntry, RecordCopy> copies, Map<LeafEntry, Set<NodeId>> missing) {
 
@@ -145,7 +146,7 @@ sealed interface CleanupRound {
         long digest = EntryDigest.of(copy.key(), copy.siblings()).digest();
         LeafEntry entry = new LeafEntry(copy.key(), digest);
         all.put(entry, copy);
-        missing.put(entry, Set.copyOf(plan.replicaNodes(copy)));
+        missing.put(entry, new TreeSet<>(plan.replicaNodes(copy)));
       }
       return new Batch(all, missing);
     }
@@ -162,7 +163,7 @@ sealed interface CleanupRound {
     Batch stored(NodeId replica, List<LeafEntry> entries) {
       Map<LeafEntry, Set<NodeId>> fewer = new HashMap<>(missing);
       for (LeafEntry entry : entries) {
-        Set<NodeId> others = new HashSet<>(fewer.getOrDefault(entry, Set.of()));
+        Set<NodeId> others = new TreeSet<>(fewer.getOrDefault(entry, Set.of()));
         if (others.remove(replica)) fewer.put(entry, others);
       }
       return new Batch(copies, fewer);

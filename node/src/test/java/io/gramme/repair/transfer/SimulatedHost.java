@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * The simulated node of a {@link HostedTransfer} or a {@link HostedCleanup}. Each response follows
- * after the call has returned, or never.
+ * The simulated node of a {@link HostedTransfer}. Each response follows after the call has
+ * returned, or never.
  */
 public interface SimulatedHost {
 

@@ -4,14 +4,12 @@ import io.gramme.core.causality.HybridClock;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
-import io.gramme.core.ring.Stage;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.platform.stats.NodeStats;
 import io.gramme.repair.ReplyTo;
 import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.antientropy.LateRecords;
 import io.gramme.repair.enrolment.Enrolments;
-import io.gramme.repair.transfer.HostedCleanup;
 import io.gramme.repair.transfer.HostedTransfer;
 import io.gramme.repair.transfer.SimulatedHost;
 import io.gramme.replica.vnode.ThisNode;
@@ -50,7 +48,7 @@ final class NodeProcess implements SimulatedHost {
   private final Reaper reaper;
   private final Map<Object, Map<Long, ActorRef<AntiEntropy.Compared>>> requesters = new HashMap<>();
   private final Map<Integer, HostedTransfer> transfers = new TreeMap<>();
-  private final Map<Integer, HostedCleanup> cleanups = new TreeMap<>();
+  private final Moves moves;
 
   private final List<Runnable> pausedMessages = new ArrayList<>();
   private final List<Runnable> pausedTimers = new ArrayList<>();
@@ -77,6 +75,7 @@ final class NodeProcess implements SimulatedHost {
     this.comparisons = new Comparisons(this);
     this.enroller = new Enroller(this);
     this.reaper = new Reaper(this);
+    this.moves = new Moves(this);
   }
 
   void begin() {
@@ -135,7 +134,7 @@ final class NodeProcess implements SimulatedHost {
     enroller.enrolments.onRing(ring);
     comparisons.sessions.onRing(ring);
     reaper.reaps.onRing(ring);
-    cleanups.values().forEach(it -> it.onRing(ring));
+    moves.onRing(ring);
     transfers.values().forEach(it -> it.onRing(ring));
     transfers.values().removeIf(HostedTransfer::isFinished);
     for (int partition = 0; partition < ring.partitions(); partition++) {
@@ -154,6 +153,7 @@ final class NodeProcess implements SimulatedHost {
     enroller.enrolments.onPeers(peers.others());
     comparisons.sessions.onPeers(peers.others());
     reaper.onPeers();
+    moves.onPeers();
     transfers.values().forEach(it -> it.onReachable(peers.reachable()));
   }
 
@@ -168,19 +168,13 @@ final class NodeProcess implements SimulatedHost {
   }
 
   private void onSecond() {
-    Ring ring = machine.ring();
     machine.gossip();
     comparisons.onTick();
     hints.onTick();
     replica.scan();
     replica.logs.onTick();
     reaper.reaps.onTick();
-    cleanups.values().removeIf(HostedCleanup::isFinished);
-    for (int partition = 0; partition < ring.partitions(); partition++) {
-      boolean isDue = ring.stage(partition) == Stage.SETTLED && !cleanups.containsKey(partition);
-      if (isDue && replica.hasRecordsOfAtMost(partition, ring.rank(partition, id())))
-        cleanups.put(partition, new HostedCleanup(this, ring, partition));
-    }
+    moves.onTick();
   }
 
   @Override

@@ -133,13 +133,6 @@ final class Replica implements DamageReporter {
     return stores.get(partition);
   }
 
-  /** Whether a partition has records with at most this number of replicas. */
-  boolean hasRecordsOfAtMost(int partition, int replicas) {
-    if (process.hasConsistentType() && replicas < world.scenario.replicas) return false;
-    if (world.scenario.feed.isEmpty()) return process.machine.disk().hasRecords();
-    return store(partition).roots().keySet().stream().anyMatch(each -> each <= replicas);
-  }
-
   boolean votes() {
     List<Integer> partitions = process.machine.ring().votingPartitionsOf(process.id());
     return (partitions.isEmpty() ? List.of(PARTITION) : partitions)
