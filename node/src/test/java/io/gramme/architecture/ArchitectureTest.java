@@ -180,6 +180,8 @@ class ArchitectureTest {
           "ReapRunner",
           "RunningSessions",
           "CleanupRunner",
+          "TransferRunner",
+          "Enrolments",
           "PekkoCluster",
           "SeedTasks");
 

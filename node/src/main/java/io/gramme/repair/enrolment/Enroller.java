@@ -2,16 +2,15 @@ package io.gramme.repair.enrolment;
 
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
-import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
+import io.gramme.platform.admission.Admission;
+import io.gramme.repair.ActorHost;
 import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.Vnodes;
-import io.gramme.replica.vnode.VoteProtocol;
 import io.gramme.replica.vnode.Voters;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
@@ -25,13 +24,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /** The actor that enrols the replicas of this node. It hosts the {@link Enrolments}. */
-public final class Enroller extends AbstractBehavior<Enroller.Command> implements Enrolments.Host {
-
-  /** The time after which a replica drops a request. */
-  private static final Duration VALID_FOR = Duration.ofSeconds(5);
-
-  /** The request number of responses that no enrolment awaits. */
-  private static final long NO_ENROLMENT = 0;
+public final class Enroller extends AbstractBehavior<Enroller.Command> {
 
   public sealed interface Command {}
 
@@ -57,9 +50,7 @@ public final class Enroller extends AbstractBehavior<Enroller.Command> implement
   /** The replica has enrolled since the first request. */
   public record Enrolled() {}
 
-  private record ReplicaReplied(VnodeProtocol.Reply reply) implements Command {}
-
-  private record ComparisonDone(AntiEntropy.Compared compared) implements Command {}
+  private record CallbackDue(Runnable callback) implements Command {}
 
   private record TickDue() implements Command {}
 
@@ -79,9 +70,6 @@ public final class Enroller extends AbstractBehavior<Enroller.Command> implement
 
   private final Dependencies dependencies;
   private final TimerScheduler<Command> timers;
-  private final NodeRefs<VnodeProtocol.Command> peerVnodes;
-  private final ActorRef<VnodeProtocol.Reply> replies;
-  private final ActorRef<AntiEntropy.Compared> comparisons;
   private final Enrolments enrolments;
   private Peers peers = Peers.NONE;
   private Optional<SortedSet<Integer>> published = Optional.empty();
@@ -96,11 +84,20 @@ public final class Enroller extends AbstractBehavior<Enroller.Command> implement
     super(context);
     this.dependencies = dependencies;
     this.timers = timers;
-    this.peerVnodes = NodeRefs.ofPeers(Vnodes.PATH, context.getSystem());
-    this.replies = context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new);
-    this.comparisons = context.messageAdapter(AntiEntropy.Compared.class, ComparisonDone::new);
     ThisNode node = dependencies.node();
-    this.enrolments = new Enrolments(node.id(), node.randomness().getAsLong() >>> 2, this);
+    var vnodes = NodeRefs.of(Vnodes.PATH, context.getSystem(), node.id(), dependencies.vnodes());
+    // Enrolments ask for no slice: their comparisons do.
+    ActorRef<Admission.Command> noAdmission = context.getSystem().ignoreRef();
+    this.enrolments =
+        new Enrolments(
+            new ActorHost<>(
+                context, timers, CallbackDue::new, node, to -> vnodes.on(to, peers), noAdmission),
+            new Enrolments.Dependencies(
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                dependencies.voters()::standing,
+                dependencies.voters()::losses,
+                dependencies.antiEntropy()),
+            node.randomness().getAsLong() >>> 2);
   }
 
   @Override
@@ -110,8 +107,7 @@ public final class Enroller extends AbstractBehavior<Enroller.Command> implement
         .onMessage(PeersChanged.class, this::onPeersChanged)
         .onMessage(ConsistentTypeFound.class, this::onConsistentTypeFound)
         .onMessage(EnrolGained.class, this::onEnrolGained)
-        .onMessage(ReplicaReplied.class, this::onReplicaReplied)
-        .onMessage(ComparisonDone.class, this::onComparisonDone)
+        .onMessage(CallbackDue.class, this::onCallbackDue)
         .onMessage(TickDue.class, this::onTickDue)
         .build();
   }
@@ -134,22 +130,12 @@ public final class Enroller extends AbstractBehavior<Enroller.Command> implement
   }
 
   private Behavior<Command> onEnrolGained(EnrolGained message) {
-    enrolments.onFenced(
-        message.partition(), message.of(), () -> message.replyTo().tell(new Enrolled()));
+    enrolments.onEnrolGained(message);
     return this;
   }
 
-  /** After a refusal, the round repeats its request. */
-  private Behavior<Command> onReplicaReplied(ReplicaReplied message) {
-    VnodeProtocol.Reply reply = message.reply();
-    if (reply instanceof VoteProtocol.HighestPromise promise)
-      enrolments.onPromise(promise.request(), promise.from(), promise.number());
-    else if (reply instanceof VnodeProtocol.Stored) enrolments.onWritten(reply.request());
-    return this;
-  }
-
-  private Behavior<Command> onComparisonDone(ComparisonDone message) {
-    enrolments.onCompared(message.compared().number());
+  private Behavior<Command> onCallbackDue(CallbackDue message) {
+    message.callback().run();
     return this;
   }
 
@@ -161,64 +147,5 @@ public final class Enroller extends AbstractBehavior<Enroller.Command> implement
     published = Optional.of(now);
     dependencies.withoutVote().accept(now);
     return this;
-  }
-
-  @Override
-  public long elapsedMillis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
-
-  @Override
-  public Voters.Standing standing(int partition) {
-    return dependencies.voters().standing(partition);
-  }
-
-  @Override
-  public long lossCount(int partition) {
-    return dependencies.voters().losses(partition);
-  }
-
-  @Override
-  public void readVoterEntry(int partition) {
-    dependencies.vnodes().tell(getPromise(NO_ENROLMENT, partition, VnodeProtocol.UNFENCED));
-  }
-
-  @Override
-  public void askForPromise(Enrolment enrolment, NodeId replica) {
-    peerVnodes
-        .on(replica, peers)
-        .tell(getPromise(enrolment.number(), enrolment.partition(), enrolment.stamp()));
-  }
-
-  @Override
-  public void compare(Enrolment enrolment) {
-    dependencies
-        .antiEntropy()
-        .tell(
-            new AntiEntropy.Compare(
-                enrolment.partition(), enrolment.ring(), enrolment.number(), comparisons));
-  }
-
-  @Override
-  public void writeVoterEntry(Enrolment enrolment, long floor) {
-    dependencies
-        .vnodes()
-        .tell(
-            new VoteProtocol.Enrol(
-                enrolment.number(),
-                enrolment.partition(),
-                enrolment.stamp(),
-                floor,
-                enrolment.lossCount(),
-                deadline(),
-                replies));
-  }
-
-  private VnodeProtocol.Command getPromise(long request, int partition, long stamp) {
-    return new VoteProtocol.GetPromise(request, partition, stamp, deadline(), replies);
-  }
-
-  private long deadline() {
-    return dependencies.node().nowMillis() + VALID_FOR.toMillis();
   }
 }

@@ -10,4 +10,4 @@ import io.gramme.core.ring.RingId;
  * @param stamp the ring stamp of the partition at its beginning
  * @param lossCount the number of times that the replica had lost records or promises by then
  */
-public record Enrolment(long number, int partition, RingId ring, long stamp, long lossCount) {}
+record Enrolment(long number, int partition, RingId ring, long stamp, long lossCount) {}

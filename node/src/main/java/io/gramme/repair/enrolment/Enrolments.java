@@ -3,9 +3,13 @@ package io.gramme.repair.enrolment;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
-import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.Stage;
 import io.gramme.core.ring.TransferMark;
+import io.gramme.repair.Host;
+import io.gramme.repair.antientropy.AntiEntropy;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.VoteProtocol;
 import io.gramme.replica.vnode.Voters.Standing;
 import java.time.Duration;
 import java.util.Comparator;
@@ -18,10 +22,14 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.IntToLongFunction;
+import java.util.function.LongSupplier;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * Decides which replicas of this node enrol, and runs an {@link EnrolmentRound} for each. It does
- * nothing until a consistent type exists.
+ * Decides which replicas of this node enrol, and runs an {@link EnrolmentRound} with its messages
+ * for each. It does nothing until a consistent type exists.
  *
  * <p>A replica enrols if it has no voter entry. A replica that this node gains is the exception: it
  * enrols when its transfer requests that, behind the fences, and then also if it has an entry from
@@ -41,40 +49,36 @@ public final class Enrolments {
    */
   static final int MAX_STEPS_PER_TICK = 256;
 
-  /** The node, or a simulation. Each response follows after the call has returned, or never. */
-  public interface Host {
+  /** The time after which a replica drops a request. */
+  private static final Duration VALID_FOR = Duration.ofSeconds(5);
 
-    /** A monotonic clock. */
-    long elapsedMillis();
+  /** The request number of responses that no enrolment awaits. */
+  private static final long NO_ENROLMENT = 0;
 
-    /** Whether this node's replica has a voter entry. */
-    Standing standing(int partition);
-
-    /** Makes the replica read its voter entry, so that its standing becomes known. */
-    void readVoterEntry(int partition);
-
-    /** A number that grows whenever this node's replica loses records or promises. */
-    long lossCount(int partition);
-
-    /** Sends the question with the ring stamp. {@link #onPromise} follows. */
-    void askForPromise(Enrolment enrolment, NodeId replica);
-
-    /** Idempotent for the number of the enrolment. {@link #onCompared} follows. */
-    void compare(Enrolment enrolment);
-
-    /**
-     * Writes and syncs the entry, unless the loss count has changed. {@link #onWritten} follows.
-     */
-    void writeVoterEntry(Enrolment enrolment, long floor);
-  }
+  /**
+   * The collaborators of enrolments.
+   *
+   * @param elapsedMillis a monotonic clock
+   * @param standing whether this node's replica of a partition has a voter entry
+   * @param lossCount a number that grows whenever that replica loses records or promises
+   * @param antiEntropy compares partitions on request
+   */
+  public record Dependencies(
+      LongSupplier elapsedMillis,
+      IntFunction<Standing> standing,
+      IntToLongFunction lossCount,
+      ActorRef<AntiEntropy.Command> antiEntropy) {}
 
   private final NodeId self;
   private final Host host;
+  private final Dependencies dependencies;
+  private final ActorRef<Reply> replies;
+  private final ActorRef<AntiEntropy.Compared> comparisons;
   private final Map<Integer, Running> byPartition = new LinkedHashMap<>();
   private final Map<Long, Running> byNumber = new HashMap<>();
 
-  /** For each partition whose transfer waits for the enrolment, the reply to it. */
-  private final Map<Integer, Runnable> requests = new HashMap<>();
+  /** For each partition whose transfer waits for the enrolment, the ref for the reply. */
+  private final Map<Integer, ActorRef<Enroller.Enrolled>> requests = new HashMap<>();
 
   /** The partitions in whose quorum groups this node is, ascending. */
   private List<Integer> counted = List.of();
@@ -88,10 +92,16 @@ public final class Enrolments {
    * @param lastNumber the number after which those of the enrolments begin; no response to an
    *     earlier start of the node may have one of them
    */
-  public Enrolments(NodeId self, long lastNumber, Host host) {
-    this.self = self;
-    this.lastNumber = lastNumber;
+  public Enrolments(Host host, Dependencies dependencies, long lastNumber) {
+    this.self = host.node().id();
     this.host = host;
+    this.dependencies = dependencies;
+    this.lastNumber = lastNumber;
+    this.replies = host.replyTo(Reply.class, this::onReply);
+    this.comparisons =
+        host.replyTo(
+            AntiEntropy.Compared.class,
+            done -> onResponse(done.number(), EnrolmentRound::onCompared));
   }
 
   /** A consistent type exists. Types are never deleted. */
@@ -119,20 +129,21 @@ public final class Enrolments {
    * The transfer of a partition has fenced all old replicas. The reply follows after an enrolment
    * that began after the first such request. A request for another ring version has no effect.
    */
-  public void onFenced(int partition, RingId of, Runnable reply) {
-    if (ring.filter(known -> known.id().equals(of)).isEmpty()) return;
-    if (requests.put(partition, reply) == null && byPartition.containsKey(partition))
+  public void onEnrolGained(Enroller.EnrolGained request) {
+    int partition = request.partition();
+    if (ring.filter(known -> known.id().equals(request.of())).isEmpty()) return;
+    if (requests.put(partition, request.replyTo()) == null && byPartition.containsKey(partition))
       end(byPartition.get(partition));
   }
 
   /** Begins and replaces rounds, and lets their timers expire, the earliest first. */
   public void onTick() {
     counted.stream()
-        .filter(partition -> host.standing(partition) == Standing.UNKNOWN)
+        .filter(partition -> dependencies.standing().apply(partition) == Standing.UNKNOWN)
         .limit(MAX_STEPS_PER_TICK)
-        .forEach(host::readVoterEntry);
+        .forEach(this::readVoterEntry);
     updateRounds();
-    long now = host.elapsedMillis();
+    long now = dependencies.elapsedMillis().getAsLong();
     byPartition.values().stream()
         .filter(running -> running.dueMillis <= now)
         .sorted(Comparator.comparingLong(running -> running.dueMillis))
@@ -141,27 +152,30 @@ public final class Enrolments {
         .forEach(running -> running.apply(running.round.onTimer()));
   }
 
-  /** A replica has returned its highest promise to the enrolment with this number. */
-  public void onPromise(long number, NodeId from, long promise) {
-    onResponse(number, round -> round.onPromise(from, promise));
-  }
-
-  /** The comparison of the enrolment with this number has ended. */
-  public void onCompared(long number) {
-    onResponse(number, EnrolmentRound::onCompared);
-  }
-
-  /** The voter entry of the enrolment with this number is synced. */
-  public void onWritten(long number) {
-    onResponse(number, EnrolmentRound::onWritten);
-  }
-
   /** The partitions in which a majority would count this node, but it is not known to vote. */
   public SortedSet<Integer> withoutVote() {
     SortedSet<Integer> partitions = new TreeSet<>();
     for (int partition : counted)
-      if (host.standing(partition) != Standing.VOTING) partitions.add(partition);
+      if (dependencies.standing().apply(partition) != Standing.VOTING) partitions.add(partition);
     return partitions;
+  }
+
+  /** After a refusal, the round repeats its request. */
+  private void onReply(Reply reply) {
+    if (reply instanceof VoteProtocol.HighestPromise promise)
+      onResponse(reply.request(), round -> round.onPromise(promise.from(), promise.number()));
+    else if (reply instanceof VnodeProtocol.Stored)
+      onResponse(reply.request(), EnrolmentRound::onWritten);
+  }
+
+  /** Makes the replica read its voter entry, so that its standing becomes known. */
+  private void readVoterEntry(int partition) {
+    host.send(self, getPromise(NO_ENROLMENT, partition, VnodeProtocol.UNFENCED));
+  }
+
+  private VnodeProtocol.Command getPromise(long request, int partition, long stamp) {
+    return new VoteProtocol.GetPromise(
+        request, partition, stamp, host.deadline(VALID_FOR), replies);
   }
 
   private void onResponse(
@@ -184,7 +198,7 @@ public final class Enrolments {
     int partition = enrolment.partition();
     return enrolment.ring().equals(now.id())
         && enrolment.stamp() == now.stamp(partition)
-        && enrolment.lossCount() == host.lossCount(partition);
+        && enrolment.lossCount() == dependencies.lossCount().applyAsLong(partition);
   }
 
   /**
@@ -192,7 +206,7 @@ public final class Enrolments {
    */
   private boolean mustEnrol(int partition) {
     if (requests.containsKey(partition)) return true;
-    if (host.standing(partition) != Standing.NOT_VOTING) return false;
+    if (dependencies.standing().apply(partition) != Standing.NOT_VOTING) return false;
     Ring now = ring.orElseThrow();
     return now.groups(partition, now.version().replicas()).get(0).contains(self)
         || now.marks().has(partition, self, TransferMark.COMPLETE);
@@ -203,7 +217,7 @@ public final class Enrolments {
     Ring now = ring.orElseThrow();
     List<NodeId> others = now.voters(partition).stream().filter(it -> !it.equals(self)).toList();
     if (!reachable.containsAll(others)) return;
-    long lossCount = host.lossCount(partition);
+    long lossCount = dependencies.lossCount().applyAsLong(partition);
     Running running =
         new Running(
             new Enrolment(++lastNumber, partition, now.id(), now.stamp(partition), lossCount));
@@ -233,27 +247,42 @@ public final class Enrolments {
       for (EnrolmentEffect effect : step.effects()) effect.performOn(this);
       if (!(round instanceof EnrolmentRound.Enrolled)) return;
       end(this);
-      Optional.ofNullable(requests.remove(enrolment.partition())).ifPresent(Runnable::run);
+      Optional.ofNullable(requests.remove(enrolment.partition()))
+          .ifPresent(transfer -> transfer.tell(new Enroller.Enrolled()));
     }
 
     @Override
     public void askForPromise(NodeId replica) {
-      if (reachable.contains(replica)) host.askForPromise(enrolment, replica);
+      if (reachable.contains(replica))
+        host.send(
+            replica, getPromise(enrolment.number(), enrolment.partition(), enrolment.stamp()));
     }
 
     @Override
     public void compare() {
-      host.compare(enrolment);
+      var compare =
+          new AntiEntropy.Compare(
+              enrolment.partition(), enrolment.ring(), enrolment.number(), comparisons);
+      dependencies.antiEntropy().tell(compare);
     }
 
     @Override
     public void writeVoterEntry(long floor) {
-      host.writeVoterEntry(enrolment, floor);
+      host.send(
+          self,
+          new VoteProtocol.Enrol(
+              enrolment.number(),
+              enrolment.partition(),
+              enrolment.stamp(),
+              floor,
+              enrolment.lossCount(),
+              host.deadline(VALID_FOR),
+              replies));
     }
 
     @Override
     public void await(Duration time) {
-      dueMillis = host.elapsedMillis() + time.toMillis();
+      dueMillis = dependencies.elapsedMillis().getAsLong() + time.toMillis();
     }
   }
 }

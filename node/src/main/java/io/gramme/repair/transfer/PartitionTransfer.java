@@ -2,25 +2,18 @@ package io.gramme.repair.transfer;
 
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
-import io.gramme.core.machine.Step;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.ReplicaCountRange;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.TransferMark;
-import io.gramme.repair.antientropy.AntiEntropy;
-import io.gramme.repair.enrolment.Enroller;
+import io.gramme.repair.ActorHost;
 import io.gramme.repair.transfer.Checkpoint.Stored;
-import io.gramme.repair.transfer.TransferRound.Finished;
-import io.gramme.repair.transfer.TransferRound.Plan;
-import io.gramme.repair.transfer.TransferRound.RingView;
 import io.gramme.repair.transfer.TransfersView.Incoming;
 import io.gramme.repair.transfer.TransfersView.Phase;
 import io.gramme.replica.vnode.ThisNode;
-import io.gramme.replica.vnode.TransferProtocol;
 import io.gramme.replica.vnode.VnodeProtocol;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -34,11 +27,11 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.stream.UniqueKillSwitch;
 
 /**
- * The actor of one transfer to this node. It performs the effects of a {@link TransferRound}. It
- * writes checkpoint files and needs a dispatcher for blocking calls.
+ * The actor of one transfer to this node. It hosts a {@link TransferRunner}, and fetches the
+ * records. It writes checkpoint files and needs a dispatcher for blocking calls.
  */
 final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command>
-    implements TransferEffect.Shell {
+    implements TransferRunner.Ports {
 
   sealed interface Command {}
 
@@ -58,13 +51,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
 
   private record FetchFailed(long number, String why) implements Command {}
 
-  private record ComparisonDone(AntiEntropy.Compared compared) implements Command {}
-
-  private record EnrolmentDone() implements Command {}
-
-  private record ReplicaReplied(VnodeProtocol.Reply reply) implements Command {}
-
-  private record TimerDue() implements Command {}
+  private record CallbackDue(Runnable callback) implements Command {}
 
   /**
    * The parameters of a transfer.
@@ -100,13 +87,8 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   private final Request request;
   private final ThisNode node;
   private final NodeRefs<VnodeProtocol.Command> vnodes;
-  private final TimerScheduler<Command> timers;
-  private final ActorRef<AntiEntropy.Compared> comparisons;
-  private final ActorRef<Enroller.Enrolled> enrolments;
-  private final ActorRef<VnodeProtocol.Reply> replies;
-  private Ring ring;
+  private final TransferRunner runner;
   private Peers peers;
-  private TransferRound round;
   private Optional<UniqueKillSwitch> stream = Optional.empty();
   private long fetchingSince;
   private long bytesAtStart;
@@ -125,20 +107,31 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     this.request = request;
     this.node = request.dependencies().node();
     this.vnodes = request.dependencies().allVnodes(context.getSystem());
-    this.timers = timers;
     this.peers = request.peers();
-    this.comparisons = context.messageAdapter(AntiEntropy.Compared.class, ComparisonDone::new);
-    this.enrolments = context.messageAdapter(Enroller.Enrolled.class, done -> new EnrolmentDone());
-    this.replies = context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new);
-    this.ring = request.ring();
-    this.round = new Finished();
+    Transfers.Dependencies dependencies = request.dependencies();
+    this.runner =
+        new TransferRunner(
+            new ActorHost<>(
+                context,
+                timers,
+                CallbackDue::new,
+                node,
+                to -> vnodes.on(to, peers),
+                dependencies.admission()),
+            this,
+            new TransferRunner.Request(
+                request.partition(),
+                request.ring(),
+                dependencies.settings(),
+                dependencies.antiEntropy(),
+                dependencies.enroller()));
   }
 
   private Behavior<Command> begin() {
     Checkpoint checkpoint =
         request.dependencies().checkpoints().read(request.partition(), request.of());
-    Plan plan = Plan.of(node.id(), ring, request.partition(), request.dependencies().settings());
-    return apply(TransferRound.begin(plan, checkpoint, view(request.ring()), peers.reachable()));
+    runner.begin(checkpoint, peers.reachable());
+    return next();
   }
 
   @Override
@@ -150,59 +143,46 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
         .onMessage(FetchGranted.class, this::onFetchGranted)
         .onMessage(SliceStored.class, this::onSliceStored)
         .onMessage(FetchFailed.class, this::onFetchFailed)
-        .onMessage(ComparisonDone.class, this::onComparisonDone)
-        .onMessage(EnrolmentDone.class, this::onEnrolmentDone)
-        .onMessage(ReplicaReplied.class, this::onReplicaReplied)
-        .onMessage(TimerDue.class, this::onTimerDue)
+        .onMessage(CallbackDue.class, this::onCallbackDue)
         .onSignal(PostStop.class, this::onPostStop)
         .build();
   }
 
   private Behavior<Command> onRingChanged(RingChanged message) {
-    ring = message.ring();
-    return apply(round.onRingView(view(ring)));
-  }
-
-  private RingView view(Ring ring) {
-    return RingView.of(node.id(), ring, request.partition());
+    runner.onRing(message.ring());
+    return next();
   }
 
   private Behavior<Command> onPeersChanged(PeersChanged message) {
     peers = message.peers();
-    return apply(round.onReachable(peers.reachable()));
+    runner.onPeers(peers.reachable());
+    return next();
   }
 
   private Behavior<Command> onConsistentTypeFound(ConsistentTypeFound message) {
-    return apply(round.onConsistentType());
+    runner.onConsistentType();
+    return next();
   }
 
   private Behavior<Command> onFetchGranted(FetchGranted message) {
-    return apply(round.onFetchGranted());
+    runner.onFetchGranted();
+    return next();
   }
 
   private Behavior<Command> onSliceStored(SliceStored message) {
     bytesLeft = message.slice().bytesLeft();
-    return apply(round.onStored(message.number(), message.slice()));
+    runner.onStored(message.number(), message.slice());
+    return next();
   }
 
   private Behavior<Command> onFetchFailed(FetchFailed message) {
-    return apply(round.onFailed(message.number(), message.why()));
+    runner.onFailed(message.number(), message.why());
+    return next();
   }
 
-  private Behavior<Command> onComparisonDone(ComparisonDone message) {
-    return apply(round.onCompared(message.compared().number()));
-  }
-
-  private Behavior<Command> onEnrolmentDone(EnrolmentDone message) {
-    return apply(round.onEnrolled());
-  }
-
-  private Behavior<Command> onReplicaReplied(ReplicaReplied message) {
-    return apply(round.onFenceReply(message.reply()));
-  }
-
-  private Behavior<Command> onTimerDue(TimerDue message) {
-    return apply(round.onTimer());
+  private Behavior<Command> onCallbackDue(CallbackDue message) {
+    message.callback().run();
+    return next();
   }
 
   private Behavior<Command> onPostStop(PostStop signal) {
@@ -210,10 +190,8 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     return this;
   }
 
-  private Behavior<Command> apply(Step<TransferRound, TransferEffect> step) {
-    round = step.next();
-    for (TransferEffect effect : step.effects()) effect.performOn(this);
-    if (round instanceof Finished) return Behaviors.stopped();
+  private Behavior<Command> next() {
+    if (runner.isFinished()) return Behaviors.stopped();
     request.listener().seen(view());
     return this;
   }
@@ -231,7 +209,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   @Override
   public void fetch(long number, NodeId source, Blob after) {
     fetchingSince = node.nowMillis();
-    bytesAtStart = round.progress().checkpoint().bytes();
+    bytesAtStart = runner.round().progress().checkpoint().bytes();
     ActorRef<Command> self = getContext().getSelf();
     RecordStream recordStream =
         new RecordStream(
@@ -277,22 +255,6 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   }
 
   @Override
-  public void compare(long number) {
-    request
-        .dependencies()
-        .antiEntropy()
-        .tell(new AntiEntropy.Compare(request.partition(), request.of(), number, comparisons));
-  }
-
-  @Override
-  public void enrol() {
-    request
-        .dependencies()
-        .enroller()
-        .tell(new Enroller.EnrolGained(request.partition(), request.of(), enrolments));
-  }
-
-  @Override
   public void publish(TransferMark mark) {
     getContext()
         .getLog()
@@ -300,22 +262,8 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     request.dependencies().marks().publish(request.of(), request.partition(), mark);
   }
 
-  /** The stamp of the joint stage is the lowest that the replica accepts from now on. */
-  @Override
-  public void fence(NodeId holder) {
-    long minStamp = ring.stamp(request.partition());
-    long deadline = node.nowMillis() + request.dependencies().settings().timeout().toMillis();
-    vnodes
-        .on(holder, peers)
-        .tell(new TransferProtocol.Fence(0, request.partition(), minStamp, deadline, replies));
-  }
-
-  @Override
-  public void await(Duration time) {
-    timers.startSingleTimer(new TimerDue(), time);
-  }
-
   private Incoming view() {
+    TransferRound round = runner.round();
     Checkpoint checkpoint = round.progress().checkpoint();
     long millis = node.nowMillis() - fetchingSince;
     Optional<NodeId> source =
@@ -328,7 +276,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
         request.partition(),
         source.map(List::of).orElse(round.progress().plan().holders()),
         node.id(),
-        phase(),
+        phase(round),
         checkpoint.keys(),
         checkpoint.bytes(),
         rate,
@@ -336,7 +284,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
         round.progress().lastError());
   }
 
-  private Phase phase() {
+  private static Phase phase(TransferRound round) {
     if (round instanceof TransferRound.Queued) return Phase.QUEUED;
     if (round instanceof TransferRound.Fetching) return Phase.FETCHING;
     if (round instanceof TransferRound.Pausing) return Phase.PAUSING;

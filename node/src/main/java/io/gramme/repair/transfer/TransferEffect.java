@@ -5,7 +5,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.TransferMark;
 import java.time.Duration;
 
-/** An effect of a {@link TransferRound} that the actor performs. */
+/** An effect of a {@link TransferRound} that the {@link TransferRunner} performs. */
 sealed interface TransferEffect {
   void performOn(Shell shell);
 
@@ -99,9 +99,7 @@ sealed interface TransferEffect {
     }
   }
 
-  /**
-   * The actor that performs the effects. Each effect has a method, so that no actor can omit one.
-   */
+  /** Performs the effects. Each effect has a method, so that no shell can omit one. */
   interface Shell {
     void requestFetch();
 

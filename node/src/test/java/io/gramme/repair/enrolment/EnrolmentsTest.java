@@ -8,21 +8,26 @@ import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.core.ring.TransferMarks;
+import io.gramme.repair.QueueHost;
+import io.gramme.repair.ReplyTo;
+import io.gramme.repair.antientropy.AntiEntropy;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VoteProtocol;
+import io.gramme.replica.vnode.VoteProtocol.GetPromise;
+import io.gramme.replica.vnode.VoteProtocol.HighestPromise;
 import io.gramme.replica.vnode.Voters.Standing;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The replicas of ann enrol, in virtual time. */
-class EnrolmentsTest implements Enrolments.Host {
+class EnrolmentsTest {
 
   private static final NodeId ANN = new NodeId("ann");
   private static final NodeId BOB = new NodeId("bob");
@@ -33,13 +38,18 @@ class EnrolmentsTest implements Enrolments.Host {
   private static final long WAIT = EnrolmentRound.WAIT.toMillis();
   private static final long TICK = Enrolments.TICK.toMillis();
 
-  private final Enrolments enrolments = new Enrolments(ANN, 0, this);
+  private final QueueHost host = new QueueHost(ANN, this::receive);
+  private final Enrolments enrolments =
+      new Enrolments(
+          host,
+          new Enrolments.Dependencies(
+              this::elapsedMillis, this::standing, this::lossCount, new ReplyTo<>(this::compare)),
+          0);
   private final Map<Integer, Long> floors = new TreeMap<>();
   private final Map<Integer, Long> losses = new HashMap<>();
-  private final Queue<Runnable> responses = new ArrayDeque<>();
   private final List<Runnable> heldComparisons = new ArrayList<>();
   private final Set<NodeId> asked = new HashSet<>();
-  private final List<Enrolment> questions = new ArrayList<>();
+  private final List<GetPromise> questions = new ArrayList<>();
   private final Set<Integer> unread = new HashSet<>();
   private boolean holdsComparisons;
   private int replies;
@@ -161,9 +171,9 @@ class EnrolmentsTest implements Enrolments.Host {
     run(3 * WAIT);
     assertThat(questions).isEmpty();
     assertThat(enrolments.withoutVote()).containsExactly(0);
-    enrolments.onFenced(0, joint.id(), () -> replies++);
+    reportFences(joint);
     run(WAIT);
-    enrolments.onFenced(0, joint.id(), () -> replies++);
+    reportFences(joint);
     assertThat(replies).isZero();
     run(TICK);
     assertThat(replies).isOne();
@@ -176,7 +186,7 @@ class EnrolmentsTest implements Enrolments.Host {
     floors.put(0, 1L);
     Ring joint = marked(next(ring(1, BOB, CAT, EVE), ANN, BOB, CAT), TransferMark.READY);
     start(joint);
-    enrolments.onFenced(0, joint.id(), () -> replies++);
+    reportFences(joint);
     run(WAIT + TICK);
     assertThat(floors).containsEntry(0, 11L);
     assertThat(replies).isOne();
@@ -186,7 +196,7 @@ class EnrolmentsTest implements Enrolments.Host {
   void roundFromBeforeFencesDoesNotEndTransfer() {
     Ring joint = marked(next(ring(1, ANN, BOB, CAT), ANN), TransferMark.READY);
     startComparison(joint);
-    enrolments.onFenced(0, joint.id(), () -> replies++);
+    reportFences(joint);
     expectNewRound();
     assertThat(replies).isOne();
   }
@@ -196,9 +206,9 @@ class EnrolmentsTest implements Enrolments.Host {
     Ring first = ring(1, BOB, CAT, EVE);
     Ring joint = marked(next(first, ANN, BOB, CAT), TransferMark.READY);
     start(joint);
-    enrolments.onFenced(0, joint.id(), () -> replies++);
+    reportFences(joint);
     enrolments.onRing(marked(next(first, ANN, BOB, DAN), TransferMark.READY));
-    enrolments.onFenced(0, joint.id(), () -> replies++);
+    reportFences(joint);
     run(3 * WAIT);
     assertThat(questions).isEmpty();
   }
@@ -217,6 +227,11 @@ class EnrolmentsTest implements Enrolments.Host {
     enrolments.onConsistentType();
   }
 
+  private void reportFences(Ring ring) {
+    enrolments.onEnrolGained(
+        new Enroller.EnrolGained(0, ring.id(), new ReplyTo<>(done -> replies++)));
+  }
+
   private void startComparison(Ring ring) {
     holdsComparisons = true;
     start(ring);
@@ -228,6 +243,7 @@ class EnrolmentsTest implements Enrolments.Host {
   /** The responses to the earlier round have no effect, and the new one waits again. */
   private void expectNewRound() {
     heldComparisons.forEach(Runnable::run);
+    host.respond();
     run(WAIT - TICK);
     assertThat(enrolments.withoutVote()).isNotEmpty();
     run(2 * TICK);
@@ -238,7 +254,7 @@ class EnrolmentsTest implements Enrolments.Host {
     for (long end = now + millis; now < end; ) {
       now += TICK;
       enrolments.onTick();
-      while (!responses.isEmpty()) responses.remove().run();
+      host.respond();
     }
   }
 
@@ -257,43 +273,36 @@ class EnrolmentsTest implements Enrolments.Host {
     return ring.with(marks);
   }
 
-  @Override
-  public long elapsedMillis() {
+  private long elapsedMillis() {
     return now;
   }
 
-  @Override
-  public Standing standing(int partition) {
+  private Standing standing(int partition) {
     if (unread.contains(partition)) return Standing.UNKNOWN;
     return floors.containsKey(partition) ? Standing.VOTING : Standing.NOT_VOTING;
   }
 
-  @Override
-  public void readVoterEntry(int partition) {
-    responses.add(() -> unread.remove(partition));
-  }
-
-  @Override
-  public long lossCount(int partition) {
+  private long lossCount(int partition) {
     return losses.getOrDefault(partition, 0L);
   }
 
-  @Override
-  public void askForPromise(Enrolment enrolment, NodeId replica) {
-    asked.add(replica);
-    questions.add(enrolment);
-    responses.add(() -> enrolments.onPromise(enrolment.number(), replica, PROMISES.get(replica)));
+  private void receive(NodeId replica, VnodeProtocol.Command command) {
+    if (command instanceof VoteProtocol.Enrol enrol) {
+      floors.put(enrol.partition(), enrol.floor());
+      enrol.replyTo().tell(new VnodeProtocol.Stored(enrol.request(), replica));
+    } else if (replica.equals(ANN)) {
+      host.enqueue(() -> unread.remove(command.partition()));
+    } else {
+      asked.add(replica);
+      questions.add((GetPromise) command);
+      command.replyTo().tell(new HighestPromise(command.request(), replica, PROMISES.get(replica)));
+    }
   }
 
-  @Override
-  public void compare(Enrolment enrolment) {
-    (holdsComparisons ? heldComparisons : responses)
-        .add(() -> enrolments.onCompared(enrolment.number()));
-  }
-
-  @Override
-  public void writeVoterEntry(Enrolment enrolment, long floor) {
-    floors.put(enrolment.partition(), floor);
-    responses.add(() -> enrolments.onWritten(enrolment.number()));
+  private void compare(AntiEntropy.Command command) {
+    var it = (AntiEntropy.Compare) command;
+    Runnable reply = () -> it.replyTo().tell(new AntiEntropy.Compared(it.partition(), it.number()));
+    if (holdsComparisons) heldComparisons.add(reply);
+    else reply.run();
   }
 }

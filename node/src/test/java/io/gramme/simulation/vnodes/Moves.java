@@ -1,12 +1,21 @@
 package io.gramme.simulation.vnodes;
 
 import io.gramme.config.NodeSettings.TransferSettings;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.TransferMark;
 import io.gramme.documents.TransferStatus.Outgoing;
+import io.gramme.repair.transfer.Checkpoint;
 import io.gramme.repair.transfer.CleanupRunner;
+import io.gramme.repair.transfer.TransferRunner;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
-/** The real {@link CleanupRunner} of a process. */
+/** The real {@link TransferRunner}s and the real {@link CleanupRunner} of a process. */
 final class Moves implements CleanupRunner.Listener {
 
   private static final TransferSettings SETTINGS =
@@ -15,6 +24,7 @@ final class Moves implements CleanupRunner.Listener {
 
   private final NodeProcess process;
   private final CleanupRunner cleanup;
+  private final Map<Integer, Transfer> transfers = new TreeMap<>();
 
   Moves(NodeProcess process) {
     this.process = process;
@@ -23,10 +33,20 @@ final class Moves implements CleanupRunner.Listener {
 
   void onRing(Ring ring) {
     cleanup.onRing(ring);
+    transfers.values().removeIf(transfer -> !transfer.continuesIn(ring));
+    for (int partition = 0; partition < ring.partitions(); partition++) {
+      if (!transfers.containsKey(partition) && ring.range(partition, process.id()).isPresent())
+        transfers.put(partition, new Transfer(partition, ring));
+    }
   }
 
   void onPeers() {
     cleanup.onPeers(process.peers.others());
+    transfers.values().forEach(it -> it.tell(runner -> runner.onPeers(process.peers.others())));
+  }
+
+  boolean hasTransfers() {
+    return !transfers.isEmpty();
   }
 
   void onTick() {
@@ -40,5 +60,69 @@ final class Moves implements CleanupRunner.Listener {
   public void deleted(int partition, long count) {
     process.world.note(
         () -> process.id() + " has cleaned up " + count + " records of " + partition);
+  }
+
+  /** One transfer. Its fetch misses all records, which the round must tolerate. */
+  private final class Transfer implements TransferRunner.Ports {
+
+    private final int partition;
+    private final RingId of;
+    private final ProcessHost host = new ProcessHost(process);
+    private final TransferRunner runner;
+
+    Transfer(int partition, Ring ring) {
+      this.partition = partition;
+      this.of = ring.id();
+      var request =
+          new TransferRunner.Request(
+              partition, ring, SETTINGS, process.antiEntropy, process.enrolment);
+      this.runner = new TransferRunner(host, this, request);
+      runner.begin(Checkpoint.START, process.peers.others());
+      if (process.hasConsistentType()) tell(TransferRunner::onConsistentType);
+    }
+
+    /** Another ring version stops the transfer. */
+    boolean continuesIn(Ring ring) {
+      if (of.equals(ring.id())) tell(it -> it.onRing(ring));
+      boolean continues = of.equals(ring.id()) && !runner.isFinished();
+      if (!continues) host.end();
+      return continues;
+    }
+
+    void tell(Consumer<TransferRunner> input) {
+      if (!runner.isFinished()) input.accept(runner);
+    }
+
+    @Override
+    public void requestFetch() {
+      host.enqueue(runner::onFetchGranted);
+    }
+
+    @Override
+    public void releaseFetch() {}
+
+    @Override
+    public void fetch(long number, NodeId source, Blob after) {
+      host.enqueue(() -> runner.onStored(number, new Checkpoint.Stored(Blob.EMPTY, true, 0, 0, 0)));
+    }
+
+    @Override
+    public void stopFetching() {}
+
+    @Override
+    public void save(Checkpoint checkpoint) {}
+
+    @Override
+    public void deleteCheckpoint() {}
+
+    @Override
+    public void publish(TransferMark mark) {
+      process.enqueue(
+          () -> {
+            Ring ring = process.machine.ring();
+            if (of.equals(ring.id()))
+              process.machine.learn(ring.with(ring.marks().with(partition, process.id(), mark)));
+          });
+    }
   }
 }
