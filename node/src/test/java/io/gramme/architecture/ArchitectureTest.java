@@ -182,6 +182,7 @@ class ArchitectureTest {
           "CleanupRunner",
           "TransferRunner",
           "Enrolments",
+          "SessionRunner",
           "PekkoCluster",
           "SeedTasks");
 

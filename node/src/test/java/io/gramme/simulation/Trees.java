@@ -4,11 +4,9 @@ import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.merkle.EntryDigest;
 import io.gramme.core.merkle.HashTree;
 import io.gramme.core.merkle.LeafEntry;
-import io.gramme.core.model.Durability;
 import io.gramme.repair.antientropy.Question;
 import io.gramme.replica.vnode.TreeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol;
-import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
 import io.gramme.replica.vnode.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.VnodeProtocol.Refused;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
@@ -30,30 +28,31 @@ final class Trees {
     this.process = process;
   }
 
-  /** Responds to a question of a session. */
-  void answer(int partition, Question question, long deadline, Consumer<Reply> callback) {
-    if (process.replica().isExpired(deadline))
-      callback.accept(new Refused(0, process.id(), Reason.DEADLINE_PASSED));
-    else if (question instanceof Question.OfMerge merge) merge(merge, deadline, callback);
-    else callback.accept(answer(partition, question));
+  /** Responds to a command of a session. */
+  void answer(VnodeProtocol.Command command, Consumer<Reply> callback) {
+    if (process.replica().isExpired(command.deadlineMillis()))
+      callback.accept(new Refused(command.request(), process.id(), Reason.DEADLINE_PASSED));
+    else if (command instanceof VnodeProtocol.Merge merge) merge(merge, callback);
+    else callback.accept(answer(command));
   }
 
-  private Reply answer(int partition, Question question) {
-    if (question instanceof Question.OfRoots) return roots(0, partition);
-    if (question instanceof Question.OfBranches ask) {
+  private Reply answer(VnodeProtocol.Command command) {
+    int partition = command.partition();
+    if (command instanceof TreeProtocol.GetRoots) return roots(command.request(), partition);
+    if (command instanceof TreeProtocol.GetBranches ask) {
       HashTree tree = tree(partition, ask.replicas());
       return new TreeProtocol.Branches(
-          0, process.id(), ask.nodes().stream().map(tree::branch).toList());
+          ask.request(), process.id(), ask.nodes().stream().map(tree::branch).toList());
     }
-    if (question instanceof Question.OfLeaves ask) return leaves(partition, ask);
-    Item item = process.cluster().itemOf(((Question.OfKey) question).key());
+    if (command instanceof TreeProtocol.GetLeaves ask) return leaves(partition, ask);
+    Item item = process.cluster().itemOf(((VnodeProtocol.Get) command).key());
     LocalRecord record = process.replica().record(item);
     boolean isVerified = process.machine().verified().isVerified(partition);
     return new VnodeProtocol.KeyRead(
-        0, process.id(), record.siblings(), record.policy(), isVerified);
+        command.request(), process.id(), record.siblings(), record.policy(), isVerified);
   }
 
-  private void merge(Question.OfMerge merge, long deadline, Consumer<Reply> callback) {
+  private void merge(VnodeProtocol.Merge merge, Consumer<Reply> callback) {
     Item item = process.cluster().itemOf(merge.key());
     process
         .replica()
@@ -61,11 +60,11 @@ final class Trees {
             item,
             merge.siblings(),
             merge.policy(),
-            MergeCause.ANTI_ENTROPY,
-            Durability.OS,
-            deadline,
-            () -> callback.accept(new Stored(0, process.id())),
-            why -> callback.accept(new Refused(0, process.id(), why)));
+            merge.cause(),
+            merge.durability(),
+            merge.deadlineMillis(),
+            () -> callback.accept(new Stored(merge.request(), process.id())),
+            why -> callback.accept(new Refused(merge.request(), process.id(), why)));
   }
 
   /** The numbers of replicas that keys of the partition have. */
@@ -81,7 +80,7 @@ final class Trees {
     return new TreeProtocol.Roots(request, process.id(), roots);
   }
 
-  private Reply leaves(int partition, Question.OfLeaves ask) {
+  private Reply leaves(int partition, TreeProtocol.GetLeaves ask) {
     if (ask.parts() != 1) throw new IllegalStateException("no answer was too large");
     List<LeafEntry> entries =
         itemsOf(partition)
@@ -89,7 +88,7 @@ final class Trees {
             .filter(item -> ask.leaves().contains(Question.SHAPE.leafOf(digest(item).keyHash())))
             .map(item -> new LeafEntry(item.key(), digest(item).digest()))
             .toList();
-    return new TreeProtocol.Leaves(0, process.id(), entries);
+    return new TreeProtocol.Leaves(ask.request(), process.id(), entries);
   }
 
   private HashTree tree(int partition, int replicas) {

@@ -18,6 +18,7 @@ import io.gramme.replica.vnode.VerifiedReplicas;
 import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.Vnodes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
@@ -39,13 +40,10 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * partition.
  */
 public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
-    implements RunningSessions.Host<ActorRef<Session.Command>> {
+    implements RunningSessions.Ports<ActorRef<Session.Command>> {
 
   /** The name of the actor, by which peers find it. */
   public static final String PATH = "anti-entropy";
-
-  /** The range of request numbers of one session. */
-  private static final long QUESTIONS_PER_SESSION = 1L << 32;
 
   /** One session may hold large records for this much heap. */
   private static final long HEAP_BYTES_PER_TURN = 256 << 20;
@@ -173,9 +171,9 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   }
 
   private Behavior<Command> onReplicaReplied(ReplicaReplied message) {
-    long request = message.reply().request();
-    var replied = new Session.Replied(request % QUESTIONS_PER_SESSION, message.reply());
-    sessions.session(request / QUESTIONS_PER_SESSION).ifPresent(session -> session.tell(replied));
+    sessions
+        .sessionOf(message.reply())
+        .ifPresent(it -> it.tell(new Session.Replied(message.reply())));
     return this;
   }
 
@@ -243,22 +241,20 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   public ActorRef<Session.Command> start(
       long number, ReplicaPair pair, SessionRound.Bounds bounds) {
     ActorRef<Command> self = getContext().getSelf();
+    var request =
+        new SessionRunner.Request(
+            number,
+            pair,
+            bounds,
+            replies,
+            dependencies.settings().timeout(),
+            turns,
+            outcome -> self.tell(new SessionEnded(number, outcome)));
+    var vnodes =
+        Map.of(node.id(), dependencies.vnodes(), pair.peer(), peerVnodes.on(pair.peer(), peers));
     ActorRef<Session.Command> session =
         getContext()
-            .spawnAnonymous(
-                Session.create(
-                    new Session.Request(
-                        number * QUESTIONS_PER_SESSION,
-                        pair,
-                        bounds,
-                        dependencies.vnodes(),
-                        peerVnodes.on(pair.peer(), peers),
-                        replies,
-                        dependencies.admission(),
-                        dependencies.settings().timeout(),
-                        turns,
-                        node,
-                        outcome -> self.tell(new SessionEnded(number, outcome)))));
+            .spawnAnonymous(Session.create(request, node, vnodes::get, dependencies.admission()));
     getContext().watchWith(session, new SessionEnded(number, failed()));
     node.stats().count(Metric.ANTI_ENTROPY_SESSIONS);
     return session;

@@ -11,6 +11,7 @@ import io.gramme.core.ring.RingId;
 import io.gramme.documents.AntiEntropyStatus;
 import io.gramme.repair.antientropy.AntiEntropyView.PairView;
 import io.gramme.replica.vnode.VerifiedReplicas;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +46,7 @@ public final class RunningSessions<S> {
   static final int TICKS_OF_LATE_WRITES = 3;
 
   /** Runs each session with a {@link SessionRunner}: in an actor, or in a simulation. */
-  public interface Host<S> {
+  public interface Ports<S> {
 
     /** {@link RunningSessions#onEnded} follows with this number, after the call has returned. */
     S start(long number, ReplicaPair pair, SessionRound.Bounds bounds);
@@ -73,7 +74,7 @@ public final class RunningSessions<S> {
   private record Running<S>(ReplicaPair pair, S session) {}
 
   private final Dependencies dependencies;
-  private final Host<S> host;
+  private final Ports<S> ports;
   private final SessionScheduler scheduler;
   private final RequestedComparisons comparisons;
   private final ReplicaVerification verification;
@@ -86,9 +87,9 @@ public final class RunningSessions<S> {
   private long lastSession;
   private boolean hasChanged = true;
 
-  public RunningSessions(Dependencies dependencies, Host<S> host) {
+  public RunningSessions(Dependencies dependencies, Ports<S> ports) {
     this.dependencies = dependencies;
-    this.host = host;
+    this.ports = ports;
     AntiEntropySettings settings = dependencies.settings();
     this.scheduler =
         new SessionScheduler(
@@ -116,7 +117,7 @@ public final class RunningSessions<S> {
   public void onPeers(Set<NodeId> reachable) {
     scheduler.onPeers(reachable);
     for (Running<S> running : sessions.values())
-      if (!reachable.contains(running.pair().peer())) host.tellPeerLost(running.session());
+      if (!reachable.contains(running.pair().peer())) ports.tellPeerLost(running.session());
     beginDue();
   }
 
@@ -233,6 +234,11 @@ public final class RunningSessions<S> {
     return wasChanged;
   }
 
+  /** The session whose request a reply answers; empty after its end. */
+  public Optional<S> sessionOf(Reply reply) {
+    return session(reply.request() / SessionRunner.QUESTIONS_PER_SESSION);
+  }
+
   /** The session with this number; empty after its end. */
   Optional<S> session(long number) {
     return Optional.ofNullable(sessions.get(number)).map(Running::session);
@@ -263,7 +269,7 @@ public final class RunningSessions<S> {
   private void beginDue() {
     for (SessionScheduler.Begin begin : scheduler.begin(now())) {
       long number = ++lastSession;
-      S session = host.start(number, begin.pair(), bounds(begin));
+      S session = ports.start(number, begin.pair(), bounds(begin));
       sessions.put(number, new Running<>(begin.pair(), session));
       hasChanged = true;
     }
@@ -273,7 +279,7 @@ public final class RunningSessions<S> {
     AntiEntropySettings settings = dependencies.settings();
     SessionRound.Bounds bounds =
         SessionRound.Bounds.of(begin.minReplicas(), settings.windowKeys(), settings.windowBytes());
-    return begin.isThorough() ? bounds.thorough(host.bucketReplicas()) : bounds;
+    return begin.isThorough() ? bounds.thorough(ports.bucketReplicas()) : bounds;
   }
 
   private long now() {

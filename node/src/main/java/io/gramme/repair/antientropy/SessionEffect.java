@@ -1,6 +1,6 @@
 package io.gramme.repair.antientropy;
 
-/** An effect of a {@link SessionRound} that the actor performs. */
+/** An effect of a {@link SessionRound} that the {@link SessionRunner} performs. */
 public sealed interface SessionEffect {
   void performOn(Shell shell);
 
@@ -28,9 +28,7 @@ public sealed interface SessionEffect {
     }
   }
 
-  /**
-   * The actor that performs the effects. Each effect has a method, so that no actor can omit one.
-   */
+  /** Performs the effects. Each effect has a method, so that no shell can omit one. */
   interface Shell {
     void ask(long number, Side side, Question question);
 

@@ -1,20 +1,39 @@
 package io.gramme.repair.antientropy;
 
 import io.gramme.core.machine.Step;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.NodeId;
+import io.gramme.platform.admission.Admission;
+import io.gramme.platform.admission.WorkKind;
+import io.gramme.platform.stats.FailingKeys.Work;
+import io.gramme.repair.Host;
+import io.gramme.repair.antientropy.Question.OfBranches;
+import io.gramme.repair.antientropy.Question.OfLeaves;
+import io.gramme.repair.antientropy.Question.OfMerge;
+import io.gramme.repair.antientropy.Question.OfRecord;
+import io.gramme.replica.vnode.KeyAttempts;
+import io.gramme.replica.vnode.ThisNode;
+import io.gramme.replica.vnode.TreeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Get;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
 
-/** Runs one {@link SessionRound}, and decides on its timers and deadlines. Not thread-safe. */
+/** Runs one {@link SessionRound} with its messages, timers and deadlines. Not thread-safe. */
 public final class SessionRunner {
 
   private static final Duration TURN_PAUSE = Duration.ofMillis(50);
 
+  /** The range of request numbers of one session. */
+  static final long QUESTIONS_PER_SESSION = 1L << 32;
+
   /** The timers of a session. */
-  public enum Timer {
+  private enum Timer {
     /** The timeout for a reply has passed once more. */
     TICK,
     /** Admission control has refused a slice, and is asked again. */
@@ -23,29 +42,28 @@ public final class SessionRunner {
     TURN
   }
 
-  /** The messages and timers of a session: an actor, or a simulation. */
-  public interface Host {
-
-    /**
-     * Sends a question to one side. {@link SessionRunner#onReply} may follow.
-     *
-     * @param validFor time after which the replica rejects the question
-     */
-    void ask(long number, Side side, Question question, Duration validFor);
-
-    /** Asks admission control. {@link SessionRunner#onSliceAnswered} follows. */
-    void askForSlice();
-
-    /** {@link SessionRunner#onTimer} follows once. */
-    void startTimer(Timer timer, Duration delay);
-
-    void report(SessionOutcome outcome);
-  }
+  /**
+   * The parameters of a session.
+   *
+   * @param number of the session, from which those of its requests follow
+   * @param replies ref to which both replicas reply; all sessions of a node share it
+   * @param timeout time after which a question is repeated
+   * @param turns limits the sessions of a node that hold large records
+   * @param ended receives the outcome
+   */
+  public record Request(
+      long number,
+      ReplicaPair pair,
+      SessionRound.Bounds bounds,
+      ActorRef<Reply> replies,
+      Duration timeout,
+      Semaphore turns,
+      Consumer<SessionOutcome> ended) {}
 
   private final Host host;
-  private final Duration timeout;
+  private final Request request;
   private final Effects effects = new Effects();
-  private final Semaphore turns;
+  private final KeyAttempts attempts = new KeyAttempts();
 
   /** The questions that wait for a turn. No other question is open meanwhile. */
   private final List<SessionEffect.Ask> postponed = new ArrayList<>();
@@ -54,42 +72,42 @@ public final class SessionRunner {
   private SessionRound round;
 
   /**
-   * @param timeout time after which a question is repeated
-   * @param turns limits the sessions of a node that hold large records
+   * @param host serves no other runner
    */
-  public SessionRunner(Host host, Duration timeout, Semaphore turns) {
+  public SessionRunner(Host host, Request request) {
     this.host = host;
-    this.timeout = timeout;
-    this.turns = turns;
+    this.request = request;
   }
 
   /** Precedes all other inputs. */
-  public void begin(SessionRound.Bounds bounds) {
-    host.startTimer(Timer.TICK, timeout);
-    apply(SessionRound.begin(bounds));
+  public void begin() {
+    startTimer(Timer.TICK, request.timeout());
+    apply(SessionRound.begin(request.bounds()));
   }
 
-  public void onReply(long number, Reply reply) {
-    apply(round.onReply(number, reply));
+  /** A replica replied to a request of this session. */
+  public void onReply(Reply reply) {
+    attempts.onReply(reply);
+    apply(round.onReply(reply.request() % QUESTIONS_PER_SESSION, reply));
   }
 
   public void onPeerLost() {
     apply(round.onPeerLost());
   }
 
-  public void onSliceAnswered(boolean isGranted) {
-    if (isGranted) apply(round.onSlice());
-    else host.startTimer(Timer.SLICE, timeout);
+  private void onSliceAnswered(Admission.Answer answer) {
+    if (answer instanceof Admission.Granted) apply(round.onSlice());
+    else startTimer(Timer.SLICE, request.timeout());
   }
 
-  public void onTimer(Timer timer) {
+  private void onTimer(Timer timer) {
     if (isFinished()) return;
     if (timer == Timer.SLICE) {
-      host.askForSlice();
+      effects.askForSlice();
     } else if (timer == Timer.TURN) {
       askInTurn();
     } else {
-      host.startTimer(Timer.TICK, timeout);
+      startTimer(Timer.TICK, request.timeout());
       if (postponed.isEmpty()) apply(round.onTick());
     }
   }
@@ -105,24 +123,77 @@ public final class SessionRunner {
   }
 
   private void askInTurn() {
-    hasTurn = hasTurn || turns.tryAcquire();
+    hasTurn = hasTurn || request.turns().tryAcquire();
     if (!hasTurn) {
-      host.startTimer(Timer.TURN, TURN_PAUSE);
+      startTimer(Timer.TURN, TURN_PAUSE);
       return;
     }
     for (SessionEffect.Ask ask : postponed) send(ask.number(), ask.side(), ask.question());
     postponed.clear();
   }
 
-  /** A host that stops before the report must call it. */
+  /** An actor that stops before the report must call it. */
   void endTurn() {
-    if (hasTurn) turns.release();
+    if (hasTurn) request.turns().release();
     hasTurn = false;
   }
 
   /** A question is repeated after at most two ticks. */
   private void send(long number, Side side, Question question) {
-    host.ask(number, side, question, timeout.multipliedBy(2));
+    long requestNumber = request.number() * QUESTIONS_PER_SESSION + number;
+    NodeId to = side == Side.HERE ? host.node().id() : request.pair().peer();
+    if (question instanceof Question.OfKey about) attempts.onSent(requestNumber, about.key(), to);
+    long deadline = host.deadline(request.timeout().multipliedBy(2));
+    host.send(
+        to,
+        command(question, requestNumber, request.pair().partition(), deadline, request.replies()));
+  }
+
+  /** The message that asks a vnode a question. */
+  static VnodeProtocol.Command command(
+      Question question,
+      long requestNumber,
+      int partition,
+      long deadline,
+      ActorRef<Reply> replies) {
+    if (question instanceof OfBranches ask)
+      return new TreeProtocol.GetBranches(
+          requestNumber, partition, ask.replicas(), ask.nodes(), deadline, replies);
+    if (question instanceof OfLeaves ask)
+      return new TreeProtocol.GetLeaves(
+          requestNumber,
+          partition,
+          ask.replicas(),
+          ask.leaves(),
+          ask.part(),
+          ask.parts(),
+          deadline,
+          replies);
+    if (question instanceof OfRecord ask)
+      return new VnodeProtocol.Get(
+          requestNumber,
+          partition,
+          VnodeProtocol.UNFENCED,
+          ask.key(),
+          ask.digestAboveBytes(),
+          deadline,
+          replies);
+    if (question instanceof OfMerge ask)
+      return new VnodeProtocol.Merge(
+          requestNumber,
+          partition,
+          ask.key(),
+          ask.siblings(),
+          ask.policy(),
+          VnodeProtocol.MergeCause.ANTI_ENTROPY,
+          Durability.OS,
+          deadline,
+          replies);
+    return new TreeProtocol.GetRoots(requestNumber, partition, deadline, replies);
+  }
+
+  private void startTimer(Timer timer, Duration delay) {
+    host.startTimer(timer, delay, () -> onTimer(timer));
   }
 
   private final class Effects implements SessionEffect.Shell {
@@ -139,12 +210,20 @@ public final class SessionRunner {
 
     @Override
     public void askForSlice() {
-      host.askForSlice();
+      host.askForSlice(WorkKind.ANTI_ENTROPY, SessionRunner.this::onSliceAnswered);
     }
 
     @Override
     public void report(SessionOutcome outcome) {
-      host.report(outcome);
+      ThisNode node = host.node();
+      node.stats()
+          .failingKeys()
+          .onPass(
+              Work.REPAIR,
+              request.pair(),
+              outcome.isComplete() ? List.of() : attempts.end(),
+              node.nowMillis());
+      request.ended().accept(outcome);
     }
   }
 }

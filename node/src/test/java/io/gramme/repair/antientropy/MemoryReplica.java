@@ -89,33 +89,39 @@ final class MemoryReplica {
     take(key, RULES.merge(record(key), siblings, policy, MergeCause.ANTI_ENTROPY));
   }
 
+  /** The round matches replies by the number of their question, so theirs is 0. */
   Reply answer(Question question) {
-    if (question instanceof Question.OfRoots) return roots();
-    if (question instanceof Question.OfBranches ask)
-      return new TreeProtocol.Branches(
-          0, name, ask.nodes().stream().map(tree(ask.replicas())::branch).toList());
-    if (question instanceof Question.OfLeaves ask) return leaves(ask);
-    Key key = ((Question.OfKey) question).key();
-    if (damaged.contains(key)) return new Refused(0, name, Reason.RECORD_DAMAGED);
-    if (question instanceof Question.OfMerge merge) {
-      merge(key, merge.siblings(), merge.policy());
-      return new VnodeProtocol.Stored(0, name);
-    }
-    Siblings stored = record(key).siblings();
-    if (stored.memoryBytes() > ((Question.OfRecord) question).digestAboveBytes())
-      return new VnodeProtocol.DigestRead(0, name, VnodeProtocol.DigestRead.of(key, stored));
-    return new VnodeProtocol.KeyRead(0, name, record(key).siblings(), record(key).policy(), true);
+    return answer(SessionRunner.command(question, 0, 0, 0, NOBODY));
   }
 
-  private Reply roots() {
+  Reply answer(VnodeProtocol.Command command) {
+    long request = command.request();
+    if (command instanceof TreeProtocol.GetRoots) return roots(request);
+    if (command instanceof TreeProtocol.GetBranches ask)
+      return new TreeProtocol.Branches(
+          request, name, ask.nodes().stream().map(tree(ask.replicas())::branch).toList());
+    if (command instanceof GetLeaves ask) return leaves(ask);
+    if (command instanceof VnodeProtocol.Merge merge) {
+      if (damaged.contains(merge.key())) return new Refused(request, name, Reason.RECORD_DAMAGED);
+      merge(merge.key(), merge.siblings(), merge.policy());
+      return new VnodeProtocol.Stored(request, name);
+    }
+    var get = (VnodeProtocol.Get) command;
+    Key key = get.key();
+    if (damaged.contains(key)) return new Refused(request, name, Reason.RECORD_DAMAGED);
+    Siblings stored = record(key).siblings();
+    if (stored.memoryBytes() > get.digestAboveBytes())
+      return new VnodeProtocol.DigestRead(request, name, VnodeProtocol.DigestRead.of(key, stored));
+    return new VnodeProtocol.KeyRead(request, name, stored, record(key).policy(), true);
+  }
+
+  private Reply roots(long request) {
     SortedMap<Integer, Long> roots = new TreeMap<>();
     trees.forEach((replicas, tree) -> roots.put(replicas, tree.root()));
-    return new TreeProtocol.Roots(0, name, roots);
+    return new TreeProtocol.Roots(request, name, roots);
   }
 
-  private Reply leaves(Question.OfLeaves ask) {
-    GetLeaves message =
-        new GetLeaves(0, 0, ask.replicas(), ask.leaves(), ask.part(), ask.parts(), 0, NOBODY);
+  private Reply leaves(GetLeaves ask) {
     List<LeafEntry> entries = new ArrayList<>();
     for (int leaf : ask.leaves())
       byLeaf
@@ -123,12 +129,12 @@ final class MemoryReplica {
           .forEach(
               (key, digest) -> {
                 if (record(key).policy().replicas() == ask.replicas()
-                    && message.asksFor(digest.keyHash()))
+                    && ask.asksFor(digest.keyHash()))
                   entries.add(new LeafEntry(key, digest.digest()));
               });
     return entries.size() > maxEntries
-        ? new Refused(0, name, Reason.ANSWER_TOO_LARGE)
-        : new TreeProtocol.Leaves(0, name, entries);
+        ? new Refused(ask.request(), name, Reason.ANSWER_TOO_LARGE)
+        : new TreeProtocol.Leaves(ask.request(), name, entries);
   }
 
   private HashTree tree(int replicas) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The n_val of a bucket has risen from 1 to 2 in a ring of ann and bob. */
-class RunningSessionsTest implements RunningSessions.Host<Long> {
+class RunningSessionsTest implements RunningSessions.Ports<Long> {
 
   private static final Duration HOUR = Duration.ofHours(1);
   private static final RaisedReplicas RAISED =

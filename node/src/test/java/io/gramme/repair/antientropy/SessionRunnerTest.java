@@ -7,20 +7,33 @@ import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Value;
-import io.gramme.repair.antientropy.SessionRunner.Timer;
+import io.gramme.repair.QueueHost;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
-class SessionRunnerTest implements SessionRunner.Host {
+class SessionRunnerTest {
 
-  private final MemoryReplica here = new MemoryReplica(new NodeId("ann"), 1, 100);
-  private final MemoryReplica there = new MemoryReplica(new NodeId("bob"), 2, 100);
+  private static final NodeId ANN = new NodeId("ann");
+  private static final NodeId BOB = new NodeId("bob");
+
+  private final MemoryReplica here = new MemoryReplica(ANN, 1, 100);
+  private final MemoryReplica there = new MemoryReplica(BOB, 2, 100);
   private final Semaphore turns = new Semaphore(0);
-  private final SessionRunner runner = new SessionRunner(this, Duration.ofSeconds(2), turns);
-  private final Queue<Runnable> responses = new ArrayDeque<>();
+  private final QueueHost host = new QueueHost(ANN, this::receive);
+  private final SessionRunner runner =
+      new SessionRunner(
+          host,
+          new SessionRunner.Request(
+              7,
+              new ReplicaPair(0, BOB),
+              SessionRound.Bounds.of(2, 8, 1_000),
+              host.replyTo(Reply.class, this::onReply),
+              Duration.ofSeconds(2),
+              turns,
+              this::onEnded));
   private SessionOutcome outcome = SessionOutcome.NONE;
 
   @Test
@@ -29,43 +42,31 @@ class SessionRunnerTest implements SessionRunner.Host {
         Key.of("carts", "ann"),
         Value.text("v".repeat(2_000)),
         new ReplicationPolicy(3, Reconciliation.KEEP_SIBLINGS));
-    runner.begin(SessionRound.Bounds.of(2, 8, 1_000));
+    runner.begin();
     for (int i = 0; i < 20; i++) {
-      respond();
-      runner.onTimer(Timer.TICK);
-      runner.onTimer(Timer.TURN);
+      host.respond();
+      host.fireTimers();
     }
     assertThat(here.contents()).isEmpty();
 
     turns.release();
-    runner.onTimer(Timer.TURN);
-    respond();
+    host.fireTimers();
+    host.respond();
 
     assertThat(outcome.isComplete()).isTrue();
     assertThat(here.contents()).isEqualTo(there.contents());
     assertThat(turns.availablePermits()).isEqualTo(1);
   }
 
-  private void respond() {
-    while (!responses.isEmpty()) responses.remove().run();
+  private void receive(NodeId to, VnodeProtocol.Command command) {
+    command.replyTo().tell((to.equals(ANN) ? here : there).answer(command));
   }
 
-  @Override
-  public void ask(long number, Side side, Question question, Duration validFor) {
-    responses.add(
-        () -> runner.onReply(number, (side == Side.HERE ? here : there).answer(question)));
+  private void onReply(Reply reply) {
+    runner.onReply(reply);
   }
 
-  @Override
-  public void askForSlice() {
-    responses.add(() -> runner.onSliceAnswered(true));
-  }
-
-  @Override
-  public void startTimer(Timer timer, Duration delay) {}
-
-  @Override
-  public void report(SessionOutcome ended) {
+  private void onEnded(SessionOutcome ended) {
     outcome = ended;
   }
 }
