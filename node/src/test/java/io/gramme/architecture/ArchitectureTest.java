@@ -183,6 +183,7 @@ class ArchitectureTest {
           "TransferRunner",
           "Enrolments",
           "SessionRunner",
+          "RangeRepairs",
           "PekkoCluster",
           "SeedTasks");
 

@@ -2,25 +2,28 @@ package io.gramme.simulation;
 
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.NodeId;
+import io.gramme.repair.ReplyTo;
+import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.hints.RangeRepairPlan;
 import io.gramme.replica.hints.RangeRepairPlan.Range;
 import io.gramme.replica.hints.RangeRepairs;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** The real {@link RangeRepairs} of a process, with a simulated disk and network. */
-final class Repairs implements RangeRepairPlan.Shell {
-
-  /** Each request has an actor of its own for the response. */
-  private record Request(NodeProcess process, long number) {}
+final class Repairs implements RangeRepairs.Ports {
 
   private final NodeProcess process;
   private final RangeRepairs pending;
+  private final Map<Long, ActorRef<HintProtocol.RangeRepaired>> requests = new HashMap<>();
 
   Repairs(NodeProcess process) {
     this.process = process;
@@ -64,21 +67,25 @@ final class Repairs implements RangeRepairPlan.Shell {
   }
 
   @Override
-  public void ask(Range range, long number) {
-    process.send(
-        range.target(),
-        there ->
-            there
-                .comparisons()
-                .repair(
-                    range.partition(),
-                    new Request(process, number),
-                    () -> there.answer(process, () -> pending.onRepaired(range, number))));
+  public void send(NodeId target, HintProtocol.RepairRange request) {
+    process.send(target, there -> there.comparisons().onRepairRange(request));
+  }
+
+  @Override
+  public ActorRef<HintProtocol.RangeRepaired> replyTo(Range range, long number) {
+    Runnable repaired =
+        () -> process.machine().deliver(process, () -> pending.onRepaired(range, number));
+    return requests.computeIfAbsent(
+        number,
+        any ->
+            new ReplyTo<>(
+                reply -> process.cluster().network().send(reply.from(), process.id(), repaired)));
   }
 
   @Override
   public void stopWaiting(long number) {
     process.noteEverywhere("cancels request", number);
+    requests.remove(number);
   }
 
   @Override

@@ -192,12 +192,7 @@ public final class AntiEntropy extends AbstractBehavior<AntiEntropy.Command>
   }
 
   private Behavior<Command> onRangeRepairRequested(RangeRepairRequested message) {
-    int partition = message.message().partition();
-    var requester = message.message().replyTo();
-    sessions.repair(
-        partition,
-        requester,
-        () -> requester.tell(new HintProtocol.RangeRepaired(node.id(), partition)));
+    sessions.onRepairRange(message.message());
     return this;
   }
 

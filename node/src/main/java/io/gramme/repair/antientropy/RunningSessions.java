@@ -10,6 +10,7 @@ import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.documents.AntiEntropyStatus;
 import io.gramme.repair.antientropy.AntiEntropyView.PairView;
+import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.VerifiedReplicas;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
@@ -182,9 +183,11 @@ public final class RunningSessions<S> {
     return catalog.map(known -> FilledReplicas.of(known, raised)).orElse(FilledReplicas.UNKNOWN);
   }
 
-  /** Compares a partition with all its other replicas. Each call begins anew. */
-  public void repair(int partition, Object requester, Runnable reply) {
-    comparisons.add(partition, requester, 0, reply);
+  /** Compares a partition with all its other replicas. Each request begins anew. */
+  public void onRepairRange(HintProtocol.RepairRange request) {
+    var requester = request.replyTo();
+    var reply = new HintProtocol.RangeRepaired(dependencies.self(), request.partition());
+    comparisons.add(request.partition(), requester, 0, () -> requester.tell(reply));
     beginDue();
   }
 

@@ -5,8 +5,9 @@
  *
  * <p>Main types: {@link io.gramme.repair.transfer.Transfers} (the actor for all transfers of a
  * node), {@link io.gramme.repair.transfer.TransferRound} (the protocol of one transfer) and {@link
- * io.gramme.repair.transfer.CleanupRound} (the protocol of a cleanup). Rule of the package: a new
- * replica is complete only after all old replicas have a fence and were compared with it. A cleanup
- * deletes only records that all current replicas store.
+ * io.gramme.repair.transfer.CleanupRound} (the protocol of a cleanup); each round has a runner that
+ * builds its messages. Rule of the package: a new replica is complete only after all old replicas
+ * have a fence and were compared with it. A cleanup deletes only records that all current replicas
+ * store.
  */
 package io.gramme.repair.transfer;

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Performs the effects of {@link RangeRepairs} for the actor {@link HintBuffers}. The results of
  * writes and the responses of targets arrive in other threads.
  */
-final class RangeRepairEffects implements RangeRepairPlan.Shell {
+final class RangeRepairEffects implements RangeRepairs.Ports {
 
   /** The name of the anti-entropy actor, whose package is above this one. */
   private static final String ANTI_ENTROPY = "anti-entropy";
@@ -107,13 +107,15 @@ final class RangeRepairEffects implements RangeRepairPlan.Shell {
     }
   }
 
-  /** A response contains no request number, so each request has its own actor for it. */
   @Override
-  public void ask(Range range, long number) {
-    ActorRef<HintProtocol.RangeRepaired> replyTo =
-        requests.computeIfAbsent(
-            number, any -> context.spawnAnonymous(responseActor(range, number)));
-    antiEntropyOf(range.target()).tell(new HintProtocol.RepairRange(range.partition(), replyTo));
+  public void send(NodeId target, HintProtocol.RepairRange request) {
+    antiEntropyOf(target).tell(request);
+  }
+
+  @Override
+  public ActorRef<HintProtocol.RangeRepaired> replyTo(Range range, long number) {
+    return requests.computeIfAbsent(
+        number, any -> context.spawnAnonymous(responseActor(range, number)));
   }
 
   private Behavior<HintProtocol.RangeRepaired> responseActor(Range range, long number) {

@@ -15,15 +15,38 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * The pending range repairs of a node, and the callers that wait until they are on disk. It acts
- * only through its shell, so {@link HintBuffers} and the cluster simulation run the same code. Not
+ * only through its ports, so {@link HintBuffers} and the cluster simulation run the same code. Not
  * thread-safe.
  */
 public final class RangeRepairs {
 
-  private final RangeRepairPlan.Shell shell;
+  /** The disk, and the anti-entropy of the targets. */
+  public interface Ports {
+
+    /** Records a repair on disk. The result arrives at {@link RangeRepairs#onWritten}. */
+    void write(Range range, long number);
+
+    /** Deletes a repair from the disk. */
+    void completeRepair(Range range);
+
+    /** Sends to the anti-entropy of a target, which may be this node. */
+    void send(NodeId target, HintProtocol.RepairRange request);
+
+    /**
+     * The ref of one request, because a response contains no request number. It stays the same
+     * until {@link #stopWaiting}. Its responses arrive at {@link RangeRepairs#onRepaired}.
+     */
+    ActorRef<HintProtocol.RangeRepaired> replyTo(Range range, long number);
+
+    void stopWaiting(long number);
+  }
+
+  private final Ports ports;
+  private final Effects effects = new Effects();
   private final Duration scanEvery;
   private final NodeStats stats;
   private final Map<Range, List<Consumer<Boolean>>> listeners = new HashMap<>();
@@ -33,10 +56,9 @@ public final class RangeRepairs {
   /**
    * @param stored the repairs that are on disk
    */
-  public RangeRepairs(
-      RangeRepairPlan stored, RangeRepairPlan.Shell shell, Duration scanEvery, NodeStats stats) {
+  public RangeRepairs(RangeRepairPlan stored, Ports ports, Duration scanEvery, NodeStats stats) {
     this.plan = stored;
-    this.shell = shell;
+    this.ports = ports;
     this.scanEvery = scanEvery;
     this.stats = stats;
   }
@@ -121,6 +143,31 @@ public final class RangeRepairs {
 
   private void apply(Step<RangeRepairPlan, RangeRepairPlan.Effect> step) {
     plan = step.next();
-    step.effects().forEach(effect -> effect.performOn(shell));
+    step.effects().forEach(effect -> effect.performOn(effects));
+  }
+
+  private final class Effects implements RangeRepairPlan.Shell {
+
+    @Override
+    public void write(Range range, long number) {
+      ports.write(range, number);
+    }
+
+    @Override
+    public void ask(Range range, long number) {
+      ports.send(
+          range.target(),
+          new HintProtocol.RepairRange(range.partition(), ports.replyTo(range, number)));
+    }
+
+    @Override
+    public void stopWaiting(long number) {
+      ports.stopWaiting(number);
+    }
+
+    @Override
+    public void completeRepair(Range range) {
+      ports.completeRepair(range);
+    }
   }
 }

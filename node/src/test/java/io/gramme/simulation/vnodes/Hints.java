@@ -9,6 +9,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.WorkKind;
 import io.gramme.platform.stats.FailingKeys;
+import io.gramme.repair.ReplyTo;
 import io.gramme.replica.hints.HintCursor;
 import io.gramme.replica.hints.HintDelivery;
 import io.gramme.replica.hints.HintPosition;
@@ -61,6 +62,7 @@ final class Hints {
   private final HintRules rules;
   private final Map<Place, Hint> stored;
   private final Map<NodeId, HintDelivery> deliveries = new TreeMap<>();
+  private final ActorRef<HintProtocol.RangeRepaired> ignored = new ReplyTo<>(reply -> {});
 
   Hints(NodeProcess process) {
     this.process = process;
@@ -142,7 +144,8 @@ final class Hints {
   }
 
   private void requestRepair(NodeId target, int partition) {
-    process.send(target, there -> there.comparisons.sessions.repair(partition, this, () -> {}));
+    var request = new HintProtocol.RepairRange(partition, ignored);
+    process.send(target, there -> there.comparisons.sessions.onRepairRange(request));
   }
 
   private Hint hint(Place place) {
