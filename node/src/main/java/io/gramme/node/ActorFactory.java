@@ -460,6 +460,8 @@ final class ActorFactory {
             admission,
             new Checkpoints(dependencies.settings().dataDirectory().resolve("transfers")),
             dependencies.settings().transfers(),
+            () ->
+                dependencies.view().catalog().filter(BucketCatalog::hasConsistentTypes).isPresent(),
             (of, partition, mark) -> ring.tell(new RingProtocol.PublishMark(of, partition, mark)),
             dependencies.view()::publishTransfers));
   }

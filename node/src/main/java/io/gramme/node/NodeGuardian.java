@@ -150,7 +150,6 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private final ActorRef<RingProtocol.Command> ring;
   private final ActorRef<RingGossip.Command> ringGossip;
   private final ActorRef<PeerMonitor.Command> membership;
-  private boolean hasConsistentType;
 
   static Behavior<Command> create(Dependencies dependencies) {
     return Behaviors.setup(
@@ -348,8 +347,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   private Behavior<Command> onBucketsPublished(BucketsPublished message) {
     antiEntropy.tell(new AntiEntropy.BucketsChanged(message.catalog()));
-    if (!hasConsistentType && message.catalog().hasConsistentTypes()) {
-      hasConsistentType = true;
+    if (message.catalog().hasConsistentTypes()) {
       enroller.tell(new Enroller.ConsistentTypeFound());
       transfers.tell(new Transfers.ConsistentTypeFound());
     }

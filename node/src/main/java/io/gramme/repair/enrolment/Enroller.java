@@ -37,7 +37,7 @@ public final class Enroller extends AbstractBehavior<Enroller.Command> {
   /** The reachable peers or their addresses have changed. */
   public record PeersChanged(Peers peers) implements Command {}
 
-  /** A consistent type exists. */
+  /** A consistent type exists. A repetition has no effect. */
   public record ConsistentTypeFound() implements Command {}
 
   /**
@@ -124,6 +124,7 @@ public final class Enroller extends AbstractBehavior<Enroller.Command> {
   }
 
   private Behavior<Command> onConsistentTypeFound(ConsistentTypeFound message) {
+    if (timers.isTimerActive(new TickDue())) return this;
     enrolments.onConsistentType();
     timers.startTimerWithFixedDelay(new TickDue(), Enrolments.TICK);
     return this;

@@ -25,7 +25,8 @@ import java.util.Set;
  * @param sourcesTried number of failed sources, which selects the next one
  * @param failures number of consecutive failures
  * @param lastError message of the last failure; empty after progress
- * @param hasConsistentType whether the replica must enrol before the transfer ends
+ * @param mustEnrol whether the bucket properties or the promises of an old replica have shown a
+ *     consistent type
  */
 record TransferProgress(
     Plan plan,
@@ -36,7 +37,7 @@ record TransferProgress(
     int sourcesTried,
     int failures,
     String lastError,
-    boolean hasConsistentType) {
+    boolean mustEnrol) {
 
   private static final int MAX_DOUBLINGS = 5;
 
@@ -88,7 +89,7 @@ record TransferProgress(
             sourcesTried + 1,
             failures + 1,
             why,
-            hasConsistentType);
+            mustEnrol);
     return next.failures == FAILURES_BEFORE_COMPARISON
         ? Step.to(new Pausing(next), new TransferEffect.Compare(number), awaitBackOff())
         : Step.to(new Pausing(next), awaitBackOff());
@@ -109,44 +110,28 @@ record TransferProgress(
 
   TransferProgress with(Checkpoint other) {
     return new TransferProgress(
-        plan, other, view, reachable, number, sourcesTried, 0, "", hasConsistentType);
+        plan, other, view, reachable, number, sourcesTried, 0, "", mustEnrol);
   }
 
   TransferProgress with(RingView other) {
     return new TransferProgress(
-        plan,
-        checkpoint,
-        other,
-        reachable,
-        number,
-        sourcesTried,
-        failures,
-        lastError,
-        hasConsistentType);
+        plan, checkpoint, other, reachable, number, sourcesTried, failures, lastError, mustEnrol);
   }
 
   TransferProgress with(Set<NodeId> others) {
     return new TransferProgress(
-        plan,
-        checkpoint,
-        view,
-        others,
-        number,
-        sourcesTried,
-        failures,
-        lastError,
-        hasConsistentType);
+        plan, checkpoint, view, others, number, sourcesTried, failures, lastError, mustEnrol);
   }
 
   TransferProgress withError(String why) {
     return new TransferProgress(
-        plan, checkpoint, view, reachable, number, sourcesTried, failures, why, hasConsistentType);
+        plan, checkpoint, view, reachable, number, sourcesTried, failures, why, mustEnrol);
   }
 
   /** Resets the number of failures after progress. */
   TransferProgress withoutFailures() {
     return new TransferProgress(
-        plan, checkpoint, view, reachable, number, sourcesTried, 0, "", hasConsistentType);
+        plan, checkpoint, view, reachable, number, sourcesTried, 0, "", mustEnrol);
   }
 
   TransferProgress withConsistentType() {
@@ -164,6 +149,6 @@ record TransferProgress(
         sourcesTried,
         failures,
         lastError,
-        hasConsistentType);
+        mustEnrol);
   }
 }

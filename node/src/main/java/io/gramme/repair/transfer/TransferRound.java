@@ -358,7 +358,7 @@ sealed interface TransferRound {
 
     private Step<TransferRound, TransferEffect> ask() {
       if (unfenced.isEmpty())
-        return progress.hasConsistentType()
+        return progress.mustEnrol()
             ? new Enrolling(progress.withoutFailures()).onTimer()
             : Comparing.begin(progress.withoutFailures(), true);
       List<TransferEffect> effects = new ArrayList<>();

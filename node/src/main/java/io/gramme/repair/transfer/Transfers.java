@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -52,7 +53,9 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
   /** The reachable peers or their addresses have changed. */
   public record PeersChanged(Peers peers) implements Command {}
 
-  /** A consistent type exists, so each transfer ends with an enrolment. */
+  /**
+   * A consistent type exists, so the running transfers end with an enrolment. It can be repeated.
+   */
   public record ConsistentTypeFound() implements Command {}
 
   /** An operator pauses all transfers, also across restarts. */
@@ -89,6 +92,8 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
    * @param antiEntropy compares partitions on request
    * @param enroller enrols replicas on request
    * @param checkpoints in a folder of the data directory
+   * @param hasConsistentType reads the bucket properties; true before any {@link
+   *     ConsistentTypeFound} is sent
    * @param marks publishes the transfer marks of this node
    * @param view receives each new view
    */
@@ -100,6 +105,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
       ActorRef<Admission.Command> admission,
       Checkpoints checkpoints,
       TransferSettings settings,
+      BooleanSupplier hasConsistentType,
       MarkPublisher marks,
       Consumer<TransfersView> view) {
 
@@ -120,7 +126,6 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
   private Peers peers = Peers.NONE;
   private Optional<Ring> ring = Optional.empty();
   private boolean isPaused;
-  private boolean hasConsistentType;
   private boolean changed = true;
   private long lastNumber;
 
@@ -196,7 +201,6 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
   }
 
   private Behavior<Command> onConsistentTypeFound(ConsistentTypeFound message) {
-    hasConsistentType = true;
     running
         .values()
         .forEach(each -> each.actor().tell(new PartitionTransfer.ConsistentTypeFound()));
@@ -259,7 +263,8 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
                     new PartitionTransfer.Request(
                         partition, now, peers, dependencies, listener(number, partition))),
                 DispatcherSelector.sameAsParent());
-    if (hasConsistentType) transfer.tell(new PartitionTransfer.ConsistentTypeFound());
+    if (dependencies.hasConsistentType().getAsBoolean())
+      transfer.tell(new PartitionTransfer.ConsistentTypeFound());
     running.put(partition, new Running(number, transfer));
     getContext().watchWith(transfer, new TransferStopped(number, partition));
     changed = true;

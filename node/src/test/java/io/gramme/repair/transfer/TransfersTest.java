@@ -288,6 +288,7 @@ class TransfersTest {
                     kit.spawn(FreeAdmission.create()),
                     checkpoints,
                     SETTINGS,
+                    () -> false,
                     (of, partition, mark) -> marks.put(partition, mark),
                     view::set)),
             DispatcherSelector.fromConfig("gramme.vnode-dispatcher"));
