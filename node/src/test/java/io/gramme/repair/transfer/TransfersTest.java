@@ -24,6 +24,7 @@ import io.gramme.platform.admission.FreeAdmission;
 import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.antientropy.FilledReplicasFile;
 import io.gramme.repair.antientropy.LateRecords;
+import io.gramme.repair.enrolment.Enroller;
 import io.gramme.repair.transfer.TransfersView.Phase;
 import io.gramme.replica.vnode.Fences;
 import io.gramme.replica.vnode.MemoryVnodes;
@@ -46,6 +47,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -84,6 +86,8 @@ class TransfersTest {
   private final Map<Integer, TransferMark> marks = new ConcurrentHashMap<>();
   private final Set<Key> refused = ConcurrentHashMap.newKeySet();
   private final VerifiedReplicas verified = VerifiedReplicas.allVerified();
+  private final TestProbe<Enroller.Command> enroller = kit.createTestProbe();
+  private final AtomicBoolean hasConsistentType = new AtomicBoolean();
   private final Fences fencesOfAnn = new Fences();
   private final Fences fencesOfBob = new Fences();
   @TempDir Path root;
@@ -140,6 +144,19 @@ class TransfersTest {
     tell(with(joining, TransferMark.COMPLETE));
     Awaitility.await().until(() -> view.get().incoming().isEmpty());
     assertThat(checkpoints.read(0, joining.id())).isEqualTo(Checkpoint.START);
+  }
+
+  @Test
+  void enrolsWhenCatalogHadConsistentTypeBeforeTransfer() {
+    hasConsistentType.set(true);
+    start();
+    Ring joint = with(joining(2), TransferMark.READY);
+    for (int p = 0; p < PARTITIONS; p++) fencesOfBob.adopt(p, joint.stamp(p));
+    tell(joint);
+    var request = enroller.expectMessageClass(Enroller.EnrolGained.class);
+    assertThat(marks).doesNotContainValue(TransferMark.COMPLETE);
+    request.replyTo().tell(new Enroller.Enrolled());
+    Awaitility.await().until(() -> marks.get(request.partition()) == TransferMark.COMPLETE);
   }
 
   @Test
@@ -284,11 +301,11 @@ class TransfersTest {
                     TestNodes.of(ANN),
                     kit.spawn(rejecting()),
                     antiEntropy.narrow(),
-                    kit.system().ignoreRef(),
+                    enroller.getRef(),
                     kit.spawn(FreeAdmission.create()),
                     checkpoints,
                     SETTINGS,
-                    () -> false,
+                    hasConsistentType::get,
                     (of, partition, mark) -> marks.put(partition, mark),
                     view::set)),
             DispatcherSelector.fromConfig("gramme.vnode-dispatcher"));

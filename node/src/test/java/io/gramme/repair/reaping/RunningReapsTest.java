@@ -1,0 +1,96 @@
+package io.gramme.repair.reaping;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.config.NodeSettings.TombstoneSettings;
+import io.gramme.core.merkle.LeafEntry;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Member;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
+import io.gramme.repair.QueueHost;
+import io.gramme.repair.ReplyTo;
+import io.gramme.replica.hints.HintProtocol;
+import io.gramme.replica.vnode.MaintenanceProtocol.DeletedKey;
+import io.gramme.replica.vnode.MaintenanceProtocol.TombstonesFound;
+import io.gramme.replica.vnode.VnodeProtocol;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Ann owns both partitions of her ring, and each has an old tombstone. */
+class RunningReapsTest {
+
+  private static final NodeId ANN = new NodeId("ann");
+  private static final Duration LONG = Duration.ofHours(1);
+  private static final DeletedKey CART =
+      new DeletedKey(new LeafEntry(Key.of("carts", "ann"), 1), 1);
+
+  private final QueueHost host = new QueueHost(ANN, this::findTombstones);
+  private final List<RuntimeException> failures = new ArrayList<>();
+  private final List<Integer> counted = new ArrayList<>();
+  private final RunningReaps reaps =
+      new RunningReaps(
+          host,
+          new RunningReaps.Dependencies(
+              new ReplyTo<>(command -> {}),
+              node -> false,
+              new TombstoneSettings(LONG, LONG, Duration.ofMillis(1), 16, 8),
+              LONG,
+              failures::add),
+          members(count -> counted.add(count.partition())));
+  private final Ring ring = Ring.of(RingVersion.first(List.of(Member.of(ANN)), 2, 1));
+
+  @Test
+  void continuesOtherRoundsWhenOneThrows() {
+    var failure = new IllegalStateException("planted");
+    reaps.onMembers(
+        members(
+            count -> {
+              if (count.partition() == 0) throw failure;
+              counted.add(count.partition());
+            }));
+    begin();
+    host.respond();
+    assertThat(failures).containsExactly(failure);
+    assertThat(counted).containsExactly(1);
+    host.fireTimers();
+    assertThat(reaps.view().blockedRounds()).as("rounds that reach their deadline").isOne();
+  }
+
+  @Test
+  void usesAddressesOfBeginningOfRound() {
+    begin();
+    reaps.onMembers(members(count -> {}));
+    host.respond();
+    assertThat(counted).containsExactly(0, 1);
+  }
+
+  @Test
+  void ignoresRepliesToRoundsOfEarlierRing() {
+    begin();
+    reaps.onRing(Ring.of(ring.version().next(ANN, 1, List.of(Member.of(ANN)), ring.marks())));
+    host.respond();
+    assertThat(counted).isEmpty();
+    assertThat(reaps.view().count()).isZero();
+  }
+
+  private void begin() {
+    reaps.onRing(ring);
+    reaps.onTick();
+  }
+
+  private void findTombstones(NodeId to, VnodeProtocol.Command find) {
+    find.replyTo().tell(new TombstonesFound(find.request(), to, List.of(CART), Blob.EMPTY, 1, 1));
+  }
+
+  private static RunningReaps.Members members(Consumer<HintProtocol.CountHints> hints) {
+    return new RunningReaps.Members(
+        Set.of(ANN), (to, command) -> {}, (to, count) -> hints.accept(count), (to, mark) -> {});
+  }
+}
