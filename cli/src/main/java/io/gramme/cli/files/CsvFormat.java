@@ -131,9 +131,11 @@ final class CsvFormat implements ExportFormat {
     try (CsvGenerator csv = CSV.createGenerator(row)) {
       csv.setSchema(schema);
       csv.enable(CsvGenerator.Feature.STRICT_CHECK_FOR_QUOTING).writeStartArray();
+      // Without quotes, readers skip a row of empty cells.
+      boolean isEmpty = cells.stream().map(this::textOf).allMatch(String::isBlank);
       for (StoredObject.Field cell : cells) {
-        String text = cell.isNull() ? options.nullText() : harmless(cell.text());
-        boolean isQuoted = text.isEmpty() ? cells.size() == 1 : !cell.isNull() && needsQuotes(text);
+        String text = textOf(cell);
+        boolean isQuoted = text.isEmpty() ? isEmpty : !cell.isNull() && needsQuotes(text);
         csv.configure(CsvGenerator.Feature.ALWAYS_QUOTE_STRINGS, isQuoted).writeString(text);
       }
       csv.writeEndArray();
@@ -141,6 +143,10 @@ final class CsvFormat implements ExportFormat {
       throw new UncheckedIOException(e);
     }
     return row.toString();
+  }
+
+  private String textOf(StoredObject.Field cell) {
+    return cell.isNull() ? options.nullText() : harmless(cell.text());
   }
 
   private boolean needsQuotes(String text) {

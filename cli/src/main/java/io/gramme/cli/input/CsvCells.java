@@ -8,9 +8,10 @@ import java.util.List;
  *
  * @param texts none at the end of the file. An empty line has one empty cell
  * @param missing the columns whose text stands for a missing value
+ * @param hasEmptyQuotes whether a cell is an empty text in quotes
  * @param lines the number of lines that the row takes in the file
  */
-record CsvCells(List<String> texts, BitSet missing, long lines) {
+record CsvCells(List<String> texts, BitSet missing, boolean hasEmptyQuotes, long lines) {
 
   /** The text of a column; empty if the row ends before it. */
   String text(int column) {

@@ -41,6 +41,8 @@ record CsvDialect(
     if (hasEscapes) schema.setEscapeChar('\\');
     missing.ifPresent(schema::setNullValue);
     parser.enable(CsvParser.Feature.ONLY_UNQUOTED_NULL_VALUES_AS_NULL);
+    // Only this shows whether an empty cell has quotes.
+    parser.enable(CsvParser.Feature.EMPTY_UNQUOTED_STRING_AS_NULL);
     parser.setSchema(schema.build());
     return parser;
   }
@@ -48,16 +50,18 @@ record CsvDialect(
   CsvCells nextRow(JsonParser parser) throws IOException {
     List<String> cells = new ArrayList<>();
     BitSet nulls = new BitSet();
+    boolean hasEmptyQuotes = false;
     long lines = 1;
     if (parser.nextToken() == JsonToken.START_ARRAY)
       while (parser.nextToken().isScalarValue()) {
-        boolean isMissing = parser.hasToken(JsonToken.VALUE_NULL);
-        String cell = isMissing ? missing.orElseThrow() : parser.getText();
-        nulls.set(cells.size(), isMissing);
+        boolean isNull = parser.hasToken(JsonToken.VALUE_NULL);
+        String cell = parser.getText();
+        nulls.set(cells.size(), isNull && missing.filter(cell::equals).isPresent());
+        hasEmptyQuotes |= !isNull && cell.isEmpty();
         lines += LineCount.breaksIn(cell);
         cells.add(hasEscapes ? EscapedText.resolved(cell) : cell);
       }
-    return new CsvCells(cells, nulls, lines);
+    return new CsvCells(cells, nulls, hasEmptyQuotes, lines);
   }
 
   /** The cells of the first row of a text; none if its quotes are invalid. */

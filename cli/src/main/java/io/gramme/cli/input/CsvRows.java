@@ -42,6 +42,10 @@ final class CsvRows implements Row.Reader {
   private final InputFile file;
   private final ColumnNames columns;
   private final boolean isRagged;
+
+  /** Whether the key of a row is its number. A row of empty cells can then be stored. */
+  private final boolean isNumbered;
+
   private final CsvDialect dialect;
   private final Consumer<CsvCells> observer;
   private final Map<String, Integer> wanted = new HashMap<>();
@@ -54,6 +58,8 @@ final class CsvRows implements Row.Reader {
   private final SkippedLines rules =
       new SkippedLines("underlines the header", "underline a header");
   private final SkippedLines rowCounts = new SkippedLines("counts the rows", "count the rows");
+  private final SkippedLines emptyRows =
+      new SkippedLines("has only empty cells", "have only empty cells");
   private long lineBelowHeader;
   private long line;
   private long nextLine;
@@ -74,6 +80,7 @@ final class CsvRows implements Row.Reader {
     this.file = file;
     this.columns = layout.columns();
     this.isRagged = isRagged;
+    this.isNumbered = keys.isEmpty();
     this.text = new RetainedText(file);
     this.nextLine = layout.line();
     names.forEach(name -> wanted.put(name, columns.find(name).orElseThrow()));
@@ -124,7 +131,7 @@ final class CsvRows implements Row.Reader {
 
   @Override
   public List<String> notes() {
-    return Stream.of(rules, repeatedHeaders, rowCounts)
+    return Stream.of(rules, repeatedHeaders, rowCounts, emptyRows)
         .flatMap(it -> it.sentence().stream())
         .toList();
   }
@@ -158,7 +165,9 @@ final class CsvRows implements Row.Reader {
     }
     boolean isBelowGap = isBelowTitle;
     for (CsvCells cells = nextCells(); !cells.texts().isEmpty(); cells = nextCells()) {
-      if (cells.usedWidth() > 0) return Optional.of(new Cells(line, cells, isBelowGap));
+      if (cells.usedWidth() > 0 || isNumbered && cells.hasEmptyQuotes())
+        return Optional.of(new Cells(line, cells, isBelowGap));
+      if (isNumbered && !cells.texts().equals(List.of(""))) emptyRows.add(line);
       isBelowGap = true;
     }
     return Optional.empty();

@@ -135,6 +135,16 @@ class CsvDialectsTest {
   }
 
   @Test
+  void numbersRowOfEmptyTextsInQuotesAndReportsOtherEmptyRows() {
+    assertThat(ReadFile.of("a\nx\n\"\"\n\ny\n", "--bucket b", "--number-rows").shown())
+        .containsExactly("1 {'a':'x'}", "2 {'a':''}", "3 {'a':'y'}");
+    ReadFile read = ReadFile.of("a,b\n\"\",\"\"\n,\n\nx,y\n", "--bucket b", "--number-rows");
+    assertThat(read.shown()).containsExactly("1 {'a':'','b':''}", "2 {'a':'x','b':'y'}");
+    assertThat(read.notes().lines())
+        .containsExactly("Line 3 has only empty cells, and is not imported.");
+  }
+
+  @Test
   void numbersRowsWithTheRejectedOnes() {
     String file = "a;b\nx;y\n\nx\nx;y\n";
     assertThatThrownBy(() -> ReadFile.of(file, "--bucket b")).hasMessageContaining("--number-rows");

@@ -57,6 +57,13 @@ class CsvFormatTest {
   }
 
   @Test
+  void quotesRowOfEmptyCellsSoThatReadersKeepIt() {
+    CsvFormat format = format(',', false, List.of("a", "b"));
+    assertThat(format.of(KEY, json("{'a':'','b':null}"))).isEqualTo("\"\",\"\"\n");
+    assertThat(format.of(KEY, json("{'a':'','b':'x'}"))).isEqualTo(",x\n");
+  }
+
+  @Test
   void keepsTextOfNumbersAndNestedValuesAndDistinguishesNull() {
     var format =
         new CsvFormat(
