@@ -7,6 +7,8 @@ import io.gramme.cli.session.NodeUnreachableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The wait after the creation of a consistent type, until all replicas vote.
@@ -48,7 +50,10 @@ record EnrolmentWait(NodeSession session, Duration timeout) {
     for (JsonNode problem : overview.path("problems"))
       if (problem.path("kind").asText().equals("replicas_enrolling"))
         sentences.add(
-            (problem.path("text").asText() + " " + problem.path("advice").asText()).strip());
+            Stream.of("text", "advice", "command")
+                .map(field -> problem.path(field).asText())
+                .collect(Collectors.joining(" "))
+                .strip());
     return sentences;
   }
 }

@@ -309,6 +309,9 @@ record RingRules(NodeDescriptor self) {
         ? new MembershipStatus(MembershipStatus.Kind.MEMBER, "")
         : new MembershipStatus(
             MembershipStatus.Kind.NOT_A_MEMBER,
-            "node " + self.id() + " is not a member of the ring");
+            "node "
+                + self.id()
+                + " is not a member of the ring; a node that has left joins again only with an empty"
+                + " data directory");
   }
 }
