@@ -171,6 +171,8 @@ class ArchitectureTest {
           "WriteCoordinator",
           "HintDelivery",
           "BufferPorts",
+          "HintHost",
+          "ActorHintHost",
           "RangeRepairEffects",
           "TargetHints",
           "RecordStream",

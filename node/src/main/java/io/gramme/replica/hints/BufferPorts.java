@@ -1,20 +1,15 @@
 package io.gramme.replica.hints;
 
-import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.WorkKind;
 import io.gramme.replica.vnode.VnodeProtocol;
-import io.gramme.replica.vnode.Vnodes;
 import io.gramme.storage.records.HintStore.Hint;
 import io.gramme.storage.records.HintStore.HintVisitor;
 import io.gramme.storage.records.HintStore.Skipped;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Connects the {@link HintDelivery} of a {@link HintBuffer} with the store and other actors. */
 final class BufferPorts implements HintDelivery.Ports {
@@ -26,9 +21,7 @@ final class BufferPorts implements HintDelivery.Ports {
    * @param replies receives the responses of replicas
    */
   record Refs(
-      ActorSystem<?> system,
       ActorRef<HintBuffers.Command> parent,
-      ActorRef<HintBuffer.Command> self,
       ActorRef<Admission.Answer> grants,
       ActorRef<VnodeProtocol.Reply> replies) {}
 
@@ -36,16 +29,20 @@ final class BufferPorts implements HintDelivery.Ports {
   private final NodeId target;
   private final TargetHints hints;
   private final Refs refs;
-  private final NodeRefs<VnodeProtocol.Command> vnodes;
+  private final HintHost<HintBuffer.Command> host;
   private Peers peers = Peers.NONE;
 
-  BufferPorts(HintBuffers.Dependencies dependencies, NodeId target, TargetHints hints, Refs refs) {
+  BufferPorts(
+      HintBuffers.Dependencies dependencies,
+      NodeId target,
+      TargetHints hints,
+      HintHost<HintBuffer.Command> host,
+      Refs refs) {
     this.dependencies = dependencies;
     this.target = target;
     this.hints = hints;
     this.refs = refs;
-    this.vnodes =
-        NodeRefs.of(Vnodes.PATH, refs.system(), dependencies.node().id(), dependencies.vnodes());
+    this.host = host;
   }
 
   void onPeers(Peers current) {
@@ -81,7 +78,7 @@ final class BufferPorts implements HintDelivery.Ports {
 
   @Override
   public void send(NodeId to, VnodeProtocol.Merge merge) {
-    vnodes.on(to, peers).tell(merge);
+    host.send(to, peers, merge);
   }
 
   @Override
@@ -91,7 +88,7 @@ final class BufferPorts implements HintDelivery.Ports {
 
   @Override
   public void requireRepair(long request, int partition) {
-    refs.parent().tell(new HintBuffers.PendingRepairFound(target, partition, request, refs.self()));
+    refs.parent().tell(new HintBuffers.PendingRepairFound(target, partition, request, host.self()));
   }
 
   @Override
@@ -101,11 +98,11 @@ final class BufferPorts implements HintDelivery.Ports {
 
   @Override
   public long steadyMillis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    return host.steadyMillis();
   }
 
   @Override
   public double chance() {
-    return ThreadLocalRandom.current().nextDouble();
+    return host.chance();
   }
 }

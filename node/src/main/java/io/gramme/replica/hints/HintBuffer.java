@@ -85,11 +85,11 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
   private long delivered;
   private HintStatus.Target published = HintStatus.Target.NONE;
 
-  static Behavior<Command> create(Dependencies dependencies) {
-    return Behaviors.setup(context -> new HintBuffer(context, dependencies));
+  static Behavior<Command> create(Dependencies dependencies, HintHost<Command> host) {
+    return Behaviors.setup(context -> new HintBuffer(context, dependencies, host));
   }
 
-  private HintBuffer(ActorContext<Command> context, Dependencies given) {
+  private HintBuffer(ActorContext<Command> context, Dependencies given, HintHost<Command> host) {
     super(context);
     dependencies = given.dependencies();
     node = dependencies.node();
@@ -97,7 +97,7 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
     budget = given.budget();
     usage = given.usage();
     ref = given.ref();
-    ActorRef<Command> self = context.getSelf();
+    ActorRef<Command> self = host.self();
     targetHints =
         new TargetHints(
             dependencies,
@@ -110,12 +110,11 @@ final class HintBuffer extends AbstractBehavior<HintBuffer.Command> {
             dependencies,
             target,
             targetHints,
+            host,
             new BufferPorts.Refs(
-                context.getSystem(),
                 ref,
-                self,
-                context.messageAdapter(Admission.Answer.class, AdmissionAnswered::new),
-                context.messageAdapter(VnodeProtocol.Reply.class, ReplicaReplied::new)));
+                host.adapter(Admission.Answer.class, AdmissionAnswered::new),
+                host.adapter(VnodeProtocol.Reply.class, ReplicaReplied::new)));
     delivery =
         new HintDelivery(
             dependencies.rules(),

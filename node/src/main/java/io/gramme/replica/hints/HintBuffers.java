@@ -35,13 +35,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -58,7 +55,8 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   /** The name of the actor, which is part of the protocol between nodes. */
   public static final String PATH = "hints";
 
-  private static final Duration TICK = Duration.ofMillis(500);
+  /** The interval of {@link TickDue}. */
+  public static final Duration TICK = Duration.ofMillis(500);
 
   /** The commands from this node. Peers send {@link HintProtocol.Command}. */
   public sealed interface Command {}
@@ -69,13 +67,14 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   /** The node has read the ring from disk, or the ring has changed. */
   public record RingChanged(Ring ring) implements Command {}
 
-  private record Asked(HintProtocol.Command message) implements Command {}
+  /** A coordinator or a reaper has sent a request. */
+  public record Asked(HintProtocol.Command message) implements Command {}
+
+  public record TickDue() implements Command {}
 
   private record RepairWritten(Range range, long number, boolean isWritten) implements Command {}
 
   private record RangeRepaired(Range range, long number) implements Command {}
-
-  private record TickDue() implements Command {}
 
   /**
    * A buffer has counted the hints of earlier starts.
@@ -116,6 +115,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
       Consumer<HintsView> view) {}
 
   private final Dependencies dependencies;
+  private final HintHost<Command> host;
   private final ThisNode node;
   private final HintBudget budget;
   private final RangeRepairEffects repairEffects;
@@ -139,7 +139,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
                 Behaviors.withTimers(
                     timers -> {
                       timers.startTimerWithFixedDelay(new TickDue(), TICK);
-                      return new HintBuffers(context, dependencies);
+                      return create(dependencies, new ActorHintHost<>(context, dependencies));
                     }));
     return Behaviors.transformMessages(
         Object.class,
@@ -150,15 +150,22 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
                 .match(HintProtocol.Command.class, Asked::new));
   }
 
-  private HintBuffers(ActorContext<Command> context, Dependencies dependencies) {
+  /** The actor without its timer, for a host that sends each {@link TickDue}. */
+  public static Behavior<Command> create(Dependencies dependencies, HintHost<Command> host) {
+    return Behaviors.setup(context -> new HintBuffers(context, dependencies, host));
+  }
+
+  private HintBuffers(
+      ActorContext<Command> context, Dependencies dependencies, HintHost<Command> host) {
     super(context);
+    this.host = host;
     this.dependencies = dependencies;
     this.node = dependencies.node();
     this.budget = new HintBudget(dependencies.rules().settings().bytesLimit());
-    ActorRef<Command> self = context.getSelf();
+    ActorRef<Command> self = host.self();
     this.repairEffects =
         new RangeRepairEffects(
-            context,
+            host,
             dependencies,
             (range, number, isWritten) -> self.tell(new RepairWritten(range, number, isWritten)),
             (range, number) -> self.tell(new RangeRepaired(range, number)));
@@ -358,7 +365,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   }
 
   private Behavior<Command> onTickDue(TickDue message) {
-    long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    long nowMillis = host.steadyMillis();
     view().ifPresent(view -> rangeRepairs.onTick(view, nowMillis));
     sendToBuffers();
     HintsView view =
@@ -390,14 +397,9 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
     if (known != null) return known;
     var given =
         new HintBuffer.Dependencies(
-            dependencies, target, budget, new HintUsage(budget), getContext().getSelf());
+            dependencies, target, budget, new HintUsage(budget), host.self());
     if (!uncounted.contains(target)) given.usage().onNothingToCount();
-    ActorRef<HintBuffer.Command> buffer =
-        getContext()
-            .spawnAnonymous(
-                Behaviors.supervise(HintBuffer.create(given))
-                    .onFailure(SupervisorStrategy.restart()),
-                DispatcherSelector.fromConfig("gramme.vnode-dispatcher"));
+    ActorRef<HintBuffer.Command> buffer = host.startBuffer(its -> HintBuffer.create(given, its));
     buffers.put(target, buffer);
     return buffer;
   }

@@ -1,6 +1,5 @@
 package io.gramme.replica.hints;
 
-import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.hints.RangeRepairPlan.Range;
@@ -13,9 +12,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.ObjLongConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,9 +21,6 @@ import org.slf4j.LoggerFactory;
  */
 final class RangeRepairEffects implements RangeRepairs.Ports {
 
-  /** The name of the anti-entropy actor, whose package is above this one. */
-  private static final String ANTI_ENTROPY = "anti-entropy";
-
   private static final Logger LOG = LoggerFactory.getLogger(RangeRepairEffects.class);
 
   /** Receives the result of a write, in the thread of the storage writer. */
@@ -36,9 +29,8 @@ final class RangeRepairEffects implements RangeRepairs.Ports {
     void ended(Range range, long number, boolean isWritten);
   }
 
-  private final ActorContext<?> context;
+  private final HintHost<?> host;
   private final HintBuffers.Dependencies dependencies;
-  private final NodeRefs<HintProtocol.RepairRange> antiEntropy;
   private final Written written;
   private final ObjLongConsumer<Range> repaired;
   private final Map<Long, ActorRef<HintProtocol.RangeRepaired>> requests = new HashMap<>();
@@ -49,13 +41,12 @@ final class RangeRepairEffects implements RangeRepairs.Ports {
    * @param repaired receives the range and the number of each completed request, in another thread
    */
   RangeRepairEffects(
-      ActorContext<?> context,
+      HintHost<?> host,
       HintBuffers.Dependencies dependencies,
       Written written,
       ObjLongConsumer<Range> repaired) {
-    this.context = context;
+    this.host = host;
     this.dependencies = dependencies;
-    this.antiEntropy = NodeRefs.ofPeers(ANTI_ENTROPY, context.getSystem());
     this.written = written;
     this.repaired = repaired;
   }
@@ -65,12 +56,10 @@ final class RangeRepairEffects implements RangeRepairs.Ports {
     try {
       return RangeRepairPlan.of(dependencies.store().pendingRepairs());
     } catch (StoreDamagedException | StorageFailedException | StorageClosedException e) {
-      context
-          .getLog()
-          .error(
-              "Cannot read the pending range repairs. The targets stay unrepaired until their next"
-                  + " full comparison",
-              e);
+      LOG.error(
+          "Cannot read the pending range repairs. The targets stay unrepaired until their next"
+              + " full comparison",
+          e);
       return RangeRepairPlan.NONE;
     }
   }
@@ -109,35 +98,24 @@ final class RangeRepairEffects implements RangeRepairs.Ports {
 
   @Override
   public void send(NodeId target, HintProtocol.RepairRange request) {
-    antiEntropyOf(target).tell(request);
+    host.send(target, peers, request);
   }
 
   @Override
   public ActorRef<HintProtocol.RangeRepaired> replyTo(Range range, long number) {
     return requests.computeIfAbsent(
-        number, any -> context.spawnAnonymous(responseActor(range, number)));
+        number, any -> host.startReceiver(answer -> onAnswer(range, number, answer)));
   }
 
-  private Behavior<HintProtocol.RangeRepaired> responseActor(Range range, long number) {
-    return Behaviors.receiveMessage(
-        answer -> {
-          if (answer.from().equals(range.target()) && answer.partition() == range.partition())
-            repaired.accept(range, number);
-          return Behaviors.same();
-        });
-  }
-
-  /** The actor of this node starts after the hints, so it is found by its address too. */
-  private ActorRef<HintProtocol.RepairRange> antiEntropyOf(NodeId target) {
-    return target.equals(dependencies.node().id())
-        ? antiEntropy.at(context.getSystem().address().toString())
-        : antiEntropy.on(target, peers);
+  private void onAnswer(Range range, long number, HintProtocol.RangeRepaired answer) {
+    if (answer.from().equals(range.target()) && answer.partition() == range.partition())
+      repaired.accept(range, number);
   }
 
   @Override
   public void stopWaiting(long number) {
     ActorRef<HintProtocol.RangeRepaired> request = requests.remove(number);
-    if (request != null) context.stop(request);
+    if (request != null) host.stop(request);
   }
 
   @Override

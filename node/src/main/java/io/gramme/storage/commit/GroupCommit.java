@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +61,7 @@ public final class GroupCommit implements AutoCloseable {
   private final StorageSettings settings;
   private final SpaceGuard space;
   private final Consumer<Throwable> onFailure;
+  private final LongSupplier pauseClock;
   private final PendingWrites pending;
   private final DeadRanges dead;
   private final Thread writer;
@@ -76,7 +78,7 @@ public final class GroupCommit implements AutoCloseable {
   private int unflushedObjects;
   private long unflushedBytes;
   private long lastNumber;
-  private long refusedUntilNanos = System.nanoTime();
+  private long refusedUntilNanos;
 
   /** The reason why the last batch failed; empty if it succeeded. */
   private Optional<WriteFailure> failing = Optional.empty();
@@ -95,7 +97,7 @@ public final class GroupCommit implements AutoCloseable {
    */
   public GroupCommit(
       Engine engine, StorageSettings settings, SpaceGuard space, Consumer<Throwable> onFailure) {
-    this(engine, settings, space, onFailure, Thread::start);
+    this(engine, settings, space, onFailure, System::nanoTime, Thread::start);
   }
 
   private GroupCommit(
@@ -103,11 +105,14 @@ public final class GroupCommit implements AutoCloseable {
       StorageSettings settings,
       SpaceGuard space,
       Consumer<Throwable> onFailure,
+      LongSupplier pauseClock,
       Consumer<Thread> starter) {
     this.engine = engine;
     this.settings = settings;
     this.space = space;
     this.onFailure = onFailure;
+    this.pauseClock = pauseClock;
+    this.refusedUntilNanos = pauseClock.getAsLong();
     this.pending = new PendingWrites(engine);
     this.dead = new DeadRanges(engine);
     this.writer = new Thread(this::run, "storage-writer");
@@ -118,10 +123,16 @@ public final class GroupCommit implements AutoCloseable {
   /**
    * A writer whose batches wait for {@link #commitNext}. A simulation thereby decides what happens
    * between a write and its sync.
+   *
+   * @param nanos the monotonic clock that ends the pause after a failed batch
    */
   public static GroupCommit withoutThread(
-      Engine engine, StorageSettings settings, SpaceGuard space, Consumer<Throwable> onFailure) {
-    return new GroupCommit(engine, settings, space, onFailure, thread -> {});
+      Engine engine,
+      StorageSettings settings,
+      SpaceGuard space,
+      Consumer<Throwable> onFailure,
+      LongSupplier nanos) {
+    return new GroupCommit(engine, settings, space, onFailure, nanos, thread -> {});
   }
 
   /** Writes the next batch in the caller's thread, if writes wait and no other thread writes. */
@@ -213,7 +224,7 @@ public final class GroupCommit implements AutoCloseable {
   private Optional<WriteFailure> refusal(boolean full, long bytes) {
     if (closing) return Optional.of(WriteFailure.CLOSED);
     if (full) return Optional.of(WriteFailure.DISK_FULL);
-    if (System.nanoTime() - refusedUntilNanos < 0)
+    if (pauseClock.getAsLong() - refusedUntilNanos < 0)
       return Optional.of(failing.orElse(WriteFailure.FAILED));
     boolean fits =
         unflushedObjects < settings.queue().objects()
@@ -455,7 +466,7 @@ public final class GroupCommit implements AutoCloseable {
         TimeUnit.MILLISECONDS.toNanos(settings.safeguards().pauseAfterFailureMillis());
     lock.lock();
     try {
-      refusedUntilNanos = System.nanoTime() + pauseNanos;
+      refusedUntilNanos = pauseClock.getAsLong() + pauseNanos;
       boolean isNew = !failing.equals(Optional.of(reason));
       failing = Optional.of(reason);
       return isNew;

@@ -122,7 +122,7 @@ final class Replica implements DamageReporter {
           return 0;
         };
     var space = new SpaceGuard(() -> Long.MAX_VALUE, 0, nanos);
-    return GroupCommit.withoutThread(disk, StorageSettings.DEFAULTS, space, why -> {});
+    return GroupCommit.withoutThread(disk, StorageSettings.DEFAULTS, space, why -> {}, () -> 0);
   }
 
   private void onSubmitting() {
