@@ -238,9 +238,17 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   /** The reason why this node stores no hint for a target; empty if it does. */
   private Optional<Reason> refusal(NodeId target, int partition) {
     if (ring.isEmpty() || !uncounted.isEmpty()) return Optional.of(Reason.OVERLOADED);
-    boolean isKnown = ring.get().participants().contains(target) || buffers.containsKey(target);
     boolean isInRing = partition >= 0 && partition < ring.get().partitions();
-    return isKnown && isInRing ? Optional.empty() : Optional.of(Reason.NO_SUCH_PARTITION);
+    return isInRing && isKnown(target, partition, ring.get())
+        ? Optional.empty()
+        : Optional.of(Reason.NO_SUCH_PARTITION);
+  }
+
+  /** A node that was removed by force has its slot in the quorums until the partition settles. */
+  private boolean isKnown(NodeId target, int partition, Ring known) {
+    return buffers.containsKey(target)
+        || known.participants().contains(target)
+        || known.originList(partition).contains(target);
   }
 
   private void refuse(long request, ActorRef<VnodeProtocol.Reply> replyTo, Reason reason) {

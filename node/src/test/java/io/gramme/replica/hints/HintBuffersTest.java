@@ -20,6 +20,7 @@ import io.gramme.core.model.Key;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Value;
+import io.gramme.core.ring.NewMembership;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.platform.admission.Admission;
@@ -55,6 +56,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
@@ -264,6 +266,20 @@ class HintBuffersTest {
     assertThat(reply()).isEqualTo(new Refused(1, ANN, Reason.NO_SUCH_PARTITION));
     storeHint(BOB, 1, "milk", soon() - 3_600_000);
     assertThat(reply()).isEqualTo(new Refused(1, ANN, Reason.DEADLINE_PASSED));
+  }
+
+  /** Writes need its slot for their quorum among the old replicas. */
+  @Test
+  void storesHintForRemovedNodeUntilPartitionHasSettled() {
+    NodeId dan = new NodeId("dan");
+    List<Member> members = List.of(Member.of(ANN), Member.of(dan), Member.of(new NodeId("cat")));
+    var replacement = new NewMembership(members, Set.of(BOB), Map.of(BOB, dan));
+    Ring replacing = Ring.of(RING.version().next(ANN, 0, replacement, RING.marks()));
+    start(1 << 20);
+    hints.tell(new HintBuffers.RingChanged(replacing));
+    storeHint(BOB, 1, "milk", soon());
+    assertThat(replacing.participants()).doesNotContain(BOB);
+    assertThat(reply()).isEqualTo(new Stored(1, ANN));
   }
 
   @Test
