@@ -382,17 +382,23 @@ public final class Vnode extends AbstractBehavior<Command> {
   }
 
   private Behavior<Command> onCleanUpRecords(CleanUpRecords cleanUp) {
-    var group =
-        new WriteGroup(
-            deleted ->
-                cleanUp
-                    .replyTo()
-                    .tell(new RecordsCleanedUp(cleanUp.request(), node.id(), deleted.size())));
+    var group = new WriteGroup(deleted -> syncCleanup(cleanUp, deleted.size()));
     return forEachMatching(
         cleanUp,
         cleanUp.entries(),
         (entry, record) -> voter(cleanUp).cleanUp(entry.key(), record, group.addWrite(entry)),
         group);
+  }
+
+  /**
+   * Tombstones of these keys can be reaped from now on, so a loss of power must not restore the
+   * records. The next cleanup would send them to the replicas.
+   */
+  private void syncCleanup(CleanUpRecords cleanUp, int deleted) {
+    Runnable reply =
+        () -> cleanUp.replyTo().tell(new RecordsCleanedUp(cleanUp.request(), node.id(), deleted));
+    if (deleted == 0) reply.run();
+    else store.sync(new WriteResult(reply, why -> refuse(cleanUp, Reason.of(why))));
   }
 
   private Behavior<Command> onListNames(ListNames list) {
