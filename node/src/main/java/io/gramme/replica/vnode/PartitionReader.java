@@ -113,7 +113,7 @@ record PartitionReader(Store store, NodeId self) {
     return reader.page(self, reader.isEnd() ? 0 : store.bytesAfter(reader.last()));
   }
 
-  Reply matching(FindMatching ask) {
+  MatchingFound matching(FindMatching ask) {
     return new MatchingFound(
         ask.request(),
         self,

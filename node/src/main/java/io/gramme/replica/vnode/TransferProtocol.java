@@ -67,7 +67,7 @@ public interface TransferProtocol {
   }
 
   /**
-   * Finds the entries that match the replica's records exactly. It changes nothing. The response is
+   * Finds the entries that match the replica's records exactly, and syncs them. The response is
    * {@link MatchingFound}.
    */
   record FindMatching(

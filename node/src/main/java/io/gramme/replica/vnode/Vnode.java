@@ -26,6 +26,7 @@ import io.gramme.replica.vnode.TransferProtocol.CleanUpRecords;
 import io.gramme.replica.vnode.TransferProtocol.Fence;
 import io.gramme.replica.vnode.TransferProtocol.FetchRecords;
 import io.gramme.replica.vnode.TransferProtocol.FindMatching;
+import io.gramme.replica.vnode.TransferProtocol.MatchingFound;
 import io.gramme.replica.vnode.TransferProtocol.RecordsCleanedUp;
 import io.gramme.replica.vnode.TreeProtocol.GetBranches;
 import io.gramme.replica.vnode.TreeProtocol.GetLeaves;
@@ -163,7 +164,7 @@ public final class Vnode extends AbstractBehavior<Command> {
         .onMessage(BuildIndexes.class, this::onBuildIndexes)
         .onMessage(Fence.class, this::onFence)
         .onMessage(FetchRecords.class, fetch -> reply(fetch, () -> reader.page(fetch)))
-        .onMessage(FindMatching.class, ask -> reply(ask, () -> reader.matching(ask)))
+        .onMessage(FindMatching.class, this::onFindMatching)
         .onMessage(CleanUpRecords.class, this::onCleanUpRecords)
         .onMessage(ListNames.class, this::onListNames)
         .onMessage(FindTerms.class, this::onFindTerms)
@@ -381,8 +382,31 @@ public final class Vnode extends AbstractBehavior<Command> {
                 : new Refused(fence.request(), node.id(), Reason.RING_BEHIND));
   }
 
+  /**
+   * The former replica deletes the matching records. A comparison has stored them without a sync.
+   */
+  private Behavior<Command> onFindMatching(FindMatching ask) {
+    ifCurrent(
+        ask,
+        () -> {
+          MatchingFound found = reader.matching(ask);
+          replyAfterSync(ask, found.entries().size(), found);
+        });
+    return this;
+  }
+
+  /**
+   * Tombstones of these keys can be reaped afterwards, so a loss of power must not restore the
+   * records. The next cleanup would send them to the replicas.
+   */
   private Behavior<Command> onCleanUpRecords(CleanUpRecords cleanUp) {
-    var group = new WriteGroup(deleted -> syncCleanup(cleanUp, deleted.size()));
+    var group =
+        new WriteGroup(
+            deleted ->
+                replyAfterSync(
+                    cleanUp,
+                    deleted.size(),
+                    new RecordsCleanedUp(cleanUp.request(), node.id(), deleted.size())));
     return forEachMatching(
         cleanUp,
         cleanUp.entries(),
@@ -390,15 +414,12 @@ public final class Vnode extends AbstractBehavior<Command> {
         group);
   }
 
-  /**
-   * Tombstones of these keys can be reaped from now on, so a loss of power must not restore the
-   * records. The next cleanup would send them to the replicas.
-   */
-  private void syncCleanup(CleanUpRecords cleanUp, int deleted) {
-    Runnable reply =
-        () -> cleanUp.replyTo().tell(new RecordsCleanedUp(cleanUp.request(), node.id(), deleted));
-    if (deleted == 0) reply.run();
-    else store.sync(new WriteResult(reply, why -> refuse(cleanUp, Reason.of(why))));
+  /** Sends a reply about some records when the disk has synced them. */
+  private void replyAfterSync(Command command, int records, Reply reply) {
+    if (records == 0) respond(command, reply);
+    else
+      store.sync(
+          new WriteResult(() -> respond(command, reply), why -> refuse(command, Reason.of(why))));
   }
 
   private Behavior<Command> onListNames(ListNames list) {

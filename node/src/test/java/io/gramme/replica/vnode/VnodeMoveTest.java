@@ -180,6 +180,15 @@ class VnodeMoveTest {
     assertThat(answerTo(ask)).isEqualTo(new MatchingFound(1, ANN, List.of(cart)));
   }
 
+  /** The former replica then deletes a record that may be the only synced copy. */
+  @Test
+  void syncsMatchesBeforeItConfirmsThem() {
+    put(0, 3);
+    long before = directory.writer().stats().totals().syncedBatches();
+    answerTo(new FindMatching(1, 7, List.of(entry(0)), NOW, replies.getRef()));
+    assertThat(directory.writer().stats().totals().syncedBatches()).isEqualTo(before + 1);
+  }
+
   @Test
   void cleansUpOnlyUnchangedRecords() {
     put(0, 3);
@@ -191,6 +200,16 @@ class VnodeMoveTest {
     assertThat(page(Blob.EMPTY, 10_000, 1, 100).copies())
         .extracting(RecordCopy::key)
         .containsExactly(key(1));
+  }
+
+  /** A record that a loss of power restores could be older than a reaped delete. */
+  @Test
+  void syncsCleanupBeforeItResponds() {
+    put(0, 3);
+    fences.adopt(7, SETTLED);
+    long before = directory.writer().stats().totals().syncedBatches();
+    assertThat(answerTo(cleanUp(SETTLED, entry(0)))).isEqualTo(new RecordsCleanedUp(1, ANN, 1));
+    assertThat(directory.writer().stats().totals().syncedBatches()).isEqualTo(before + 1);
   }
 
   /** The new ring may have made this node a replica again. */
