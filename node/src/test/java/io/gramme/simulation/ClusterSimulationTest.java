@@ -1,83 +1,129 @@
 package io.gramme.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
-import io.gramme.simulation.ClusterSimulation.Verdict;
-import io.gramme.simulation.Scenario.Options;
+import io.gramme.simulation.consensus.ConsensusEvent;
+import io.gramme.simulation.consensus.ConsistentClients;
+import io.gramme.simulation.feed.FeedClients;
+import io.gramme.simulation.feed.FeedEvent;
+import io.gramme.simulation.values.ValueClients;
+import io.gramme.simulation.values.ValueEvent;
+import io.gramme.simulation.values.ValueFault;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs 50 histories; {@code -Dgramme.simulation.seeds=N} sets the number. The multi-JVM tests run
- * the next 200.
+ * Runs histories with all kinds of keys; {@code -Dgramme.simulation.seeds=N} sets their number. The
+ * multi-JVM tests run the next ones.
  */
 class ClusterSimulationTest {
 
-  private static final int OPERATIONS = 200;
-  private static final int SEEDS = Integer.getInteger("gramme.simulation.seeds", 64);
+  private static final MixedHistories HISTORIES = MixedHistories.DEFAULT;
+  private static final int SEEDS = Integer.getInteger("gramme.simulation.seeds", 48);
+  private static final int MAX_SEARCH = 1_000;
 
-  /** The counts show that the histories test something. */
+  /** Where the search for a fault begins. It only saves time. */
+  private static final Map<PlantedFault, Integer> SEARCH_FROM =
+      Map.ofEntries(
+          Map.entry(PlantedFault.REUSE_DOT_AFTER_LOST_TAIL, 3),
+          Map.entry(PlantedFault.REMOVE_HINT_ON_SENDING, 3),
+          Map.entry(PlantedFault.REMOVE_CHANGED_HINT, 45),
+          Map.entry(PlantedFault.REAP_WITH_HINTS_OUTSTANDING, 4),
+          Map.entry(PlantedFault.REAP_UNCONFIRMED, 4),
+          Map.entry(PlantedFault.NO_FALLBACKS, 15),
+          Map.entry(PlantedFault.BLIND_WRITE_COVERS_A_TOMBSTONE_BESIDE_A_VALUE, 2),
+          Map.entry(PlantedFault.READ_DROPS_A_SIBLING, 27),
+          Map.entry(PlantedFault.WIPED_REPLICA_IS_VERIFIED, 3),
+          Map.entry(PlantedFault.FOLLOW_MACHINE_CLOCK, 2),
+          Map.entry(PlantedFault.OUTDATED_DISK_COUNTS, 16),
+          Map.entry(PlantedFault.IGNORE_SUSPECTED_NODES, 7),
+          Map.entry(PlantedFault.IGNORE_FORMER_REPLICAS, 2),
+          Map.entry(PlantedFault.REPEAT_INCREMENTS, 3),
+          Map.entry(PlantedFault.CHECK_DELETED_SIBLINGS_SEPARATELY, 12),
+          Map.entry(PlantedFault.QUERY_ASKS_ONE_REPLICA, 7),
+          Map.entry(PlantedFault.QUERY_DROPS_DISPUTED_ENTRIES, 2),
+          Map.entry(PlantedFault.UNVERIFIED_REPLICA_ANSWERS_QUERIES, 2),
+          Map.entry(PlantedFault.TRUST_ENTRIES_AFTER_EARLIER_VERSION, 7),
+          Map.entry(PlantedFault.TOKEN_NAMES_NO_FALLBACK, 42),
+          Map.entry(PlantedFault.TOKEN_NEVER_AGES, 3),
+          Map.entry(PlantedFault.NO_COMPARISON, 17),
+          Map.entry(PlantedFault.QUERY_PASSES_FENCE, 3));
+
+  /** {@code FeedSimulationTest} has the histories that are made for these. */
+  private static final Set<Enum<?>> RARE =
+      Set.of(FeedEvent.READS_DURING_WRITES, FeedEvent.REAPED_CHANGES, FeedEvent.GONE_FOR_TRIMMING);
+
+  /** The counts show that the histories test something, also while members change. */
   @Test
   void keepsInvariantsUnderAllFaults() {
-    int writes = 0;
-    int acknowledged = 0;
-    int required = 0;
-    int reaped = 0;
-    int repeats = 0;
-    int promisedResults = 0;
-    int disputedEntries = 0;
-    TokenPromise.Counts tokens = TokenPromise.Counts.NONE;
+    Totals totals = new Totals();
     for (long seed = 1; seed <= SEEDS; seed++) {
-      Verdict verdict = ClusterSimulation.run(Scenario.of(Options.of(seed, OPERATIONS)));
-      if (!verdict.isGood()) {
-        fail(
-            "%s%n%s%nagain with: scripts/simulate --seed %d --ops %d%n%s",
-            verdict.broken(), verdict.scenario(), seed, OPERATIONS, verdict.trace());
-      }
-      writes += verdict.figures().writes();
-      acknowledged += verdict.figures().acknowledged();
-      required += verdict.figures().required();
-      repeats += verdict.figures().repeats();
-      reaped += verdict.figures().reaped();
-      promisedResults += verdict.figures().promisedResults();
-      disputedEntries += verdict.figures().disputedEntries();
-      tokens = tokens.plus(verdict.figures().tokens());
+      Verdict verdict = HISTORIES.run(seed, PlantedFault.NONE);
+      assertThat(verdict.violation()).as("scripts/simulate --seed " + seed).isEmpty();
+      totals.add(verdict);
     }
-    assertThat(writes).isGreaterThan(40 * SEEDS);
-    assertThat(acknowledged).isGreaterThan(30 * SEEDS);
-    assertThat(required).isGreaterThan(SEEDS);
-    assertThat(repeats).isGreaterThan(SEEDS);
-    assertThat(reaped).isGreaterThan(SEEDS / 2);
-    assertThat(promisedResults).isGreaterThan(20 * SEEDS);
-    assertThat(disputedEntries).isGreaterThan(SEEDS / 5);
-    assertThat(tokens.satisfied()).isGreaterThan(10 * SEEDS);
-    assertThat(tokens.refused()).isGreaterThan(SEEDS / 10);
-    assertThat(tokens.afterReaping()).isGreaterThan(SEEDS / 5);
+    assertThat(totals.missing(HISTORIES.events()))
+        .as("events that no history contains")
+        .isSubsetOf(RARE);
+    Map<Enum<?>, Double> leastPerHistory =
+        Map.ofEntries(
+            Map.entry(ValueEvent.VERSIONS, 40.0),
+            Map.entry(ValueEvent.ACKNOWLEDGED_WRITES, 30.0),
+            Map.entry(ValueEvent.REQUIRED_WRITES, 1.0),
+            Map.entry(ValueEvent.REPEATED_VERSIONS, 1.0),
+            Map.entry(ValueEvent.CHECKED_REAPS, 0.5),
+            Map.entry(ValueEvent.PROMISED_RESULTS, 20.0),
+            Map.entry(ValueEvent.DISPUTED_ENTRIES, 0.2),
+            Map.entry(ValueEvent.SATISFIED_TOKENS, 10.0),
+            Map.entry(ValueEvent.REFUSED_TOKENS, 0.1),
+            Map.entry(ValueEvent.TOKENS_AFTER_REAPING, 0.2),
+            Map.entry(ValueEvent.WRITES_DURING_MOVES, 10.0),
+            Map.entry(ValueEvent.FRESH_READS_DURING_MOVES, 0.5),
+            Map.entry(ValueEvent.RESULTS_DURING_MOVES, 1.0),
+            Map.entry(ValueEvent.TOKENS_DURING_MOVES, 1.0),
+            Map.entry(ConsensusEvent.JOINT_PROPOSALS, 1.0),
+            Map.entry(FeedEvent.PAGES_DURING_MOVES, 1.0));
+    leastPerHistory.forEach(
+        (event, least) ->
+            assertThat(totals.of(event)).as(event.name()).isGreaterThan((long) (least * SEEDS)));
+    assertThat(totals.of(ValueEvent.EXCUSED_WRITES))
+        .isLessThan(totals.of(ValueEvent.ACKNOWLEDGED_WRITES) / 20);
+  }
+
+  @Test
+  void runsSelectedFaultsOnSelectedKindsOfKeys() {
+    World world =
+        World.of(Scenario.of(2).nodes(5).faults(Fault.KILL, Fault.SPLIT, Fault.CHANGE_MEMBERS));
+    world.add(new ValueClients(world), new ConsistentClients(world), new FeedClients(world));
+    Verdict verdict = world.runUntilHealed();
+    assertThat(verdict.violation()).isEmpty();
+    assertThat(verdict.counts())
+        .containsKeys(Event.KILLS, Event.SPLITS, ValueEvent.WRITES_DURING_MOVES)
+        .doesNotContainKey(Event.POWER_LOSSES);
   }
 
   @Test
   @Tag("cluster")
   void repeatsHistoryOfSeed() {
-    for (long seed = 1; seed <= 5; seed++) {
-      Scenario scenario = Scenario.of(Options.of(seed, OPERATIONS));
-      Verdict one = ClusterSimulation.withTrace(scenario);
-      Verdict other = ClusterSimulation.withTrace(Scenario.of(Options.of(seed, OPERATIONS)));
-      assertThat(other.trace()).isEqualTo(one.trace());
-      assertThat(other.traceHash()).isEqualTo(one.traceHash());
-      assertThat(ClusterSimulation.run(scenario).traceHash()).isEqualTo(one.traceHash());
+    for (long seed = 1; seed <= 2; seed++) {
+      Verdict traced = HISTORIES.runTraced(seed, PlantedFault.NONE);
+      assertThat(HISTORIES.runTraced(seed, PlantedFault.NONE).trace()).isEqualTo(traced.trace());
+      assertThat(HISTORIES.run(seed, PlantedFault.NONE).traceHash()).isEqualTo(traced.traceHash());
     }
   }
 
   /** Shows that the oracle detects faults. */
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  @MethodSource("io.gramme.simulation.values.ValueFault#all")
   @Tag("cluster")
   void detectsPlantedFault(PlantedFault fault) {
-    assertDetected(fault, fault.firstSeed(), fault.pattern());
+    assertDetected(fault, SEARCH_FROM.getOrDefault(fault, 1), ValueFault.of(fault).pattern());
   }
 
   /** Shows that each check of I8 detects copies that do not know each other. */
@@ -86,20 +132,18 @@ class ClusterSimulationTest {
       delimiter = '|',
       value = {
         "2 | shows request .* twice",
-        "19 | shows request .*, which a later one has seen and replaced",
-        "29 | wins over request .*, which has seen it",
-        "68 | shows .[xyz]. .*, which a later request removed or replaced"
+        "1 | shows request .*, which a later one has seen and replaced",
+        "33 | wins over request .*, which has seen it",
+        "95 | shows .[xyz]. .*, which a later request removed or replaced"
       })
   void detectsEachEffectOfUnrelatedCopies(long firstSeed, String violation) {
     assertDetected(PlantedFault.EACH_COPY_HAS_ITS_OWN_IDENTITY, firstSeed, "I8: .*" + violation);
   }
 
   private static void assertDetected(PlantedFault fault, long first, String pattern) {
-    for (long seed = first; seed < first + fault.seeds(); seed++) {
-      Verdict verdict =
-          ClusterSimulation.run(Scenario.of(Options.of(seed, OPERATIONS).with(fault)));
-      if (verdict.broken().matches(pattern)) return;
-    }
-    fail("%s was not detected as %s", fault, pattern);
+    boolean isDetected =
+        LongStream.range(first, first + MAX_SEARCH)
+            .anyMatch(seed -> HISTORIES.run(seed, fault).violation().orElse("").matches(pattern));
+    assertThat(isDetected).as("%s is detected as %s", fault, pattern).isTrue();
   }
 }

@@ -1,214 +1,174 @@
 package io.gramme.simulation;
 
-import io.gramme.core.model.Durability;
+import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.model.NodeId;
-import io.gramme.replica.hints.HintProtocol.CreateHintedVersion;
-import io.gramme.replica.hints.HintProtocol.StoreHint;
+import io.gramme.platform.admission.Admission;
+import io.gramme.repair.ReplyTo;
+import io.gramme.replica.hints.HintBuffers;
+import io.gramme.replica.hints.HintHost;
+import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.hints.HintRules;
-import io.gramme.replica.hints.HintRules.ClusterView;
-import io.gramme.replica.hints.HintRules.Decision;
-import io.gramme.replica.hints.RangeRepairs;
-import io.gramme.replica.vnode.RecordRules.VersionSource;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
-import io.gramme.storage.commit.WriteFailure;
-import io.gramme.storage.commit.WriteListener;
-import io.gramme.storage.records.HintStore.Hint;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.records.DamageReporter;
+import io.gramme.storage.records.HintStore;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 
-/** The hint buffers of one process: the real {@link HintRules} with a simulated disk. */
-final class Hints {
+/** The real {@link HintBuffers} of a process on a real {@link HintStore}, with their mailboxes. */
+public final class Hints implements DamageReporter {
 
-  private static final long TICK_MILLIS = 500;
+  final DiskWriter disk;
 
   private final NodeProcess process;
-  private final HintRules rules;
-  private final RangeRepairs rangeRepairs;
-  private final TreeMap<NodeId, Delivery> deliveries = new TreeMap<>();
+  private final World world;
+  private final HintStore store;
+  private final ActorRef<HintBuffers.Command> buffers;
+
+  /** The messages of all these actors, in the order in which they were sent. */
+  private final Queue<Runnable> mail = new ArrayDeque<>();
+
+  private boolean isReading;
+  private boolean hasRepaired;
 
   Hints(NodeProcess process) {
     this.process = process;
-    this.rules = new HintRules(process.cluster().scenario().hints(), process.rules());
-    this.rangeRepairs = new Repairs(process).pending();
+    this.world = process.world;
+    Machine machine = process.machine;
+    Database database = machine.directory.hints;
+    this.disk = new DiskWriter(process, database, () -> {});
+    this.store = new HintStore(disk.writer, this);
+    var dependencies =
+        new HintBuffers.Dependencies(
+            process.node,
+            store,
+            database::incarnation,
+            new ReplyTo<>(command -> process.send(process.id(), command)),
+            new ReplyTo<>(this::onAdmission),
+            new HintRules(
+                world.scenario.hints, world.scenario.rules, it -> machine.catalog().replicasOf(it)),
+            view -> hasRepaired = view.pendingRepairs().isEmpty());
+    this.buffers =
+        new Mailbox<HintBuffers.Command>().start(host -> HintBuffers.create(dependencies, host));
   }
 
-  void begin() {
-    for (HintKey position : disk().seen().keySet()) delivery(position.target());
-    tick();
+  public HintStore store() {
+    return store;
   }
 
-  private void tick() {
-    rangeRepairs.onTick(view(), process.cluster().timeline().nowMillis());
-    for (Delivery delivery : deliveries.values()) delivery.onTick();
-    process.after(TICK_MILLIS, this::tick);
+  /** Whether it has completed its range repairs. After a failed write, one stays on the disk. */
+  boolean hasRepaired() {
+    return hasRepaired;
   }
 
-  HintRules rules() {
-    return rules;
+  void onTick() {
+    tell(new HintBuffers.TickDue());
   }
 
-  RangeRepairs rangeRepairs() {
-    return rangeRepairs;
+  void tell(HintBuffers.Command command) {
+    isReading = true;
+    buffers.tell(command);
+    isReading = false;
+    read();
   }
 
-  ClusterView view() {
-    return new ClusterView(process.cluster().scenario().ring(), process.reachable());
+  /** A request has had all its immediate effects when the call returns. */
+  void receive(HintProtocol.Command command) {
+    if (command instanceof HintProtocol.StoreHint) world.count(Event.HINTS, 1);
+    world.observers.serveHints(process, command, it -> tell(new HintBuffers.Asked(it)));
   }
 
-  /** Stores a hint for a target. */
-  void store(StoreHint store, Runnable stored, Consumer<Reason> refused) {
-    process.clock().observe(store.siblings().latestTime());
-    if (process.replica().isExpired(store.deadlineMillis())) {
-      refused.accept(Reason.DEADLINE_PASSED);
-      return;
+  private void read() {
+    if (isReading) return;
+    isReading = true;
+    while (!mail.isEmpty()) mail.remove().run();
+    isReading = false;
+    disk.commitLater();
+  }
+
+  /** In a busy scenario, most requests for a slice are lost and repeated. */
+  private void onAdmission(Admission.Command command) {
+    var ask = (Admission.Ask) command;
+    if (!world.scenario.isBusy || !world.hasFaults() || world.random.chance(50))
+      process.askForSlice(ask.kind(), ask.replyTo()::tell);
+  }
+
+  @Override
+  public void reportDamage(StoreDamagedException damage) {
+    throw new AssertionError(damage);
+  }
+
+  @Override
+  public void reportRemoval(StoreDamagedException damage) {
+    throw new AssertionError(damage);
+  }
+
+  private final class Mailbox<M> implements HintHost<M> {
+
+    private final ActorRef<M> self = new ReplyTo<>(this::add);
+    private Consumer<M> actor = message -> {};
+
+    ActorRef<M> start(Function<HintHost<M>, Behavior<M>> behavior) {
+      actor = LentContext.start(behavior.apply(this));
+      return self;
     }
-    HintKey position = new HintKey(store.target(), process.cluster().itemOf(store.key()).number());
-    change(
-        position,
-        store.durability(),
-        rules.merge(hint(position), store.siblings(), store.policy(), now()),
-        after -> stored,
-        refused);
-  }
 
-  /** Creates a version as a hint for a target. */
-  void createVersion(CreateHintedVersion create, Replica.Creation result) {
-    process.clock().observe(create.identity().time());
-    if (process.replica().isExpired(create.deadlineMillis())) {
-      result.refused(Reason.DEADLINE_PASSED);
-      return;
+    private void add(M message) {
+      if (!isReading && mail.isEmpty()) process.enqueue(Hints.this::read);
+      mail.add(() -> actor.accept(message));
     }
-    Item item = process.cluster().itemOf(create.key());
-    HintKey position = new HintKey(create.target(), item.number());
-    Hint before = hint(position);
-    VersionSource source =
-        process
-            .replica()
-            .source(create.identity(), before.record(), process.machine().hintIncarnation());
-    Decision decision =
-        rules.createVersion(before, create.seen(), create.payload(), create.policy(), source);
-    if (decision instanceof Decision.AskForLaterTime later) {
-      result.laterVersionFound(later.stored());
-      return;
-    }
-    change(
-        position,
-        create.durability(),
-        decision,
-        after -> {
-          process
-              .replica()
-              .recordVersion(
-                  item, create.payload(), create.seen(), source, before.record(), after.record());
-          return () -> result.created(after.record().siblings());
-        },
-        result::refused);
-  }
-
-  private Hint hint(HintKey position) {
-    return disk().seen().getOrDefault(position, HintRules.empty(now()));
-  }
-
-  private void change(
-      HintKey position,
-      Durability durability,
-      Decision decision,
-      Function<Hint, Runnable> done,
-      Consumer<Reason> refused) {
-    if (decision instanceof Decision.Refuse refusal) {
-      refused.accept(refusal.reason());
-      return;
-    }
-    Hint after = ((Decision.Store) decision).hint();
-    if (!hasRoom(position, after)) {
-      refused.accept(Reason.HINTS_FULL);
-      return;
-    }
-    if (disk().refusal().isPresent()) {
-      refused.accept(Replica.reason(disk().refusal().get()));
-      return;
-    }
-    delivery(position.target()).onStored(after.sinceMillis());
-    Runnable stored = done.apply(after);
-    process.note(
-        item(position),
-        "stores a hint for",
-        position.target(),
-        process.oracleOf(item(position)).numbersOf(after.record().siblings()));
-    process
-        .replica()
-        .acknowledging(stored, refused, it -> disk().put(position, after, durability, it));
-  }
-
-  private boolean hasRoom(HintKey position, Hint after) {
-    long bytes = HintRules.bytesOf(item(position).key(), after);
-    for (Map.Entry<HintKey, Hint> each : disk().seen().entrySet()) {
-      if (!each.getKey().equals(position))
-        bytes += HintRules.bytesOf(item(each.getKey()).key(), each.getValue());
-    }
-    boolean hasRoom = bytes <= rules.settings().bytesLimit();
-    if (!hasRoom) process.note(item(position), "has no room for hints for", position.target());
-    return hasRoom;
-  }
-
-  /** Returns the versions of all hints for a key. */
-  void find(Item item, long deadline, Replica.FoundListener found, Consumer<Reason> refused) {
-    if (process.replica().isExpired(deadline)) refused.accept(Reason.DEADLINE_PASSED);
-    else found.found(process.machine().hinted(item), false);
-  }
-
-  /**
-   * Returns the number of hints for a partition, including those whose deletion is not on disk yet.
-   */
-  void count(int partition, long deadline, LongConsumer callback) {
-    if (process.replica().isExpired(deadline)) return;
-    Set<HintKey> positions = new HashSet<>(disk().seen().keySet());
-    positions.addAll(disk().written().keySet());
-    long count =
-        positions.stream().filter(position -> item(position).partition() == partition).count();
-    callback.accept(process.has(PlantedFault.REAP_WITH_HINTS_OUTSTANDING) ? 0 : count);
-  }
-
-  /**
-   * Deletes a hint with a sync after a replica has stored its versions, so that a power failure
-   * does not restore it.
-   */
-  void remove(HintKey position) {
-    process.note(item(position), "deletes a hint for", position.target());
-    Hint gone = hint(position);
-    process.cluster().oracle().hintRemoved(item(position), gone.record().siblings());
-    disk().delete(position, Durability.SYNC, NoListener.INSTANCE);
-  }
-
-  Item item(HintKey position) {
-    return process.cluster().scenario().items().get(position.item());
-  }
-
-  Disk<HintKey, Hint> disk() {
-    return process.machine().hints();
-  }
-
-  private Delivery delivery(NodeId target) {
-    return deliveries.computeIfAbsent(target, any -> new Delivery(process, this, target));
-  }
-
-  private long now() {
-    return process.machine().wallMillis();
-  }
-
-  /** The listener of writes whose result is not needed. */
-  enum NoListener implements WriteListener {
-    INSTANCE;
 
     @Override
-    public void stored() {}
+    public ActorRef<M> self() {
+      return self;
+    }
 
     @Override
-    public void failed(WriteFailure why) {}
+    @SuppressWarnings("unchecked")
+    public <T> ActorRef<T> adapter(Class<T> type, Function<T, M> wrap) {
+      if (type == Reply.class)
+        return (ActorRef<T>) process.replyTo(reply -> add(wrap.apply((T) reply)));
+      return new ReplyTo<>(message -> add(wrap.apply(message)));
+    }
+
+    @Override
+    public <C> ActorRef<C> startBuffer(Function<HintHost<C>, Behavior<C>> behavior) {
+      return new Mailbox<C>().start(behavior);
+    }
+
+    @Override
+    public <T> ActorRef<T> startReceiver(Consumer<T> receiver) {
+      return new ReplyTo<>(
+          it -> process.carry(((HintProtocol.RangeRepaired) it).from(), () -> receiver.accept(it)));
+    }
+
+    @Override
+    public void stop(ActorRef<?> receiver) {}
+
+    @Override
+    public void send(NodeId to, Peers peers, VnodeProtocol.Merge merge) {
+      process.send(to, merge);
+    }
+
+    @Override
+    public void send(NodeId to, Peers peers, HintProtocol.RepairRange repair) {
+      world.count(Event.RANGE_REPAIRS, to);
+      process.send(to, there -> there.repair.sessions.onRepairRange(repair));
+    }
+
+    @Override
+    public long steadyMillis() {
+      return world.now();
+    }
+
+    @Override
+    public double chance() {
+      return world.random.random().nextDouble();
+    }
   }
 }

@@ -1,202 +1,101 @@
 package io.gramme.simulation;
 
-import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Ballots;
+import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
-import io.gramme.core.model.NodeId;
-import io.gramme.replica.hints.HintProtocol;
-import io.gramme.replica.hints.RangeRepairPlan.Range;
+import io.gramme.core.merkle.LeafEntry;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.Stage;
+import io.gramme.replica.vnode.MaintenanceProtocol;
+import io.gramme.replica.vnode.TransferProtocol;
 import io.gramme.replica.vnode.VnodeProtocol;
-import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
-import io.gramme.replica.vnode.VnodeProtocol.Reply;
-import io.gramme.request.coordination.CoordinationProtocol.ForwardedWrite;
-import io.gramme.request.coordination.CoordinationProtocol.WriteAnswered;
-import io.gramme.request.coordination.Transport;
-import java.util.function.Consumer;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
-import org.apache.pekko.actor.typed.ActorRef;
+import io.gramme.replica.vnode.VnodeProtocol.Command;
+import io.gramme.replica.vnode.VoteProtocol;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
-/**
- * Carries the real messages of one process's requests over the simulated network, to the simulated
- * vnodes and hint buffers. The refs are only addresses: nothing is sent to them.
- */
-final class Messages implements Transport {
+/** Messages, records and rings as lines of a trace. */
+public final class Messages {
 
-  static final ActorRef<Reply> REPLIES = TestInbox.<Reply>create().getRef();
-  private static final ActorRef<Reply> IGNORED = TestInbox.<Reply>create().getRef();
+  private Messages() {}
 
-  private final NodeProcess process;
-  private final ActorRef<WriteAnswered> forwardAnswers = TestInbox.<WriteAnswered>create().getRef();
-
-  Messages(NodeProcess process) {
-    this.process = process;
-    process.cluster().register(forwardAnswers, process);
-  }
-
-  @Override
-  public void sendToVnode(NodeId node, VnodeProtocol.Command command) {
-    sendToStore(
-        node,
-        there -> {
-          var response = new Response(there, command.request(), command.replyTo());
-          if (command instanceof VnodeProtocol.Get get) get(there, get, response);
-          else if (command instanceof VnodeProtocol.Merge merge) merge(there, merge, response);
-          else there.replica().createVersion((VnodeProtocol.CreateVersion) command, response);
-        });
-  }
-
-  private void get(NodeProcess there, VnodeProtocol.Get get, Response response) {
-    Item item = process.cluster().itemOf(get.key());
-    there
-        .replica()
-        .get(
-            item,
-            get.deadlineMillis(),
-            (found, isVerified) -> {
-              if (get.acceptsDigestOf(found)) response.digest(item, found);
-              else response.found(item, found, isVerified);
-            },
-            response::refused);
-  }
-
-  private void merge(NodeProcess there, VnodeProtocol.Merge merge, Response response) {
-    Siblings all = merge.siblings();
-    boolean drops =
-        process.has(PlantedFault.READ_DROPS_A_SIBLING) && merge.cause() == MergeCause.READ_REPAIR;
-    there
-        .replica()
-        .merge(
-            process.cluster().itemOf(merge.key()),
-            drops && all.size() > 1 ? Siblings.of(all.versions().get(all.size() - 1)) : all,
-            merge.policy(),
-            merge.cause(),
-            merge.durability(),
-            merge.deadlineMillis(),
-            response::stored,
-            response::refused);
-  }
-
-  @Override
-  public void sendToHints(NodeId node, HintProtocol.Command command) {
-    sendToStore(
-        node,
-        there -> {
-          if (command instanceof HintProtocol.StoreHint store) storeHint(there, store);
-          else if (command instanceof HintProtocol.GetHints get) getHints(there, get);
-          else if (command instanceof HintProtocol.RequireRepair repair)
-            there.hints().rangeRepairs().onMissed(new Range(repair.target(), repair.partition()));
-          else createHintedVersion(there, (HintProtocol.CreateHintedVersion) command);
-        });
-  }
-
-  private void storeHint(NodeProcess there, HintProtocol.StoreHint store) {
-    var response = new Response(there, store.request(), store.replyTo());
-    there.hints().store(store, response::stored, response::refused);
-  }
-
-  private void getHints(NodeProcess there, HintProtocol.GetHints get) {
-    var response = new Response(there, get.request(), get.replyTo());
-    Item item = process.cluster().itemOf(get.key());
-    there
-        .hints()
-        .find(
-            item,
-            get.deadlineMillis(),
-            (found, isVerified) -> response.found(item, found, isVerified),
-            response::refused);
-  }
-
-  private void createHintedVersion(NodeProcess there, HintProtocol.CreateHintedVersion create) {
-    var response = new Response(there, create.request(), create.replyTo());
-    there.hints().createVersion(create, response);
-  }
-
-  private void sendToStore(NodeId node, Consumer<NodeProcess> message) {
-    process.send(
-        node, there -> there.cluster().stalls().stepOfVnode(there, () -> message.accept(there)));
-  }
-
-  /** Pekko never repeats a message. Increments and the correction of a time rely on that. */
-  @Override
-  public void forward(NodeId node, ForwardedWrite write) {
-    Item item = process.cluster().itemOf(write.plan().key());
-    process.note(item, "forwards to", node);
-    Consumer<NodeProcess> message =
-        there -> {
-          there.note(item, "receives a write from", process.id());
-          there.step(() -> there.requests().onForwardedWrite(write));
-        };
-    process.sendOnce(node, message);
-  }
-
-  @Override
-  public void answer(ForwardedWrite write, WriteAnswered answer) {
-    process.onOutcome(write.plan(), answer.outcome());
-    NodeProcess asker = process.cluster().processAt(write.replyTo());
-    process.answer(asker, () -> asker.requests().onForwardAnswered(answer));
-  }
-
-  @Override
-  public ActorRef<Reply> replies() {
-    return REPLIES;
-  }
-
-  @Override
-  public ActorRef<Reply> ignoredReplies() {
-    return IGNORED;
-  }
-
-  @Override
-  public ActorRef<WriteAnswered> forwardAnswers() {
-    return forwardAnswers;
-  }
-
-  /** The response of a process to one message of this one. */
-  private final class Response implements Replica.Creation {
-
-    private final NodeProcess there;
-    private final long request;
-    private final ActorRef<Reply> replyTo;
-
-    Response(NodeProcess there, long request, ActorRef<Reply> replyTo) {
-      this.there = there;
-      this.request = request;
-      this.replyTo = replyTo;
+  /** Records a command, unless it recurs without a cause or only reads. */
+  static void note(Machine at, Command command) {
+    if (command instanceof VoteProtocol.Prepare it) {
+      note(at, it.key(), () -> "Prepare(%d), stamp %d".formatted(it.ballot(), it.stamp()));
+    } else if (command instanceof VoteProtocol.Accept it) {
+      note(
+          at,
+          it.key(),
+          () -> "Accept(%s), stamp %d".formatted(proposal(Siblings.of(it.proposal())), it.stamp()));
+    } else if (command instanceof VnodeProtocol.Merge it) {
+      note(
+          at,
+          it.key(),
+          () -> "Merge(%s) for %s".formatted(text(it.siblings(), it.policy()), it.cause()));
+    } else if (command instanceof VnodeProtocol.CreateVersion it) {
+      note(at, it.key(), () -> "CreateVersion, N=" + it.policy().replicas());
+    } else if (command instanceof MaintenanceProtocol.SyncMatching it) {
+      note(at, it.entries(), command);
+    } else if (command instanceof MaintenanceProtocol.ReapTombstones it) {
+      note(at, it.entries(), command);
+    } else if (command instanceof TransferProtocol.CleanUpRecords it) {
+      note(at, it.entries(), command);
+    } else if (command instanceof VoteProtocol.Enrol || command instanceof TransferProtocol.Fence) {
+      at.world.note(
+          () ->
+              "%s receives %s for partition %d"
+                  .formatted(at.id, command.getClass().getSimpleName(), command.partition()));
     }
+  }
 
-    void found(Item item, Siblings found, boolean isVerified) {
-      there.note(item, "returns", there.oracleOf(item).numbersOf(found));
-      var policy = there.replica().record(item).policy();
-      send(new VnodeProtocol.KeyRead(request, there.id(), found, policy, isVerified));
-    }
+  private static void note(Machine at, List<LeafEntry> entries, Command command) {
+    for (LeafEntry entry : entries) note(at, entry.key(), command.getClass()::getSimpleName);
+  }
 
-    void digest(Item item, Siblings found) {
-      there.note(item, "returns a digest of", there.oracleOf(item).numbersOf(found));
-      long digest = VnodeProtocol.DigestRead.of(item.key(), found);
-      send(new VnodeProtocol.DigestRead(request, there.id(), digest, found.dataBytes()));
-    }
+  private static void note(Machine at, Key key, Supplier<String> text) {
+    at.world.note(key, () -> at.id + " receives " + text.get());
+  }
 
-    @Override
-    public void created(Siblings siblings) {
-      send(new VnodeProtocol.VersionCreated(request, there.id(), siblings));
-    }
+  static String text(Ring ring) {
+    return "ring %d, %s"
+        .formatted(
+            ring.version().epoch(),
+            IntStream.range(0, ring.partitions()).mapToObj(it -> text(ring, it)).toList());
+  }
 
-    void stored() {
-      send(new VnodeProtocol.Stored(request, there.id()));
-    }
+  private static String text(Ring ring, int partition) {
+    Stage stage = ring.stage(partition);
+    String origin = stage == Stage.SETTLED ? "" : stage + " " + ring.originList(partition) + " to ";
+    return origin + ring.targetList(partition);
+  }
 
-    @Override
-    public void laterVersionFound(HybridTime time) {
-      send(new VnodeProtocol.LaterVersionFound(request, there.id(), time));
-    }
+  /** The values that a GET shows. */
+  public static Set<String> valuesOf(Siblings siblings) {
+    Set<String> texts = new TreeSet<>();
+    siblings
+        .distinct()
+        .values()
+        .forEach(
+            it -> texts.add(it.payload() instanceof Value value ? value.data().text() : "a state"));
+    return texts;
+  }
 
-    @Override
-    public void refused(Reason why) {
-      send(new VnodeProtocol.Refused(request, there.id(), why));
-    }
+  /** The version of a consistent key. */
+  public static String proposal(Siblings siblings) {
+    if (siblings.isEmpty()) return "no record";
+    return "%s of revision %d in ballot %d"
+        .formatted(valuesOf(siblings), Ballots.revisionOf(siblings), Ballots.ballotOf(siblings));
+  }
 
-    private void send(Reply reply) {
-      if (replyTo.equals(REPLIES)) there.answer(process, () -> process.requests().onReplied(reply));
-    }
+  private static String text(Siblings siblings, ReplicationPolicy policy) {
+    return policy.isConsistent()
+        ? proposal(siblings)
+        : valuesOf(siblings) + ", N=" + policy.replicas();
   }
 }

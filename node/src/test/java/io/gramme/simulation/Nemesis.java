@@ -1,224 +1,251 @@
 package io.gramme.simulation;
 
 import io.gramme.core.model.NodeId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Collectors;
 
-/** Injects faults at random times and ends them after a while. */
-final class Nemesis {
+/** Injects the faults of a scenario at random times, and ends them. */
+public final class Nemesis {
 
-  /** The kinds of faults. */
-  enum Kind {
-    HALVES,
-    BRIDGE,
-    ONE_WAY,
-    ALONE,
-    STORM,
-    PAUSE,
-    KILL,
-    POWER,
-    STOP,
-    WIPE,
-    SKEW,
-    FULL,
-    FAILING,
-    SLOW,
-    BLINK,
-    JUMP,
-    MOVE,
-    OLD_DISK,
-    STALL
-  }
-
-  /** The largest error of a clock. Two clocks differ by up to twice as much. */
-  static final int MAX_SKEW_MILLIS = 1_500;
-
-  private static final int MIN_PAUSE_MILLIS = 300;
-  private static final int MAX_PAUSE_MILLIS = 5_000;
-  private static final int MAX_DURATION_MILLIS = 12_000;
-  private static final int LONG_CUT_MILLIS = 40_000;
+  private static final int LONG_SPLIT_MILLIS = 40_000;
   private static final long JUMP_MILLIS = 7_200_000;
+  private static final int VERSIONS_WITHOUT_INDEXES_PER_MILLE = 400;
 
-  /** The time in which a moved node asks all seeds. */
-  private static final long SEARCH_MILLIS = 10_000;
-
-  private final Cluster cluster;
+  private final World world;
+  private final Scenario scenario;
   private final RandomSource random;
-  private boolean isOver;
+  private final List<Fault> faults;
+  private boolean isActive;
 
-  /** The time at which a fault last began or ended. */
-  private long lastChangeMillis;
-
-  /** The same without wrong suspicions. */
-  private long lastHarmMillis;
-
-  /** The end of a split that outlasts the grace of tombstones. No other split replaces it. */
-  private long longCutEndMillis;
+  /**
+   * The end of a split that outlasts the grace period of tombstones. No other split replaces it.
+   */
+  private long longSplitEndMillis;
 
   private int moves;
 
-  Nemesis(Cluster cluster, RandomSource random) {
-    this.cluster = cluster;
-    this.random = random;
+  Nemesis(World world) {
+    this.world = world;
+    this.scenario = world.scenario;
+    this.random = world.random;
+    this.faults = List.copyOf(scenario.faults);
   }
 
-  /** When something last became worse or better. */
-  long lastChangeMillis() {
-    return Math.max(lastChangeMillis, cluster.stalls().lastEndMillis());
-  }
-
-  /** When something last became worse or better, except that a node was wrongly suspected. */
-  long lastHarmMillis() {
-    return Math.max(lastHarmMillis, cluster.stalls().lastEndMillis());
+  boolean isActive() {
+    return isActive;
   }
 
   void begin() {
-    if (cluster.scenario().kinds().isEmpty()) return;
-    cluster.timeline().after(random.between(MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS), this::injectNext);
+    isActive = true;
+    world.network.setConditions(scenario.network);
+    if (faults.contains(Fault.CHANGE_MEMBERS)) world.operator.keepChangingMembers();
+    next();
   }
 
-  private void injectNext() {
-    if (isOver) return;
-    inject(random.any(cluster.scenario().kinds()));
-    begin();
-  }
-
-  private void inject(Kind kind) {
-    lastChangeMillis = cluster.timeline().nowMillis();
-    if (kind != Kind.BLINK) lastHarmMillis = lastChangeMillis;
-    Machine machine = cluster.machine(random.any(cluster.scenario().nodes()));
-    switch (kind) {
-      case HALVES, BRIDGE, ONE_WAY, ALONE -> cut(kind, machine);
-      case STORM -> {
-        cluster.network().setConditions(cluster.scenario().badConditions());
-        later(() -> cluster.network().setConditions(Network.Conditions.GOOD));
-      }
-      case BLINK -> {
-        NodeId peer = random.any(cluster.scenario().nodes());
-        machine.deliver(process -> process.peerView().lose(peer));
-      }
-      case JUMP -> {
-        long millis = random.chance(500) ? JUMP_MILLIS : -JUMP_MILLIS;
-        List<Machine> all = random.chance(300) ? List.copyOf(cluster.machines()) : List.of(machine);
-        all.forEach(each -> each.jump(millis));
-        later(() -> all.forEach(each -> each.jump(0)));
-      }
-      case STALL ->
-          cluster.stalls().allowFor(random.between(MIN_PAUSE_MILLIS, MAX_DURATION_MILLIS));
-      case MOVE -> move();
-      case OLD_DISK -> machine.exchangeDisk();
-      case SKEW -> machine.skew(random.between(-MAX_SKEW_MILLIS, MAX_SKEW_MILLIS));
-      case FULL -> {
-        machine.fill(true);
-        later(() -> machine.fill(false));
-      }
-      case FAILING -> {
-        machine.failBatches(random.between(50, 600));
-        later(() -> machine.failBatches(0));
-      }
-      case SLOW -> {
-        machine.slowDown(random.between(50, 1_500));
-        later(() -> machine.slowDown(Disk.USUAL_MILLIS));
-      }
-      default -> stop(kind, machine);
+  /** Ends all faults and starts all nodes. Pauses and suspicions end by themselves. */
+  void end() {
+    world.note(() -> "the faults end");
+    isActive = false;
+    world.stalls.allowFor(0);
+    world.network.setConditions(Network.Conditions.GOOD);
+    world.network.heal();
+    world.disturbances.add();
+    for (Machine machine : world.members.all()) {
+      machine.hardware.repair();
+      machine.clock.correct();
+      machine.start();
     }
+  }
+
+  private void next() {
+    if (faults.isEmpty()) return;
+    world.timeline.after(
+        random.below(2 * scenario.faultEveryMillis),
+        () -> {
+          if (!isActive) return;
+          Machine machine = world.members.anyParticipant();
+          if (faults.contains(Fault.RESTORE) && random.chance(300)) machine.disks.backUp();
+          strike(machine);
+          next();
+        });
+  }
+
+  /** Injects any fault of the scenario now. */
+  public void strike(Machine machine) {
+    if (isActive && !faults.isEmpty()) inject(random.any(faults), machine);
+  }
+
+  private void inject(Fault fault, Machine machine) {
+    Hardware hardware = machine.hardware;
+    switch (fault) {
+      case KILL -> machine.crash(false, millis());
+      case LOSE_POWER -> machine.crash(true, millis());
+      case BLACK_OUT -> world.members.all().forEach(each -> each.crash(true, random.below(200)));
+      case STOP -> stop(machine);
+      case PAUSE -> machine.deliver(it -> it.pause(millis()));
+      case STALL -> world.stalls.allowFor(millis());
+      case SPLIT -> split(machine);
+      case ISOLATE -> cut(List.of(machine), List.of(), false);
+      case STORM ->
+          during(fault, machine, () -> world.network.setConditions(scenario.storm), this::endStorm);
+      case SUSPECT -> suspect(machine);
+      case DISTRUST -> distrust(machine);
+      case WIPE -> lose(machine.disks::wipe);
+      case DAMAGE -> lose(machine.disks::damage);
+      case RESTORE -> lose(machine.disks::restore);
+      case OLD_DISK -> lose(machine.disks::exchange);
+      case FULL_DISK -> fill(machine);
+      case FAILING_DISK ->
+          during(
+              fault,
+              machine,
+              () -> hardware.failuresPerMille = random.between(50, 600),
+              () -> hardware.failuresPerMille = 0);
+      case SLOW_DISK ->
+          during(
+              fault,
+              machine,
+              () -> hardware.slowMillis = random.between(50, 1_500),
+              () -> hardware.slowMillis = 0);
+      case SKEW_CLOCK -> skewClock(machine);
+      case JUMP_CLOCK -> jumpClocks(machine);
+      case MOVE -> move();
+      case CHANGE_MEMBERS -> world.operator.changeMembers();
+      case DELAY_GOSSIP -> machine.journal.ignoreGossip(random.between(1_000, 15_000));
+      case CHANGE_N_VAL, RESTART_FEED -> world.kinds.forEach(it -> it.inject(fault, machine));
+    }
+  }
+
+  private void during(Fault fault, Machine machine, Runnable begin, Runnable end) {
+    world.note(() -> machine.id + ": " + World.label(fault) + " begins");
+    world.disturbances.add();
+    begin.run();
+    world.timeline.after(
+        millis(),
+        () -> {
+          world.note(() -> machine.id + ": " + World.label(fault) + " ends");
+          world.disturbances.add();
+          end.run();
+        });
+  }
+
+  private void endStorm() {
+    if (isActive) world.network.setConditions(scenario.network);
+  }
+
+  private void fill(Machine machine) {
+    world.count(Event.FULL_DISKS, 1);
+    during(
+        Fault.FULL_DISK,
+        machine,
+        () -> machine.hardware.isFull = true,
+        () -> machine.hardware.isFull = false);
+  }
+
+  private void stop(Machine machine) {
+    if (machine.process().isEmpty()) return;
+    machine.stop();
+    if (random.chance(VERSIONS_WITHOUT_INDEXES_PER_MILLE)) machine.disks.runVersionWithoutIndexes();
+    world.timeline.after(millis(), machine::start);
+  }
+
+  private void split(Machine machine) {
+    List<Machine> all = random.shuffled(world.members.inService());
+    List<Machine> side =
+        random.chance(400) || all.size() == 1
+            ? List.of(machine)
+            : all.subList(0, random.between(1, all.size() - 1));
+    cut(side, random.chance(200) ? List.of(random.any(all)) : List.of(), random.chance(250));
+  }
+
+  private void cut(List<Machine> side, List<Machine> bridges, boolean isOneWay) {
+    if (world.now() < longSplitEndMillis) return;
+    world.count(Event.SPLITS, 1);
+    world.note(
+        () ->
+            "%s are cut off; one way: %s, bridges: %s"
+                .formatted(ids(side), isOneWay, ids(bridges)));
+    world.network.heal();
+    for (Machine inside : side) {
+      for (Machine outside : world.members.all()) {
+        if (side.contains(outside) || bridges.contains(inside) || bridges.contains(outside))
+          continue;
+        world.network.cut(inside.id, outside.id);
+        if (!isOneWay) world.network.cut(outside.id, inside.id);
+      }
+    }
+    int millis = millis();
+    if (random.chance(scenario.longSplitsPerMille)) {
+      millis += LONG_SPLIT_MILLIS;
+      longSplitEndMillis = world.now() + millis;
+    }
+    world.timeline.after(millis, this::heal);
+  }
+
+  private void heal() {
+    if (!isActive || world.now() < longSplitEndMillis) return;
+    world.note(() -> "the network heals");
+    world.network.heal();
+  }
+
+  private void suspect(Machine machine) {
+    NodeId peer = world.members.anyParticipant().id;
+    world.count(Event.FALSE_SUSPICIONS, peer);
+    machine.deliver(it -> it.peers.suspect(peer));
+  }
+
+  private void distrust(Machine machine) {
+    world.count(Event.FALSE_SUSPICIONS, machine.id);
+    int millis = random.between(200, 3_000);
+    for (Machine each : world.members.all())
+      if (random.chance(600)) each.deliver(it -> it.peers.distrust(machine.id, millis));
+  }
+
+  private void lose(Runnable loss) {
+    if (world.members.tolerateLoss()) loss.run();
+  }
+
+  private void skewClock(Machine machine) {
+    if (scenario.maxClockErrorMillis == 0) return;
+    world.count(Event.CLOCK_JUMPS, machine.id);
+    world.disturbances.add();
+    machine.clock.skew();
+  }
+
+  private void jumpClocks(Machine machine) {
+    world.count(Event.CLOCK_JUMPS, 1);
+    long millis = random.chance(500) ? JUMP_MILLIS : -JUMP_MILLIS;
+    List<Machine> all = random.chance(300) ? world.members.inService() : List.of(machine);
+    world.note(() -> "the clocks of " + ids(all) + " jump by " + millis + " ms");
+    during(
+        Fault.JUMP_CLOCK,
+        machine,
+        () -> all.forEach(it -> it.clock.jump(millis)),
+        () -> all.forEach(it -> it.clock.jump(0)));
   }
 
   /** Moves some or all nodes to new addresses, or to each other's. */
   private void move() {
-    List<NodeId> nodes = random.shuffled(cluster.scenario().nodes());
-    List<NodeId> moving =
-        random.chance(500) ? nodes : nodes.subList(0, random.between(1, nodes.size() - 1));
-    List<String> addresses =
-        moving.stream().map(cluster::machine).map(Machine::address).collect(Collectors.toList());
+    List<Machine> all = random.shuffled(world.members.inService());
+    List<Machine> moving = random.chance(500) ? all : all.subList(0, random.between(1, all.size()));
+    List<String> addresses = new ArrayList<>(moving.stream().map(it -> it.address.http()).toList());
     if (random.chance(500)) Collections.rotate(addresses, 1);
     else addresses.replaceAll(address -> address.replaceAll(":.*", ":" + ++moves));
     for (int i = 0; i < moving.size(); i++) {
-      Machine machine = cluster.machine(moving.get(i));
-      machine.move(addresses.get(i));
-      later(machine::start);
+      Machine machine = moving.get(i);
+      machine.stop();
+      machine.address.moveTo(addresses.get(i));
+      world.timeline.after(millis(), machine::start);
     }
   }
 
-  /** Stops a machine, but never the last running one. */
-  private void stop(Kind kind, Machine machine) {
-    long awake = cluster.machines().stream().filter(Machine::isAwake).count();
-    if (awake == 1 && machine.isAwake()) return;
-    switch (kind) {
-      case PAUSE -> machine.pause();
-      case KILL -> machine.crash();
-      case POWER -> machine.losePower();
-      case STOP -> machine.stopCleanly();
-      default -> machine.wipe();
-    }
-    later(machine::resume);
-    later(machine::start);
+  /** The duration of a fault. */
+  public int millis() {
+    return random.between(1, random.any(scenario.faultMillis));
   }
 
-  private void cut(Kind kind, Machine machine) {
-    if (isInLongCut()) return;
-    Network network = cluster.network();
-    network.heal();
-    List<NodeId> nodes = random.shuffled(cluster.scenario().nodes());
-    int middle = random.between(1, nodes.size() - 1);
-    List<NodeId> left = kind == Kind.ALONE ? List.of(machine.id()) : nodes.subList(0, middle);
-    NodeId bridge = random.any(nodes);
-    for (NodeId from : left) {
-      for (NodeId to : nodes) {
-        if (left.contains(to)) continue;
-        if (kind == Kind.BRIDGE && (from.equals(bridge) || to.equals(bridge))) continue;
-        network.cut(from, to);
-        if (kind != Kind.ONE_WAY) network.cut(to, from);
-      }
-    }
-    cluster.trace().note(Trace.EVERYTHING, "the network is cut off:", kind.name(), left.toString());
-    int millis = random.between(MIN_PAUSE_MILLIS, MAX_DURATION_MILLIS);
-    if (cluster.scenario().hasTokens() && random.chance(150)) {
-      millis += LONG_CUT_MILLIS;
-      longCutEndMillis = cluster.timeline().nowMillis() + millis;
-    }
-    after(millis, this::heal);
-  }
-
-  private void heal() {
-    if (!isInLongCut()) cluster.network().heal();
-  }
-
-  private boolean isInLongCut() {
-    return cluster.timeline().nowMillis() < longCutEndMillis;
-  }
-
-  private void later(Runnable end) {
-    after(random.between(MIN_PAUSE_MILLIS, MAX_DURATION_MILLIS), end);
-  }
-
-  private void after(int millis, Runnable end) {
-    cluster
-        .timeline()
-        .after(
-            millis,
-            () -> {
-              lastChangeMillis = cluster.timeline().nowMillis();
-              if (moves > 0) lastChangeMillis += SEARCH_MILLIS;
-              lastHarmMillis = lastChangeMillis;
-              end.run();
-            });
-  }
-
-  /** Ends all faults and starts all nodes. */
-  void end() {
-    isOver = true;
-    cluster.trace().note(Trace.EVERYTHING, "all faults end");
-    cluster.stalls().allowFor(0);
-    cluster.network().heal();
-    cluster.network().setConditions(Network.Conditions.GOOD);
-    for (Machine machine : cluster.machines()) {
-      machine.fill(false);
-      machine.failBatches(0);
-      machine.slowDown(Disk.USUAL_MILLIS);
-      machine.resume();
-      machine.start();
-    }
+  private static List<NodeId> ids(List<Machine> machines) {
+    return machines.stream().map(it -> it.id).toList();
   }
 }

@@ -20,7 +20,7 @@ public final class Network {
   public record Conditions(int lossPerMille, int doublePerMille, int latePerMille, int lateMillis) {
     public static final Conditions GOOD = new Conditions(0, 0, 0, 0);
 
-    boolean losesNothing() {
+    public boolean losesNothing() {
       return lossPerMille == 0;
     }
   }
@@ -33,6 +33,7 @@ public final class Network {
   private final RandomSource random;
   private final Set<Link> cut = new HashSet<>();
   private Conditions conditions = Conditions.GOOD;
+  private long lastChangeMillis;
 
   public Network(Timeline timeline, RandomSource random) {
     this.timeline = timeline;
@@ -72,7 +73,7 @@ public final class Network {
   }
 
   boolean carries(NodeId from, NodeId to) {
-    return from.equals(to) || !cut.contains(new Link(from, to));
+    return cut.isEmpty() || from.equals(to) || !cut.contains(new Link(from, to));
   }
 
   /** Whether both nodes can send to each other. */
@@ -81,22 +82,29 @@ public final class Network {
   }
 
   public void cut(NodeId from, NodeId to) {
-    if (!from.equals(to)) cut.add(new Link(from, to));
+    if (!from.equals(to) && cut.add(new Link(from, to))) lastChangeMillis = timeline.nowMillis();
   }
 
   public void heal() {
+    if (!cut.isEmpty()) lastChangeMillis = timeline.nowMillis();
     cut.clear();
   }
 
-  boolean isWhole() {
+  public boolean isWhole() {
     return cut.isEmpty();
   }
 
-  Conditions conditions() {
+  public Conditions conditions() {
     return conditions;
   }
 
   public void setConditions(Conditions next) {
+    if (!next.equals(conditions)) lastChangeMillis = timeline.nowMillis();
     conditions = next;
+  }
+
+  /** When the network last became worse or better. */
+  long lastChangeMillis() {
+    return lastChangeMillis;
   }
 }

@@ -1,264 +1,252 @@
 package io.gramme.simulation;
 
 import io.gramme.core.causality.HybridClock;
-import io.gramme.core.causality.LocalRecord;
-import io.gramme.core.model.Durability;
-import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
-import io.gramme.repair.antientropy.RunningSessions;
-import io.gramme.replica.vnode.RecordRules;
-import io.gramme.request.coordination.Coordinators;
-import io.gramme.request.coordination.ReadOutcome;
-import io.gramme.request.coordination.ReadPlan;
-import io.gramme.request.coordination.RunningRequests;
-import io.gramme.request.coordination.WriteOutcome;
-import io.gramme.request.coordination.WritePlan;
+import io.gramme.core.ring.Ring;
+import io.gramme.platform.admission.Admission;
+import io.gramme.platform.admission.WorkKind;
+import io.gramme.platform.stats.NodeStats;
+import io.gramme.repair.ReplyTo;
+import io.gramme.repair.antientropy.LateRecords;
+import io.gramme.replica.hints.HintBuffers;
+import io.gramme.replica.vnode.MaintenanceProtocol;
+import io.gramme.replica.vnode.ThisNode;
+import io.gramme.replica.vnode.TransferProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.Command;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
 
-/** One process of a node, with all state that is lost when it ends. */
-final class NodeProcess {
+/** One start of a node: its mailbox, its timers, and the wiring of its parts. */
+public final class NodeProcess {
+
+  /** No decision depends on statistics, so all processes share them. */
+  private static final NodeStats STATS = new NodeStats(0, Duration.ofDays(1));
 
   private static final long MAX_CLOCK_DRIFT_MILLIS = 60_000;
-  private static final long CLOCK_MILLIS = 1_000;
-  private static final long EXPIRY_MILLIS = 2_000;
-  private static final long EXPIRY_MARGIN_MILLIS = 60_000;
-  private static final int MAX_SLICE_PAUSE_MILLIS = 50;
+  private static final Duration SECOND = Duration.ofSeconds(1);
 
-  private final Machine machine;
-  private final Cluster cluster;
-  private final RandomSource random;
-  private final HybridClock clock;
-  private final RecordRules rules;
-  private final Replica replica;
-  private final PeerView peerView;
-  private final Trees trees;
-  private final Hints hints;
-  private final Sessions comparisons;
-  private final Reaper reaper;
-  private final Properties properties;
-  private final Requests requests;
+  public final Machine machine;
+  public final World world;
+  public final ThisNode node;
+  public final PeerView peers;
+  public final Replica replica;
+  public final Hints hints;
 
-  NodeProcess(Machine machine, Cluster cluster, RandomSource random) {
+  final LateRecords lateRecords;
+  final Requests requests;
+  final Repair repair;
+
+  private final Voting voting;
+  final Reaper reaper;
+  private final Moves moves;
+  private final Scans scans;
+
+  private final List<Runnable> pausedMessages = new ArrayList<>();
+  private final List<Runnable> pausedTimers = new ArrayList<>();
+  private boolean isPaused;
+  private boolean hasEnded;
+
+  NodeProcess(Machine machine) {
     this.machine = machine;
-    this.cluster = cluster;
-    this.random = random;
-    this.clock = new HybridClock(machine::wallMillis, MAX_CLOCK_DRIFT_MILLIS);
-    this.rules = cluster.scenario().rules();
-    this.replica = new Replica(this, rules);
-    this.peerView = new PeerView(this);
-    this.trees = new Trees(this);
-    this.hints = new Hints(this);
-    this.comparisons = new Sessions(this);
-    this.reaper = new Reaper(this);
-    this.properties = new Properties(this);
+    this.world = machine.world;
+    this.node =
+        new ThisNode(
+            machine.id,
+            new HybridClock(machine::wallMillis, MAX_CLOCK_DRIFT_MILLIS),
+            machine::wallMillis,
+            Scenario.CLOCK_TOLERANCE_MILLIS,
+            world.random::bits,
+            STATS);
+    this.peers = new PeerView(this);
+    this.lateRecords = new LateRecords(() -> Optional.of(machine.catalog()));
+    this.replica = new Replica(this);
     this.requests = new Requests(this);
+    this.hints = new Hints(this);
+    this.repair = new Repair(this);
+    this.voting = new Voting(this);
+    this.reaper = new Reaper(this);
+    this.moves = new Moves(this, voting.ref);
+    this.scans = new Scans(this);
   }
 
   void begin() {
-    checkClock();
-    expire();
-    comparisons.begin();
-    hints.begin();
-    reaper.begin();
-    peerView.begin();
-    if (cluster.scenario().changesReplicas()) properties.begin();
-    if (cluster.scenario().hasQueries()) machine.indexes().begin(this);
+    machine.clock.check();
+    replica.onCatalog(machine.catalog());
+    publishRing();
+    repair.onCatalog();
+    every(Duration.ofMillis(PeerView.PROBE_EVERY_MILLIS), peers::probe);
+    every(HintBuffers.TICK, hints::onTick);
+    every(SECOND, this::onSecond);
+    peers.probe();
   }
 
-  private void checkClock() {
-    machine.checkClock();
-    after(CLOCK_MILLIS, this::checkClock);
+  void end() {
+    hasEnded = true;
   }
 
-  /** Replaces expired values by tombstones, as the vnodes do. */
-  private void expire() {
-    after(EXPIRY_MILLIS, this::expire);
-    if (machine.isClockUncertain()) return;
-    for (Item item : cluster.scenario().items()) {
-      StoredReplica slot = machine.slot(item);
-      LocalRecord before = slot.record();
-      LocalRecord after =
-          rules.expire(before, machine.wallMillis() - EXPIRY_MARGIN_MILLIS).record();
-      if (after == before) continue;
-      oracleOf(item).checkExpired(before.siblings(), cluster.trueMillis());
-      slot.put(after, Durability.OS, Hints.NoListener.INSTANCE);
-    }
+  public NodeId id() {
+    return machine.id;
   }
 
-  NodeId id() {
-    return machine.id();
+  boolean isPaused() {
+    return isPaused;
   }
 
-  Machine machine() {
-    return machine;
+  boolean isWriting() {
+    return replica.disk.isBusy() || hints.disk.isBusy();
   }
 
-  Cluster cluster() {
-    return cluster;
+  /** After a pause, responses may come before the timers that would have ended their phase. */
+  public void pause(long millis) {
+    if (isPaused || hasEnded || !world.hasFaults()) return;
+    world.count(Event.PAUSES, id());
+    world.disturbances.addFor(millis);
+    isPaused = true;
+    world.timeline.after(millis, this::resume);
   }
 
-  RandomSource random() {
-    return random;
+  private void resume() {
+    world.note(() -> id() + " continues");
+    isPaused = false;
+    List<Runnable> events = new ArrayList<>(pausedMessages);
+    events.addAll(world.random.chance(500) ? 0 : events.size(), pausedTimers);
+    pausedMessages.clear();
+    pausedTimers.clear();
+    events.forEach(this::receive);
   }
 
-  HybridClock clock() {
-    return clock;
+  /** Runs an event now, or after the pause. */
+  public void receive(Runnable event) {
+    run(event, pausedMessages);
   }
 
-  RecordRules rules() {
-    return rules;
+  /** Runs an event after the current one. */
+  public void enqueue(Runnable event) {
+    world.timeline.after(0, () -> receive(event));
   }
 
-  Replica replica() {
-    return replica;
+  /** Runs a step of a request, perhaps after a stall. */
+  public void step(Runnable step) {
+    world.stalls.step(this, step);
   }
 
-  Trees trees() {
-    return trees;
+  public void after(long millis, Runnable event) {
+    world.timeline.after(millis, () -> run(event, pausedTimers));
   }
 
-  Hints hints() {
-    return hints;
+  /** A timer never fires early. */
+  public void after(Duration delay, Runnable event) {
+    after((delay.toNanos() + 999_999) / 1_000_000, event);
   }
 
-  RunningSessions<?> comparisons() {
-    return comparisons.running();
+  private void every(Duration interval, Runnable event) {
+    long millis = interval.toMillis();
+    after(1 + world.random.below((int) millis), () -> repeat(millis, event));
   }
 
-  Properties properties() {
-    return properties;
+  private void repeat(long millis, Runnable event) {
+    after(millis, () -> repeat(millis, event));
+    event.run();
   }
 
-  /** A copy of the reachable nodes in a fixed order, because rounds store and iterate it. */
-  Set<NodeId> reachable() {
-    return new TreeSet<>(peerView.reachable());
+  private void run(Runnable event, List<Runnable> whilePaused) {
+    if (hasEnded) return;
+    if (isPaused) whilePaused.add(event);
+    else event.run();
   }
 
-  RunningRequests<?> requests() {
-    return requests.running();
+  /** A node that joins compares its disk before it uses a member. */
+  void onRing() {
+    peers.probe();
+    if (!hasEnded) publishRing();
   }
 
-  PeerView peerView() {
-    return peerView;
+  private void publishRing() {
+    Ring ring = machine.ring();
+    replica.onRing(ring);
+    hints.tell(new HintBuffers.RingChanged(ring));
+    voting.onRing(ring);
+    repair.sessions.onRing(ring);
+    reaper.reaps.onRing(ring);
+    moves.onRing(ring);
   }
 
-  KeyHistory oracleOf(Item item) {
-    return cluster.oracle().of(item);
+  void onCatalog() {
+    replica.onCatalog(machine.catalog());
+    repair.onCatalog();
   }
 
-  boolean has(PlantedFault fault) {
-    return cluster.has(fault);
+  void onPeers() {
+    requests.onPeers();
+    hints.tell(new HintBuffers.PeersChanged(peers.peers()));
+    voting.enrolments.onPeers(peers.others());
+    repair.sessions.onPeers(peers.others());
+    reaper.onPeers();
+    moves.onPeers();
   }
 
-  // Requests of clients and other coordinators.
-
-  void read(ReadPlan plan, Duration timeout, Consumer<ReadOutcome> callback) {
-    requests().onRead(new Coordinators.Read(plan, timeout, once(plan.key(), callback)));
+  private void onSecond() {
+    machine.clock.check();
+    machine.journal.gossip();
+    voting.onSecond();
+    repair.onTick();
+    scans.onTick();
+    replica.onTick();
+    reaper.reaps.onTick();
+    moves.onTick();
   }
 
-  void write(WritePlan plan, String fastest, Duration timeout, Consumer<WriteOutcome> callback) {
-    Consumer<WriteOutcome> recorded = outcome -> onOutcome(plan, outcome);
-    requests()
-        .onWrite(
-            new Coordinators.Write(
-                plan, fastest, timeout, once(plan.key(), recorded.andThen(callback))));
+  /** Admission control responds after a pause. While faults happen, it refuses some slices. */
+  void askForSlice(WorkKind kind, Consumer<Admission.Answer> then) {
+    int maxMillis = world.scenario.maxSliceMillis;
+    boolean refuses = maxMillis > 0 && world.hasFaults() && world.random.chance(30);
+    after(
+        world.random.between(0, maxMillis),
+        () -> then.accept(refuses ? new Admission.Refused(kind) : new Admission.Granted(kind)));
   }
 
-  private <T> Consumer<T> once(Key key, Consumer<T> callback) {
-    AtomicBoolean isAnswered = new AtomicBoolean();
-    return outcome -> {
-      if (isAnswered.getAndSet(true))
-        throw oracleOf(cluster.itemOf(key)).broken("a client is answered twice");
-      callback.accept(outcome);
-    };
+  public void send(NodeId to, Command command) {
+    world.observers.onSent(this, to, command);
+    send(to, there -> there.replica.receive(command));
   }
 
-  /** Records the outcome that this process sends to a client or to another coordinator. */
-  void onOutcome(WritePlan plan, WriteOutcome outcome) {
-    if (!(outcome instanceof WriteOutcome.Written written)) return;
-    Item item = cluster.itemOf(plan.key());
-    KeyHistory history = oracleOf(item);
-    int required = Math.min(plan.primaries().size(), item.settings().write());
-    ClientRequest request = history.requests().of(plan.payload());
-    note(item, "acknowledges request", request.number());
-    history.acknowledge(
-        request,
-        written,
-        cluster.oracle().held(history),
-        plan.durability(),
-        required,
-        plan.syncedReplicas());
+  /** A message may reach a later process of its recipient. */
+  public void send(NodeId to, Consumer<NodeProcess> message) {
+    Machine recipient = world.members.get(to);
+    world.network.send(id(), to, () -> recipient.deliver(message));
   }
 
-  void onSuspected(NodeId node) {
-    note(Trace.EVERYTHING, "suspects", node);
-    onReachable();
+  /** Responds to the process that has asked, not to a later one. */
+  void answer(NodeProcess asker, Runnable response) {
+    asker.carry(id(), response);
   }
 
-  void onLost(NodeId node) {
-    note(Trace.EVERYTHING, "has lost", node);
-    requests.onPeersChanged();
+  /** Carries a response from a node to this process. */
+  public void carry(NodeId from, Runnable response) {
+    world.network.send(from, id(), () -> receive(response));
   }
 
-  void onFound(NodeId node) {
-    note(Trace.EVERYTHING, "has found", node);
-    onReachable();
+  /** A ref belongs to one process, so no later one receives the response. */
+  public ActorRef<Reply> replyTo(Consumer<Reply> receiver) {
+    return new ReplyTo<Reply>(
+        genuine -> {
+          count(genuine);
+          Reply reply = world.observers.onResponse(this, genuine);
+          carry(reply.from(), () -> receiver.accept(reply));
+        });
   }
 
-  private void onReachable() {
-    requests.onPeersChanged();
-    comparisons.onReachable();
-    reaper.onReachable();
-  }
-
-  // Actions of this process.
-
-  /** Sends to the process that runs on a node when the message arrives. */
-  void send(NodeId to, Consumer<NodeProcess> message) {
-    cluster.network().send(id(), to, () -> cluster.machine(to).deliver(message));
-  }
-
-  /** Sends a message that must not arrive twice. Pekko never repeats a message. */
-  void sendOnce(NodeId to, Consumer<NodeProcess> message) {
-    cluster.network().sendOnce(id(), to, () -> cluster.machine(to).deliver(message));
-  }
-
-  /** Responds to the process that sent the request, not to a later one. */
-  void answer(NodeProcess asker, Runnable message) {
-    cluster.network().send(id(), asker.id(), () -> asker.machine.deliver(asker, message));
-  }
-
-  /** Runs a step of a request, perhaps after a pause. */
-  void step(Runnable step) {
-    cluster.stalls().step(this, step);
-  }
-
-  /** Admission control responds after a pause, and sometimes refuses the slice. */
-  void askForSlice(Consumer<Boolean> isGranted) {
-    after(random.between(1, MAX_SLICE_PAUSE_MILLIS), () -> isGranted.accept(random.chance(950)));
-  }
-
-  /** Schedules an event in this process. */
-  void after(long millis, Runnable event) {
-    cluster.timeline().after(millis, () -> machine.deliver(this, event));
-  }
-
-  void note(Item item, String what, Object... details) {
-    note(item.number(), what, details);
-  }
-
-  void noteEverywhere(String what, Object... details) {
-    note(Trace.EVERYTHING, what, details);
-  }
-
-  private void note(int item, String what, Object... details) {
-    Object[] all = new Object[details.length + 1];
-    all[0] = id();
-    System.arraycopy(details, 0, all, 1, details.length);
-    cluster.trace().note(item, what, all);
+  private void count(Reply reply) {
+    if (reply instanceof MaintenanceProtocol.TombstonesReaped it)
+      world.count(Event.REAPED_TOMBSTONES, it.count());
+    else if (reply instanceof MaintenanceProtocol.Expired it)
+      world.count(Event.EXPIRED_RECORDS, it.keys());
+    else if (reply instanceof TransferProtocol.RecordsCleanedUp it)
+      world.count(Event.CLEANED_UP_RECORDS, it.count());
   }
 }

@@ -1,48 +1,54 @@
 package io.gramme.simulation;
 
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.buckets.FilledReplicas;
+import io.gramme.cluster.buckets.RaisedReplicas;
 import io.gramme.core.index.Query;
 import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
+import io.gramme.core.ring.Ring;
+import io.gramme.core.ring.RingVersion;
 import io.gramme.replica.vnode.QueryProtocol.FindTerms;
 import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
 import io.gramme.replica.vnode.QueryProtocol.Target;
 import io.gramme.replica.vnode.QueryProtocol.TermSearch;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.request.coordination.Reach;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadPlan;
 import io.gramme.service.query.IndexRound;
 import io.gramme.service.query.Queries;
-import io.gramme.service.query.Queries.Outcome;
-import io.gramme.service.query.Queries.PageRequest;
 import io.gramme.service.query.QueryEffect;
 import io.gramme.service.query.QueryPlan;
+import io.gramme.service.query.QueryPlan.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** A query on a simulated node: one real {@link IndexRound} per page, until the range ends. */
 public final class PagedQuery {
 
-  /** The node of a query. No callback runs before its method has returned. */
-  public interface Host {
-
-    QueryPlan plan();
-
-    long nowMillis();
-
-    /** Sends the commands of one frame to the replicas of a node. */
-    void search(NodeId node, List<FindTerms> commands, Consumer<List<Reply>> replies);
-
-    void read(ReadPlan plan, Duration timeout, Consumer<ReadOutcome> outcome);
-
-    void after(Duration delay, Runnable event);
+  /** Receives the result. */
+  public interface Listener {
 
     /** Receives the entries of all pages. */
     void onComplete(List<TermEntry> results);
 
-    void onFailure(Outcome outcome);
+    void onFailure(Queries.Outcome outcome);
+
+    /** The replicas differ in the entries of a key, so the query reads it. */
+    default void onDisputedEntry() {}
+
+    /** A replica has rejected the ring of the query. */
+    default void onFenced() {}
   }
 
   /**
@@ -53,78 +59,118 @@ public final class PagedQuery {
    */
   public record Request(Query query, int pageEntries, Quorum r, Duration timeout) {}
 
-  private static final Duration REPLICA_TIMEOUT =
-      Duration.ofMillis(Requests.REPLICA_TIMEOUT_MILLIS);
-
-  private final Host host;
+  private final NodeProcess process;
+  private final Machine machine;
+  private final World world;
   private final Request request;
+  private final Listener listener;
   private final List<TermEntry> results = new ArrayList<>();
   private long lastNumber;
 
-  public PagedQuery(Host host, Request request) {
-    this.host = host;
+  public PagedQuery(NodeProcess process, Request request, Listener listener) {
+    this.process = process;
+    this.machine = process.machine;
+    this.world = process.world;
     this.request = request;
+    this.listener = listener;
   }
 
   public void begin() {
     new Page(TermEntry.START).begin();
   }
 
+  private QueryPlan plan() {
+    Bucket bucket = request.query().bucket();
+    BucketCatalog catalog = machine.catalog();
+    Reach reach = process.peers.reach();
+    return new QueryPlan(
+        world.has(PlantedFault.QUERY_PASSES_FENCE)
+            ? Ring.of(
+                machine.ringHistory().stream()
+                    .min(Comparator.comparing(RingVersion::epoch))
+                    .orElseThrow())
+            : machine.ring(),
+        catalog.of(bucket).orElseThrow(),
+        machine.id,
+        node -> {
+          if (reach.reachable().contains(node)) return Standing.REACHABLE;
+          return reach.suspected().contains(node) ? Standing.SUSPECTED : Standing.UNREACHABLE;
+        },
+        catalog.mayHaveNewReplicas(bucket, machine.wallMillis() - RaisedReplicas.FILL_MILLIS),
+        FilledReplicas.count(Scope.of(bucket), catalog, process.repair.sessions.raised()));
+  }
+
   private final class Page implements QueryEffect.Shell {
+
     private final IndexRound round;
+    private final ActorRef<Reply> replies =
+        process.replyTo(reply -> process.step(() -> onReply(reply)));
     private boolean isFinished;
 
     Page(TermEntry after) {
       var page =
-          new PageRequest(
+          new Queries.PageRequest(
               request.query(),
               after,
               request.pageEntries(),
               request.r(),
               request.timeout(),
               Queries.Turn.FIRST);
-      round = new IndexRound(page, host.plan(), REPLICA_TIMEOUT, () -> ++lastNumber);
+      round = new IndexRound(page, plan(), Requests.REPLICA_TIMEOUT, () -> ++lastNumber);
     }
 
     void begin() {
-      apply(round.begin(host.nowMillis()));
+      apply(round.begin(machine.wallMillis()));
+    }
+
+    private void onReply(Reply reply) {
+      if (reply instanceof VnodeProtocol.Refused it && it.why() == Reason.RING_CHANGED)
+        listener.onFenced();
+      apply(round.onReplies(List.of(reply), machine.wallMillis()));
     }
 
     private void apply(List<QueryEffect> effects) {
       for (QueryEffect effect : effects) {
-        if (isFinished) throw new AssertionError("a page has an effect after its end: " + effect);
+        if (isFinished)
+          throw new ViolationException("a page has an effect after its end: " + effect);
         effect.perform(this);
       }
     }
 
     @Override
     public void search(NodeId node, TermSearch search, List<Target> targets, long deadlineMillis) {
-      var frame = new SearchPartitions(search, targets, deadlineMillis, Messages.REPLIES);
-      host.search(
+      List<FindTerms> commands =
+          new SearchPartitions(search, targets, deadlineMillis, replies).commands(replies);
+      process.send(
           node,
-          frame.commands(Messages.REPLIES),
-          replies -> apply(round.onReplies(replies, host.nowMillis())));
+          there -> world.stalls.stepOfVnode(there, () -> commands.forEach(there.replica::receive)));
     }
 
     @Override
     public void read(long number, ReadPlan plan, Duration timeout) {
-      host.read(plan, timeout, outcome -> apply(round.onRead(number, outcome, host.nowMillis())));
+      listener.onDisputedEntry();
+      Consumer<ReadOutcome> then =
+          outcome ->
+              process.enqueue(() -> apply(round.onRead(number, outcome, machine.wallMillis())));
+      if (world.has(PlantedFault.QUERY_DROPS_DISPUTED_ENTRIES))
+        then.accept(new ReadOutcome.NotFound());
+      else new KeyValue(process).read(plan, timeout, then);
     }
 
     @Override
     public void tickAfter(Duration delay) {
-      host.after(delay, () -> apply(round.onTick(host.plan(), host.nowMillis())));
+      process.after(delay, () -> apply(round.onTick(plan(), machine.wallMillis())));
     }
 
     @Override
-    public void finish(Outcome outcome) {
+    public void finish(Queries.Outcome outcome) {
       isFinished = true;
       if (!(outcome instanceof Queries.Page page)) {
-        host.onFailure(outcome);
+        listener.onFailure(outcome);
         return;
       }
       results.addAll(page.entries());
-      if (page.isEnd()) host.onComplete(results);
+      if (page.isEnd()) listener.onComplete(results);
       else new Page(page.entries().get(page.entries().size() - 1)).begin();
     }
   }

@@ -1,126 +1,242 @@
 package io.gramme.simulation;
 
 import io.gramme.cluster.liveness.DiskCheck;
+import io.gramme.cluster.liveness.FormatVersions;
+import io.gramme.cluster.liveness.OwnDisk;
 import io.gramme.cluster.liveness.PeerEndpoints;
+import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.ReapMark;
+import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.request.coordination.Reach;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** One process's view of the reachable peers. It is late and sometimes wrong. */
-final class PeerView {
+/**
+ * A model of the failure detector of one process, behind the product's {@link DiskCheck}. It is
+ * late, and sometimes wrong.
+ */
+public final class PeerView implements OwnDisk {
 
-  private static final long PROBE_EVERY_MILLIS = 400;
-
-  /** The time without a response after which a peer is unreachable. */
-  static final long TIMEOUT_MILLIS = 2_000;
+  static final long PROBE_EVERY_MILLIS = 400;
 
   /** The time for which an unreachable peer is suspected, before it counts as down. */
   static final long SUSPICION_MILLIS = 3_000;
 
   private final NodeProcess process;
+  private final Machine machine;
+  private final World world;
   private final DiskCheck check;
-  private final PeerEndpoints others;
-  private final TreeSet<NodeId> reachable = new TreeSet<>();
-  private final TreeMap<NodeId, Long> suspectedSince = new TreeMap<>();
-  private final TreeMap<NodeId, Long> lastAnswers = new TreeMap<>();
-  private int turn;
+  private final TreeSet<NodeId> others = new TreeSet<>();
+  private final Map<NodeId, Long> suspectedSince = new TreeMap<>();
+  private final Map<NodeId, Long> lastAnswers = new HashMap<>();
+  private final Map<NodeId, Long> distrustedUntil = new HashMap<>();
+  private final Set<Machine> outdated = new HashSet<>();
+
+  /** The inputs of the last comparison of disks. The same inputs need no other. */
+  private long compared;
+
+  private boolean isServing;
 
   PeerView(NodeProcess process) {
     this.process = process;
-    this.check = new DiskCheck(process.id(), process.machine());
-    Map<NodeId, String> addresses = new HashMap<>();
-    for (NodeId node : process.cluster().scenario().nodes()) addresses.put(node, node + ":8098");
-    addresses.remove(process.id());
-    this.others =
-        new PeerEndpoints(RingId.NONE, 1, addresses.size() + 1, addresses, Map.of(), true);
-    reachable.add(process.id());
+    this.machine = process.machine;
+    this.world = process.world;
+    this.check = new DiskCheck(machine.id, this);
   }
 
-  void begin() {
-    probe();
+  /** The reachable peers. */
+  Set<NodeId> others() {
+    return new TreeSet<>(others);
   }
 
-  Set<NodeId> reachable() {
-    return reachable;
+  /** The reachable nodes, including this one. */
+  public Set<NodeId> reachable() {
+    Set<NodeId> all = others();
+    all.add(machine.id);
+    return all;
   }
 
-  Reach reach() {
-    boolean areIgnored = process.has(PlantedFault.IGNORE_SUSPECTED_NODES);
-    return new Reach(reachable, areIgnored ? Set.of() : suspectedSince.keySet());
+  public Reach reach() {
+    return new Reach(
+        reachable(),
+        world.has(PlantedFault.IGNORE_SUSPECTED_NODES) ? Set.of() : suspectedSince.keySet());
   }
 
-  private void probe() {
-    long now = process.cluster().timeline().nowMillis();
+  Peers peers() {
+    Map<NodeId, Peers.Peer> all = new HashMap<>();
+    for (NodeId id : others) all.put(id, new Peers.Peer(id, "", true));
+    return new Peers(all);
+  }
+
+  /** Takes a peer for down, although it runs. */
+  public void distrust(NodeId peer, long millis) {
+    world.disturbances.addFor(millis);
+    distrustedUntil.put(peer, world.now() + millis);
+    process.enqueue(() -> lose(peer, 0));
+  }
+
+  /** Suspects a peer until it responds to a probe. */
+  void suspect(NodeId peer) {
+    world.disturbances.addSuspicion();
+    lose(peer, SUSPICION_MILLIS);
+  }
+
+  /** Notices all changes at once. */
+  public void notice() {
+    probe(0);
+  }
+
+  void probe() {
+    probe(world.scenario.detectionMillis);
+  }
+
+  /** Reports each peer on its own, because the order of a set would change the history. */
+  private void probe(long timeoutMillis) {
+    long now = world.now();
     List<Machine> answering = new ArrayList<>();
-    for (String address : process.machine().addresses().addresses())
-      process.cluster().answering(process.id(), address).ifPresent(answering::add);
-    answering.removeIf(peer -> peer == process.machine());
-    boolean areAllCurrent = process.has(PlantedFault.OUTDATED_DISK_COUNTS);
-    List<ProbeAnswer> answers = answering.stream().map(Machine::probeAnswer).toList();
-    if (!areAllCurrent && !check.mayUsePeers(answers, others)) return;
-    for (int i = 0; i < answers.size(); i++)
-      if (areAllCurrent || !check.isOutdated(answers.get(i), others))
-        onAnswer(answering.get(i), now);
-    for (NodeId peer : process.cluster().scenario().nodes()) {
-      if (now - lastAnswers.getOrDefault(peer, 0L) > TIMEOUT_MILLIS) lose(peer);
+    for (Machine peer : world.members.all())
+      if (peer != machine && machine.address.finds(peer)) answering.add(peer);
+    machine.address.exchange(answering);
+    if (!compareDisks(answering)) return;
+    for (Machine peer : world.members.all()) {
+      if (outdated.contains(peer)) {
+        lose(peer.id, 0);
+      } else if (answering.contains(peer) && now >= distrustedUntil.getOrDefault(peer.id, 0L)) {
+        onAnswer(peer.id, now);
+      } else if (now - lastAnswers.getOrDefault(peer.id, 0L) >= timeoutMillis) {
+        boolean mayRespond =
+            timeoutMillis > 0 || peer.process().filter(NodeProcess::isPaused).isPresent();
+        lose(peer.id, mayRespond ? SUSPICION_MILLIS : 0);
+      }
     }
-    if (reachable.size() < process.cluster().scenario().nodes().size()) search();
-    process.after(PROBE_EVERY_MILLIS, this::probe);
   }
 
-  /** Identifies a peer by its response, whatever its address is. */
-  private void onAnswer(Machine peer, long now) {
-    lastAnswers.put(peer.id(), now);
-    Machine here = process.machine();
-    if (!peer.addresses().has(here.descriptor())) introduce(here, peer);
-    peer.addresses().gossip(here.addresses());
-    suspectedSince.remove(peer.id());
-    if (reachable.add(peer.id())) process.onFound(peer.id());
+  /** Returns false if the node has set its data aside. */
+  private boolean compareDisks(List<Machine> answering) {
+    if (world.has(PlantedFault.OUTDATED_DISK_COUNTS)) {
+      follow(ReapMark.FIRST);
+      serve();
+      return true;
+    }
+    Ring ring = machine.ring();
+    long inputs = 31 * (2 * ring.version().epoch() + (ring.isSettled() ? 1 : 0)) + mark().agreed();
+    for (Machine peer : answering)
+      inputs =
+          31 * (31 * inputs + peer.id.value().hashCode())
+              + peer.directory.mark.stored()
+              + peer.directory.mark.agreed();
+    if (inputs == compared && isServing) return true;
+    compared = inputs;
+    Map<NodeId, String> participants = new HashMap<>();
+    for (NodeId id : ring.participants()) if (!id.equals(machine.id)) participants.put(id, "");
+    var endpoints =
+        new PeerEndpoints(
+            RingId.NONE,
+            ring.version().epoch(),
+            participants.size() + 1,
+            participants,
+            Map.of(),
+            true);
+    List<ProbeAnswer> answers = answering.stream().map(PeerView::answerOf).toList();
+    if (!check.mayUsePeers(answers, endpoints)) return false;
+    outdated.clear();
+    for (ProbeAnswer answer : answers)
+      if (check.isOutdated(answer, endpoints)) outdated.add(world.members.get(answer.id()));
+    return true;
   }
 
-  private void introduce(Machine newcomer, Machine to) {
-    to.addresses()
-        .meet(
-            to.descriptor(),
-            newcomer.descriptor(),
-            address ->
-                process.cluster().answering(to.id(), address).stream()
-                    .map(Machine::descriptor)
-                    .toList());
+  private static ProbeAnswer answerOf(Machine peer) {
+    return new ProbeAnswer(
+        peer.id,
+        1,
+        "",
+        "",
+        0,
+        "",
+        "",
+        1,
+        RingId.NONE,
+        FormatVersions.OURS,
+        "",
+        Set.of(),
+        peer.directory.mark,
+        peer.disks.isEmptied());
   }
 
-  /** Asks the seeds in turn for missing members. */
-  private void search() {
-    if (process.has(PlantedFault.ASK_NO_SEEDS)) return;
-    Machine here = process.machine();
-    List<String> addresses =
-        here.addresses().searchAddresses(here.descriptor(), here.seeds(), reachable);
-    if (addresses.isEmpty()) return;
-    process
-        .cluster()
-        .answering(process.id(), addresses.get(turn++ % addresses.size()))
-        .filter(peer -> peer != here && !here.addresses().has(peer.descriptor()))
-        .ifPresent(peer -> introduce(peer, here));
+  private void onAnswer(NodeId peer, long now) {
+    lastAnswers.put(peer, now);
+    suspectedSince.remove(peer);
+    if (others.add(peer)) report();
   }
 
-  /** Marks a peer as unreachable, correctly or not. If it does not respond, it counts as down. */
-  void lose(NodeId peer) {
-    if (peer.equals(process.id()) || !reachable.remove(peer)) return;
-    long now = process.cluster().timeline().nowMillis();
-    suspectedSince.put(peer, now);
-    process.onSuspected(peer);
-    process.after(
-        SUSPICION_MILLIS,
-        () -> {
-          if (suspectedSince.remove(peer, now)) process.onLost(peer);
-        });
+  private void lose(NodeId peer, long suspicionMillis) {
+    if (!others.remove(peer)) return;
+    long now = world.now();
+    if (suspicionMillis > 0) {
+      suspectedSince.put(peer, now);
+      process.after(
+          suspicionMillis,
+          () -> {
+            if (suspectedSince.remove(peer, now)) report();
+          });
+    }
+    report();
+  }
+
+  private void report() {
+    world.note(() -> machine.id + " reaches " + others + ", suspects " + suspectedSince.keySet());
+    process.onPeers();
+  }
+
+  /** Stores a mark for a node that reaps; empty before the disk was compared. */
+  Optional<ReapMark> store(ReapMark higher) {
+    if (!isServing) return Optional.empty();
+    follow(higher);
+    return Optional.of(mark());
+  }
+
+  @Override
+  public ReapMark mark() {
+    return machine.directory.mark;
+  }
+
+  @Override
+  public boolean isEmptied() {
+    return machine.disks.isEmptied();
+  }
+
+  @Override
+  public boolean isParticipant() {
+    return machine.isParticipant();
+  }
+
+  @Override
+  public boolean hasAcknowledgedWrites() {
+    return false;
+  }
+
+  @Override
+  public void serve() {
+    isServing = true;
+  }
+
+  @Override
+  public void follow(ReapMark higher) {
+    machine.directory.mark = mark().merge(higher);
+  }
+
+  @Override
+  public void setAside(String reason) {
+    machine.disks.setAside();
   }
 }

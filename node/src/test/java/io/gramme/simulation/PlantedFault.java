@@ -1,143 +1,120 @@
 package io.gramme.simulation;
 
-import io.gramme.simulation.Nemesis.Kind;
-import java.util.List;
+import java.util.Locale;
 
-/** Faults in the product's behavior that the simulation must detect. */
-enum PlantedFault {
-  NONE("", 1),
-
+/**
+ * Faults that the simulation must find. They stand in the disks, clocks and messages around the
+ * code of the product, never inside it. Each kind of key names the histories that reveal its own.
+ */
+public enum PlantedFault {
+  NONE,
   /** A replica acknowledges a write before it is stored. */
-  ACKNOWLEDGE_BEFORE_STORING("I1: .*", 1),
-
+  ACKNOWLEDGE_BEFORE_STORING,
   /** A node uses its old counter although its disk has lost writes. */
-  REUSE_DOT_AFTER_LOST_TAIL("I2: the dot .* is used twice", 60, Kind.KILL, Kind.POWER),
-
+  REUSE_DOT_AFTER_LOST_TAIL,
   /** A hint is deleted when it is sent, before its target stores it. */
-  REMOVE_HINT_ON_SENDING("I1: .*", 1),
-
+  REMOVE_HINT_ON_SENDING,
   /** A hint is deleted although it has changed since it was sent. */
-  REMOVE_CHANGED_HINT("I1: .*", 28, Kind.BLINK, Kind.SLOW, Kind.PAUSE),
-
+  REMOVE_CHANGED_HINT,
   /** A node reports that it has no hints although it has some. */
-  REAP_WITH_HINTS_OUTSTANDING("I7: .*", 1, Kind.BLINK, Kind.SLOW, Kind.PAUSE),
-
+  REAP_WITH_HINTS_OUTSTANDING,
   /** A tombstone is reaped without confirmation from the replicas. */
-  REAP_UNCONFIRMED("I7: .*", 2),
-
+  REAP_UNCONFIRMED,
   /** No node stores hints. */
-  NO_FALLBACKS("I3: .*", 20),
-
+  NO_FALLBACKS,
   /** A merge of a value and a concurrent delete keeps only the value. */
-  MERGE_DROPS_A_TOMBSTONE("I[12]: .*", 1),
-
+  MERGE_DROPS_A_TOMBSTONE,
   /** A write without a context supersedes a tombstone that has a value as sibling. */
-  BLIND_WRITE_COVERS_A_TOMBSTONE_BESIDE_A_VALUE("I2: .*", 2),
-
+  BLIND_WRITE_COVERS_A_TOMBSTONE_BESIDE_A_VALUE,
   /** A read repair omits a sibling. */
-  READ_DROPS_A_SIBLING("I[12]: .*", 20, Kind.STORM, Kind.BLINK, Kind.ALONE),
-
+  READ_DROPS_A_SIBLING,
   /** The "not found" of a node with a new disk counts before it is repaired. */
-  WIPED_REPLICA_IS_VERIFIED("a read with R \\+ W > N misses .*", 33, Kind.WIPE),
-
+  WIPED_REPLICA_IS_VERIFIED,
   /** A node follows every jump of the machine's clock. */
-  FOLLOW_MACHINE_CLOCK("I1: a value is deleted .* before it expires", 2, Kind.JUMP),
-
+  FOLLOW_MACHINE_CLOCK,
   /** A node does not look for missing members at its seeds. */
-  ASK_NO_SEEDS("I4: .*", 1, Kind.MOVE),
-
+  ASK_NO_SEEDS,
   /** A node continues with a disk from before a tombstone was reaped. */
-  OUTDATED_DISK_COUNTS("I7: .*", 11, Kind.OLD_DISK),
-
+  OUTDATED_DISK_COUNTS,
   /** A request fails instead of asking nodes that seem to be down. */
-  IGNORE_SUSPECTED_NODES("a read fails although .*", 1, Kind.BLINK),
-
+  IGNORE_SUSPECTED_NODES,
   /** After a lower {@code n_val}, deletes and reaping ignore the former replicas of a key. */
-  IGNORE_FORMER_REPLICAS("I7: .*", 10, Kind.BLINK),
-
+  IGNORE_FORMER_REPLICAS,
   /** An increment is sent to the next coordinator after a timeout. */
-  REPEAT_INCREMENTS("I8: .* has an increment that was applied before", 5),
-
+  REPEAT_INCREMENTS,
   /** The replica that runs a copy of a request gives it a time and a name of its own. */
-  EACH_COPY_HAS_ITS_OWN_IDENTITY("I8: .*", 1),
-
+  EACH_COPY_HAS_ITS_OWN_IDENTITY,
   /** A key counts as deleted only if each of its siblings is. */
-  CHECK_DELETED_SIBLINGS_SEPARATELY("I7: a tombstone is never reaped", 64),
+  CHECK_DELETED_SIBLINGS_SEPARATELY,
   /** A query reads one replica of each partition, as in Riak. */
-  QUERY_ASKS_ONE_REPLICA("I9: a query misses .*", 2, Kind.ALONE, Kind.STOP),
+  QUERY_ASKS_ONE_REPLICA,
   /** A query omits an entry that only some replicas have, and does not read its key. */
-  QUERY_DROPS_DISPUTED_ENTRIES("I9: a query misses .*", 4, Kind.ALONE, Kind.KILL),
+  QUERY_DROPS_DISPUTED_ENTRIES,
   /** The entries of a node with a new disk count before it is repaired. */
-  UNVERIFIED_REPLICA_ANSWERS_QUERIES("I9: a query misses .*", 3, Kind.WIPE, Kind.SKEW, Kind.BLINK),
+  UNVERIFIED_REPLICA_ANSWERS_QUERIES,
   /** A node builds no indexes after a version without them has written. */
-  TRUST_ENTRIES_AFTER_EARLIER_VERSION("I9: a query misses .*", 1, Kind.STOP, Kind.KILL),
+  TRUST_ENTRIES_AFTER_EARLIER_VERSION,
   /** A write adds its entries, and deletes none. */
-  WRITE_KEEPS_FORMER_ENTRIES("I9: a query returns .* has removed", 1),
+  WRITE_KEEPS_FORMER_ENTRIES,
   /** A read responds after R answers, whatever its token. */
-  READ_IGNORES_TOKEN("I10: a read misses .*", 1),
+  READ_IGNORES_TOKEN,
   /** The token of a write omits the client's earlier writes. */
-  TOKEN_OMITS_EARLIER_WRITES("I10: a read misses .*", 3, Kind.HALVES, Kind.ALONE),
+  TOKEN_OMITS_EARLIER_WRITES,
   /** An old token passes when all primaries have answered, although its write is still a hint. */
-  TOKEN_NAMES_NO_FALLBACK("I10: a read misses .*", 9, Kind.ALONE),
+  TOKEN_NAMES_NO_FALLBACK,
   /** No missing version counts as reaped. */
-  TOKEN_NEVER_AGES("I10: a read fails .*", 1);
+  TOKEN_NEVER_AGES,
+  /** A new replica does not compare its data after it has fenced the old ones. */
+  NO_COMPARISON,
+  /** Queries use the ring from before a change, and the fence does not reject them. */
+  QUERY_PASSES_FENCE,
+  /** The disk ignores the sync of a vote. */
+  VOTES_NOT_SYNCED,
+  /** A start finds the ceiling 0. */
+  PROMISES_LOST_AT_START,
+  /** A replica with a new disk votes at once. */
+  EMPTY_DISK_VOTES,
+  /** An enrolment does not wait for the end of open phases. */
+  ENROLMENT_WITHOUT_WAIT,
+  /** An enrolment takes 0 for the promises of the other replicas. */
+  ENROLMENT_WITHOUT_PROMISES,
+  /** A replica reports every record as voted. */
+  COPY_COUNTS_AS_VOTE,
+  /** An old replica confirms a fence and does not set it. */
+  NO_FENCE,
+  /** A write whose proposal had no majority begins again as a new one. */
+  RETRY_FORGETS_PROPOSAL,
+  /** A coordinator takes the tombstone of an expired value for chosen. */
+  EXPIRY_WITHOUT_VOTE,
+  /** A replica reports a vote whose sync is under way. */
+  VOTE_REPORTED_BEFORE_SYNC,
+  /** A replica continues to vote after damage. */
+  DAMAGE_KEEPS_VOTER_ENTRY,
+  /** A log has only the versions that its own node has created or expired. */
+  ONLY_COORDINATOR_LOGS,
+  /** The replacement of an expired value has no entry. */
+  EXPIRY_NOT_LOGGED,
+  /** Each start has the same number. */
+  POSITION_WITHOUT_START,
+  /** A new log has the id of the old one. */
+  LOG_WITHOUT_ID,
+  /** A response ends after a position that is taken and not yet submitted. */
+  READS_PAST_OPEN_NUMBER,
+  /** No number of lost logs causes 410. */
+  IGNORES_LOST_LOGS,
+  /** A response does not report trimming. */
+  IGNORES_TRIMMING,
+  /** A response does not report that its log still lacks keys of its node. */
+  IGNORES_REFILL,
+  /** A page omits a key that it cannot read, and passes its entries. */
+  SKIPS_UNREADABLE_KEY,
+  /** The first replica that responds decides an event. */
+  EVENT_FROM_ONE_REPLICA,
+  /** An old cursor trusts the logs of nodes that have joined since. */
+  IGNORES_JOINED_NODES;
 
-  private static final int MAX_SEEDS = 1_000;
-
-  /** A regular expression for the reported violation. */
-  private final String pattern;
-
-  /** The first seed to try. Some faults need a rare history: they have the seed of one. */
-  private final long firstSeed;
-
-  /** The fault kinds that reveal it fastest; empty if any do. */
-  private final List<Kind> kinds;
-
-  PlantedFault(String pattern, long firstSeed, Kind... kinds) {
-    this.pattern = pattern;
-    this.firstSeed = firstSeed;
-    this.kinds = List.of(kinds);
-  }
-
-  String pattern() {
-    return pattern;
-  }
-
-  long firstSeed() {
-    return firstSeed;
-  }
-
-  List<Kind> kinds() {
-    return kinds;
-  }
-
-  /** The number of seeds among which at least one reveals it. */
-  int seeds() {
-    return MAX_SEEDS;
-  }
-
-  /** Whether some keys must be sets or maps to reveal it. */
-  boolean needsDataTypes() {
-    return this == REPEAT_INCREMENTS || this == CHECK_DELETED_SIBLINGS_SEPARATELY;
-  }
-
-  /** Whether tombstones must be reaped to reveal it. */
-  boolean needsReaping() {
-    return pattern.startsWith("I7") || this == TOKEN_NEVER_AGES || this == TOKEN_NAMES_NO_FALLBACK;
-  }
-
-  /** Whether clients must query to reveal it. */
-  boolean needsQueries() {
-    return pattern.startsWith("I9");
-  }
-
-  /** Whether clients must keep tokens to reveal it. */
-  boolean needsTokens() {
-    return pattern.startsWith("I10");
-  }
-
-  /** Whether an operator must change {@code n_val} to reveal it. */
-  boolean needsChangedReplicas() {
-    return this == IGNORE_FORMER_REPLICAS;
+  /** The name on the command line. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -5,8 +5,11 @@ import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.WorkKind;
 import io.gramme.repair.Host;
 import io.gramme.repair.ReplyTo;
+import io.gramme.repair.reaping.ReapMarks;
+import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,39 +21,52 @@ import org.apache.pekko.actor.typed.ActorRef;
 final class ProcessHost implements Host {
 
   private final NodeProcess process;
-  private final ThisNode node;
-  private final BiConsumer<NodeId, VnodeProtocol.Command> vnodes;
+  private final BiConsumer<Reply, Consumer<Reply>> delivery;
   private final Map<Object, Object> timers = new HashMap<>();
+  private boolean hasEnded;
+
+  ProcessHost(NodeProcess process) {
+    this(process, (reply, runner) -> runner.accept(reply));
+  }
 
   /**
-   * @param vnodes carries a command to a simulated replica, and its reply back
+   * @param delivery passes each reply of a vnode to the runner; it may count or falsify it
    */
-  ProcessHost(NodeProcess process, BiConsumer<NodeId, VnodeProtocol.Command> vnodes) {
+  ProcessHost(NodeProcess process, BiConsumer<Reply, Consumer<Reply>> delivery) {
     this.process = process;
-    this.vnodes = vnodes;
-    this.node =
-        new ThisNode(
-            process.id(),
-            process.clock(),
-            process.machine()::wallMillis,
-            0,
-            () -> 0,
-            Cluster.STATS);
+    this.delivery = delivery;
+  }
+
+  /** Drops all later callbacks, as the stop of an actor does. */
+  void end() {
+    hasEnded = true;
   }
 
   @Override
   public ThisNode node() {
-    return node;
+    return process.node;
   }
 
   @Override
   public void send(NodeId to, VnodeProtocol.Command command) {
-    vnodes.accept(to, command);
+    process.send(to, command);
   }
 
   @Override
   public <T> ActorRef<T> replyTo(Class<T> type, Consumer<T> receiver) {
-    return new ReplyTo<>(receiver);
+    ActorRef<Reply> ofVnodes =
+        process.replyTo(
+            reply -> run(() -> delivery.accept(reply, it -> receiver.accept(type.cast(it)))));
+    return new ReplyTo<T>(
+        message -> {
+          Runnable callback = () -> run(() -> receiver.accept(message));
+          if (message instanceof Reply reply) ofVnodes.tell(reply);
+          else if (message instanceof HintProtocol.HintsCounted count)
+            process.carry(count.from(), callback);
+          else if (message instanceof ReapMarks.MarkStored mark)
+            process.carry(mark.from(), callback);
+          else process.enqueue(callback);
+        });
   }
 
   @Override
@@ -58,9 +74,9 @@ final class ProcessHost implements Host {
     Object timer = new Object();
     timers.put(key, timer);
     process.after(
-        delay.toMillis(),
+        delay,
         () -> {
-          if (timers.remove(key, timer)) then.run();
+          if (timers.remove(key, timer)) run(then);
         });
   }
 
@@ -71,13 +87,15 @@ final class ProcessHost implements Host {
 
   @Override
   public void enqueue(Runnable then) {
-    process.after(0, then);
+    process.enqueue(() -> run(then));
   }
 
   @Override
   public void askForSlice(WorkKind kind, Consumer<Admission.Answer> then) {
-    process.askForSlice(
-        isGranted ->
-            then.accept(isGranted ? new Admission.Granted(kind) : new Admission.Refused(kind)));
+    process.askForSlice(kind, answer -> run(() -> then.accept(answer)));
+  }
+
+  private void run(Runnable callback) {
+    if (!hasEnded) callback.run();
   }
 }

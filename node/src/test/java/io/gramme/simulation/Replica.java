@@ -1,296 +1,203 @@
 package io.gramme.simulation;
 
-import io.gramme.core.causality.Dot;
-import io.gramme.core.causality.HybridTime;
-import io.gramme.core.causality.LocalRecord;
-import io.gramme.core.causality.ReplicationPolicy;
-import io.gramme.core.causality.Siblings;
-import io.gramme.core.causality.Version;
-import io.gramme.core.causality.VersionVector;
-import io.gramme.core.causality.WriteIdentity;
-import io.gramme.core.merkle.LeafEntry;
-import io.gramme.core.model.Durability;
-import io.gramme.core.model.Payload;
-import io.gramme.replica.vnode.RecordRules;
-import io.gramme.replica.vnode.RecordRules.Change;
-import io.gramme.replica.vnode.RecordRules.VersionSource;
-import io.gramme.replica.vnode.VnodeProtocol.CreateVersion;
-import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
-import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.core.model.LogPosition;
+import io.gramme.core.ring.Ring;
+import io.gramme.repair.ReplyTo;
+import io.gramme.replica.changes.ChangeProtocol.ReadChanges;
+import io.gramme.replica.changes.ChangeProtocol.Reply;
+import io.gramme.replica.changes.LogResponder;
+import io.gramme.replica.vnode.Fences;
+import io.gramme.replica.vnode.MaintenanceProtocol;
+import io.gramme.replica.vnode.TransferProtocol;
+import io.gramme.replica.vnode.VerifiedReplicas;
+import io.gramme.replica.vnode.Vnode;
+import io.gramme.replica.vnode.VnodeProtocol.Command;
+import io.gramme.replica.vnode.VoteProtocol;
+import io.gramme.replica.vnode.Voters;
+import io.gramme.storage.Loss;
 import io.gramme.storage.commit.WriteFailure;
 import io.gramme.storage.commit.WriteListener;
+import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.records.ChangeLogs;
+import io.gramme.storage.records.DamageReporter;
+import io.gramme.storage.records.LogUpkeep;
+import io.gramme.storage.records.StartValidity;
+import io.gramme.storage.records.Store;
+import io.gramme.storage.records.VoterEntry;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** The vnodes of one process: the real record rules with a simulated disk. */
-final class Replica {
+/** The real {@link Vnode}s of a process, each on a real {@link Store}, and its change logs. */
+public final class Replica implements DamageReporter {
 
-  /** The largest difference between two clocks at which a deadline is still valid. */
-  static final long CLOCK_TOLERANCE_MILLIS = 2_000;
+  public static final WriteListener NO_LISTENER =
+      new WriteListener() {
+        @Override
+        public void stored() {}
+
+        @Override
+        public void failed(WriteFailure why) {}
+      };
+
+  public final ChangeLogs logs;
+
+  /** The position before the first entry of this start. */
+  public final LogPosition firstPosition;
+
+  public final VerifiedReplicas verified;
+
+  final DiskWriter disk;
+  final Voters voters;
 
   private final NodeProcess process;
-  private final RecordRules rules;
+  private final Machine machine;
+  private final World world;
+  private final Database database;
+  private final LogResponder responder;
+  private final LogUpkeep upkeep;
+  private final Fences fences = new Fences();
+  private final List<Store> stores = new ArrayList<>();
+  private final List<Consumer<Command>> vnodes = new ArrayList<>();
+  private boolean isServing;
 
-  Replica(NodeProcess process, RecordRules rules) {
+  Replica(NodeProcess process) {
     this.process = process;
-    this.rules = rules;
+    this.machine = process.machine;
+    this.world = process.world;
+    database = machine.directory.records;
+    verified =
+        database.owesRepair() ? VerifiedReplicas.noneVerified() : VerifiedReplicas.allVerified();
+    disk = new DiskWriter(process, database, this::onSubmitting);
+    firstPosition =
+        world.has(PlantedFault.POSITION_WITHOUT_START)
+            ? new LogPosition(1, 0)
+            : new LogPosition(machine.startCount(), world.random.bits() >>> 2);
+    logs = new ChangeLogs(disk.writer, this, database.permit, 0, firstPosition, world.random::bits);
+    responder = new LogResponder(process.node, logs, it -> machine.catalog().replicasOf(it));
+    upkeep = new LogUpkeep(logs, world.scenario.logRetention);
+    voters = new Voters(machine.id, database.permit, world.scenario.voters);
+    var dependencies =
+        new Vnode.Dependencies(
+            process.node,
+            world.scenario.rules,
+            database::incarnation,
+            verified,
+            fences,
+            voters,
+            process.lateRecords);
+    StartValidity validity = database.validity();
+    for (int partition = 0; partition < world.scenario.partitions; partition++) {
+      Store store = new Store(partition, disk.writer, this, validity, database.indexSeries(), logs);
+      if (world.has(PlantedFault.PROMISES_LOST_AT_START)) forgetCeiling(store);
+      stores.add(store);
+      vnodes.add(LentContext.start(Vnode.create(store, dependencies)));
+    }
   }
 
-  /** Receives the stored versions, and whether "not found" is reliable. */
-  interface FoundListener {
-    void found(Siblings siblings, boolean isVerified);
+  public Store store(int partition) {
+    return stores.get(partition);
   }
 
-  void get(Item item, long deadline, FoundListener found, Consumer<Reason> refused) {
-    boolean isVerified = process.machine().verified().isVerified(item.partition());
-    if (isExpired(deadline)) refused.accept(Reason.DEADLINE_PASSED);
-    else found.found(record(item).siblings(), isVerified);
+  /** Whether writes wait for the disk. */
+  public boolean isSyncing() {
+    return disk.isBusy();
   }
 
-  /** Receives the result of a request to create a version. */
-  interface Creation {
-    void created(Siblings siblings);
-
-    void laterVersionFound(HybridTime time);
-
-    void refused(Reason why);
+  boolean votes() {
+    return !machine.ring().votingPartitionsOf(machine.id).isEmpty() && votesWhereItShould();
   }
 
-  /** Creates and stores a version. */
-  void createVersion(CreateVersion create, Creation result) {
-    process.clock().observe(create.identity().time());
-    Consumer<Reason> refused = result::refused;
-    if (isExpired(create.deadlineMillis())) {
-      refused.accept(Reason.DEADLINE_PASSED);
+  boolean votesWhereItShould() {
+    Ring ring = machine.ring();
+    for (int it = 0; it < stores.size(); it++)
+      if (voters.standing(it) != Voters.Standing.VOTING
+          && ring.isPrimary(machine.id, it, ring.version().replicas())
+          && ring.voters(it).contains(machine.id)) return false;
+    return true;
+  }
+
+  void onRing(Ring ring) {
+    fences.adopt(ring);
+  }
+
+  void onCatalog(BucketCatalog catalog) {
+    logs.follow(catalog::hasFeed, machine::wallMillis);
+    disk.commitLater();
+  }
+
+  void onTick() {
+    long before = logs.entriesTrimmed();
+    if (upkeep.isDue()) upkeep.slice();
+    if (logs.entriesTrimmed() > before) world.count(Event.TRIMMED_LOGS, machine.id);
+    disk.commitLater();
+  }
+
+  public void receive(Command command) {
+    if (command instanceof TransferProtocol.Fence fence && world.has(PlantedFault.NO_FENCE)) {
+      fence.replyTo().tell(new TransferProtocol.Fenced(fence.request(), machine.id));
       return;
     }
-    Item item = process.cluster().itemOf(create.key());
-    StoredReplica slot = process.machine().slot(item);
-    LocalRecord before = slot.record();
-    var source = source(create.identity(), before, slot.incarnation());
-    Change change =
-        rules.createVersion(
-            before, seen(create, before.siblings()), create.payload(), create.policy(), source);
-    if (change instanceof Change.Refuse refusal) {
-      refused.accept(refusal.why());
-      return;
-    }
-    if (change instanceof Change.AskForLaterTime later) {
-      result.laterVersionFound(later.stored());
-      return;
-    }
-    Optional<WriteFailure> refusal = slot.refusal();
-    if (refusal.isPresent()) {
-      refused.accept(reason(refusal.get()));
-      return;
-    }
-    LocalRecord stored = ((Change.Store) change).record();
-    LocalRecord record =
-        process.has(PlantedFault.IGNORE_FORMER_REPLICAS)
-            ? stored.withPolicy(create.policy())
-            : stored;
-    recordVersion(item, create.payload(), create.seen(), source, before, record);
-    store(slot, record, create.durability(), () -> result.created(record.siblings()), refused);
+    if (command instanceof MaintenanceProtocol.SyncMatching) machine.disks.onConfirmation();
+    Messages.note(machine, command);
+    world.observers.serve(process, command, this::serve);
+    disk.commitLater();
   }
 
-  /** The versions that the client has read, or too many with a planted fault. */
-  private VersionVector seen(CreateVersion create, Siblings before) {
-    boolean coversTooMuch = process.has(PlantedFault.BLIND_WRITE_COVERS_A_TOMBSTONE_BESIDE_A_VALUE);
-    return coversTooMuch && create.seen().isEmpty() ? tombstones(before).seen() : create.seen();
+  private void serve(Command command) {
+    isServing = true;
+    vnodes.get(command.partition()).accept(command);
+    isServing = false;
+    disk.commitLater();
   }
 
-  /** What makes a new version unique. With a planted fault, a copy is not known as one. */
-  VersionSource source(WriteIdentity identity, LocalRecord before, long incarnation) {
-    HybridTime stored = before.siblings().latestTime();
-    WriteIdentity used =
-        process.has(PlantedFault.EACH_COPY_HAS_ITS_OWN_IDENTITY)
-            ? WriteIdentity.first(
-                process.clock().now().atLeastAfter(stored), process.random().bits())
-            : identity;
-    return new VersionSource(
-        used, process.machine().wallMillis(), incarnation, process.random()::bits);
+  /** Reads a change log. */
+  public void respond(ReadChanges read, Consumer<Reply> response) {
+    responder.respond(read, response);
+    if (!isServing) disk.commitLater();
   }
 
-  /** Records a new version in the oracle, unless the record had a copy of the request before. */
-  void recordVersion(
-      Item item,
-      Payload payload,
-      VersionVector seen,
-      VersionSource source,
-      LocalRecord before,
-      LocalRecord after) {
-    KeyHistory history = process.oracleOf(item);
-    ClientRequest request = history.requests().of(payload);
-    if (after.dots().equals(before.dots())) {
-      process.note(item, "already has request", request.number());
-      return;
-    }
-    Dot dot = new Dot(after.dots().writerId(), after.dots().counter());
-    // Last-write-wins discards a late copy at once.
-    HybridTime time = source.identity().time().atLeastAfter(seen.latestTime());
-    Version version =
-        after.siblings().versions().stream()
-            .filter(it -> it.dot().equals(dot))
-            .findFirst()
-            .orElseGet(() -> new Version(dot, time, seen, payload));
-    process.note(
-        item,
-        "makes, for request, at",
-        history.writes(),
-        request.number(),
-        version.time().millis());
-    history.created(request, version, before.siblings().asOf(source.wallMillis()));
+  private void onSubmitting() {
+    if (isServing) world.observers.onSubmitting(process);
   }
 
-  /** Merges the versions of another replica. */
-  void merge(
-      Item item,
-      Siblings siblings,
-      ReplicationPolicy policy,
-      MergeCause cause,
-      Durability durability,
-      long deadline,
-      Runnable stored,
-      Consumer<Reason> refused) {
-    process.clock().observe(siblings.latestTime());
-    if (isExpired(deadline)) {
-      refused.accept(Reason.DEADLINE_PASSED);
-      return;
-    }
-    StoredReplica slot = process.machine().slot(item);
-    LocalRecord before = slot.record();
-    LocalRecord merged = ((Change.Store) rules.merge(before, siblings, policy, cause)).record();
-    boolean dropsTombstones = process.has(PlantedFault.MERGE_DROPS_A_TOMBSTONE);
-    LocalRecord after = dropsTombstones ? withoutTombstonesBesideValues(merged) : merged;
-    process.note(
-        item,
-        "holds, because of",
-        cause.name(),
-        process.oracleOf(item).numbersOf(after.siblings()));
-    process.oracleOf(item).checkClaims(after.siblings(), after.siblings().seen());
-    store(slot, after, durability, stored, refused);
+  @Override
+  public void reportDamage(StoreDamagedException damage) {
+    if (!database.isSuspect()) onLoss(Loss.DAMAGED_ENTRY);
   }
 
-  LocalRecord record(Item item) {
-    return process.machine().slot(item).record();
+  @Override
+  public void reportRemoval(StoreDamagedException damage) {
+    reportDamage(damage);
+    onLoss(Loss.REMOVED_ENTRY);
   }
 
-  /** Syncs the tombstones that match these entries exactly, and returns them. */
-  void confirm(
-      List<LeafEntry> entries,
-      long deadline,
-      Consumer<List<LeafEntry>> confirmed,
-      Consumer<Reason> refused) {
-    forEachMatching(
-        entries,
-        deadline,
-        (slot, ended) -> slot.put(slot.record(), Durability.SYNC, ended),
-        confirmed,
-        refused);
+  /** The records were lost when the disk was damaged. Now the logs and the votes end. */
+  private void onLoss(Loss loss) {
+    world.note(() -> machine.id + " finds damage");
+    world.disturbances.add();
+    database.apply(loss);
+    world.timeline.after(0, () -> machine.losing(Loss.REMOVED_ENTRY, () -> {}));
   }
 
-  /** Reaps the tombstones that match these entries exactly. */
-  void forget(List<LeafEntry> entries, long deadline, Runnable reaped, Consumer<Reason> refused) {
-    forEachMatching(
-        entries,
-        deadline,
-        (slot, ended) -> slot.delete(Durability.OS, ended),
-        gone -> reaped.run(),
-        refused);
-  }
-
-  private void forEachMatching(
-      List<LeafEntry> entries,
-      long deadline,
-      BiConsumer<StoredReplica, WriteListener> action,
-      Consumer<List<LeafEntry>> done,
-      Consumer<Reason> refused) {
-    if (isExpired(deadline)) {
-      refused.accept(Reason.DEADLINE_PASSED);
-      return;
-    }
-    List<LeafEntry> stored = new ArrayList<>();
-    List<LeafEntry> pending = new ArrayList<>();
-    for (LeafEntry entry : entries) {
-      Item item = process.cluster().itemOf(entry.key());
-      if (record(item).siblings().isDeleted() && Reaper.entry(item, record(item)).equals(entry))
-        pending.add(entry);
-    }
-    if (pending.isEmpty()) done.accept(List.of());
-    for (LeafEntry entry : List.copyOf(pending)) {
-      Item item = process.cluster().itemOf(entry.key());
-      Runnable end =
-          () -> {
-            pending.remove(entry);
-            if (pending.isEmpty()) done.accept(List.copyOf(stored));
-          };
-      action.accept(
-          process.machine().slot(item),
-          listener(
-              () -> {
-                stored.add(entry);
-                end.run();
-              },
-              why -> end.run()));
+  void voteAtOnce() {
+    for (int partition = 0; partition < stores.size(); partition++) {
+      long losses = voters.losses(partition);
+      receive(
+          new VoteProtocol.Enrol(
+              0,
+              partition,
+              fences.adopted(partition),
+              0,
+              losses,
+              Long.MAX_VALUE / 2,
+              new ReplyTo<>(reply -> {})));
     }
   }
 
-  private static WriteListener listener(Runnable stored, Consumer<WriteFailure> failed) {
-    return new WriteListener() {
-      @Override
-      public void stored() {
-        stored.run();
-      }
-
-      @Override
-      public void failed(WriteFailure why) {
-        failed.accept(why);
-      }
-    };
-  }
-
-  private void store(
-      StoredReplica slot,
-      LocalRecord record,
-      Durability durability,
-      Runnable stored,
-      Consumer<Reason> refused) {
-    acknowledging(stored, refused, listener -> slot.put(record, durability, listener));
-  }
-
-  /** Writes, and responds after the write. */
-  void acknowledging(Runnable stored, Consumer<Reason> refused, Consumer<WriteListener> write) {
-    boolean tooEarly = process.has(PlantedFault.ACKNOWLEDGE_BEFORE_STORING);
-    if (tooEarly) stored.run();
-    write.accept(
-        listener(
-            () -> {
-              if (!tooEarly) stored.run();
-            },
-            why -> refused.accept(reason(why))));
-  }
-
-  boolean isExpired(long deadline) {
-    return process.machine().wallMillis() > deadline + CLOCK_TOLERANCE_MILLIS;
-  }
-
-  private static Siblings tombstones(Siblings siblings) {
-    return new Siblings(siblings.versions().stream().filter(Version::isTombstone).toList());
-  }
-
-  private static LocalRecord withoutTombstonesBesideValues(LocalRecord record) {
-    Siblings values = new Siblings(record.siblings().values().toList());
-    return values.isEmpty() ? record : new LocalRecord(values, record.dots(), record.policy());
-  }
-
-  static Reason reason(WriteFailure why) {
-    return switch (why) {
-      case OVERLOADED -> Reason.OVERLOADED;
-      case DISK_FULL -> Reason.DISK_FULL;
-      default -> Reason.STORE_FAILED;
-    };
+  private void forgetCeiling(Store store) {
+    store.putVoterEntry(new VoterEntry(0, store.voterEntry().permit()), NO_LISTENER);
+    disk.writer.commitNext();
   }
 }

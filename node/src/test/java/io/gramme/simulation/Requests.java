@@ -1,76 +1,155 @@
 package io.gramme.simulation;
 
+import io.gramme.core.causality.HybridClock;
+import io.gramme.core.model.NodeId;
+import io.gramme.request.consensus.ConsensusHost;
+import io.gramme.request.consensus.ConsensusLimits;
+import io.gramme.request.consensus.ConsensusPlan;
+import io.gramme.request.consensus.ConsensusProtocol;
+import io.gramme.request.consensus.ConsensusRequests;
+import io.gramme.request.consensus.Decision;
 import io.gramme.request.coordination.CoordinationSettings;
 import io.gramme.request.coordination.Coordinators;
+import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.request.coordination.RequestActors;
 import io.gramme.request.coordination.RequestEvent;
 import io.gramme.request.coordination.RequestHost;
 import io.gramme.request.coordination.RequestRunner;
 import io.gramme.request.coordination.RunningRequests;
+import io.gramme.request.coordination.Trace;
 import io.gramme.request.coordination.WriteIdentities;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import java.util.function.Consumer;
 
-/** The real {@link RunningRequests} of a process, with simulated mailboxes and timers. */
-final class Requests implements RequestActors<Requests.Actor> {
+/**
+ * The mailboxes, timers and clocks of the real {@link RunningRequests} and {@link
+ * ConsensusRequests} of a process.
+ */
+final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
 
-  /** The shortest time after which a coordinator asks the next node. */
-  static final long REPLICA_TIMEOUT_MILLIS = 300;
-
+  private static final long BYTES_LIMIT = 1L << 40;
   private static final Duration READ_REPAIR_TIMEOUT = Duration.ofMillis(500);
   private static final Duration HINT_GRACE = Duration.ofSeconds(4);
-  private static final int REQUESTS_LIMIT = 1_000;
-  private static final long BYTES_LIMIT = 1L << 40;
+
+  /** The shortest time after which a coordinator asks the next node. */
+  static final Duration REPLICA_TIMEOUT = Duration.ofMillis(300);
+
+  final RunningRequests<Actor> running;
+  final Coordination transport;
 
   private final NodeProcess process;
-  private final Messages messages;
-  private final RunningRequests<Actor> running;
+  private final World world;
+
+  private final ConsensusRequests consensus;
 
   Requests(NodeProcess process) {
     this.process = process;
-    this.messages = new Messages(process);
-    boolean areAllValuesLarge = process.random().chance(500);
+    this.world = process.world;
+    this.transport = new Coordination(process);
+    boolean areAllValuesLarge = world.random.chance(500);
+    var identities =
+        new WriteIdentities(
+            clock(),
+            this::wallMillis,
+            Math.max(Scenario.CLOCK_TOLERANCE_MILLIS, world.scenario.clockDifferenceMillis()),
+            this::random);
     this.running =
         new RunningRequests<>(
             new CoordinationSettings(
                 process.id(),
-                process.rules(),
+                world.scenario.rules,
                 BYTES_LIMIT,
                 areAllValuesLarge ? 0 : BYTES_LIMIT,
-                Duration.ofMillis(REPLICA_TIMEOUT_MILLIS),
+                REPLICA_TIMEOUT,
                 READ_REPAIR_TIMEOUT,
                 Duration.ofMillis(PeerView.SUSPICION_MILLIS),
                 HINT_GRACE,
-                tombstoneGrace(),
+                world.has(PlantedFault.TOKEN_NEVER_AGES)
+                    ? Duration.ofDays(1)
+                    : world.scenario.tombstoneGrace,
                 () -> false),
-            new Coordinators.ChangeLimits(REQUESTS_LIMIT, BYTES_LIMIT),
-            new RunningRequests.Clocks(
-                process.machine()::wallMillis,
-                this::nanos,
-                new WriteIdentities(
-                    process.clock(),
-                    process.machine()::wallMillis,
-                    2L * Nemesis.MAX_SKEW_MILLIS,
-                    process.random()::bits)),
+            new Coordinators.ChangeLimits(1_000, BYTES_LIMIT),
+            new RunningRequests.Clocks(this::wallMillis, this::nanos, identities),
             this,
-            messages,
-            Cluster.STATS);
+            transport,
+            process.node.stats());
+    this.consensus = new ConsensusRequests(process.id(), limits(), this, process.node.stats());
   }
 
-  private Duration tombstoneGrace() {
-    return process.has(PlantedFault.TOKEN_NEVER_AGES)
-        ? Duration.ofDays(1)
-        : Reaper.SETTINGS.grace();
+  /** Few attempts end many rounds early, and a short queue overflows. */
+  private ConsensusLimits limits() {
+    ConsensusLimits usual = ConsensusLimits.DEFAULT;
+    return new ConsensusLimits(
+        usual.phase(),
+        usual.request(),
+        usual.grace(),
+        world.scenario.attempts,
+        2,
+        usual.waiting(),
+        usual.waitingBytes());
   }
 
-  RunningRequests<Actor> running() {
-    return running;
+  void submit(ConsensusPlan plan, Duration timeout, Consumer<Decision> callback) {
+    Consumer<Decision> forgetting =
+        decision -> {
+          if (decision.equals(Decision.UNKNOWN))
+            consensus.submit(plan, timeout, Trace.NONE, callback);
+          else callback.accept(decision);
+        };
+    boolean forgets = world.has(PlantedFault.RETRY_FORGETS_PROPOSAL);
+    consensus.submit(plan, timeout, Trace.NONE, forgets ? forgetting : callback);
   }
 
-  void onPeersChanged() {
-    running.onPeersChanged(process.peerView().reach(), messages);
+  void onPeers() {
+    running.onPeersChanged(process.peers.reach(), transport);
+  }
+
+  @Override
+  public void run(Coordinators.Run request) {
+    process.enqueue(() -> running.onRun(request));
+  }
+
+  @Override
+  public void send(NodeId node, ConsensusProtocol.Message message) {
+    if (message instanceof ConsensusProtocol.Forward) world.count(Event.FORWARDED_REQUESTS, 1);
+    process.send(
+        node,
+        there -> {
+          world.note(
+              () ->
+                  node + " receives " + message.getClass().getSimpleName() + " of " + process.id());
+          there.requests.consensus.onMessage(message);
+        });
+  }
+
+  @Override
+  public Optional<ReplicaSet> replicas(int partition, int n) {
+    return process.machine.isParticipant()
+        ? Optional.of(ReplicaSet.of(process.machine.ring(), partition, n))
+        : Optional.empty();
+  }
+
+  @Override
+  public long highestPromise(int partition) {
+    return process.replica.voters.highestPromise(partition);
+  }
+
+  @Override
+  public HybridClock clock() {
+    return process.node.clock();
+  }
+
+  @Override
+  public long wallMillis() {
+    return process.machine.wallMillis();
+  }
+
+  @Override
+  public long random() {
+    return world.random.bits();
   }
 
   @Override
@@ -80,14 +159,14 @@ final class Requests implements RequestActors<Requests.Actor> {
 
   @Override
   public void tell(Actor actor, RequestEvent event) {
-    process.after(0, () -> process.step(() -> actor.runner.on(event)));
+    process.enqueue(() -> process.step(() -> actor.runner.on(event)));
   }
 
   @Override
   public void stop(Actor actor) {}
 
   private long nanos() {
-    return TimeUnit.MILLISECONDS.toNanos(process.cluster().timeline().nowMillis());
+    return world.now() * 1_000_000;
   }
 
   /** The mailbox and the timers of a request. */
@@ -108,7 +187,7 @@ final class Requests implements RequestActors<Requests.Actor> {
       Object start = new Object();
       timers.put(key, start);
       process.after(
-          delay.toMillis(),
+          delay,
           () -> {
             if (timers.remove(key, start)) runner.on(event);
           });
@@ -122,7 +201,7 @@ final class Requests implements RequestActors<Requests.Actor> {
     @Override
     public void end(long request) {
       timers.clear();
-      process.after(0, () -> running.onEnded(request));
+      process.enqueue(() -> running.onEnded(request));
     }
   }
 }

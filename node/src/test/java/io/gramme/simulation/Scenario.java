@@ -1,262 +1,201 @@
 package io.gramme.simulation;
 
 import io.gramme.config.NodeSettings.HintSettings;
-import io.gramme.core.causality.Reconciliation;
-import io.gramme.core.model.DataType;
-import io.gramme.core.model.Durability;
-import io.gramme.core.model.Expiry;
-import io.gramme.core.model.Key;
-import io.gramme.core.model.Member;
-import io.gramme.core.model.NodeId;
-import io.gramme.core.ring.Ring;
-import io.gramme.core.ring.RingVersion;
 import io.gramme.replica.vnode.RecordRules;
-import io.gramme.simulation.Item.BucketSettings;
-import io.gramme.simulation.Nemesis.Kind;
+import io.gramme.replica.vnode.Voters;
+import io.gramme.request.consensus.ConsensusLimits;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 
 /**
- * The parameters of a history. Each history has a random subset of the faults and settings, because
- * one mixture of all would hide many cases (swarm testing, Groce et al. 2012).
+ * What a seed fixes about the ring, its settings and its faults. Each history has a random subset
+ * of them, because one mixture of all would hide many cases (swarm testing, Groce et al. 2012).
  *
- * @param operations number of reads and writes of all clients
- * @param kinds kinds of faults that occur
- * @param badConditions network conditions during a fault
- * @param hints limits of the hint storage
- * @param pause pauses of the clients
- * @param isBusy whether hint delivery rarely gets a slice
- * @param changesReplicas whether an operator changes the buckets' {@code n_val}
- * @param hasQueries whether values have entries, and clients query them; not if {@code n_val}
- *     changes
- * @param hasTokens whether clients keep tokens, and read with them
- * @param fault planted fault
+ * <p>A caller can replace any value, until it creates the {@link World}.
  */
-record Scenario(
-    long seed,
-    Ring ring,
-    List<Item> items,
-    int operations,
-    int clients,
-    List<Kind> kinds,
-    Network.Conditions badConditions,
-    RecordRules rules,
-    HintSettings hints,
-    Pause pause,
-    boolean isBusy,
-    boolean changesReplicas,
-    boolean hasQueries,
-    boolean hasTokens,
-    PlantedFault fault) {
+public final class Scenario {
 
-  /** The parameters that the caller selects. The seed determines the others. */
-  record Options(long seed, int operations, int nodes, PlantedFault fault) {
+  /** The default of {@code gramme.requests.clock-tolerance}. */
+  public static final long CLOCK_TOLERANCE_MILLIS = 2_000;
 
-    /** The seed determines the number of nodes. */
-    static final int ANY = 0;
+  public static final int MIN_NODES = 3;
+  public static final int MAX_NODES = 9;
 
-    static Options of(long seed, int operations) {
-      return new Options(seed, operations, ANY, PlantedFault.NONE);
-    }
+  /** No vector of a history has this many entries. */
+  private static final int ENOUGH_ENTRIES = 1_000;
 
-    Options with(PlantedFault planted) {
-      return new Options(seed, operations, nodes, planted);
-    }
-  }
-
-  /**
-   * The pauses of the clients, which are long enough for tombstones to be reaped.
-   *
-   * @param every number of operations between two pauses
-   */
-  record Pause(int every, int millis) {}
-
-  static final int MIN_NODES = 3;
-  static final int MAX_NODES = 9;
-
-  private static final int ENOUGH = 1_000;
   private static final long AMPLE_BYTES = 1 << 20;
 
-  /** Longer than any history, so that no value may expire. */
-  private static final int LONG_LIFETIME_SECONDS = 3_600;
+  public final long seed;
 
-  private static final List<String> NAMES =
-      List.of("ann", "bob", "cat", "dan", "eve", "fay", "gus", "hal", "ida");
+  /** All random numbers of the history. */
+  public final RandomSource random;
 
-  Scenario {
-    hasQueries &= !changesReplicas;
-  }
+  public PlantedFault planted = PlantedFault.NONE;
 
-  static Scenario of(Options options) {
-    RandomSource random = new RandomSource(options.seed());
-    int chosen = random.between(MIN_NODES, random.chance(600) ? 5 : MAX_NODES);
-    int nodes = options.nodes() == Options.ANY ? chosen : options.nodes();
-    Ring ring = ring(nodes, random);
-    int vectorLimit = random.chance(850) ? ENOUGH : random.between(2, 6);
-    return new Scenario(
-        options.seed(),
-        ring,
-        withDataTypes(items(ring, random), options, random),
-        options.operations(),
-        random.between(2, 6),
-        kinds(options, random),
-        badConditions(random),
-        new RecordRules(vectorLimit, random.chance(800) ? 50 : 4, 1 << 20),
-        hints(random),
-        pause(options, random),
-        random.chance(options.fault() == PlantedFault.REAP_WITH_HINTS_OUTSTANDING ? 900 : 150),
-        options.fault() == PlantedFault.NONE
-            ? random.chance(300)
-            : options.fault().needsChangedReplicas(),
-        options.fault() == PlantedFault.NONE ? random.chance(600) : options.fault().needsQueries(),
-        options.fault() == PlantedFault.NONE ? random.chance(500) : options.fault().needsTokens(),
-        options.fault());
-  }
+  /** The N of the ring. */
+  public int replicas = 3;
 
-  private static Ring ring(int nodes, RandomSource random) {
-    boolean hasZones = random.chance(300);
-    List<Member> members = new ArrayList<>();
-    for (int i = 0; i < nodes; i++) {
-      Member member = Member.of(new NodeId(NAMES.get(i)));
-      members.add(hasZones ? member.inZone("zone" + i % 3) : member);
+  public int members;
+  public int partitions;
+  public boolean hasZones;
+
+  public final Set<Fault> faults = EnumSet.noneOf(Fault.class);
+
+  /** The average time between two faults. */
+  public int faultEveryMillis = 2_500;
+
+  /** Each fault lasts for up to one of these times. */
+  public List<Integer> faultMillis = List.of(1_000, 12_000, 12_000);
+
+  /** The share of the splits that outlast the grace period of tombstones. */
+  public int longSplitsPerMille;
+
+  /** Whether a further disk may be lost before the votes of the last one are replaced. */
+  public boolean losesMajorities;
+
+  /** The network while faults happen, and during a {@link Fault#STORM}. */
+  public Network.Conditions network = Network.Conditions.GOOD;
+
+  public Network.Conditions storm;
+
+  /** The time without a response after which a peer is unreachable. */
+  public int detectionMillis = 2_000;
+
+  /** The largest difference between a wall clock and the true time, without a jump. */
+  public int maxClockErrorMillis;
+
+  public int maxSyncMillis;
+
+  /** The longest time for which background work waits for a slice. */
+  public int maxSliceMillis = 50;
+
+  /** Whether the delivery of hints seldom gets a slice while faults happen. */
+  public boolean isBusy;
+
+  public int repairEveryMillis = 15_000;
+
+  /** It must be longer than any request with a token, and its hints, are valid. */
+  public Duration tombstoneGrace = Duration.ofSeconds(12);
+
+  /** The time for which an expired value stays, beyond the difference of the clocks. */
+  public int expiryMarginMillis;
+
+  public Duration logRetention = Duration.ofDays(1);
+  public RecordRules rules;
+  public HintSettings hints;
+
+  /** The attempts of a request for a consistent key. Few of them end many rounds early. */
+  public int attempts;
+
+  public Voters.Limits voters;
+
+  private Scenario(long seed) {
+    this.seed = seed;
+    random = new RandomSource(seed);
+    members = random.between(MIN_NODES, random.chance(850) ? 5 : MAX_NODES);
+    partitions = random.any(List.of(1, 2, 2, 4, 4, 8));
+    hasZones = random.chance(300);
+    for (Fault fault : Fault.values()) {
+      boolean isCommon = fault == Fault.STALL || fault == Fault.CHANGE_MEMBERS;
+      if (random.chance(isCommon ? 750 : 400)) faults.add(fault);
     }
-    return Ring.of(RingVersion.first(members, 8 << random.below(2), 3));
+    losesMajorities = random.chance(300);
+    storm =
+        new Network.Conditions(
+            random.any(List.of(0, 10, 50, 200)),
+            random.any(List.of(0, 10, 100)),
+            random.any(List.of(0, 50, 300)),
+            random.any(List.of(50, 400, 4_000)));
+    maxClockErrorMillis = random.any(List.of(0, 1_500));
+    maxSyncMillis = random.any(List.of(2, 4, 40));
+    isBusy = random.chance(150);
+    expiryMarginMillis = random.any(List.of(0, 15_000));
+    int vectorLimit = random.chance(850) ? ENOUGH_ENTRIES : random.between(2, 6);
+    rules = new RecordRules(vectorLimit, random.chance(800) ? 50 : 4, AMPLE_BYTES);
+    hints = anyHints();
+    attempts = random.any(List.of(2, 4, 12));
+    voters = new Voters.Limits(random.between(1, 2), random.any(List.of(1L, 5L, 1L << 20)));
   }
 
-  private static HintSettings hints(RandomSource random) {
+  public static Scenario of(long seed) {
+    return new Scenario(seed);
+  }
+
+  private HintSettings anyHints() {
+    Duration timeout = Duration.ofSeconds(2);
     return new HintSettings(
         random.chance(700) ? AMPLE_BYTES : random.between(300, 2_000),
         Duration.ofMillis(random.chance(700) ? 3_600_000 : random.between(3_000, 10_000)),
-        Duration.ofSeconds(2),
+        timeout,
         random.between(1, 4),
         4_096,
-        Duration.ofSeconds(2));
+        timeout);
   }
 
-  private static Pause pause(Options options, RandomSource random) {
-    return random.chance(500) || options.fault().needsReaping()
-        ? new Pause(random.between(30, 100), random.between(15_000, 45_000))
-        : new Pause(ENOUGH, 0);
+  public Scenario nodes(int count) {
+    members = count;
+    return this;
   }
 
-  /** The interval of comparisons that no repair requests. Frequent ones would hide some faults. */
-  Duration antiEntropyEvery() {
-    return Duration.ofSeconds(fault.needsChangedReplicas() ? 120 : 15);
+  /** Replaces the faults. */
+  public Scenario faults(Collection<Fault> only) {
+    faults.clear();
+    faults.addAll(only);
+    return this;
   }
 
-  /** The share of queries among the operations. A new disk lacks only keys that stay unchanged. */
-  int queryPercent() {
-    if (!hasQueries) return 0;
-    return fault == PlantedFault.UNVERIFIED_REPLICA_ANSWERS_QUERIES ? 70 : 12;
+  public Scenario faults(Fault... only) {
+    return faults(List.of(only));
   }
 
-  /** Whether no hint is rejected for lack of space. */
-  boolean hasRoomForHints() {
-    return hints.bytesLimit() == AMPLE_BYTES;
+  public Scenario planting(PlantedFault fault) {
+    planted = fault;
+    return this;
   }
 
-  private static List<Item> items(Ring ring, RandomSource random) {
-    int nodes = ring.version().members().size();
-    List<BucketSettings> allSettings = new ArrayList<>();
-    for (int i = 0; i < 3; i++) allSettings.add(settings("bucket" + i, nodes, random));
-    allSettings.add(strict(random));
-    allSettings.add(
-        new BucketSettings(
-            "carts", 3, 2, 2, Reconciliation.KEEP_SIBLINGS, Durability.OS, random.below(2), false));
-    List<Item> items = new ArrayList<>();
-    int count = random.between(4, 8);
-    for (int number = 0; number < count; number++) {
-      BucketSettings settings = random.any(allSettings);
-      Key key = Key.of(settings.bucket(), "key" + number);
-      items.add(
-          new Item(number, key, ring.partitionOf(key), settings, Optional.empty(), expiry(random)));
-    }
-    return List.copyOf(items);
+  /** Short faults that nodes notice at once, and early reaping, for histories of a few seconds. */
+  public Scenario brief() {
+    faultMillis = List.of(50, 1_000, 7_000);
+    detectionMillis = 0;
+    maxSliceMillis = 0;
+    isBusy = false;
+    hasZones = false;
+    losesMajorities = false;
+    tombstoneGrace = Duration.ofSeconds(1);
+    expiryMarginMillis = 0;
+    return this;
   }
 
-  private static Expiry expiry(RandomSource random) {
-    if (random.chance(500)) return Expiry.NEVER;
-    return new Expiry.After(random.chance(700) ? LONG_LIFETIME_SECONDS : random.between(1, 5));
+  /** The largest difference between two wall clocks, without a jump. */
+  public long clockDifferenceMillis() {
+    return 2L * maxClockErrorMillis;
   }
 
-  /** Half of the keys in half of the histories are maps or sets. */
-  private static List<Item> withDataTypes(List<Item> items, Options options, RandomSource random) {
-    if (!random.chance(500) && !options.fault().needsDataTypes()) return items;
-    List<DataType> types = List.of(DataType.MAP, DataType.MAP, DataType.SET);
-    return items.stream()
-        .map(item -> random.chance(500) ? item.as(random.any(types)) : item)
-        .toList();
-  }
-
-  private static BucketSettings settings(String bucket, int nodes, RandomSource random) {
-    int replicas = random.chance(700) ? 3 : random.between(1, Math.min(5, nodes));
-    int write = random.between(1, replicas);
-    return new BucketSettings(
-        bucket,
-        replicas,
-        random.between(1, replicas),
-        write,
-        random.chance(300) ? Reconciliation.LAST_WRITE_WINS : Reconciliation.KEEP_SIBLINGS,
-        random.any(List.of(Durability.values())),
-        random.below(write + 1),
-        random.chance(200));
-  }
-
-  private static BucketSettings strict(RandomSource random) {
-    int write = random.between(1, 3);
-    return new BucketSettings(
-        "strict",
-        3,
-        random.between(4 - write, 3),
-        write,
-        random.chance(300) ? Reconciliation.LAST_WRITE_WINS : Reconciliation.KEEP_SIBLINGS,
-        Durability.SYNC,
-        0,
-        true);
-  }
-
-  private static List<Kind> kinds(Options options, RandomSource random) {
-    List<Kind> kinds = new ArrayList<>();
-    for (Kind kind : Kind.values())
-      if (random.chance(kind == Kind.STALL ? 700 : 450)) kinds.add(kind);
-    return options.fault().kinds().isEmpty() ? List.copyOf(kinds) : options.fault().kinds();
-  }
-
-  private static Network.Conditions badConditions(RandomSource random) {
-    return new Network.Conditions(
-        random.any(List.of(0, 10, 50, 200)),
-        random.any(List.of(0, 10, 100)),
-        random.any(List.of(0, 50, 300)),
-        random.any(List.of(50, 400, 4_000)));
-  }
-
-  List<NodeId> nodes() {
-    return ring.version().members().stream().map(Member::id).toList();
+  /** Just longer than a request and its messages are valid. */
+  public long reapDelayMillis() {
+    return ConsensusLimits.DEFAULT.request().toMillis()
+        + CLOCK_TOLERANCE_MILLIS
+        + clockDifferenceMillis()
+        + 100;
   }
 
   /** Whether vectors are never pruned and therefore exact. */
-  boolean vectorsNameEverything() {
-    return rules.vectorLimit() == ENOUGH;
+  public boolean vectorsNameEverything() {
+    return rules.vectorLimit() == ENOUGH_ENTRIES;
+  }
+
+  /** Whether no hint is rejected for lack of space. */
+  public boolean hasRoomForHints() {
+    return hints.bytesLimit() == AMPLE_BYTES;
   }
 
   @Override
   public String toString() {
-    return "seed "
-        + seed
-        + ", "
-        + operations
-        + " operations by "
-        + clients
-        + " clients on "
-        + nodes().size()
-        + " nodes, faults "
-        + kinds
-        + ", storm "
-        + badConditions
-        + (changesReplicas ? ", n_val changes" : "")
-        + (hasQueries ? ", queries" : "")
-        + (hasTokens ? ", tokens" : "");
+    return "seed %d, %d members, %d partitions, N=%d, faults %s, network %s, storm %s"
+        .formatted(seed, members, partitions, replicas, faults, network, storm);
   }
 }

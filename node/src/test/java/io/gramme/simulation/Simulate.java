@@ -1,11 +1,10 @@
 package io.gramme.simulation;
 
-import io.gramme.simulation.ClusterSimulation.Verdict;
-import io.gramme.simulation.Scenario.Options;
+import io.gramme.simulation.consensus.ConsensusHistories;
+import io.gramme.simulation.feed.FeedHistories;
 import io.gramme.simulation.scale.ScaleCommand;
-import io.gramme.simulation.vnodes.HistoriesCommand;
 import java.util.List;
-import java.util.Locale;
+import org.slf4j.LoggerFactory;
 
 /**
  * The command behind {@code scripts/simulate}. It runs histories and prints the events of those
@@ -22,13 +21,14 @@ final class Simulate {
              scripts/simulate feed [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
 
         --seed S       the history, or the first of several; default 1
-        --ops K        how many requests the clients make; default 200
+        --ops K        how many requests the clients of values make; default 200
         --nodes n      3 to 9 nodes; by default the seed selects them
         --seeds count  how many histories, one seed after another; default 1
         --fault NAME   plants a fault, which must be detected
         --stop         stops after the first history that fails
         --trace        prints all events even of a successful history
 
+      Each history has values, data types, queries, tokens, consistent keys and a change feed.
       The same seed, ops and nodes always produce the same history.
       Exits with 1 if an invariant was violated.
 
@@ -37,10 +37,10 @@ final class Simulate {
       take about two minutes.
       Exits with 1 if the traffic of a steady ring grows faster than the logarithm of n.
 
-      "consensus" simulates the keys of a consistent type, from seed S on (default 1), and counts
+      "consensus" simulates only the keys of a consistent type, from seed S on (default 1), and counts
       the events of all histories. Exits with 1 if one is not linearizable, or does not recover.
 
-      "feed" simulates a change feed and a consumer that keeps a mirror, with the same options.
+      "feed" simulates only a change feed and a consumer that keeps a mirror, with the same options.
       Exits with 1 if the mirror differs from the bucket in the end, or after a needless 410.
       """;
 
@@ -52,6 +52,9 @@ final class Simulate {
 
   /** Exits with 0 on success, 1 after a violated invariant, and 2 for invalid arguments. */
   public static void main(String[] arguments) {
+    // Thousands of histories would fill the log with the faults that they inject.
+    ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME))
+        .setLevel(ch.qos.logback.classic.Level.OFF);
     int end;
     try {
       end = new Simulate(List.of(arguments)).run();
@@ -69,23 +72,12 @@ final class Simulate {
     }
     if (arguments.contains("scale"))
       return new ScaleCommand(number("--nodes", 100), number("--seed", 1)).run();
-    if (arguments.contains("consensus")) return histories().runConsensus();
-    if (arguments.contains("feed")) return histories().runFeed();
-    long first = number("--seed", 1);
-    long count = number("--seeds", 1);
-    boolean printsTrace = arguments.contains("--trace");
-    int broken = 0;
-    for (long seed = first; seed < first + count; seed++) {
-      Scenario scenario = Scenario.of(options(seed));
-      Verdict verdict =
-          printsTrace ? ClusterSimulation.withTrace(scenario) : ClusterSimulation.run(scenario);
-      if (printsTrace || !verdict.isGood()) System.out.println(verdict.trace());
-      System.out.println(summary(seed, verdict));
-      if (!verdict.isGood()) broken++;
-      if (broken > 0 && arguments.contains("--stop")) return 1;
-    }
-    if (count > 1) System.out.println(count + " histories, " + broken + " failed");
-    return broken == 0 ? 0 : 1;
+    if (arguments.contains("consensus")) return histories().runQuietly(new ConsensusHistories());
+    if (arguments.contains("feed")) return histories().runQuietly(new FeedHistories());
+    return histories()
+        .runInDetail(
+            new MixedHistories(
+                (int) number("--ops", MixedHistories.DEFAULT.operations()), nodes()));
   }
 
   private HistoriesCommand histories() {
@@ -98,17 +90,12 @@ final class Simulate {
         arguments.contains("--trace"));
   }
 
-  private Options options(long seed) {
-    int nodes = (int) number("--nodes", Options.ANY);
-    if (nodes != Options.ANY && (nodes < Scenario.MIN_NODES || nodes > Scenario.MAX_NODES))
+  private int nodes() {
+    int nodes = (int) number("--nodes", MixedHistories.ANY_NODES);
+    if (nodes != MixedHistories.ANY_NODES
+        && (nodes < Scenario.MIN_NODES || nodes > Scenario.MAX_NODES))
       throw new IllegalArgumentException("--nodes is 3 to 9");
-    return new Options(seed, (int) number("--ops", 200), nodes, fault());
-  }
-
-  private PlantedFault fault() {
-    int at = arguments.indexOf("--fault");
-    if (at < 0) return PlantedFault.NONE;
-    return PlantedFault.valueOf(after(at).toUpperCase(Locale.ROOT).replace('-', '_'));
+    return nodes;
   }
 
   private long number(String option, long otherwise) {
@@ -125,22 +112,5 @@ final class Simulate {
     if (at + 1 >= arguments.size())
       throw new IllegalArgumentException(arguments.get(at) + " needs a value");
     return arguments.get(at + 1);
-  }
-
-  private static String summary(long seed, Verdict verdict) {
-    return String.format(
-        Locale.ROOT,
-        "seed %d: %s; trace %016x, %d writes, %d acknowledged, %d required, %d tombstones reaped,"
-            + " %d results of queries, %d events in %d s",
-        seed,
-        verdict.isGood() ? "good" : verdict.broken(),
-        verdict.traceHash(),
-        verdict.figures().writes(),
-        verdict.figures().acknowledged(),
-        verdict.figures().required(),
-        verdict.figures().reaped(),
-        verdict.figures().promisedResults(),
-        verdict.figures().events(),
-        verdict.figures().virtualMillis() / 1000);
   }
 }

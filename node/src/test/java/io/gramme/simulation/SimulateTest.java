@@ -2,8 +2,6 @@ package io.gramme.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.simulation.ClusterSimulation.Verdict;
-import io.gramme.simulation.Scenario.Options;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,7 +22,9 @@ class SimulateTest {
   void repeatsHistoriesInAnotherProcess() throws IOException, InterruptedException {
     String other = simulate("--seeds", "3", "--trace");
     for (long seed = 1; seed <= 3; seed++) {
-      Verdict here = ClusterSimulation.withTrace(Scenario.of(Options.of(seed, OPERATIONS)));
+      Verdict here =
+          new MixedHistories(OPERATIONS, MixedHistories.ANY_NODES)
+              .runTraced(seed, PlantedFault.NONE);
       assertThat(other).contains(here.trace());
       assertThat(other).contains(String.format(Locale.ROOT, "trace %016x", here.traceHash()));
     }
@@ -33,7 +33,7 @@ class SimulateTest {
   @Test
   void repeatsFailureAndPrintsTraceOfKey() throws IOException, InterruptedException {
     PlantedFault fault = PlantedFault.ACKNOWLEDGE_BEFORE_STORING;
-    String seed = String.valueOf(fault.firstSeed());
+    String seed = "1";
     String one = simulate("--seed", seed, "--fault", fault.name());
     assertThat(one).contains("seed " + seed + ": I1: ").contains("acknowledges");
     assertThat(simulate("--seed", seed, "--fault", fault.name())).isEqualTo(one);

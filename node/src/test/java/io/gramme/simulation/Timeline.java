@@ -23,6 +23,7 @@ public final class Timeline {
   private final PriorityQueue<Moment> moments = new PriorityQueue<>();
   private long nowMillis;
   private long planned;
+  private long hash;
 
   public long nowMillis() {
     return nowMillis;
@@ -31,6 +32,11 @@ public final class Timeline {
   /** The number of scheduled events. */
   public long events() {
     return planned;
+  }
+
+  /** A hash of the times and the order of all events that have run. */
+  long hash() {
+    return hash;
   }
 
   public void after(long millis, Runnable event) {
@@ -44,6 +50,7 @@ public final class Timeline {
     while (!moments.isEmpty() && moments.peek().atMillis() <= millis) {
       Moment next = moments.remove();
       nowMillis = next.atMillis();
+      hash = 31 * (31 * hash + nowMillis) + next.number();
       next.event().run();
     }
     nowMillis = Math.max(nowMillis, millis);

@@ -1,68 +1,46 @@
 package io.gramme.simulation;
 
+import io.gramme.core.model.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * The events of a history in order. It always computes their hash, to compare two runs of one seed.
- * It stores the texts only on request, because most histories are never read.
- */
-public final class Trace {
+/** The events of a history as text. It builds them only on request, because few are ever read. */
+final class Trace {
 
-  /** The item of events that concern no key or all keys. */
-  public static final int EVERYTHING = -1;
-
-  private record Line(int item, String message) {}
+  private record Line(Optional<Key> key, String text) {}
 
   private final Timeline timeline;
-  private final boolean keepsText;
   private final List<Line> lines = new ArrayList<>();
-  private long hash = 17;
+  private boolean isKept;
 
-  public Trace(Timeline timeline, boolean keepsText) {
+  Trace(Timeline timeline) {
     this.timeline = timeline;
-    this.keepsText = keepsText;
   }
 
-  /**
-   * Records an event.
-   *
-   * @param item number of the key, or {@link #EVERYTHING}
-   * @param details numbers, names and texts, whose hashes are the same in every process
-   */
-  public void note(int item, String what, Object... details) {
-    hash = hash * 31 + timeline.nowMillis();
-    hash = hash * 31 + item;
-    hash = hash * 31 + what.hashCode();
-    for (Object detail : details) hash = hash * 31 + detail.hashCode();
-    if (keepsText) lines.add(new Line(item, line(item, what, details)));
+  void keep() {
+    isKept = true;
   }
 
-  private String line(int item, String what, Object... details) {
-    String millis = String.valueOf(timeline.nowMillis());
-    StringBuilder line = new StringBuilder(" ".repeat(Math.max(0, 9 - millis.length())));
-    line.append(millis).append(" ms  ");
-    String key = item == EVERYTHING ? "" : "key " + item;
-    line.append(key).append(" ".repeat(Math.max(1, 7 - key.length()))).append(what);
-    for (Object detail : details) line.append(' ').append(detail);
-    return line.toString();
+  void note(Supplier<String> what) {
+    if (isKept) add(Optional.empty(), what.get());
   }
 
-  long hash() {
-    return hash;
+  void note(Key key, Supplier<String> what) {
+    if (isKept) add(Optional.of(key), key.name().text() + ": " + what.get());
   }
 
-  /** All events, one per line. */
-  public String message() {
-    return lines.stream().map(Line::message).collect(Collectors.joining("\n"));
+  private void add(Optional<Key> key, String text) {
+    lines.add(new Line(key, "%9d ms  %s".formatted(timeline.nowMillis(), text)));
   }
 
-  /** The events that concern one key. */
-  String textOf(int item) {
+  /** The events that concern one key or none; all events if there is no key. */
+  String textOf(Optional<Key> key) {
     return lines.stream()
-        .filter(line -> item == EVERYTHING || line.item() == item || line.item() == EVERYTHING)
-        .map(Line::message)
+        .filter(line -> key.isEmpty() || line.key().isEmpty() || line.key().equals(key))
+        .map(Line::text)
         .collect(Collectors.joining("\n"));
   }
 }

@@ -128,7 +128,8 @@ public final class PartitionScanner extends AbstractBehavior<PartitionScanner.Co
       dependencies.admission().tell(new Admission.Ask(plan.work(), admissionResponses));
       timers.startSingleTimer(new TimeoutPassed(), SLICE_TIMEOUT);
     } else if (isCommand(next)) {
-      dependencies.vnodes().tell(command(next));
+      long deadline = now() + dependencies.timeout().toMillis();
+      dependencies.vnodes().tell(command(next, ++lastRequest, deadline, replies));
       timers.startSingleTimer(new TimeoutPassed(), dependencies.timeout());
     }
     return this;
@@ -138,9 +139,9 @@ public final class PartitionScanner extends AbstractBehavior<PartitionScanner.Co
     return !(next instanceof Wait || next instanceof RequestSlice);
   }
 
-  private VnodeProtocol.Command command(ScanPlan.Next next) {
-    long request = ++lastRequest;
-    long deadline = now() + dependencies.timeout().toMillis();
+  /** The command for a step of a plan that neither waits nor requests a slice. */
+  public static VnodeProtocol.Command command(
+      ScanPlan.Next next, long request, long deadline, ActorRef<VnodeProtocol.Reply> replies) {
     if (next instanceof ExpireValues expire)
       return new MaintenanceProtocol.Expire(
           request, expire.partition(), expire.beforeMillis(), expire.limit(), deadline, replies);

@@ -33,7 +33,7 @@ public final class StartValidity {
   private volatile int failedBefore;
   private volatile int recorded;
 
-  private StartValidity(DurableFile file, int startCount, int failedBefore) {
+  StartValidity(DurableFile file, int startCount, int failedBefore) {
     this.file = file;
     this.startCount = startCount;
     this.failedBefore = failedBefore;

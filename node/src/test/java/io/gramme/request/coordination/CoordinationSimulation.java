@@ -228,11 +228,6 @@ final class CoordinationSimulation extends RoundSimulation {
   }
 
   @Override
-  boolean isFenced(NodeId node, long stamp) {
-    return false;
-  }
-
-  @Override
   Siblings storedAt(NodeId node) {
     return disks.get(node).record.siblings();
   }

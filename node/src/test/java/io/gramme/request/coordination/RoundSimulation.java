@@ -50,9 +50,6 @@ abstract class RoundSimulation {
   /** The nodes that a node may ask. */
   abstract Reach reach(NodeId node);
 
-  /** Whether the replica of a node rejects a request with this stamp. */
-  abstract boolean isFenced(NodeId node, long stamp);
-
   abstract Siblings storedAt(NodeId node);
 
   /** Whether the "not found" of a replica is reliable. */

@@ -103,8 +103,7 @@ final class SimulatedRead implements ReadEffect.Shell {
     Siblings found = simulation.storedAt(primary);
     boolean isVerified = simulation.isVerified(primary);
     if (!isVerified) unverified.add(primary);
-    if (isFenced(primary)) input(primary, () -> round.onRingChanged(primary));
-    else if (isLarge && !found.isEmpty())
+    if (isLarge && !found.isEmpty())
       input(primary, () -> round.onDigest(primary, VnodeProtocol.DigestRead.of(plan.key(), found)));
     else input(primary, () -> round.onAnswer(primary, found, isVerified));
   }
@@ -164,13 +163,6 @@ final class SimulatedRead implements ReadEffect.Shell {
         coordinator,
         primary,
         false,
-        () -> {
-          if (!isFenced(primary))
-            simulation.merge(primary, siblings, Durability.OS, RoundSimulation.Response.IGNORED);
-        });
-  }
-
-  private boolean isFenced(NodeId primary) {
-    return simulation.isFenced(primary, plan.replicas().stamp());
+        () -> simulation.merge(primary, siblings, Durability.OS, RoundSimulation.Response.IGNORED));
   }
 }

@@ -146,7 +146,6 @@ final class SimulatedWrite implements WriteEffect.Shell {
     ask(
         coordinator,
         false,
-        response,
         () -> simulation.createVersion(coordinator, plan, durability, response));
   }
 
@@ -178,7 +177,7 @@ final class SimulatedWrite implements WriteEffect.Shell {
   public void replicate(NodeId to, Siblings siblings, Durability durability) {
     assertThat(to).isNotEqualTo(coordinator);
     Response response = responseOf(to);
-    ask(to, isSlow, response, () -> simulation.merge(to, siblings, durability, response));
+    ask(to, isSlow, () -> simulation.merge(to, siblings, durability, response));
   }
 
   @Override
@@ -190,11 +189,7 @@ final class SimulatedWrite implements WriteEffect.Shell {
   @Override
   public void sendToLearner(NodeId learner, Siblings siblings, Durability durability) {
     assertThat(plan.replicas().learners()).contains(learner);
-    ask(
-        learner,
-        isSlow,
-        Response.IGNORED,
-        () -> simulation.merge(learner, siblings, durability, Response.IGNORED));
+    ask(learner, isSlow, () -> simulation.merge(learner, siblings, durability, Response.IGNORED));
   }
 
   @Override
@@ -217,16 +212,8 @@ final class SimulatedWrite implements WriteEffect.Shell {
   }
 
   /** Sends a request to a replica, which rejects stamps below its fence. */
-  private void ask(NodeId to, boolean isLate, Response response, Runnable admitted) {
-    simulation.network.send(
-        coordinator,
-        to,
-        isLate,
-        () -> {
-          if (simulation.isFenced(to, plan.replicas().stamp()))
-            response.refused().accept(Reason.RING_CHANGED);
-          else admitted.run();
-        });
+  private void ask(NodeId to, boolean isLate, Runnable arrival) {
+    simulation.network.send(coordinator, to, isLate, arrival);
   }
 
   private Response responseOf(NodeId node) {

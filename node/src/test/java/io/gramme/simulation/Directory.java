@@ -1,0 +1,50 @@
+package io.gramme.simulation;
+
+import io.gramme.cluster.buckets.FilledReplicas;
+import io.gramme.core.model.ReapMark;
+import io.gramme.storage.Loss;
+import io.gramme.storage.records.StoredCopy;
+
+/** The data directory of a machine, apart from its {@link Journal}. */
+final class Directory {
+
+  final Database records;
+  final Database hints;
+  ReapMark mark = ReapMark.NEW;
+  FilledReplicas filledReplicas = FilledReplicas.UNKNOWN;
+
+  /** Whether the directory has replaced one with data. */
+  boolean isReplacement;
+
+  private Directory(Database records, Database hints) {
+    this.records = records;
+    this.hints = hints;
+  }
+
+  static Directory empty(Machine machine) {
+    return new Directory(
+        new Database(machine, new Disk(machine, StoredCopy::isOfRecord)), noHints(machine));
+  }
+
+  private static Database noHints(Machine machine) {
+    return new Database(machine, new Disk(machine, StoredCopy::isOfHint));
+  }
+
+  /** A copy of all files. */
+  Directory copy() {
+    Directory copy = new Directory(records.copy(), hints.copy());
+    copy.mark = mark;
+    copy.filledReplicas = filledReplicas;
+    return copy;
+  }
+
+  /** What a restore creates from a backup of this directory. */
+  Directory restored(Machine machine) {
+    return new Directory(records.copy(), noHints(machine));
+  }
+
+  void apply(Loss loss) {
+    records.apply(loss);
+    hints.apply(loss);
+  }
+}

@@ -1,0 +1,112 @@
+package io.gramme.simulation;
+
+import io.gramme.cluster.buckets.RaisedReplicas;
+import io.gramme.core.causality.Context;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Payload;
+import io.gramme.core.model.Value;
+import io.gramme.request.consensus.Condition;
+import io.gramme.request.consensus.ConsensusPlan;
+import io.gramme.request.consensus.Decision;
+import io.gramme.request.consensus.KeyOperation;
+import io.gramme.request.coordination.Coordinators;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.ReadPlan;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.RequestPlanner;
+import io.gramme.request.coordination.WriteOptions;
+import io.gramme.request.coordination.WriteOutcome;
+import io.gramme.request.coordination.WritePlan;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/**
+ * Plans the reads and writes of a process with the real {@link RequestPlanner}, and starts them. A
+ * node that has left rejects them.
+ */
+public record KeyValue(NodeProcess process) {
+
+  private static final Refusal HAS_LEFT = new Refusal.NotReady("the node has left");
+
+  public void get(Key key, ReadOptions options, Consumer<ReadOutcome> callback) {
+    Machine machine = process.machine;
+    if (!machine.isParticipant()) {
+      process.enqueue(() -> callback.accept(new ReadOutcome.Refused(HAS_LEFT)));
+    } else if (isConsistent(key)) {
+      decide(key, new KeyOperation.Read(), options.timeout(), it -> callback.accept(it.ofRead()));
+    } else {
+      long sinceMillis = machine.wallMillis() - RaisedReplicas.FILL_MILLIS;
+      ReadPlan plan =
+          ((RequestPlanner.Plan<ReadPlan>) planner(key).read(key, options))
+              .plan()
+              .waitingForAll(machine.catalog().mayHaveNewReplicas(key.bucket(), sinceMillis));
+      read(plan, options.timeout(), it -> callback.accept(it.asOf(machine.wallMillis())));
+    }
+  }
+
+  void read(ReadPlan plan, Duration timeout, Consumer<ReadOutcome> callback) {
+    process.requests.running.onRead(
+        new Coordinators.Read(plan, timeout, once(plan.key(), callback)));
+  }
+
+  /** The outcome has the values as they were written, also if they have expired since. */
+  public void put(
+      Key key,
+      Context seen,
+      Payload payload,
+      WriteOptions options,
+      Consumer<WriteOutcome> callback) {
+    if (!process.machine.isParticipant()) {
+      process.enqueue(() -> callback.accept(new WriteOutcome.Refused(HAS_LEFT)));
+    } else if (isConsistent(key)) {
+      Payload expiring =
+          payload instanceof Value it ? it.expiring(options.lifetime().expiry()) : payload;
+      decide(
+          key,
+          new KeyOperation.Write(Condition.NONE, expiring),
+          options.timeout(),
+          it -> callback.accept(it.ofWrite()));
+    } else {
+      WritePlan plan =
+          ((RequestPlanner.Plan<WritePlan>) planner(key).write(key, seen, payload, options)).plan();
+      Consumer<WriteOutcome> observed =
+          outcome -> process.world.observers.onAnswered(process, plan, outcome);
+      process.requests.running.onWrite(
+          new Coordinators.Write(
+              plan, seen.fastest(), options.timeout(), once(key, observed.andThen(callback))));
+    }
+  }
+
+  /** Submits an operation on a consistent key. */
+  public void decide(
+      Key key, KeyOperation operation, Duration timeout, Consumer<Decision> callback) {
+    Machine machine = process.machine;
+    var plan =
+        new ConsensusPlan(
+            key,
+            machine.ring().partitionOf(key),
+            machine.catalog().replicasOf(key.bucket()),
+            operation);
+    process.requests.submit(plan, timeout, callback);
+  }
+
+  private boolean isConsistent(Key key) {
+    return process.machine.catalog().isConsistent(key.bucket().type());
+  }
+
+  private RequestPlanner planner(Key key) {
+    Machine machine = process.machine;
+    return new RequestPlanner(machine.ring(), machine.catalog().of(key.bucket()).orElseThrow());
+  }
+
+  private static <T> Consumer<T> once(Key key, Consumer<T> callback) {
+    AtomicBoolean isAnswered = new AtomicBoolean();
+    return outcome -> {
+      if (isAnswered.getAndSet(true))
+        throw new ViolationException(key, "a client is answered twice");
+      callback.accept(outcome);
+    };
+  }
+}

@@ -1,0 +1,97 @@
+package io.gramme.simulation;
+
+import io.gramme.core.causality.PeerClock;
+import io.gramme.core.causality.SteadyClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** The wrong clock of a machine, and the product's {@link SteadyClock} above it. */
+final class MachineClock implements SteadyClock.Memory {
+
+  private static final long MAX_DRIFT_MILLIS = 10_000;
+  private static final long JUMP_TIMEOUT_MILLIS = 60_000;
+
+  private final Machine machine;
+  private final World world;
+  private long errorMillis;
+  private long jumpMillis;
+  private OptionalLong storedOffset = OptionalLong.empty();
+  private SteadyClock steady;
+
+  MachineClock(Machine machine) {
+    this.machine = machine;
+    this.world = machine.world;
+    skew();
+    onStart();
+  }
+
+  void onStart() {
+    var sources =
+        new SteadyClock.Sources(
+            this::machineMillis, world::now, () -> OptionalLong.of(world.now()), this::peers);
+    steady = new SteadyClock(sources, this, MAX_DRIFT_MILLIS, JUMP_TIMEOUT_MILLIS);
+  }
+
+  /** The time that the process uses. */
+  long wallMillis() {
+    long millis =
+        world.has(PlantedFault.FOLLOW_MACHINE_CLOCK) ? machineMillis() : steady.getAsLong();
+    world.disturbances.onClockRead(millis);
+    return millis;
+  }
+
+  boolean isUncertain() {
+    return steady.isUncertain() && !world.has(PlantedFault.FOLLOW_MACHINE_CLOCK);
+  }
+
+  /** A comparison changes nothing until some clock has jumped, apart from the stored offset. */
+  void check() {
+    if (storedOffset.isEmpty() || world.hasHappened(Event.CLOCK_JUMPS) || steady.jumpMillis() != 0)
+      steady.check().ifPresent(message -> world.note(() -> machine.id + ": " + message));
+  }
+
+  void skew() {
+    int max = world.scenario.maxClockErrorMillis;
+    errorMillis = world.random.between(-max, max);
+  }
+
+  void jump(long millis) {
+    jumpMillis = millis;
+  }
+
+  void correct() {
+    errorMillis = 0;
+    jumpMillis = 0;
+  }
+
+  private long machineMillis() {
+    return world.trueMillis() + errorMillis + jumpMillis;
+  }
+
+  private List<PeerClock> peers() {
+    List<PeerClock> clocks = new ArrayList<>();
+    for (Machine peer : world.members.all()) {
+      if (peer != machine && machine.isJoinedTo(peer))
+        clocks.add(
+            new PeerClock(
+                peer.clock.machineMillis() - world.now(), peer.clock.steady.jumpMillis()));
+    }
+    return clocks;
+  }
+
+  @Override
+  public OptionalLong offsetMillis() {
+    return storedOffset;
+  }
+
+  @Override
+  public boolean isNew() {
+    return storedOffset.isEmpty();
+  }
+
+  @Override
+  public void store(long offsetMillis) {
+    storedOffset = OptionalLong.of(offsetMillis);
+  }
+}

@@ -1,0 +1,50 @@
+package io.gramme.simulation;
+
+import io.gramme.simulation.consensus.ConsensusEvent;
+import io.gramme.simulation.consensus.ConsistentClients;
+import io.gramme.simulation.feed.FeedClients;
+import io.gramme.simulation.feed.FeedEvent;
+import io.gramme.simulation.values.ValueClients;
+import io.gramme.simulation.values.ValueEvent;
+import io.gramme.simulation.values.ValueFault;
+import io.gramme.simulation.values.ValueScenario;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Histories with all kinds of keys and all checks. One with a planted fault has only values, and
+ * the faults that reveal it fastest.
+ *
+ * @param operations number of reads, queries and writes of values
+ * @param nodes number of members at the start; {@link #ANY_NODES} lets the seed select it
+ */
+record MixedHistories(int operations, int nodes) implements Histories {
+
+  static final int ANY_NODES = 0;
+  static final MixedHistories DEFAULT = new MixedHistories(200, ANY_NODES);
+
+  @Override
+  public World world(long seed, PlantedFault fault) {
+    Scenario scenario = Scenario.of(seed).planting(fault);
+    if (nodes != ANY_NODES) scenario.nodes(nodes);
+    ValueScenario values = ValueScenario.of(scenario, operations);
+    World world = World.of(scenario);
+    world.add(new ValueClients(world, values));
+    if (fault == PlantedFault.NONE) world.add(new ConsistentClients(world), new FeedClients(world));
+    return world;
+  }
+
+  @Override
+  public Set<PlantedFault> faults() {
+    return ValueFault.all();
+  }
+
+  @Override
+  public List<Enum<?>> events() {
+    return Stream.<Enum<?>[]>of(
+            Event.values(), ValueEvent.values(), ConsensusEvent.values(), FeedEvent.values())
+        .flatMap(Stream::of)
+        .toList();
+  }
+}

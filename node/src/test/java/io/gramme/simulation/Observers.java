@@ -1,0 +1,126 @@
+package io.gramme.simulation;
+
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.Ring;
+import io.gramme.replica.hints.HintProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.Command;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.request.coordination.WriteOutcome;
+import io.gramme.request.coordination.WritePlan;
+import io.gramme.storage.Loss;
+import io.gramme.storage.records.StoredCopy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** All observers of a history, in the order of their addition. */
+final class Observers implements Observer {
+
+  private final Timeline timeline;
+  private final List<Observer> all = new ArrayList<>();
+
+  Observers(Timeline timeline) {
+    this.timeline = timeline;
+  }
+
+  void add(Observer observer) {
+    all.add(observer);
+  }
+
+  @Override
+  public void send(NodeProcess from, NodeId to, Command command, Runnable network) {
+    Runnable chain = network;
+    for (Observer each : all) {
+      Runnable next = chain;
+      chain = () -> each.send(from, to, command, next);
+    }
+    chain.run();
+  }
+
+  @Override
+  public void onSent(NodeProcess from, NodeId to, Command command) {
+    for (Observer each : all) each.onSent(from, to, command);
+  }
+
+  @Override
+  public void serve(NodeProcess at, Command command, Consumer<Command> vnode) {
+    Consumer<Command> chain = vnode;
+    for (Observer each : all) {
+      Consumer<Command> next = chain;
+      chain = it -> each.serve(at, it, next);
+    }
+    chain.accept(command);
+  }
+
+  @Override
+  public void serveHints(
+      NodeProcess at, HintProtocol.Command command, Consumer<HintProtocol.Command> hints) {
+    Consumer<HintProtocol.Command> chain = hints;
+    for (Observer each : all) {
+      Consumer<HintProtocol.Command> next = chain;
+      chain = it -> each.serveHints(at, it, next);
+    }
+    chain.accept(command);
+  }
+
+  @Override
+  public Reply onResponse(NodeProcess asker, Reply reply) {
+    Reply[] current = {reply};
+    besideWriter(each -> current[0] = each.onResponse(asker, current[0]));
+    return current[0];
+  }
+
+  @Override
+  public void onAnswered(NodeProcess at, WritePlan plan, WriteOutcome outcome) {
+    for (Observer each : all) each.onAnswered(at, plan, outcome);
+  }
+
+  @Override
+  public void onSubmitting(NodeProcess at) {
+    for (Observer each : all) each.onSubmitting(at);
+  }
+
+  @Override
+  public void onStored(Machine at, StoredCopy copy, Durability durability) {
+    besideWriter(each -> each.onStored(at, copy, durability));
+  }
+
+  @Override
+  public void onHintRemoved(Machine at, StoredCopy hint) {
+    besideWriter(each -> each.onHintRemoved(at, hint));
+  }
+
+  @Override
+  public void beforeLoss(Machine machine, Loss loss) {
+    besideWriter(each -> each.beforeLoss(machine, loss));
+  }
+
+  @Override
+  public void afterLoss(Machine machine, Loss loss) {
+    for (Observer each : all) each.afterLoss(machine, loss);
+  }
+
+  @Override
+  public void onEnrolled(Machine machine) {
+    for (Observer each : all) each.onEnrolled(machine);
+  }
+
+  @Override
+  public void onCommit(Ring before, Ring next) {
+    for (Observer each : all) each.onCommit(before, next);
+  }
+
+  /** A writer catches the exceptions of its engine and its listeners, so they are thrown later. */
+  private void besideWriter(Consumer<Observer> call) {
+    try {
+      for (Observer each : all) call.accept(each);
+    } catch (RuntimeException e) {
+      timeline.after(
+          0,
+          () -> {
+            throw e;
+          });
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package io.gramme.simulation;
+
+import io.gramme.core.ring.Ring;
+import io.gramme.repair.ReplyTo;
+import io.gramme.repair.enrolment.Enroller;
+import io.gramme.repair.enrolment.Enrolments;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.replica.vnode.VoteProtocol.HighestPromise;
+import io.gramme.replica.vnode.Voters;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The real {@link Enrolments} of a process, with the faults that are planted around them. */
+final class Voting {
+
+  final Enrolments enrolments;
+
+  /** Receives the requests of transfers. */
+  final ActorRef<Enroller.Command> ref = new ReplyTo<>(this::onCommand);
+
+  private final NodeProcess process;
+  private final World world;
+  private boolean ticksOften;
+
+  Voting(NodeProcess process) {
+    this.process = process;
+    this.world = process.world;
+    Voters voters = process.replica.voters;
+    this.enrolments =
+        new Enrolments(
+            new ProcessHost(process, this::deliver),
+            new Enrolments.Dependencies(
+                this::elapsedMillis, voters::standing, voters::losses, process.repair.ref),
+            0);
+    if (process.machine.catalog().hasConsistentTypes()) enrolments.onConsistentType();
+  }
+
+  void onRing(Ring ring) {
+    enrolments.onRing(ring);
+    tickOften();
+  }
+
+  /** The ticks of a node that only votes would take a tenth of the simulation's time. */
+  void onSecond() {
+    if (!ticksOften) enrolments.onTick();
+    tickOften();
+  }
+
+  private void tickOften() {
+    Machine machine = process.machine;
+    if (ticksOften || !machine.catalog().hasConsistentTypes()) return;
+    if (machine.ring().isSettled() && process.replica.votesWhereItShould()) return;
+    ticksOften = true;
+    process.after(
+        Enrolments.TICK,
+        () -> {
+          ticksOften = false;
+          enrolments.onTick();
+          tickOften();
+        });
+  }
+
+  private void onCommand(Enroller.Command command) {
+    process.enqueue(() -> enrolments.onEnrolGained((Enroller.EnrolGained) command));
+  }
+
+  private void deliver(Reply reply, Consumer<Reply> runner) {
+    boolean isFalsified =
+        reply instanceof HighestPromise && world.has(PlantedFault.ENROLMENT_WITHOUT_PROMISES);
+    runner.accept(isFalsified ? new HighestPromise(reply.request(), reply.from(), 0) : reply);
+    if (!(reply instanceof VnodeProtocol.Stored)) return;
+    world.count(Event.ENROLMENTS, process.id());
+    world.observers.onEnrolled(process.machine);
+  }
+
+  private long elapsedMillis() {
+    return world.now() * (world.has(PlantedFault.ENROLMENT_WITHOUT_WAIT) ? 1_000 : 1);
+  }
+}

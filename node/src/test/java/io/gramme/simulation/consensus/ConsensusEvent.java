@@ -1,0 +1,17 @@
+package io.gramme.simulation.consensus;
+
+/** What the clients of consistent keys count, to show that their histories contain it. */
+public enum ConsensusEvent {
+  CONSISTENT_READS,
+  CONSISTENT_WRITES,
+  FAILED_CONDITIONS,
+  REFUSED_REQUESTS,
+  UNKNOWN_WRITES,
+  REPEATED_WRITES,
+  OUTBID_BALLOTS,
+  FENCED_BALLOTS,
+  REPORTED_COPIES,
+  JOINT_PROPOSALS,
+  READS_OF_EXPIRED_LEASES,
+  WRITES_AFTER_REAPING
+}

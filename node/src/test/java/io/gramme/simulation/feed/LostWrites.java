@@ -1,0 +1,56 @@
+package io.gramme.simulation.feed;
+
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Key;
+import io.gramme.simulation.Machine;
+import io.gramme.simulation.Messages;
+import io.gramme.simulation.Observer;
+import io.gramme.simulation.World;
+import io.gramme.storage.Loss;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The keys of which a fault has taken the last copy of a write. A feed does not withdraw such a
+ * write, so its promise ends for these keys.
+ */
+final class LostWrites implements Observer {
+
+  private final World world;
+  private final FeedScenario feed;
+  private final Set<Key> keys = new HashSet<>();
+  private List<Set<String>> before = List.of();
+
+  LostWrites(World world, FeedScenario feed) {
+    this.world = world;
+    this.feed = feed;
+  }
+
+  @Override
+  public void beforeLoss(Machine machine, Loss loss) {
+    if (!feed.isConsistent) before = feed.keys.stream().map(this::values).toList();
+  }
+
+  /** Compares all that the ring stores before and after the fault. */
+  @Override
+  public void afterLoss(Machine machine, Loss loss) {
+    for (int i = 0; i < before.size(); i++) {
+      Key key = feed.keys.get(i);
+      if (values(key).equals(before.get(i)) || !keys.add(key)) continue;
+      world.count(FeedEvent.KEYS_WITH_LOST_WRITES, 1);
+      world.note(key, () -> "the ring loses a write");
+    }
+  }
+
+  boolean concern(Key key) {
+    return keys.contains(key);
+  }
+
+  private Set<String> values(Key key) {
+    Siblings all = Siblings.NONE;
+    for (Machine machine : world.members.participants())
+      all = all.merge(machine.record(key).siblings()).merge(machine.hinted(key));
+    return Messages.valuesOf(all);
+  }
+}

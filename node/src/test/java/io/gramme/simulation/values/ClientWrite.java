@@ -1,0 +1,181 @@
+package io.gramme.simulation.values;
+
+import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.ring.Ring;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.WriteOutcome;
+import io.gramme.request.coordination.WriteRound;
+import io.gramme.simulation.KeyValue;
+import io.gramme.simulation.Machine;
+import io.gramme.simulation.NodeProcess;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * One write of a client, with its attempts at several nodes. For a plain HTTP client, each attempt
+ * is a request with a content of its own. A client with a clock does whatever the protocol of
+ * {@code X-Gramme-Write} allows, and so covers the Java client: all attempts are one request, which
+ * must keep its identity once an attempt may have had an effect, and may keep it after any other.
+ */
+final class ClientWrite {
+
+  private final Client client;
+  private final Cluster cluster;
+  private final Item item;
+  private final Supplier<Content> contents;
+  private final Client.Known known;
+  private final RequestHistory requests;
+  private final Optional<ClientClock> clock;
+  private Content content;
+  private WriteIdentity identity = WriteIdentity.NONE;
+  private boolean mayHaveSucceeded;
+  private boolean isIdentityFinal;
+  private int attemptsLeft = Client.MAX_TRIES;
+
+  /** The attempt whose response the client waits for. */
+  private Optional<Attempt> awaited = Optional.empty();
+
+  /**
+   * @param isRequired whether the write must succeed if no fault follows
+   */
+  private record Attempt(
+      Machine machine,
+      Ring ring,
+      Content content,
+      WriteIdentity identity,
+      long sentMillis,
+      boolean isRequired) {}
+
+  ClientWrite(Client client, Item item, Supplier<Content> contents, Client.Known known) {
+    this.client = client;
+    this.cluster = client.cluster();
+    this.item = item;
+    this.contents = contents;
+    this.known = known;
+    this.requests = cluster.oracle.of(item).requests();
+    this.clock = client.clock();
+    this.content = contents.get();
+  }
+
+  void begin() {
+    clock.ifPresent(it -> record(content, it, it.millis()));
+    attempt();
+  }
+
+  private void record(Content sent, Object origin, long clockMillis) {
+    boolean hasContext = !known.context().seen().isEmpty();
+    ClientRequest request = requests.began(sent, hasContext, known.seen(), origin, clockMillis);
+    client.note(item, "begins", request, "having seen", known.seen(), sent);
+  }
+
+  private void attempt() {
+    if (isIdentityFinal) identity = identity.repeated();
+    else if (clock.isPresent())
+      identity = WriteIdentity.first(clock.get().next(), cluster.world.random.bits()).relayed();
+    Machine machine = client.anyMachine();
+    if (machine.process().isPresent()) send(machine);
+    else retry();
+  }
+
+  private void send(Machine machine) {
+    boolean isRequired = cluster.availability.mustAccept(item, machine);
+    Attempt attempt =
+        new Attempt(machine, machine.ring(), content, identity, cluster.world.now(), isRequired);
+    awaited = Optional.of(attempt);
+    client.note(item, "writes at", machine.id, identity.isNone() ? "" : identity);
+    cluster.world.timeline.after(Client.SILENCE_MILLIS, () -> onSilence(attempt));
+    machine.deliver(process -> process.step(() -> receive(process, attempt)));
+  }
+
+  private void receive(NodeProcess process, Attempt attempt) {
+    Machine machine = process.machine;
+    Content sent = attempt.content();
+    if (clock.isEmpty()) record(sent, process, machine.wallMillis());
+    new KeyValue(process)
+        .put(
+            item.key(),
+            known.context(),
+            sent.payload(),
+            cluster.writing(item, machine, attempt.identity()),
+            outcome -> {
+              if (clock.isEmpty()) answered(sent, process);
+              if (stopAwaiting(attempt)) onOutcome(attempt, outcome.asOf(machine.wallMillis()));
+            });
+  }
+
+  private boolean stopAwaiting(Attempt attempt) {
+    boolean isAwaited = awaited.filter(it -> it == attempt).isPresent();
+    if (isAwaited) awaited = Optional.empty();
+    return isAwaited;
+  }
+
+  private void onSilence(Attempt attempt) {
+    if (!stopAwaiting(attempt)) return;
+    cluster.availability.onRefused(item, attempt.isRequired(), attempt.sentMillis(), "no answer");
+    mayHaveSucceeded = true;
+    isIdentityFinal = true;
+    retry();
+  }
+
+  private void onOutcome(Attempt attempt, WriteOutcome outcome) {
+    if (outcome instanceof WriteOutcome.Written written) {
+      client.remember(item, written.siblings(), written.context());
+      if (cluster.scenario.hasTokens())
+        client
+            .tokenOf(item)
+            .onWritten(requests.of(attempt.content().payload()), written, attempt.sentMillis());
+      end();
+      return;
+    }
+    Refusal why = ((WriteOutcome.Refused) outcome).why();
+    client.note(item, "is refused the write:", why);
+    if (why instanceof Refusal.WrongTime wrong && identity.isCorrectable()) {
+      clock.orElseThrow().onWrittenAt(wrong.required());
+      identity = identity.correctedTo(wrong.required());
+      send(attempt.machine());
+    } else if (Availability.isOfTheClient(why)) {
+      end();
+    } else {
+      if (cluster.availability.isFenced(item, attempt.ring(), why))
+        cluster.world.count(ValueEvent.FENCED_WRITES, 1);
+      else
+        cluster.availability.onRefused(
+            item, attempt.isRequired(), attempt.sentMillis(), why.toString());
+      mayHaveSucceeded |= !isUnperformed(why);
+      isIdentityFinal |= mayHaveSucceeded || !(why instanceof Refusal.NotReady);
+      retry();
+    }
+  }
+
+  private static boolean isUnperformed(Refusal why) {
+    return !why.mayBeApplied() && !why.equals(new Refusal.NotReady(WriteRound.NO_COORDINATOR));
+  }
+
+  private void retry() {
+    boolean mayCountTwice = mayHaveSucceeded && !Content.isRepeatable(content.payload());
+    if (--attemptsLeft == 0 || mayCountTwice) {
+      end();
+      return;
+    }
+    if (clock.isEmpty()) content = contents.get();
+    else isIdentityFinal |= cluster.world.random.chance(500);
+    cluster.world.timeline.after(cluster.world.random.between(1, 50), this::attempt);
+  }
+
+  /**
+   * A version is later than its context. A node names that time only to a first attempt. If that
+   * attempt has no response, only the clocks order this write and the client's next.
+   */
+  private void end() {
+    boolean hasOwnTime =
+        !identity.isRepeat() || identity.time().compareTo(known.context().seen().latestTime()) > 0;
+    clock.ifPresent(it -> answered(content, hasOwnTime ? it : this));
+    client.next();
+  }
+
+  private void answered(Content sent, Object origin) {
+    ClientRequest request = requests.of(sent.payload());
+    client.note(item, "ends", request);
+    requests.ended(request, origin, cluster.world.disturbances.latestClockMillis());
+  }
+}

@@ -1,0 +1,50 @@
+package io.gramme.simulation.values;
+
+import io.gramme.core.index.IndexName;
+import io.gramme.core.index.Term;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermRange;
+import io.gramme.core.model.Attributes;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Value;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The integer index of simulated values. The checks read its terms without the product's code. */
+final class Tags {
+
+  private static final String NAME = "tag_int";
+  private static final IndexName INDEX = IndexName.of(NAME);
+  private static final String SEPARATOR = ", ";
+
+  private Tags() {}
+
+  /** A value with one entry for each term. */
+  static Value tagged(Value value, List<Integer> terms) {
+    if (terms.isEmpty()) return value;
+    String text = terms.stream().map(String::valueOf).collect(Collectors.joining(SEPARATOR));
+    var attribute = new Value.Attribute(Attributes.INDEX + NAME, text);
+    return new Value(value.contentType(), List.of(attribute), value.data(), value.expiry());
+  }
+
+  static List<Integer> of(Value value) {
+    return value.attributes().stream()
+        .flatMap(attribute -> Arrays.stream(attribute.text().split(SEPARATOR)))
+        .map(Integer::valueOf)
+        .toList();
+  }
+
+  /** The term of a result, as a client receives it. */
+  static int of(TermEntry result) {
+    return Integer.parseInt(INDEX.text(result.term()).text());
+  }
+
+  static TermRange between(int from, int to) {
+    return new TermRange(INDEX, term(from), term(to));
+  }
+
+  private static Term term(int number) {
+    return INDEX.term(Blob.utf8(String.valueOf(number))).orElseThrow();
+  }
+}

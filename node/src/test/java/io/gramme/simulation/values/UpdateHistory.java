@@ -1,0 +1,126 @@
+package io.gramme.simulation.values;
+
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.StateNode;
+import io.gramme.core.causality.Version;
+import io.gramme.core.datatypes.RandomUpdate;
+import io.gramme.core.datatypes.TrueUpdates;
+import io.gramme.core.model.DataType;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The requests that update one set or map, and the value that follows from them. A part of the
+ * value exists if some request has put it there and no remove has seen that request, however many
+ * copies of it have run (I8).
+ */
+final class UpdateHistory {
+
+  private final DataType type;
+
+  /** An increment has one copy, so its dot names its request. */
+  private final TrueUpdates increments = new TrueUpdates();
+
+  private final Map<Dot, ClientRequest> requests = new HashMap<>();
+  private final Map<Dot, Set<Dot>> pasts = new HashMap<>();
+
+  UpdateHistory(DataType type) {
+    this.type = type;
+  }
+
+  /**
+   * Records an update that a replica has applied.
+   *
+   * @param past updates that the replica had seen
+   * @param read updates that the client had read
+   */
+  void add(Version version, ClientRequest request, Set<Dot> past, Set<Dot> read) {
+    increments.add(version, updateOf(request), past, read);
+    requests.put(version.dot(), request);
+    pasts.put(version.dot(), past);
+  }
+
+  /**
+   * The first difference between the value of these siblings and what follows from the requests.
+   *
+   * @param known updates that the siblings reflect
+   */
+  Optional<String> wrongValue(Siblings siblings, List<Dot> known) {
+    Map<List<String>, String> shown = new HashMap<>(TrueUpdates.shownBy(type, siblings.state()));
+    String count = shown.remove(TrueUpdates.COUNTER);
+    String sum = increments.value(Set.copyOf(known)).get(TrueUpdates.COUNTER);
+    if (!Objects.equals(count, sum)) return Optional.of("the count " + count + ", not " + sum);
+    List<ClientRequest> all = known.stream().map(requests::get).distinct().toList();
+    for (List<String> path : paths(all, shown)) {
+      Optional<String> wrong = wrongPart(path, Optional.ofNullable(shown.get(path)), all, known);
+      if (wrong.isPresent()) return wrong;
+    }
+    return Optional.empty();
+  }
+
+  private static Set<List<String>> paths(List<ClientRequest> all, Map<List<String>, String> shown) {
+    Set<List<String>> paths = new TreeSet<>(Comparator.comparing(List::toString));
+    paths.addAll(shown.keySet());
+    for (ClientRequest request : all) paths.addAll(updateOf(request).puts().keySet());
+    return paths;
+  }
+
+  private Optional<String> wrongPart(
+      List<String> path, Optional<String> shown, List<ClientRequest> all, List<Dot> known) {
+    List<ClientRequest> remaining = new ArrayList<>();
+    for (ClientRequest request : all)
+      if (updateOf(request).puts().containsKey(path) && !isRemoved(request, path, all))
+        remaining.add(request);
+    if (shown.isEmpty())
+      return remaining.stream()
+          .filter(it -> !isReassigned(it, path, known))
+          .findFirst()
+          .map(it -> "no " + path + ", although " + it + " put it");
+    boolean isRight =
+        remaining.stream()
+            .filter(request -> updateOf(request).puts().get(path).equals(shown.get()))
+            .anyMatch(request -> remaining.stream().noneMatch(other -> other.follows(request)));
+    return isRight
+        ? Optional.empty()
+        : Optional.of(path + " \"" + shown.get() + "\", which a later request removed or replaced");
+  }
+
+  /** An assignment replaces the texts at its replica, also if a remove sees only another copy. */
+  private boolean isReassigned(ClientRequest put, List<String> path, List<Dot> known) {
+    if (updateOf(put).puts().get(path).isEmpty()) return false;
+    return known.stream()
+        .filter(
+            dot -> requests.get(dot) != put && updateOf(requests.get(dot)).puts().containsKey(path))
+        .anyMatch(dot -> pasts.get(dot).stream().anyMatch(earlier -> requests.get(earlier) == put));
+  }
+
+  private static boolean isRemoved(ClientRequest put, List<String> path, List<ClientRequest> all) {
+    return all.stream()
+        .anyMatch(other -> other.seen().contains(put.number()) && updateOf(other).removes(path));
+  }
+
+  private static RandomUpdate updateOf(ClientRequest request) {
+    return request.update().orElseThrow();
+  }
+
+  /** The updates that have created a part of the value. */
+  static Set<Dot> visible(Siblings siblings) {
+    Set<Dot> visible = new HashSet<>();
+    collect(siblings.state().root(), visible);
+    return visible;
+  }
+
+  private static void collect(StateNode node, Set<Dot> visible) {
+    visible.addAll(node.dots().keys());
+    node.below().values().forEach(child -> collect(child, visible));
+  }
+}
