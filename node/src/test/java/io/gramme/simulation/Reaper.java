@@ -4,6 +4,7 @@ import io.gramme.config.NodeSettings.TombstoneSettings;
 import io.gramme.repair.reaping.ReapMarks;
 import io.gramme.repair.reaping.RunningReaps;
 import io.gramme.replica.vnode.TreeProtocol;
+import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
 import java.util.TreeMap;
@@ -60,6 +61,16 @@ final class Reaper {
   }
 
   private void deliver(Reply reply, Consumer<Reply> runner) {
+    if (reply instanceof TreeProtocol.Roots it)
+      process.world.note(
+          () ->
+              process.id()
+                  + " may reap; "
+                  + it.from()
+                  + " has keys with N in "
+                  + it.roots().keySet());
+    if (reply instanceof VnodeProtocol.Refused it)
+      process.world.note(() -> process.id() + " cannot reap; " + it.from() + ": " + it.why());
     boolean isFalsified =
         reply instanceof TreeProtocol.Roots
             && process.world.has(PlantedFault.IGNORE_FORMER_REPLICAS);
