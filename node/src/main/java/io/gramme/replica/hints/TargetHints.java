@@ -43,6 +43,7 @@ final class TargetHints {
   private final HintUsage usage;
   private final DamagedHints damaged;
   private final ActorRef<HintBuffer.Command> buffer;
+  private long countedFailures;
 
   /**
    * @param usage the sizes of the hints, which survive a restart of the buffer
@@ -166,9 +167,15 @@ final class TargetHints {
     }
   }
 
-  /** Counts the hints again after damaged hints were removed, because their sizes are unknown. */
+  /**
+   * Counts the hints again after damaged hints were removed, because their sizes are unknown, and
+   * after a failed batch. A lost hint that still counts would prevent all reaping in its partition.
+   */
   void recount() {
-    if (damaged.needsRecount() && usage.isIdle()) count();
+    long failures = dependencies.store().failures();
+    if (!usage.isIdle() || !damaged.needsRecount() && failures == countedFailures) return;
+    countedFailures = failures;
+    count();
   }
 
   private Optional<Hint> read(HintPosition position) {

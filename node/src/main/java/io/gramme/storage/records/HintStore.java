@@ -117,6 +117,11 @@ public final class HintStore {
         List.of(new EntryChange.Delete(stored)), valueBytes(stored), durability, listener);
   }
 
+  /** The number of failed batches. Each can have taken buffered hints without a report. */
+  public long failures() {
+    return writer.failures();
+  }
+
   /** A hint that cannot be read is deleted all the same. */
   private long valueBytes(byte[] stored) {
     try {

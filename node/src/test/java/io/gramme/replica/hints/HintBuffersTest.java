@@ -47,10 +47,16 @@ import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import io.gramme.replica.vnode.VnodeProtocol.Stored;
 import io.gramme.replica.vnode.VnodeProtocol.VersionCreated;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.FailingEngine;
+import io.gramme.storage.Harmless;
 import io.gramme.storage.TestDirectory;
+import io.gramme.storage.commit.GroupCommit;
+import io.gramme.storage.commit.SpaceGuard;
 import io.gramme.storage.engine.EngineChoice;
+import io.gramme.storage.engine.MemoryEngine;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.records.BrokenDisk;
+import io.gramme.storage.records.HintStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -136,6 +142,10 @@ class HintBuffersTest {
   }
 
   private void start(long bytesLimit) {
+    start(bytesLimit, directory.hints());
+  }
+
+  private void start(long bytesLimit, HintStore store) {
     ActorRef<Admission.Command> admission = kit.spawn(FreeAdmission.create());
     var settings =
         new HintSettings(bytesLimit, Duration.ofHours(3), Duration.ofMillis(100), 4, 1 << 20, LONG);
@@ -144,7 +154,7 @@ class HintBuffersTest {
             HintBuffers.create(
                 new HintBuffers.Dependencies(
                     TestNodes.of(ANN, System::currentTimeMillis, 1_000, stats),
-                    directory.hints(),
+                    store,
                     directory::incarnation,
                     target.getRef(),
                     admission,
@@ -266,6 +276,33 @@ class HintBuffersTest {
     assertThat(reply()).isEqualTo(new Refused(1, ANN, Reason.NO_SUCH_PARTITION));
     storeHint(BOB, 1, "milk", soon() - 3_600_000);
     assertThat(reply()).isEqualTo(new Refused(1, ANN, Reason.DEADLINE_PASSED));
+  }
+
+  /** Its write was acknowledged from memory, so no listener receives the failure. */
+  @Test
+  void stopsCountingBufferedHintWhenItsBatchFails() {
+    var broken = new FailingEngine.Switch();
+    var engine = new FailingEngine(new MemoryEngine(), broken);
+    var space = new SpaceGuard(() -> Long.MAX_VALUE, 0, () -> 0);
+    var writer =
+        GroupCommit.withoutThread(engine, StorageSettings.DEFAULTS, space, why -> {}, () -> 0);
+    start(1 << 20, new HintStore(writer, new Harmless()));
+    hints.tell(
+        new StoreHint(
+            1,
+            BOB,
+            PARTITION,
+            CART,
+            sibling(1, "milk"),
+            POLICY,
+            Durability.BUFFERED,
+            soon(),
+            replies.getRef()));
+    assertThat(reply()).isEqualTo(new Stored(1, ANN));
+    Awaitility.await().atMost(LONG).until(() -> count() == 1);
+    broken.next(FailingEngine.Next.FAILS);
+    writer.commitNext();
+    Awaitility.await().atMost(LONG).until(() -> count() == 0);
   }
 
   /** Writes need its slot for their quorum among the old replicas. */
