@@ -25,7 +25,8 @@ import java.util.function.Consumer;
  * all nodes respond and the primaries store these versions, and on the healed ring in any case.
  *
  * <p>The promise has one limit: an old token may pass if a node that had the version has lost data,
- * or if {@code n_val} changes. The checks use the true history, not the content of the token.
+ * or if {@code n_val} or the ring has changed since. The checks use the true history, not the
+ * content of the token.
  */
 final class TokenPromise {
 
