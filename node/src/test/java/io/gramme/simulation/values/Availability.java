@@ -146,12 +146,19 @@ final class Availability {
             .filter(it -> asked.ring().preferenceList(item.partition()).contains(it.id))
             .toList();
     long accepting = named.stream().filter(it -> !it.hardware.isFull()).count();
-    return world.network.conditions().losesNothing()
+    return deliversInTime()
         && isClosed
         && island.stream().allMatch(Availability::hasGoodDisk)
         && hasNodesForBothGroups(item, asked, named)
         && accepting >= item.settings().write()
         && (item.settings().synced() == 0 || accepting == named.size());
+  }
+
+  /** A message that arrives after the deadline of its request is a lost one. */
+  private boolean deliversInTime() {
+    Network.Conditions it = world.network.conditions();
+    return it.losesNothing()
+        && (it.latePerMille() == 0 || it.lateMillis() < Client.TIMEOUT.toMillis());
   }
 
   /** An old replica is no fallback for a new one, nor a new one for an old one. */
