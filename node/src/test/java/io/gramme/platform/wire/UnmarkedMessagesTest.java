@@ -36,7 +36,8 @@ class UnmarkedMessagesTest {
       CatalogKeeper: PeersChanged RingCreated RingKnown RingMissing
       Coordinators: ChangeLimits PeersChanged Read Run Write
       FeedCoordinator: CreatePage FindLogEnds
-      HintBuffers: DamageFound PeersChanged PendingRepairFound RingChanged TargetChanged TargetCounted
+      HintBuffers: Asked DamageFound PeersChanged PendingRepairFound RingChanged TargetChanged
+      HintBuffers: TargetCounted TickDue
       HintProtocol: CreateHintedVersion RequireRepair
       MaintenanceProtocol: BuildIndexes Expire FindTombstones ScrubEntries
       QueryCoordinator: CancelPage CreatePage
