@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** A class file contains the name of each class that it uses. */
 class IndependenceTest {
 
-  private static final Path CLASSES = Path.of("target/test-classes/io/gramme/soak");
+  private static final Path CLASSES = Path.of("target/test-classes/io/gramme/soak/");
   private static final Pattern CLASS_OF_GRAMME = Pattern.compile("io/gramme/[\\w/]+");
 
   @Test
