@@ -28,7 +28,8 @@ final class CompactionThread {
   private CompactionThread() {}
 
   /**
-   * Opens a database. The first call also lowers the priority of the compaction thread.
+   * Opens a database. The first call also lowers the priority of the compaction thread, and looks
+   * up the {@link NativeFields}.
    *
    * @throws IOException if the opening throws it
    */
@@ -41,6 +42,7 @@ final class CompactionThread {
         new FutureTask<>(
             () -> {
               DB database = opening.open();
+              NativeFields.lookUp(database);
               ensureStarted(database);
               NativeThreads.lowerPriority(NAME);
               return database;

@@ -176,7 +176,9 @@ public final class LevelEngine implements Engine {
         if (change instanceof EntryChange.Put put) batch.put(put.key(), put.value());
         else batch.delete(change.key());
       }
-      database.write(batch, new WriteOptions().sync(sync));
+      WriteOptions options = new WriteOptions().sync(sync);
+      if (folder.kind() == EngineKind.LEVELDB_JNI) NativeFields.write(database, batch, options);
+      else database.write(batch, options);
     }
   }
 
