@@ -364,6 +364,8 @@ class CoordinatorsTest {
   @Test
   void usesHintAtOnceWhenPeerReachesByteLimit() {
     Siblings large = large(2 * MAX_BYTES_TO_PEERS / 6);
+    // The first two writes end in their own actors, perhaps after the third has its response.
+    coordinators.tell(new Coordinators.ChangeLimits(3, 2 * MAX_BYTES));
     coordinators.tell(new Coordinators.PeersChanged(peers(true)));
     CreateVersion first = write(1, ANN, BOB);
     first.replyTo().tell(new VersionCreated(first.request(), ANN, large));
