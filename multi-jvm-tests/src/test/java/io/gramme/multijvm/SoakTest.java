@@ -23,7 +23,7 @@ class SoakTest {
       throws IOException, InterruptedException {
     Path output = folder.resolve("output");
     ProcessBuilder command =
-        new ProcessBuilder("scripts/soak", "--seed", "1", "--minutes", "3")
+        new ProcessBuilder("scripts/soak", "--seed", "1", "--minutes", "4")
             .directory(Path.of("..").toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
@@ -37,6 +37,7 @@ class SoakTest {
     assertThat(exitCode).as(summary).isZero();
     assertThat(summary)
         .contains("short pause", "long pause", "kill", "partition", "lost disk", "leave", "join")
+        .contains("replacement")
         .endsWith("verdict       passed\n");
   }
 

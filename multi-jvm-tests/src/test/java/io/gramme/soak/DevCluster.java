@@ -47,9 +47,11 @@ record DevCluster(Path script, Path state, Path log) {
     if (!succeeds(start(words))) throw new RunFailedException("a pause failed; see " + log);
   }
 
-  /** Deletes the data directory of a node that does not run. */
+  /** Deletes the data directory of a node that does not run, if it has one. */
   void deleteDisk(int node) {
-    try (Stream<Path> files = Files.walk(state.resolve(Nodes.id(node)).resolve("data"))) {
+    Path data = state.resolve(Nodes.id(node)).resolve("data");
+    if (Files.notExists(data)) return;
+    try (Stream<Path> files = Files.walk(data)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

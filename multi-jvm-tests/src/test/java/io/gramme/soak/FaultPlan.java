@@ -6,6 +6,7 @@ import static io.gramme.soak.history.FaultKind.LEAVE;
 import static io.gramme.soak.history.FaultKind.LONG_PAUSE;
 import static io.gramme.soak.history.FaultKind.LOST_DISK;
 import static io.gramme.soak.history.FaultKind.PARTITION;
+import static io.gramme.soak.history.FaultKind.REPLACEMENT;
 import static io.gramme.soak.history.FaultKind.SHORT_PAUSE;
 
 import io.gramme.soak.history.FaultKind;
@@ -21,15 +22,15 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * The faults of a seed, in rounds. A round begins on a healed ring with one lost disk, leave or
- * join. Every acknowledged write with two replicas therefore survives, and all replicas vote before
- * the next disk is lost. Pauses, a kill and a partition follow while the ring repairs or moves its
- * partitions.
+ * The faults of a seed, in rounds. A round begins on a healed ring with one lost disk, leave,
+ * replacement or join. Every acknowledged write with two replicas therefore survives, and all
+ * replicas vote before the next disk is lost. Pauses, a kill and a partition follow while the ring
+ * repairs or moves its partitions.
  */
 final class FaultPlan {
 
   /** The number of rounds that contain every kind of fault. */
-  static final int ROUNDS_OF_ALL_KINDS = 3;
+  static final int ROUNDS_OF_ALL_KINDS = 4;
 
   private static final List<FaultKind> IN_EACH_ROUND =
       List.of(SHORT_PAUSE, SHORT_PAUSE, SHORT_PAUSE, SHORT_PAUSE, LONG_PAUSE, KILL, PARTITION);
@@ -37,6 +38,7 @@ final class FaultPlan {
   /**
    * One fault.
    *
+   * @param nodes the nodes that it strikes; for a replacement, the member and then its successor
    * @param delayMillis time without a fault before it
    * @param lengthMillis time until the run ends it
    */
@@ -45,7 +47,7 @@ final class FaultPlan {
   /**
    * The faults between two audits.
    *
-   * @param running nodes that run during the round, including one that joins or leaves
+   * @param running nodes that run during the round, including one that joins, leaves or is replaced
    * @param members members at its end
    */
   record Round(List<Step> steps, List<Integer> running, List<Integer> members) {}
@@ -68,16 +70,22 @@ final class FaultPlan {
     Step opening = step(nextOpening());
     if (opening.kind() == LEAVE) members.removeAll(opening.nodes());
     if (opening.kind() == JOIN) members.addAll(opening.nodes());
+    if (opening.kind() == REPLACEMENT) {
+      members.remove(opening.nodes().get(0));
+      members.add(opening.nodes().get(1));
+    }
     running.addAll(members);
     List<Step> steps = new ArrayList<>(List.of(opening));
     for (FaultKind kind : shuffled(IN_EACH_ROUND)) steps.add(step(kind));
     return new Round(List.copyOf(steps), List.copyOf(running), List.copyOf(members));
   }
 
-  /** The node that has left joins again, so the ring has four or five members. */
+  /**
+   * The node that has left replaces a member, which joins again. The ring has four or five members.
+   */
   private FaultKind nextOpening() {
     if (openings.isEmpty()) {
-      List<FaultKind> kinds = new ArrayList<>(List.of(LEAVE, JOIN));
+      List<FaultKind> kinds = new ArrayList<>(List.of(LEAVE, REPLACEMENT, JOIN));
       kinds.add(random.nextInt(ROUNDS_OF_ALL_KINDS), LOST_DISK);
       openings.addAll(kinds);
     }
@@ -92,6 +100,8 @@ final class FaultPlan {
       case PARTITION -> new Step(kind, oneOrTwo(), delayMillis, random.nextInt(1_000, 12_000));
       case KILL, LOST_DISK -> new Step(kind, some(1), delayMillis, random.nextInt(3_000));
       case LEAVE -> new Step(kind, some(1), delayMillis, 0);
+      case REPLACEMENT ->
+          new Step(kind, List.of(some(1).get(0), outsiders().get(0)), delayMillis, 0);
       case JOIN -> new Step(kind, outsiders(), delayMillis, 0);
     };
   }

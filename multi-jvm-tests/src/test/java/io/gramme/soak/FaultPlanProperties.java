@@ -3,6 +3,7 @@ package io.gramme.soak;
 import static io.gramme.soak.history.FaultKind.JOIN;
 import static io.gramme.soak.history.FaultKind.LEAVE;
 import static io.gramme.soak.history.FaultKind.LOST_DISK;
+import static io.gramme.soak.history.FaultKind.REPLACEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.soak.FaultPlan.Round;
@@ -32,7 +33,7 @@ class FaultPlanProperties {
   void onlyAHealedRingLosesADiskOrChanges(@ForAll long seed) {
     for (Round round : rounds(seed, 12))
       assertThat(round.steps().stream().skip(1).map(Step::kind))
-          .doesNotContain(LOST_DISK, LEAVE, JOIN);
+          .doesNotContain(LOST_DISK, LEAVE, JOIN, REPLACEMENT);
   }
 
   @Property(tries = 50)

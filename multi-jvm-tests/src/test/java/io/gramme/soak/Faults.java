@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import io.gramme.soak.FaultPlan.Step;
 import io.gramme.soak.history.Entry;
+import io.gramme.soak.history.FaultKind;
 import io.gramme.soak.history.HistoryFile;
-import io.gramme.soak.history.Span;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,14 +13,15 @@ import java.util.stream.Stream;
 record Faults(DevCluster cluster, Nodes nodes, HistoryFile history) {
 
   /**
-   * Begins a fault and ends it. The transfers of a join or leave continue afterwards.
+   * Begins a fault and ends it. The transfers of a ring change continue afterwards.
    *
    * @param members the members at the end of the round
    */
   void perform(Step step, List<Integer> members) throws InterruptedException {
     Thread.sleep(step.delayMillis());
     int node = step.nodes().get(0);
-    int seed = members.stream().filter(member -> member != node).findFirst().orElseThrow();
+    int seed =
+        members.stream().filter(member -> !step.nodes().contains(member)).findFirst().orElseThrow();
     RingAdmin admin = new RingAdmin(nodes, seed);
     long beginMicros = history.nowMicros();
     switch (step.kind()) {
@@ -29,12 +30,13 @@ record Faults(DevCluster cluster, Nodes nodes, HistoryFile history) {
       case PARTITION -> partition(step);
       case LEAVE -> admin.leave(node);
       case JOIN -> join(node, admin);
+      case REPLACEMENT -> replace(node, step.nodes().get(1), admin);
       case LOST_DISK -> {
         loseDisk(step, admin);
         return;
       }
     }
-    record(step, history.since(beginMicros));
+    history.append(new Entry.Fault(step.kind(), step.nodes(), history.since(beginMicros)));
   }
 
   /** Ends a node that has left the ring, and empties its disk for a later join. */
@@ -62,12 +64,23 @@ record Faults(DevCluster cluster, Nodes nodes, HistoryFile history) {
     awaitReady(node, start);
   }
 
+  private void replace(int member, int successor, RingAdmin admin) throws InterruptedException {
+    destroy(member);
+    Process start = cluster.begin("restart", successor);
+    admin.replace(member, successor);
+    awaitReady(successor, start);
+  }
+
   /** The entry ends with the kill: the checker expects all later writes to stay. */
-  private void loseDisk(Step step, RingAdmin admin) throws InterruptedException {
-    int node = step.nodes().get(0);
+  private void destroy(int node) throws InterruptedException {
     long beginMicros = history.nowMicros();
     retire(node);
-    record(step, history.since(beginMicros));
+    history.append(new Entry.Fault(FaultKind.LOST_DISK, List.of(node), history.since(beginMicros)));
+  }
+
+  private void loseDisk(Step step, RingAdmin admin) throws InterruptedException {
+    int node = step.nodes().get(0);
+    destroy(node);
     Thread.sleep(step.lengthMillis());
     Process start = cluster.begin("restart", node);
     admin.rejoin(node);
@@ -79,10 +92,6 @@ record Faults(DevCluster cluster, Nodes nodes, HistoryFile history) {
     start.waitFor();
     Deadline.await(
         Nodes.id(node) + " was not ready", () -> nodes.get(node, "/health/ready").obstacle());
-  }
-
-  private void record(Step step, Span span) {
-    history.append(new Entry.Fault(step.kind(), step.nodes(), span));
   }
 
   private static String side(Stream<Integer> nodes) {

@@ -22,30 +22,44 @@ record RingAdmin(Nodes nodes, int seed) {
     Deadline.await(
         "the join of " + Nodes.id(node) + " was not staged",
         () -> isStaged() ? Optional.empty() : Optional.of(requestJoin(node).toString()));
-    commit();
+    commit(false);
   }
 
   /** Commits the leave of a member. */
   void leave(int node) throws InterruptedException {
-    String change = "{\"change\":\"leave\",\"node\":\"" + Nodes.id(node) + "\"}";
+    stage("{\"change\":\"leave\",\"node\":\"" + Nodes.id(node) + "\"}");
+    commit(false);
+  }
+
+  /**
+   * Commits the replacement of a dead member. It needs force, because keys with {@code n_val} 1 are
+   * lost.
+   */
+  void replace(int member, int successor) throws InterruptedException {
+    stage(
+        "{\"change\":\"replace\",\"node\":\"%s\",\"by\":\"%s\"}"
+            .formatted(Nodes.id(member), nodes.address(successor)));
+    commit(true);
+  }
+
+  private void stage(String change) throws InterruptedException {
     Deadline.await(
-        "the leave of " + Nodes.id(node) + " was not staged",
+        change + " was not staged",
         () ->
             isStaged()
                 ? Optional.empty()
                 : Optional.of(nodes.post(seed, "/admin/ring/changes", change).toString()));
-    commit();
   }
 
-  private void commit() throws InterruptedException {
-    Deadline.await("the plan was not committed", this::commitPlan);
+  private void commit(boolean isForced) throws InterruptedException {
+    Deadline.await("the plan was not committed", () -> commitPlan(isForced));
   }
 
-  private Optional<String> commitPlan() throws InterruptedException {
+  private Optional<String> commitPlan(boolean isForced) throws InterruptedException {
     Response changes = nodes.get(seed, "/admin/ring/changes");
     if (changes.isSuccess() && changes.json().path("changes").isEmpty()) return Optional.empty();
     JsonNode plan = nodes.get(seed, "/admin/plan").json();
-    String body = "{\"plan\":\"" + plan.path("plan").asText() + "\",\"force\":false}";
+    String body = "{\"plan\":\"" + plan.path("plan").asText() + "\",\"force\":" + isForced + "}";
     return nodes.post(seed, "/admin/ring/commit", body).obstacle();
   }
 

@@ -20,7 +20,8 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Runs five nodes of the last build under seeded faults: pauses, kills, partitions, lost"
-          + " disks, leaves and joins. Records each request, and judges the history.",
+          + " disks, leaves, replacements and joins. Records each request, and judges the"
+          + " history.",
       ""
     },
     footer = {
@@ -49,9 +50,9 @@ public final class Soak implements Callable<Integer> {
       names = "--minutes",
       paramLabel = "M",
       description =
-          "of faults and healing; 3 or more include every kind of fault (default:"
+          "of faults and healing; 4 or more include every kind of fault (default:"
               + " ${DEFAULT-VALUE})")
-  private int minutes = 3;
+  private int minutes = 4;
 
   @Option(
       names = "--rate",

@@ -98,7 +98,7 @@ record FeedHistory(
   private boolean losesLog(Fault fault, Span page) {
     return switch (fault.kind()) {
       case LOST_DISK, LEAVE -> true;
-      case JOIN -> hasOldCursor(page);
+      case JOIN, REPLACEMENT -> hasOldCursor(page);
       case SHORT_PAUSE, LONG_PAUSE, KILL, PARTITION -> false;
     };
   }

@@ -11,5 +11,7 @@ public enum FaultKind {
   /** A node is killed and starts without its data directory. */
   LOST_DISK,
   LEAVE,
-  JOIN
+  JOIN,
+  /** A node with an empty disk takes the place of a member that has lost its disk for good. */
+  REPLACEMENT
 }
