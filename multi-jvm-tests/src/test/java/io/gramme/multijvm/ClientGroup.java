@@ -31,7 +31,7 @@ final class ClientGroup implements AutoCloseable {
   record RequestOptions(Object readQuorum, Object writeQuorum, int timeoutMillis) {}
 
   /** The interval between two requests of a thread. The purpose is not a load test. */
-  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(8);
 
   private final String name;
   private final Workload workload;

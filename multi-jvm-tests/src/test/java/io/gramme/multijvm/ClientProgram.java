@@ -37,7 +37,7 @@ final class ClientProgram implements AutoCloseable {
   /** A key with siblings recognizes the repeats of its last 32 writes, and rejects earlier ones. */
   private static final int ROUNDS_PER_KEY = 30;
 
-  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** How the client reports a connection that ends before a response, after the node's address. */
   private static final String ENDING =

@@ -28,7 +28,7 @@ class ElasticityTest {
               "gramme.admission.max-slices-per-second = 25")
           .withLevelDbOn(2, 4);
 
-  private static final int SOME = 100;
+  private static final int SOME = 300;
 
   @Test
   void returnsNoStaleReadsWhileMembersJoinAndLeave() {
