@@ -22,6 +22,11 @@ record Jvm(String name, Process process, Path log) {
   private static final Path LOGGING = Path.of("src/test/resources/logback-test.xml");
   private static final long END_SECONDS = 60;
   private static final int FIRST_RELEASE_THAT_WARNS = 24;
+  private static final Path CHRT = Path.of("/usr/bin/chrt");
+
+  /** The scheduling policy of the launcher, where Linux offers it (decision 0024). */
+  private static final List<String> BATCH_POLICY =
+      Files.isExecutable(CHRT) ? List.of(CHRT.toString(), "-b", "0") : List.of();
 
   /**
    * Starts a process.
@@ -49,6 +54,7 @@ record Jvm(String name, Process process, Path log) {
       Path log,
       List<String> options) {
     List<String> command = new ArrayList<>(launcher);
+    command.addAll(BATCH_POLICY);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-Xmx256m");
     // Several nodes share few cores, and most run for one minute.

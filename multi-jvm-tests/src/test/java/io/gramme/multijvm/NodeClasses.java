@@ -54,7 +54,14 @@ record NodeClasses(List<String> options, String mainClass, boolean hasPbPort) {
       Matcher main = MAIN_CLASS.matcher(Files.readString(root.resolve("scripts/lib/node.sh")));
       if (!main.find()) throw new IllegalStateException(root + " does not name its main class");
       boolean hasPbPort = Files.isDirectory(root.resolve("api-pb"));
-      return new NodeClasses(List.of("-cp", jars(distribution)), main.group(1), hasPbPort);
+      // Without a class archive, each start would verify all classes again.
+      List<String> options =
+          List.of(
+              "-XX:+UnlockDiagnosticVMOptions",
+              "-XX:-BytecodeVerificationRemote",
+              "-cp",
+              jars(distribution));
+      return new NodeClasses(options, main.group(1), hasPbPort);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

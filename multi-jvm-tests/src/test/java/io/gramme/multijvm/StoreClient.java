@@ -16,7 +16,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -54,9 +53,11 @@ record StoreClient(String host, int port, Optional<User> user) {
     this("127.0.0.1", port);
   }
 
+  /** With a pool of threads, each request would pass through several of them. */
   private static HttpClient.Builder http() {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
+        .executor(Runnable::run)
         .connectTimeout(Duration.ofSeconds(5));
   }
 
@@ -83,6 +84,14 @@ record StoreClient(String host, int port, Optional<User> user) {
     return send(text(path).header("X-Riak-Vclock", context).PUT(BodyPublishers.ofString(value)));
   }
 
+  /** Stores a text that expires. */
+  NodeResponse putExpiring(ObjectPath path, String value, int seconds) {
+    return send(
+        text(path)
+            .header("X-Gramme-Expires-In", Integer.toString(seconds))
+            .PUT(BodyPublishers.ofString(value)));
+  }
+
   /** Reads a value or all siblings. */
   NodeResponse get(ObjectPath path) {
     return send(request(path.path()).header("Accept", SIBLINGS_TOO).GET());
@@ -93,14 +102,8 @@ record StoreClient(String host, int port, Optional<User> user) {
    * unreachable for a moment. All other responses are final.
    */
   static NodeResponse retrying(Supplier<NodeResponse> request) {
-    AtomicReference<NodeResponse> last = new AtomicReference<>();
-    Waiting.that("enough replicas respond")
-        .until(
-            () -> {
-              last.set(request.get());
-              return last.get().status() != UNAVAILABLE;
-            });
-    return last.get();
+    return Waiting.that("enough replicas respond")
+        .until(request::get, response -> response.status() != UNAVAILABLE);
   }
 
   /** Deletes the versions in a context. */

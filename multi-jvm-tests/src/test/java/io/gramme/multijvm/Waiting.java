@@ -47,8 +47,10 @@ record Waiting(String what) {
     withDeadline().ignoreExceptions().failFast(failure, failed::holds).until(condition::holds);
   }
 
+  /** Tests wait for thousands of keys, and a thread for each would cost more than its request. */
   private ConditionFactory withDeadline() {
     return Awaitility.await(what)
+        .pollInSameThread()
         .atMost(DEADLINE)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(100));
