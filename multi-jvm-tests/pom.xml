@@ -17,11 +17,18 @@
     <!-- These classes run two at a time, after the others, because their nodes often wait for timers. Such a class has its own
          nodes and folders, and asserts no response time. -->
     <test.paired>
-      BackupTest, ClosedRingTest, ContractTest, DistributionTest, ElasticityTest, ForegroundNodeTest, JoiningNodeTest,
-      LauncherTest, LongSimulationTest, LostMemberTest, MovedNodesTest, OutdatedDiskTest, RandomRequestsTest, ReadmeTest,
-      ReplacementTest, RiakJavaClientTest, SecurityTest, SettingsTest, SoakTest, StatusUnderFaultsTest,
-      UnreachableReplicaTest, UpgradeTest
+      BackupTest, ChangeFeedTest, ClosedRingTest, ConsistentKeysTest, ContractTest, DistributionTest, ElasticityTest,
+      ForegroundNodeTest, LauncherTest, LongSimulationTest, MovedNodesTest, PreparedStartTest, RandomRequestsTest,
+      ReadmeTest, RiakJavaClientTest, RingChangesSuite, SecurityTest, SettingsTest, ShortTimersSuite, SoakTest,
+      StatusUnderFaultsTest, ThreeNodesSuite, UpgradeTest
     </test.paired>
+    <!-- These classes share a ring with others, and run as a part of their suite. -->
+    <test.in-suites>
+      BadInputTest, CleanStopTest, ClusterMergeTest, DamagedJournalTest, FiveNodesTest, JoiningNodeTest, LostMemberTest,
+      MergingTypesTest, MonitoringTest, NoRiakSuiteTest, OperatorsPageTest, OutdatedDiskTest, OverviewTest, PartitionTest,
+      RandomPropertiesTest, ReplacementTest, UnreachableReplicaTest, WatchTest, WholeClusterRestartTest, WipedDiskTest,
+      ZoneLossTest
+    </test.in-suites>
     <!-- Tests without this tag run in the profile "cluster". -->
     <test.tags.first>quick</test.tags.first>
   </properties>
@@ -59,6 +66,11 @@
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-suite</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -108,9 +120,13 @@
               <execution>
                 <id>default-test</id>
                 <configuration>
+                  <includes combine.children="append">
+                    <include>**/*Suite.java</include>
+                  </includes>
                   <excludes>
                     <exclude>**/*$*</exclude>
                     <exclude>${test.paired}</exclude>
+                    <exclude>${test.in-suites}</exclude>
                   </excludes>
                 </configuration>
               </execution>

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 class BadInputTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.three();
+  @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   private static final ObjectPath PATH = ObjectPath.plain("pages", "index");
 

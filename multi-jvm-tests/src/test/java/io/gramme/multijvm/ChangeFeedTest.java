@@ -6,14 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.bench.orders.Invoice;
 import io.gramme.bench.orders.Invoices;
 import io.gramme.multijvm.Network.Delivery;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,8 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Change feeds and watches on five nodes with the shipped settings. The last two tests shorten the
- * times of one node, because reaping takes minutes and the retention a day.
+ * Change feeds on five nodes with the shipped settings. The last two tests shorten the times of one
+ * node, because reaping takes minutes and the retention a day.
  */
 @TestMethodOrder(OrderAnnotation.class)
 class ChangeFeedTest {
@@ -51,51 +48,6 @@ class ChangeFeedTest {
 
   @Test
   @Order(1)
-  void watchReturnsAfterWriteDeleteExpiryAndWait() {
-    ObjectPath path = ObjectPath.plain("config", "limits").with("w", "all");
-    StoreClient writer = second.client();
-    NodeResponse created = watchDuring(path, "", () -> writer.put(path, "10"));
-    assertThat(created.values()).containsExactly("10");
-    NodeResponse changed = watchDuring(path, created.header("ETag"), () -> writer.put(path, "20"));
-    assertThat(changed.values()).containsExactly("20");
-
-    String tag = changed.header("ETag");
-    assertThat(watch(path, tag, 500).status()).isEqualTo(304);
-    assertThat(watchDuring(path, tag, () -> writer.delete(path, changed.context())).status())
-        .isEqualTo(404);
-
-    String expiring =
-        Waiting.that("a write returns its value before it expires")
-            .until(() -> putExpiring(path.with("returnbody", true), 2), it -> it.status() == 200)
-            .header("ETag");
-    assertThat(watch(path, expiring, 20_000).status()).isEqualTo(404);
-  }
-
-  /** Makes a change as soon as a watch waits, and returns the response to the watch. */
-  private NodeResponse watchDuring(ObjectPath path, String tag, Runnable change) {
-    CompletableFuture<NodeResponse> watch =
-        CompletableFuture.supplyAsync(() -> watch(path, tag, 25_000));
-    Waiting.that("the watch waits").until(() -> first.waitingRequests() == 1);
-    assertThat(watch).isNotDone();
-    change.run();
-    return watch.join();
-  }
-
-  private NodeResponse watch(ObjectPath path, String tag, int waitMillis) {
-    HttpRequest.Builder request = first.client().request(path.with("wait", waitMillis).path());
-    return first.client().send(tag.isEmpty() ? request : request.header("If-None-Match", tag));
-  }
-
-  private NodeResponse putExpiring(ObjectPath path, int seconds) {
-    StoreClient node = second.client();
-    return node.send(
-        node.request(path.path())
-            .headers("Content-Type", "text/plain", "X-Gramme-Expires-In", "" + seconds)
-            .PUT(BodyPublishers.ofString("brief")));
-  }
-
-  @Test
-  @Order(2)
   @Tag("long")
   void keyThatIsWrittenOnceCausesAtMostOneAndAHalfEvents() {
     FeedBucket bucket = FeedBucket.plain("once");
@@ -133,7 +85,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  @Order(3)
+  @Order(2)
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void mirrorsEqualBucketsAfterFaults() {
     String sets = "{\"props\":{\"datatype\":\"set\"}}";
@@ -235,7 +187,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  @Order(4)
+  @Order(3)
   @Tag("long")
   void lateConsumerReceivesReapedDeleteAndExpiry() {
     FeedBucket bucket = FeedBucket.plain("reaped");
@@ -253,7 +205,9 @@ class ChangeFeedTest {
     bucket.setFeed(JVMS.clients(), true);
     store(second.client(), deleted, "milk");
     store(second.client(), kept, "milk");
-    assertThat(StoreClient.retrying(() -> putExpiring(expired, 3)).status()).isEqualTo(204);
+    assertThat(
+            StoreClient.retrying(() -> second.client().putExpiring(expired, "brief", 3)).status())
+        .isEqualTo(204);
     Mirror late = Mirror.of(bucket, JVMS);
     assertThat(late.copy()).containsKeys(deleted.key(), kept.key());
 
@@ -274,7 +228,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  @Order(5)
+  @Order(4)
   @Tag("long")
   void lateConsumerReceives410AfterRetentionAndBeginsAgain() {
     FeedBucket bucket = FeedBucket.plain("trimmed");

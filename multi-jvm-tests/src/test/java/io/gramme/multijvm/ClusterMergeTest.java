@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 class ClusterMergeTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.three();
+  @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   private static final RequestOptions ONE = new RequestOptions(1, 1, 3_000);
   private static final RequestOptions TWO = new RequestOptions(2, 2, 3_000);

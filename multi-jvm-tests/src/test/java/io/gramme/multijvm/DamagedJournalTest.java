@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A node with a damaged journal receives the ring and all bucket properties before it is ready. */
 class DamagedJournalTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.three();
+  @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   private static final int BUCKETS = 5;
 

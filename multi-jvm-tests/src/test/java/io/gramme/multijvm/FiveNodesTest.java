@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** With more nodes than replicas, fallbacks act for unreachable primaries. */
 class FiveNodesTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.five("five");
+  @RegisterExtension static final Jvms JVMS = SharedRings.FIVE;
 
   /** With two primaries down, only one replica has the earlier writes. */
   private static final RequestOptions READ_ONE_WRITE_TWO = new RequestOptions(1, 2, 3_000);

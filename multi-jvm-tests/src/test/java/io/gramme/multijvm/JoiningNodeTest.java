@@ -9,17 +9,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** New nodes join the ring. Duplicate ids and copied data directories are rejected. */
 class JoiningNodeTest {
 
-  @RegisterExtension
-  static final Jvms JVMS = Jvms.growing("newcomers", 5, "gramme.ring.partitions = 16");
+  @RegisterExtension static final Jvms JVMS = SharedRings.CHANGING;
 
   private final NodeProcess first = JVMS.node(1);
   private final NodeProcess second = JVMS.node(2);
-  private final NodeProcess rejected = JVMS.node(5);
+  private final NodeProcess rejected = JVMS.node(6);
 
   @Test
   void keepsTransfersPausedAcrossRestartUntilResumed() {
     Operator operator = new Operator(first);
-    NodeProcess joining = JVMS.node(4);
+    NodeProcess joining = JVMS.node(5);
     AcknowledgedWrites history;
     try (Writer writer = Writer.begin("held-up", 2, JVMS.clients())) {
       writer.awaitMore(200);

@@ -20,20 +20,24 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 /**
  * A cluster of real node processes, each with its own disk. Before each test, all nodes run, reach
  * each other, and have verified replicas. After a failed test, the next one gets a new cluster. All
- * processes end with the test class.
+ * processes end with the test class, or with its suite if the cluster is shared.
  */
 final class Jvms
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
+  /**
+   * A setting for rings that repair or move data under load. Nodes that share few cores miss the
+   * latency target, and would do five slices of this work in a second.
+   */
+  static final String QUICK_REPAIR = "gramme.admission.min-slices-per-second = 50";
+
   private static final int FOUNDED = 200;
-  private static final Jvms SHARED =
-      new Jvms("three", 3, 3, List.of("gramme.backup.dir = target/nodes/three-backups"), true);
 
   private final String name;
   private final int initialNodes;
   private final int maxNodes;
   private final List<String> settings;
-  private final boolean isShared;
+
   private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
   private final List<NodeProcess> members = new CopyOnWriteArrayList<>();
   private final List<Network> networks = new ArrayList<>();
@@ -41,13 +45,10 @@ final class Jvms
   private List<String> options = List.of();
   private Set<Integer> levelDbNodes = Set.of();
   private Supplier<NodeClasses> version = NodeClasses::ofThisBuild;
+  private int processors = 1;
+  private boolean isShared;
   private int clusterCount;
   private boolean hasRing;
-
-  /** The cluster of three nodes that most test classes share. */
-  static Jvms three() {
-    return SHARED;
-  }
 
   /**
    * A cluster of three nodes for one class.
@@ -56,7 +57,7 @@ final class Jvms
    * @param settings additional lines of each configuration file
    */
   static Jvms three(String name, String... settings) {
-    return new Jvms(name, 3, 3, List.of(settings), false);
+    return new Jvms(name, 3, 3, List.of(settings));
   }
 
   /**
@@ -66,12 +67,12 @@ final class Jvms
    * @param settings additional lines of each configuration file
    */
   static Jvms five(String name, String... settings) {
-    return new Jvms(name, 5, 5, List.of(settings), false);
+    return new Jvms(name, 5, 5, List.of(settings));
   }
 
   /** The same, and a test can start a sixth node. */
   static Jvms fiveAndSpare(String name, String... settings) {
-    return new Jvms(name, 5, 6, List.of(settings), false);
+    return new Jvms(name, 5, 6, List.of(settings));
   }
 
   /**
@@ -82,17 +83,7 @@ final class Jvms
    * @param settings additional lines of each configuration file
    */
   static Jvms growing(String name, int maxNodes, String... settings) {
-    return new Jvms(name, 3, maxNodes, List.of(settings), false);
-  }
-
-  /**
-   * A cluster for one class with nodes in several zones.
-   *
-   * @param name the folder for disks and logs
-   * @param zones the zone of each node
-   */
-  static Jvms zoned(String name, String... zones) {
-    return new Jvms(name, zones.length, zones.length, List.of(), false).inZones(zones);
+    return new Jvms(name, 3, maxNodes, List.of(settings));
   }
 
   /**
@@ -108,6 +99,20 @@ final class Jvms
   /** This cluster with another heap for each node. A node that needs more ends. */
   Jvms withHeap(int heapMebibytes) {
     options = List.of("-Xmx" + heapMebibytes + "m", "-XX:+ExitOnOutOfMemoryError");
+    return this;
+  }
+
+  /** This cluster for all classes of a suite. */
+  Jvms shared() {
+    isShared = true;
+    return this;
+  }
+
+  /**
+   * This cluster with several actor threads in each node. They cost more than one, and can race.
+   */
+  Jvms withProcessors(int count) {
+    processors = count;
     return this;
   }
 
@@ -129,13 +134,11 @@ final class Jvms
     return this;
   }
 
-  private Jvms(
-      String name, int initialNodes, int maxNodes, List<String> settings, boolean isShared) {
+  private Jvms(String name, int initialNodes, int maxNodes, List<String> settings) {
     this.name = name;
     this.initialNodes = initialNodes;
     this.maxNodes = maxNodes;
     this.settings = settings;
-    this.isShared = isShared;
   }
 
   /** The network between the nodes. */
@@ -345,6 +348,8 @@ final class Jvms
             + Network.actors(number)
             + "\"");
     Path configuration = Files.write(folder.resolve("node.conf"), lines);
-    return new NodeProcess("n" + number, folder, configuration, ports, number - 1, options);
+    List<String> all = new ArrayList<>(options);
+    all.add("-XX:ActiveProcessorCount=" + processors);
+    return new NodeProcess("n" + number, folder, configuration, ports, number - 1, all);
   }
 }

@@ -14,18 +14,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LostMemberTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.three("lost", "gramme.ring.partitions = 16");
+  @RegisterExtension static final Jvms JVMS = SharedRings.CHANGING;
 
   private final NodeProcess first = JVMS.node(1);
   private final NodeProcess second = JVMS.node(2);
-  private final NodeProcess third = JVMS.node(3);
+  private final NodeProcess third = JVMS.all().get(2);
 
   /** Only the journal of the first node contains what the third supports. */
   @Test
   @Order(1)
   void createsDataTypeAndUserAtNodeThatNeverMetAbsentMember() {
-    third.kill();
-    second.kill();
+    JVMS.all().stream().filter(node -> node != first).forEach(NodeProcess::kill);
     second.disk().wipe();
     first.stop();
     first.start();
@@ -35,7 +34,7 @@ class LostMemberTest {
     awaitStatus(second, "/admin/users", "{\"name\":\"shop\"}", 200);
   }
 
-  /** It runs last, because the ring has two members afterwards. */
+  /** It runs last, because the third member is gone afterwards. */
   @Test
   @Order(2)
   void settlesAfterRemovalOfMemberThatDiedWhileLeaving() {
@@ -45,12 +44,12 @@ class LostMemberTest {
       assertThat(StoreClient.retrying(() -> third.client().put(path, "paid")).isAcknowledged())
           .isTrue();
     Operator operator = new Operator(first);
-    List.of(first, second).forEach(Operator::pause);
+    JVMS.all().stream().filter(node -> node != third).forEach(Operator::pause);
     operator.stageLeave(third);
     operator.commit();
     third.kill();
     JVMS.removeMember(third);
-    List.of(first, second).forEach(Operator::resume);
+    JVMS.all().forEach(Operator::resume);
     Waiting.that("the overview names the way out")
         .untilAsserted(
             () ->

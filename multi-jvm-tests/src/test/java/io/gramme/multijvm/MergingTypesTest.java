@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 class MergingTypesTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.three();
+  @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   private static final int CLIENTS = 8;
   private static final int INCREMENTS_PER_CLIENT = 125;

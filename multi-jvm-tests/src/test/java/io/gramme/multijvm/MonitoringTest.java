@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Prometheus accepts the alerts, the dashboard and the metrics of a running node. */
 class MonitoringTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.three();
+  @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   private static final Path FOLDER = Path.of("..", "conf", "monitoring");
   private static final Path RULES = FOLDER.resolve("gramme.rules.yml");

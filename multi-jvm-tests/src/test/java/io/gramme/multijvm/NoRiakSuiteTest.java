@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The tests of no-riak, a client of Riak for Node.js, pass unchanged. Maven installs it. */
 class NoRiakSuiteTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.three();
+  @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   private static final int TIMEOUT_MINUTES = 3;
 

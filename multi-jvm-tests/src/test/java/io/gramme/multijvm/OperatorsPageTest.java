@@ -22,7 +22,7 @@ import org.openqa.selenium.Keys;
 /** The page in a real browser. It needs Chromium and chromedriver. */
 class OperatorsPageTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.three();
+  @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   private static final String MARKUP = "<img src=x onerror=alert(1)>";
   private static final String JSON = "application/json";

@@ -18,9 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nodes return with a copy of their disk from before some tombstones were reaped. */
 class OutdatedDiskTest {
 
-  @RegisterExtension
-  static final Jvms JVMS =
-      Jvms.three("old-disk", "gramme.tombstones { grace = 2s, reap-delay = 2s, scan-every = 1s }");
+  @RegisterExtension static final Jvms JVMS = SharedRings.SHORT_TIMERS;
 
   private static final ObjectPath EXISTING = ObjectPath.plain("pages", "kept");
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Each node describes the whole cluster, also while members are unreachable. */
 class OverviewTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.three("overview");
+  @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   private final NodeProcess first = JVMS.node(1);
   private final NodeProcess last = JVMS.node(3);

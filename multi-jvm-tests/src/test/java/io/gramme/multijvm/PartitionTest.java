@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** During any network partition, both sides accept requests. Afterwards all writes exist. */
 class PartitionTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.three();
+  @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   private static final RequestOptions ONE = new RequestOptions(1, 1, 3_000);
   private static final RequestOptions TWO = new RequestOptions(2, 2, 3_000);

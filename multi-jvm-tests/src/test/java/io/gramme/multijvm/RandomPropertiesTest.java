@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Random properties cause no failure, and accepted ones are returned unchanged. */
 class RandomPropertiesTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.three();
+  @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   private static final int DOCUMENTS = 300;
   private static final ObjectMapper JSON = new ObjectMapper();

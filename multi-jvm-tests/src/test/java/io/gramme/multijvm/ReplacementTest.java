@@ -10,10 +10,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 class ReplacementTest {
 
-  @RegisterExtension
-  static final Jvms JVMS = Jvms.growing("replaced", 4, "gramme.ring.partitions = 16");
+  @RegisterExtension static final Jvms JVMS = SharedRings.CHANGING;
 
-  private static final int SOME = 100;
+  private static final int SOME = 300;
 
   @Test
   void returnsNoStaleReadsWhileDeadNodeIsReplacedAndAllRestart() {

@@ -16,7 +16,12 @@ class RiakJavaClientTest {
 
   @RegisterExtension
   static final Jvms JVMS =
-      Jvms.growing("riak-client", 5, "gramme.ring.partitions = 16", CERTIFICATES.setting());
+      Jvms.growing(
+          "riak-client",
+          5,
+          "gramme.ring.partitions = 16",
+          Jvms.QUICK_REPAIR,
+          CERTIFICATES.setting());
 
   private final NodeProcess first = JVMS.node(1);
 

@@ -24,7 +24,8 @@ class SecurityTest {
 
   @RegisterExtension
   static final Jvms JVMS =
-      Jvms.three("security", "gramme.ring.partitions = 16").running(ReleasedVersion::classes);
+      Jvms.three("security", "gramme.ring.partitions = 16", Jvms.QUICK_REPAIR)
+          .running(ReleasedVersion::classes);
 
   private static final int SOME = 40;
 

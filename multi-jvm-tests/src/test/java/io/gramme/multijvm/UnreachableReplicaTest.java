@@ -12,14 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A replica receives all writes that it missed, and no tombstone is reaped before. */
 class UnreachableReplicaTest {
 
-  private static final int HINT_BYTES = 96 * 1024;
-
-  @RegisterExtension
-  static final Jvms JVMS =
-      Jvms.three(
-          "absence",
-          "gramme.hints.bytes-limit = " + HINT_BYTES,
-          "gramme.tombstones { grace = 2s, reap-delay = 2s, scan-every = 1s }");
+  @RegisterExtension static final Jvms JVMS = SharedRings.SHORT_TIMERS;
 
   private static final int SOME = 60;
 
@@ -159,7 +152,7 @@ class UnreachableReplicaTest {
         .until(
             () -> hints(coordinator) > 0 && coordinator.metric("gramme_ranges_pending_repair") > 0);
     assertThat(hints(coordinator)).as("hints within the limit").isLessThan(SOME);
-    assertThat(coordinator.metric("gramme_hint_bytes")).isLessThanOrEqualTo(HINT_BYTES);
+    assertThat(coordinator.metric("gramme_hint_bytes")).isLessThanOrEqualTo(SharedRings.HINT_BYTES);
 
     JVMS.startAll();
     coordinator.awaitNoHints();

@@ -58,6 +58,7 @@ abstract class UpgradeAndReturn {
         name,
         // After this time, a node of 0.1.0 repeats a forwarded update, which counts twice.
         "gramme.requests.replica-timeout = 5s",
+        Jvms.QUICK_REPAIR,
         // Plain requests of the test count as those of a proxy that encrypts.
         "gramme.http.plain-from = [\"127.0.0.0/8\"]",
         "gramme.tls.dir = \"" + certificates.folder() + "/nodes/\"${gramme.node.id}");

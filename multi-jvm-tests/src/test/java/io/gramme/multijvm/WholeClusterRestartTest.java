@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** All acknowledged writes survive a restart of all nodes. */
 class WholeClusterRestartTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.three();
+  @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   private static final int SOME = 150;
   private static final RequestOptions TWO = new RequestOptions(2, 2, 3_000);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A node with a wiped disk rejoins, and its missing data does not count as "not found". */
 class WipedDiskTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.three();
+  @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   @Test
   void wipedNodeReusesNoDot() {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Replicas of a key are in different zones, so the loss of one zone stops no request. */
 class ZoneLossTest {
 
-  @RegisterExtension static final Jvms JVMS = Jvms.zoned("zones", "a", "a", "b", "c");
+  @RegisterExtension static final Jvms JVMS = SharedRings.FIVE;
 
   private static final RequestOptions TWO = new RequestOptions(2, 2, 3_000);
 
