@@ -53,8 +53,8 @@ final class FeedProgress {
   private void addPlace(Digest node, NodeId name) {
     Place place = from.places().getOrDefault(node, Place.UNKNOWN);
     // The cursor is from a node that has already seen this one complete its leave.
-    if (!from.places().containsKey(node) && from.epoch() == ring.epoch() && ring.isLeaving(name))
-      return;
+    boolean mayHaveLeft = isAhead() || from.epoch() == ring.epoch() && ring.isLeaving(name);
+    if (mayHaveLeft && !from.places().containsKey(node)) return;
     places.put(node, place);
     if (isOld && !place.isKnown() && !isAhead()) lost.add(node);
   }

@@ -220,6 +220,18 @@ class FeedProgressTest {
     assertGone(ring.outcome(cursor), Gone.Cause.LOST_LOGS);
   }
 
+  @Test
+  void nodeWithEarlierRingCountsNoLogsOfNodesThatHaveLeft() {
+    ring.change(ANN, BOB, CAT, DAN, EVE);
+    ring.write("old");
+    ring.log(DAN).trimAll();
+    ring.log(EVE).trimAll();
+    ring.change(ANN, BOB, CAT);
+    Cursor cursor = ring.begin();
+    ring.history.remove(2);
+    assertThat(ring.outcome(cursor)).isInstanceOf(Refused.class);
+  }
+
   private void age(double reapDelays) {
     ring.nowMillis += (long) (reapDelays * FollowedRing.REAP_DELAY.toMillis());
   }
