@@ -82,6 +82,11 @@ final class ComparedDisk implements OwnDisk {
     return mayServe ? write(higher) : Optional.empty();
   }
 
+  /** The epoch of the ring on this disk; 0 without a ring. */
+  long ringEpoch() {
+    return view.ring().map(it -> it.version().epoch()).orElse(0L);
+  }
+
   private Optional<ReapMark> write(ReapMark higher) {
     try {
       return Optional.of(directory.storeReapMark(higher));

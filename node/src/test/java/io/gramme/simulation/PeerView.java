@@ -133,6 +133,7 @@ public final class PeerView implements OwnDisk {
     for (Machine peer : answering)
       inputs =
           31 * (31 * inputs + peer.id.value().hashCode())
+              + peer.ring().version().epoch()
               + peer.directory.mark.stored()
               + peer.directory.mark.agreed();
     if (inputs == compared && isServing) return true;
@@ -164,7 +165,7 @@ public final class PeerView implements OwnDisk {
         0,
         "",
         "",
-        1,
+        peer.ring().version().epoch(),
         RingId.NONE,
         FormatVersions.OURS,
         "",

@@ -25,7 +25,12 @@ final class Reaper {
 
   Reaper(NodeProcess process) {
     this.process = process;
-    this.marks = LentContext.start(ReapMarks.create(process.id(), process.peers::store));
+    this.marks =
+        LentContext.start(
+            ReapMarks.create(
+                process.id(),
+                process.peers::store,
+                () -> process.machine.ring().version().epoch()));
     Scenario scenario = process.world.scenario;
     var settings =
         new TombstoneSettings(

@@ -2,7 +2,9 @@ package io.gramme.cluster.liveness;
 
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +21,7 @@ public final class DiskCheck {
 
   private final NodeId self;
   private final OwnDisk disk;
+  private final Set<NodeId> withoutMark = new HashSet<>();
   private boolean isCompared;
   private boolean isEnding;
   private int rounds;
@@ -61,16 +64,33 @@ public final class DiskCheck {
     if (!isCompared && isOutdated(age, comparison)) return false;
     isCompared |= age != DiskComparison.Age.UNKNOWN;
     boolean isAlone = ring.participants().isEmpty();
-    if (isAlone || !members.isEmpty()) follow(comparison.agreed());
+    if (isAlone || mayFollow(members, ring)) follow(comparison);
     if (isAlone || !members.isEmpty() || ++rounds >= ROUNDS_WITHOUT_ANSWER) disk.serve();
     return true;
   }
 
   /**
-   * A directory without a mark gets the first one, so that later marks show that its data is older.
+   * A first mark that is too low would make the next start set the data aside. It therefore comes
+   * from a member that has a mark and this ring, because no round without this node can raise that
+   * mark. In a ring that is new or was restored, no member has one.
    */
-  private void follow(long agreed) {
-    ReapMark higher = new ReapMark(Math.max(1, agreed), agreed);
+  private boolean mayFollow(List<ProbeAnswer> members, PeerEndpoints ring) {
+    if (disk.mark().stored() > 0 || ring.epoch() == 1) return !members.isEmpty();
+    for (ProbeAnswer member : members) {
+      if (member.ringEpoch() < ring.epoch()) continue;
+      if (member.mark().stored() > 0) return true;
+      withoutMark.add(member.id());
+    }
+    return withoutMark.containsAll(ring.participants().keySet());
+  }
+
+  /**
+   * A directory without a mark gets the first one, so that later marks show that its data is older.
+   * A round that began without this disk can still agree on a mark that the members have only
+   * stored.
+   */
+  private void follow(DiskComparison members) {
+    ReapMark higher = new ReapMark(Math.max(1, members.stored()), members.agreed());
     if (!disk.mark().merge(higher).equals(disk.mark())) disk.follow(higher);
   }
 

@@ -35,6 +35,11 @@ record DiskComparison(ReapMark own, List<ProbeAnswer> members) {
     return members.stream().mapToLong(member -> member.mark().agreed()).max().orElse(0);
   }
 
+  /** The highest mark that any member has stored. */
+  long stored() {
+    return members.stream().mapToLong(member -> member.mark().stored()).max().orElse(0);
+  }
+
   Age age() {
     if (members.isEmpty()) return Age.UNKNOWN;
     if (!own.isOlderThan(agreed())) return Age.CURRENT;

@@ -5,6 +5,7 @@ import io.gramme.core.model.ReapMark;
 import io.gramme.platform.wire.ControlMessage;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -27,27 +28,37 @@ public final class ReapMarks extends AbstractBehavior<ReapMarks.Command> {
   public record StoreMark(long request, long stored, long agreed, ActorRef<MarkStored> replyTo)
       implements Command, ControlMessage {}
 
-  /** The numbers on the disk after {@link StoreMark}. */
-  public record MarkStored(long request, NodeId from, long stored, long agreed)
+  /**
+   * The numbers on the disk after {@link StoreMark}.
+   *
+   * @param ringEpoch the epoch of the member's ring after the write; 0 from versions up to 0.3.0
+   */
+  public record MarkStored(long request, NodeId from, long stored, long agreed, long ringEpoch)
       implements ControlMessage {}
 
   private final NodeId self;
   private final Function<ReapMark, Optional<ReapMark>> store;
+  private final LongSupplier ringEpoch;
 
   /**
    * @param store merges a mark into the stored one and returns the result; empty while the node
    *     must not take part in reaping, or after a disk error
+   * @param ringEpoch the epoch of this node's ring; never lower than in its responses to probes
    */
   public static Behavior<Command> create(
-      NodeId self, Function<ReapMark, Optional<ReapMark>> store) {
-    return Behaviors.setup(context -> new ReapMarks(context, self, store));
+      NodeId self, Function<ReapMark, Optional<ReapMark>> store, LongSupplier ringEpoch) {
+    return Behaviors.setup(context -> new ReapMarks(context, self, store, ringEpoch));
   }
 
   private ReapMarks(
-      ActorContext<Command> context, NodeId self, Function<ReapMark, Optional<ReapMark>> store) {
+      ActorContext<Command> context,
+      NodeId self,
+      Function<ReapMark, Optional<ReapMark>> store,
+      LongSupplier ringEpoch) {
     super(context);
     this.self = self;
     this.store = store;
+    this.ringEpoch = ringEpoch;
   }
 
   @Override
@@ -59,11 +70,11 @@ public final class ReapMarks extends AbstractBehavior<ReapMarks.Command> {
   private Behavior<Command> onStoreMark(StoreMark message) {
     store
         .apply(new ReapMark(message.stored(), message.agreed()))
-        .ifPresent(
-            mark ->
-                message
-                    .replyTo()
-                    .tell(new MarkStored(message.request(), self, mark.stored(), mark.agreed())));
+        .map(
+            it ->
+                new MarkStored(
+                    message.request(), self, it.stored(), it.agreed(), ringEpoch.getAsLong()))
+        .ifPresent(message.replyTo()::tell);
     return this;
   }
 }

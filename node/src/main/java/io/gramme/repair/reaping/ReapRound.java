@@ -52,7 +52,8 @@ import java.util.Set;
  *
  * <p>A member can also return with an old disk, which stores the value but not the tombstone.
  * Before tombstones are reaped, all members therefore store a new {@link ReapMark}, which the old
- * disk lacks.
+ * disk lacks. A member with a later ring ends the round: a node that has joined would lack the mark
+ * too.
  *
  * <p>Late and repeated replies have no effect.
  */

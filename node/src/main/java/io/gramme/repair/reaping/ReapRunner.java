@@ -6,7 +6,7 @@ import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
-import io.gramme.core.ring.RingId;
+import io.gramme.core.ring.Ring;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.WorkKind;
 import io.gramme.repair.Host;
@@ -61,11 +61,11 @@ final class ReapRunner {
    * The parameters of a round.
    *
    * @param page the tombstones, and the number that replies repeat
-   * @param of the ring version
+   * @param ring the ring at the beginning
    * @param plan the nodes that take part, without tombstones
    * @param members at their addresses of the round's beginning
    */
-  record Request(Page page, RingId of, ReapPlan plan, RunningReaps.Members members, Refs refs) {}
+  record Request(Page page, Ring ring, ReapPlan plan, RunningReaps.Members members, Refs refs) {}
 
   private enum Phase {
     FINDING,
@@ -146,8 +146,10 @@ final class ReapRunner {
     if (phase == Phase.RUNNING) findTombstones();
   }
 
+  /** A later ring can have a member that this round does not ask. */
   void onMarked(ReapMarks.MarkStored reply) {
-    apply(round.onMarked(reply.from(), new ReapMark(reply.stored(), reply.agreed())));
+    if (reply.ringEpoch() > request.ring().version().epoch()) apply(round.onFailure(reply.from()));
+    else apply(round.onMarked(reply.from(), new ReapMark(reply.stored(), reply.agreed())));
   }
 
   /** The reachable nodes have changed. The set includes this one. */
@@ -216,7 +218,7 @@ final class ReapRunner {
     public void compare() {
       var compare =
           new AntiEntropy.Compare(
-              page.partition(), request.of(), page.number(), request.refs().comparisons());
+              page.partition(), request.ring().id(), page.number(), request.refs().comparisons());
       dependencies.antiEntropy().tell(compare);
     }
 

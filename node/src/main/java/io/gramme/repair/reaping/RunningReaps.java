@@ -127,7 +127,7 @@ public final class RunningReaps {
   private void begin(Page page) {
     Ring now = ring.orElseThrow();
     ReapPlan plan = ReapPlan.of(now, page.partition(), dependencies.storesMarks());
-    var request = new ReapRunner.Request(page, now.id(), plan, members, refs);
+    var request = new ReapRunner.Request(page, now, plan, members, refs);
     rounds.put(page.number(), new ReapRunner(host, dependencies, request, progress));
     tell(page.number(), ReapRunner::begin);
   }

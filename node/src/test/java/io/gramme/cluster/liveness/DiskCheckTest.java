@@ -20,6 +20,9 @@ class DiskCheckTest {
       new PeerEndpoints(
           RingId.NONE, 1, 3, Map.of(BOB, "bob:8098", CAT, "cat:8098"), Map.of(), true);
 
+  private static final PeerEndpoints AFTER_JOIN =
+      new PeerEndpoints(RingId.NONE, 2, 3, RING.participants(), Map.of(), true);
+
   @Test
   void setsDataAsideThatIsOlderThanAReapedDelete() {
     MemoryDisk disk = new MemoryDisk(new ReapMark(4, 4));
@@ -68,6 +71,31 @@ class DiskCheckTest {
     MemoryDisk disk = new MemoryDisk(ReapMark.NEW);
     for (int i = 0; i < 3; i++) assertThat(check(disk).mayUsePeers(List.of(), RING)).isTrue();
     assertThat(disk.mark()).isEqualTo(ReapMark.NEW);
+  }
+
+  @Test
+  void keepsDataWhenRoundFromBeforeItsJoinEndsWhileNodeIsDown() {
+    MemoryDisk disk = new MemoryDisk(ReapMark.NEW);
+    check(disk).mayUsePeers(List.of(afterJoin(BOB, new ReapMark(7, 6))), AFTER_JOIN);
+    assertThat(check(disk).mayUsePeers(List.of(current(BOB)), AFTER_JOIN)).isTrue();
+  }
+
+  @Test
+  void takesNoFirstMarkFromMemberWithEarlierRing() {
+    MemoryDisk disk = new MemoryDisk(ReapMark.NEW);
+    check(disk).mayUsePeers(List.of(current(BOB), current(CAT)), AFTER_JOIN);
+    assertThat(disk.mark()).isEqualTo(ReapMark.NEW);
+    assertThat(disk.isServing()).isTrue();
+  }
+
+  @Test
+  void takesFirstMarkFromNewDirectoriesOnlyWhenAllAreNew() {
+    MemoryDisk disk = new MemoryDisk(ReapMark.NEW);
+    DiskCheck check = check(disk);
+    check.mayUsePeers(List.of(afterJoin(BOB, ReapMark.NEW)), AFTER_JOIN);
+    assertThat(disk.mark()).isEqualTo(ReapMark.NEW);
+    check.mayUsePeers(List.of(afterJoin(CAT, ReapMark.NEW)), AFTER_JOIN);
+    assertThat(disk.mark()).isEqualTo(ReapMark.FIRST);
   }
 
   /** For example after a restore of all nodes from snapshots of different times. */
@@ -148,7 +176,16 @@ class DiskCheckTest {
     return answer(id, new ReapMark(7, 7), false);
   }
 
+  private static ProbeAnswer afterJoin(NodeId id, ReapMark mark) {
+    return answer(id, AFTER_JOIN, mark, false);
+  }
+
   private static ProbeAnswer answer(NodeId id, ReapMark mark, boolean isEmptied) {
+    return answer(id, RING, mark, isEmptied);
+  }
+
+  private static ProbeAnswer answer(
+      NodeId id, PeerEndpoints ring, ReapMark mark, boolean isEmptied) {
     return new ProbeAnswer(
         id,
         1,
@@ -157,7 +194,7 @@ class DiskCheckTest {
         0,
         id + ":8098",
         "disk",
-        1,
+        ring.epoch(),
         RingId.NONE,
         FormatVersions.OURS,
         "",

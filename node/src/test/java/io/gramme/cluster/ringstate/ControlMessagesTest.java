@@ -2,6 +2,7 @@ package io.gramme.cluster.ringstate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import io.gramme.cluster.access.AccessEntry;
 import io.gramme.cluster.access.AccessKeeper;
 import io.gramme.cluster.buckets.BucketKeeper.Adopted;
@@ -24,8 +25,10 @@ import io.gramme.repair.reaping.ReapMarks.MarkStored;
 import io.gramme.repair.reaping.ReapMarks.StoreMark;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.serialization.jackson.JacksonObjectMapperProvider;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -71,7 +74,7 @@ class ControlMessagesTest {
             new PartSender.GetPart(-1, 8, kit.<PartReceiver.Part>createTestProbe().getRef()),
             new PartSender.Declined(-1),
             new StoreMark(7, 1L << 40, 2, kit.<MarkStored>createTestProbe().getRef()),
-            new MarkStored(7, BOB, 1L << 40, 2));
+            new MarkStored(7, BOB, 1L << 40, 2, 3));
     for (ControlMessage message : all) {
       assertThat(kit.serializationTestKit().<Object>verifySerialization(message, true))
           .isEqualTo(message);
@@ -141,6 +144,22 @@ class ControlMessagesTest {
             PartSender.Declined.class.getName(),
             StoreMark.class.getName(),
             MarkStored.class.getName());
+  }
+
+  /** {@link MarkStored} up to version 0.3.0. */
+  record ReleasedMarkStored(long request, NodeId from, long stored, long agreed) {}
+
+  @Test
+  void exchangesStoredMarksWithReleasedNodes() throws Exception {
+    var ours = new MarkStored(7, BOB, 5, 4, 3);
+    var theirs = new ReleasedMarkStored(7, BOB, 5, 4);
+    var mapper =
+        JacksonObjectMapperProvider.get(kit.system())
+            .getOrCreate("jackson-cbor", Optional.of(new CBORFactory()));
+    assertThat(mapper.readValue(mapper.writeValueAsBytes(ours), ReleasedMarkStored.class))
+        .isEqualTo(theirs);
+    assertThat(mapper.readValue(mapper.writeValueAsBytes(theirs), MarkStored.class))
+        .isEqualTo(new MarkStored(7, BOB, 5, 4, 0));
   }
 
   /** Such a name stopped a released node from starting again. */

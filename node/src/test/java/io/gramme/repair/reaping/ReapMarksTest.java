@@ -26,15 +26,17 @@ class ReapMarksTest {
   @Test
   void repliesWithStoredMark() {
     ActorRef<ReapMarks.Command> marks =
-        kit.spawn(ReapMarks.create(ANN, mark -> Optional.of(mark.merge(new ReapMark(3, 3)))));
+        kit.spawn(
+            ReapMarks.create(ANN, mark -> Optional.of(mark.merge(new ReapMark(3, 3))), () -> 2));
     marks.tell(new StoreMark(7, 5, 0, owner.ref()));
-    owner.expectMessage(new MarkStored(7, ANN, 5, 3));
+    owner.expectMessage(new MarkStored(7, ANN, 5, 3, 2));
   }
 
   /** Without a reply, the owner reaps nothing. */
   @Test
   void doesNotReplyWhenDiskStoresNoMark() {
-    ActorRef<ReapMarks.Command> marks = kit.spawn(ReapMarks.create(ANN, mark -> Optional.empty()));
+    ActorRef<ReapMarks.Command> marks =
+        kit.spawn(ReapMarks.create(ANN, mark -> Optional.empty(), () -> 2));
     marks.tell(new StoreMark(7, 5, 0, owner.ref()));
     owner.expectNoMessage(Duration.ofMillis(100));
   }

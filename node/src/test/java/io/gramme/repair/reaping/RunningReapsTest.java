@@ -14,14 +14,20 @@ import io.gramme.repair.QueueHost;
 import io.gramme.repair.ReplyTo;
 import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.MaintenanceProtocol.DeletedKey;
+import io.gramme.replica.vnode.MaintenanceProtocol.MatchingSynced;
+import io.gramme.replica.vnode.MaintenanceProtocol.SyncMatching;
 import io.gramme.replica.vnode.MaintenanceProtocol.TombstonesFound;
+import io.gramme.replica.vnode.TreeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ann owns both partitions of her ring, and each has an old tombstone. */
 class RunningReapsTest {
@@ -39,7 +45,7 @@ class RunningReapsTest {
           host,
           new RunningReaps.Dependencies(
               new ReplyTo<>(command -> {}),
-              node -> false,
+              node -> true,
               new TombstoneSettings(LONG, LONG, Duration.ofMillis(1), 16, 8),
               LONG,
               failures::add),
@@ -78,6 +84,35 @@ class RunningReapsTest {
     host.respond();
     assertThat(counted).isEmpty();
     assertThat(reaps.view().count()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "1, true", "2, false"})
+  void agreesOnMarkUnlessMemberHasLaterRing(long epochOfMember, boolean isAgreed) {
+    List<ReapMarks.StoreMark> marks = new ArrayList<>();
+    reaps.onMembers(
+        new RunningReaps.Members(
+            Set.of(ANN),
+            RunningReapsTest::confirm,
+            (to, it) -> it.replyTo().tell(new HintProtocol.HintsCounted(it.request(), to, 0)),
+            (to, it) -> {
+              marks.add(it);
+              long epoch = it.stored() == 0 ? 1 : epochOfMember;
+              it.replyTo()
+                  .tell(
+                      new ReapMarks.MarkStored(it.request(), to, it.stored(), it.agreed(), epoch));
+            }));
+    begin();
+    host.respond();
+    assertThat(marks.stream().anyMatch(it -> it.agreed() > 0)).isEqualTo(isAgreed);
+  }
+
+  private static void confirm(NodeId to, VnodeProtocol.Command command) {
+    VnodeProtocol.Reply reply =
+        command instanceof SyncMatching it
+            ? new MatchingSynced(it.request(), to, it.entries())
+            : new TreeProtocol.Roots(command.request(), to, new TreeMap<>());
+    command.replyTo().tell(reply);
   }
 
   private void begin() {
