@@ -175,7 +175,7 @@ class ArchitectureTest {
           "ActorHintHost",
           "RangeRepairEffects",
           "TargetHints",
-          "RecordStream",
+          "RecordFetch",
           "Host",
           "ActorHost",
           "RunningReaps",

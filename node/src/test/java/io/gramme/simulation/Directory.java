@@ -2,14 +2,21 @@ package io.gramme.simulation;
 
 import io.gramme.cluster.buckets.FilledReplicas;
 import io.gramme.core.model.ReapMark;
+import io.gramme.core.ring.RingId;
+import io.gramme.repair.transfer.Checkpoint;
 import io.gramme.storage.Loss;
 import io.gramme.storage.records.StoredCopy;
+import java.util.HashMap;
+import java.util.Map;
 
 /** The data directory of a machine, apart from its {@link Journal}. */
 final class Directory {
 
+  record Move(RingId of, int partition) {}
+
   final Database records;
   final Database hints;
+  final Map<Move, Checkpoint> checkpoints = new HashMap<>();
   ReapMark mark = ReapMark.NEW;
   FilledReplicas filledReplicas = FilledReplicas.UNKNOWN;
 
@@ -34,6 +41,7 @@ final class Directory {
   Directory copy() {
     Directory copy = new Directory(records.copy(), hints.copy());
     copy.mark = mark;
+    copy.checkpoints.putAll(checkpoints);
     copy.filledReplicas = filledReplicas;
     return copy;
   }

@@ -2,7 +2,6 @@ package io.gramme.simulation;
 
 import io.gramme.config.NodeSettings.TransferSettings;
 import io.gramme.core.model.Blob;
-import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.Stage;
@@ -23,19 +22,26 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** The real {@link TransferRunner}s and the real {@link CleanupRunner} of a process. */
 final class Moves implements CleanupRunner.Listener {
 
-  private static final TransferSettings SETTINGS =
-      new TransferSettings(
-          1, Duration.ofMillis(300), 1 << 18, Duration.ofSeconds(2), Duration.ofMillis(500));
+  /** A transfer that begins here fetches nothing, so its comparisons must move all records. */
+  private static final Checkpoint AT_END = new Checkpoint(Blob.EMPTY, true, 0, 0);
 
   private final NodeProcess process;
   private final ActorRef<Enroller.Command> enroller;
+  private final TransferSettings settings;
   private final CleanupRunner cleanup;
   private final Map<Integer, Transfer> transfers = new TreeMap<>();
 
   Moves(NodeProcess process, ActorRef<Enroller.Command> enroller) {
     this.process = process;
     this.enroller = enroller;
-    this.cleanup = new CleanupRunner(new ProcessHost(process), SETTINGS, this);
+    this.settings =
+        new TransferSettings(
+            1,
+            Duration.ofMillis(300),
+            process.world.scenario.pageBytes,
+            Duration.ofSeconds(2),
+            Duration.ofMillis(500));
+    this.cleanup = new CleanupRunner(new ProcessHost(process), settings, this);
   }
 
   void onRing(Ring ring) {
@@ -65,22 +71,25 @@ final class Moves implements CleanupRunner.Listener {
         () -> process.id() + " has cleaned up " + count + " records of " + partition);
   }
 
-  /** One transfer. Its fetch misses all records, which the round must tolerate. */
   private final class Transfer implements TransferRunner.Ports {
 
     private final int partition;
     private final RingId of;
+    private final Directory.Move move;
     private final ProcessHost host = new ProcessHost(process);
     private final TransferRunner runner;
 
     Transfer(int partition, Ring ring) {
       this.partition = partition;
       this.of = ring.id();
+      this.move = new Directory.Move(of, partition);
       var request =
           new TransferRunner.Request(
-              partition, ring, SETTINGS, new ReplyTo<>(this::compare), enroller);
+              partition, ring, settings, new ReplyTo<>(this::compare), enroller);
       this.runner = new TransferRunner(host, this, request);
-      runner.begin(Checkpoint.START, process.peers.others());
+      Checkpoint first = process.world.scenario.fetchesRecords ? Checkpoint.START : AT_END;
+      runner.begin(
+          process.machine.directory.checkpoints.getOrDefault(move, first), process.peers.others());
       if (process.machine.catalog().hasConsistentTypes()) tell(TransferRunner::onConsistentType);
     }
 
@@ -114,18 +123,15 @@ final class Moves implements CleanupRunner.Listener {
     public void releaseFetch() {}
 
     @Override
-    public void fetch(long number, NodeId source, Blob after) {
-      host.enqueue(() -> runner.onStored(number, new Checkpoint.Stored(Blob.EMPTY, true, 0, 0, 0)));
+    public void save(Checkpoint checkpoint) {
+      process.machine.directory.checkpoints.put(move, checkpoint);
+      if (checkpoint.isEnd()) process.world.count(Event.FETCHED_RECORDS, checkpoint.keys());
     }
 
     @Override
-    public void stopFetching() {}
-
-    @Override
-    public void save(Checkpoint checkpoint) {}
-
-    @Override
-    public void deleteCheckpoint() {}
+    public void deleteCheckpoint() {
+      process.machine.directory.checkpoints.remove(move);
+    }
 
     @Override
     public void publish(TransferMark mark) {

@@ -76,6 +76,12 @@ public final class Scenario {
   /** Whether the delivery of hints seldom gets a slice while faults happen. */
   public boolean isBusy;
 
+  /** Whether transfers fetch. A fetch may miss any record, and would hide a faulty comparison. */
+  public boolean fetchesRecords;
+
+  /** The limit of a page of a transfer or a cleanup. */
+  public int pageBytes;
+
   public int repairEveryMillis = 15_000;
 
   /** It must be longer than any request with a token, and its hints, are valid. */
@@ -119,6 +125,8 @@ public final class Scenario {
     hints = anyHints();
     attempts = random.any(List.of(2, 4, 12));
     voters = new Voters.Limits(random.between(1, 2), random.any(List.of(1L, 5L, 1L << 20)));
+    fetchesRecords = seed % 3 != 2;
+    pageBytes = seed % 2 == 0 ? 300 : 1 << 18;
   }
 
   public static Scenario of(long seed) {

@@ -2,33 +2,27 @@ package io.gramme.repair.transfer;
 
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
-import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
-import io.gramme.core.ring.ReplicaCountRange;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.repair.ActorHost;
-import io.gramme.repair.transfer.Checkpoint.Stored;
 import io.gramme.repair.transfer.TransfersView.Incoming;
 import io.gramme.repair.transfer.TransfersView.Phase;
 import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.VnodeProtocol;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.stream.UniqueKillSwitch;
 
 /**
- * The actor of one transfer to this node. It hosts a {@link TransferRunner}, and fetches the
- * records. It writes checkpoint files and needs a dispatcher for blocking calls.
+ * The actor of one transfer to this node. It hosts a {@link TransferRunner}. It writes checkpoint
+ * files and needs a dispatcher for blocking calls.
  */
 final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command>
     implements TransferRunner.Ports {
@@ -47,10 +41,6 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   /** The fetch queue has a place for this partition. */
   record FetchGranted() implements Command {}
 
-  private record SliceStored(long number, Stored slice) implements Command {}
-
-  private record FetchFailed(long number, String why) implements Command {}
-
   private record CallbackDue(Runnable callback) implements Command {}
 
   /**
@@ -65,10 +55,6 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
       Peers peers,
       Transfers.Dependencies dependencies,
       Listener listener) {
-
-    ReplicaCountRange range() {
-      return ring.range(partition, dependencies.node().id()).orElseThrow();
-    }
 
     RingId of() {
       return ring.id();
@@ -89,10 +75,6 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   private final NodeRefs<VnodeProtocol.Command> vnodes;
   private final TransferRunner runner;
   private Peers peers;
-  private Optional<UniqueKillSwitch> stream = Optional.empty();
-  private long fetchingSince;
-  private long bytesAtStart;
-  private long bytesLeft = -1;
 
   static Behavior<Command> create(Request request) {
     return Behaviors.setup(
@@ -141,10 +123,7 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
         .onMessage(PeersChanged.class, this::onPeersChanged)
         .onMessage(ConsistentTypeFound.class, this::onConsistentTypeFound)
         .onMessage(FetchGranted.class, this::onFetchGranted)
-        .onMessage(SliceStored.class, this::onSliceStored)
-        .onMessage(FetchFailed.class, this::onFetchFailed)
         .onMessage(CallbackDue.class, this::onCallbackDue)
-        .onSignal(PostStop.class, this::onPostStop)
         .build();
   }
 
@@ -169,25 +148,11 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
     return next();
   }
 
-  private Behavior<Command> onSliceStored(SliceStored message) {
-    bytesLeft = message.slice().bytesLeft();
-    runner.onStored(message.number(), message.slice());
-    return next();
-  }
-
-  private Behavior<Command> onFetchFailed(FetchFailed message) {
-    runner.onFailed(message.number(), message.why());
-    return next();
-  }
-
+  /** Most callbacks report one stored record, which does not change the view. */
   private Behavior<Command> onCallbackDue(CallbackDue message) {
+    TransferRound before = runner.round();
     message.callback().run();
-    return next();
-  }
-
-  private Behavior<Command> onPostStop(PostStop signal) {
-    stopFetching();
-    return this;
+    return runner.round() == before ? this : next();
   }
 
   private Behavior<Command> next() {
@@ -204,44 +169,6 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   @Override
   public void releaseFetch() {
     request.listener().fetchReleased();
-  }
-
-  @Override
-  public void fetch(long number, NodeId source, Blob after) {
-    fetchingSince = node.nowMillis();
-    bytesAtStart = runner.round().progress().checkpoint().bytes();
-    ActorRef<Command> self = getContext().getSelf();
-    RecordStream recordStream =
-        new RecordStream(
-            getContext().getSystem(),
-            request.partition(),
-            request.range(),
-            request.dependencies().vnodes(),
-            vnodes.on(source, peers),
-            request.dependencies().admission(),
-            request.dependencies().settings(),
-            node.wallMillis());
-    stream =
-        Optional.of(
-            recordStream.run(
-                after,
-                new RecordStream.Listener() {
-                  @Override
-                  public void stored(Stored slice) {
-                    self.tell(new SliceStored(number, slice));
-                  }
-
-                  @Override
-                  public void failed(String why) {
-                    self.tell(new FetchFailed(number, why));
-                  }
-                }));
-  }
-
-  @Override
-  public void stopFetching() {
-    stream.ifPresent(UniqueKillSwitch::shutdown);
-    stream = Optional.empty();
   }
 
   @Override
@@ -265,13 +192,12 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   private Incoming view() {
     TransferRound round = runner.round();
     Checkpoint checkpoint = round.progress().checkpoint();
-    long millis = node.nowMillis() - fetchingSince;
     Optional<NodeId> source =
         round instanceof TransferRound.Fetching fetching
             ? Optional.of(fetching.source())
             : Optional.empty();
-    boolean isFetching = source.isPresent() && millis > 0;
-    long rate = isFetching ? (checkpoint.bytes() - bytesAtStart) * 1_000 / millis : 0;
+    long rate = runner.bytesPerSecond();
+    long bytesLeft = runner.bytesLeft();
     return new Incoming(
         request.partition(),
         source.map(List::of).orElse(round.progress().plan().holders()),

@@ -4,6 +4,7 @@ import io.gramme.config.NodeSettings.TransferSettings;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.ReplicaCountRange;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.repair.Host;
@@ -12,26 +13,20 @@ import io.gramme.repair.enrolment.Enroller;
 import io.gramme.replica.vnode.TransferProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** Runs one {@link TransferRound} with its messages and its timer. Not thread-safe. */
+/** Runs one {@link TransferRound} with its fetch, its messages and its timer. Not thread-safe. */
 public final class TransferRunner {
 
-  /** The fetch, the checkpoint and the transfer mark of one partition. */
+  /** The fetch queue, the checkpoint and the transfer mark of one partition. */
   public interface Ports {
 
     /** Requests a place in the fetch queue. {@link TransferRunner#onFetchGranted} follows. */
     void requestFetch();
 
     void releaseFetch();
-
-    /**
-     * {@link TransferRunner#onStored} follows for each page, or {@link TransferRunner#onFailed}.
-     */
-    void fetch(long number, NodeId source, Blob after);
-
-    void stopFetching();
 
     void save(Checkpoint checkpoint);
 
@@ -54,6 +49,9 @@ public final class TransferRunner {
       ActorRef<AntiEntropy.Command> antiEntropy,
       ActorRef<Enroller.Command> enroller) {}
 
+  /** The request number of all fences. Those of the fetches are higher. */
+  private static final long FENCE = 0;
+
   private final Host host;
   private final Ports ports;
   private final Request request;
@@ -64,6 +62,11 @@ public final class TransferRunner {
   private final ActorRef<Reply> replies;
   private Ring ring;
   private TransferRound round = new TransferRound.Finished();
+  private Optional<RecordFetch> fetch = Optional.empty();
+  private long lastRequest = FENCE;
+  private long fetchingSinceMillis;
+  private long fetchedBytes;
+  private long bytesLeft = -1;
 
   /**
    * @param host serves no other runner
@@ -77,7 +80,7 @@ public final class TransferRunner {
     this.comparisons =
         host.replyTo(AntiEntropy.Compared.class, done -> apply(round.onCompared(done.number())));
     this.enrolments = host.replyTo(Enroller.Enrolled.class, done -> apply(round.onEnrolled()));
-    this.replies = host.replyTo(Reply.class, reply -> apply(round.onFenceReply(reply)));
+    this.replies = host.replyTo(Reply.class, this::onReply);
   }
 
   /** Precedes all other inputs. */
@@ -106,12 +109,9 @@ public final class TransferRunner {
     apply(round.onFetchGranted());
   }
 
-  public void onStored(long number, Checkpoint.Stored page) {
-    apply(round.onStored(number, page));
-  }
-
-  public void onFailed(long number, String why) {
-    apply(round.onFailed(number, why));
+  private void onReply(Reply reply) {
+    if (reply.request() == FENCE) apply(round.onFenceReply(reply));
+    else fetch.ifPresent(it -> it.onReply(reply));
   }
 
   /** No input may follow then. */
@@ -121,6 +121,35 @@ public final class TransferRunner {
 
   TransferRound round() {
     return round;
+  }
+
+  /** The speed of the running fetch; 0 without one. */
+  long bytesPerSecond() {
+    long millis = host.node().nowMillis() - fetchingSinceMillis;
+    return round instanceof TransferRound.Fetching && millis > 0
+        ? fetchedBytes * 1_000 / millis
+        : 0;
+  }
+
+  /** The source's estimate of the bytes after the last stored page; -1 if unknown. */
+  long bytesLeft() {
+    return bytesLeft;
+  }
+
+  private RecordFetch.Listener listenerOf(long number) {
+    return new RecordFetch.Listener() {
+      @Override
+      public void stored(Checkpoint.Stored page) {
+        fetchedBytes += page.bytes();
+        bytesLeft = page.bytesLeft();
+        apply(round.onStored(number, page));
+      }
+
+      @Override
+      public void failed(String why) {
+        apply(round.onFailed(number, why));
+      }
+    };
   }
 
   private TransferRound.RingView view() {
@@ -146,12 +175,19 @@ public final class TransferRunner {
 
     @Override
     public void fetch(long number, NodeId source, Blob after) {
-      ports.fetch(number, source, after);
+      fetchingSinceMillis = host.node().nowMillis();
+      fetchedBytes = 0;
+      ReplicaCountRange range = request.ring().range(partition, host.node().id()).orElseThrow();
+      var records =
+          new RecordFetch.Request(
+              partition, range, source, request.settings(), () -> ++lastRequest, replies);
+      fetch = Optional.of(new RecordFetch(host, records, listenerOf(number)));
+      fetch.get().begin(after);
     }
 
     @Override
     public void stopFetching() {
-      ports.stopFetching();
+      fetch.ifPresent(RecordFetch::stop);
     }
 
     @Override
@@ -187,7 +223,7 @@ public final class TransferRunner {
       long deadline = host.deadline(request.settings().timeout());
       host.send(
           holder,
-          new TransferProtocol.Fence(0, partition, ring.stamp(partition), deadline, replies));
+          new TransferProtocol.Fence(FENCE, partition, ring.stamp(partition), deadline, replies));
     }
 
     @Override
