@@ -84,7 +84,7 @@ final class ComparedDisk implements OwnDisk {
 
   /** The epoch of the ring on this disk; 0 without a ring. */
   long ringEpoch() {
-    return view.ring().map(it -> it.version().epoch()).orElse(0L);
+    return view.state().ring().map(it -> it.version().epoch()).orElse(0L);
   }
 
   private Optional<ReapMark> write(ReapMark higher) {
