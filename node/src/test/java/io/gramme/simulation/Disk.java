@@ -161,7 +161,7 @@ final class Disk implements Engine {
     byte[] key = change.key();
     byte[] before =
         change instanceof EntryChange.Put put ? entries.put(key, put.value()) : entries.remove(key);
-    garbage.remove(before);
+    if (isDamaged()) garbage.remove(before);
     if (change instanceof EntryChange.Put put
         && isCopy.test(key)
         && world.decoded.of(key, put.value()).isEmpty()) garbage.add(put.value());

@@ -14,6 +14,8 @@ public record Events(BitSet numbers) {
 
   /** The union of both sets. */
   public Events and(Events others) {
+    if (others.isEmpty()) return this;
+    if (isEmpty()) return others;
     BitSet union = (BitSet) numbers.clone();
     union.or(others.numbers);
     return new Events(union);
@@ -28,6 +30,7 @@ public record Events(BitSet numbers) {
 
   /** The set without the other writes. */
   public Events without(Events others) {
+    if (!numbers.intersects(others.numbers)) return this;
     BitSet rest = (BitSet) numbers.clone();
     rest.andNot(others.numbers);
     return new Events(rest);
@@ -45,7 +48,13 @@ public record Events(BitSet numbers) {
 
   /** The numbers in ascending order. */
   public int[] toArray() {
-    return numbers.stream().toArray();
+    int[] all = new int[numbers.cardinality()];
+    int last = -1;
+    for (int i = 0; i < all.length; i++) {
+      last = numbers.nextSetBit(last + 1);
+      all[i] = last;
+    }
+    return all;
   }
 
   /** Whether the set is empty. */

@@ -1,9 +1,10 @@
 package io.gramme.core.causality;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class TrueHistory {
   public int add(Version version, Events seen) {
     int number = versions.size();
     Integer earlier = numbers.putIfAbsent(version.dot(), number);
-    assertThat(earlier).as("an earlier write with the dot %s", version.dot()).isNull();
+    if (earlier != null) fail("write %d has the dot %s too", earlier, version.dot());
     versions.add(version);
     seenByWriter.add(seen);
     return number;
@@ -37,16 +38,18 @@ public final class TrueHistory {
 
   /** The writes of a set that no other write of the set supersedes. A read must return them. */
   public Events maximal(Events known) {
-    Events overwritten = Events.NONE;
-    for (int number : known.toArray()) overwritten = overwritten.and(seenByWriter.get(number));
-    return known.without(overwritten);
+    return known.without(seenBy(known));
   }
 
   /** These writes and all writes that their clients had read. */
   public Events knownThrough(Events shown) {
-    Events known = shown;
-    for (int number : shown.toArray()) known = known.and(seenByWriter.get(number));
-    return known;
+    return shown.and(seenBy(shown));
+  }
+
+  private Events seenBy(Events writes) {
+    BitSet seen = new BitSet();
+    for (int number : writes.toArray()) seen.or(seenByWriter.get(number).numbers());
+    return new Events(seen);
   }
 
   /** The write with the latest time, for last-write-wins. Equal times are ordered by dot. */
@@ -62,25 +65,25 @@ public final class TrueHistory {
 
   /** The numbers of these versions. */
   public Events numbersOf(Siblings siblings) {
-    Events held = Events.NONE;
-    for (Version version : siblings.versions()) held = held.and(numbers.get(version.dot()));
-    return held;
+    BitSet held = new BitSet();
+    for (Version version : siblings.versions()) held.set(numbers.get(version.dot()));
+    return new Events(held);
   }
 
   /** The numbers of the writes with these dots. */
   public Events numbersOf(Set<Dot> dots) {
-    Events held = Events.NONE;
-    for (Dot dot : dots) held = held.and(numbers.get(dot));
-    return held;
+    BitSet held = new BitSet();
+    for (Dot dot : dots) held.set(numbers.get(dot));
+    return new Events(held);
   }
 
   /** All writes that a vector covers. */
   public Events claimedBy(VersionVector vector) {
-    Events claimed = Events.NONE;
+    BitSet claimed = new BitSet();
     for (int number = 0; number < versions.size(); number++) {
-      if (vector.covers(versions.get(number).dot())) claimed = claimed.and(number);
+      if (vector.covers(versions.get(number).dot())) claimed.set(number);
     }
-    return claimed;
+    return new Events(claimed);
   }
 
   /**
@@ -93,12 +96,10 @@ public final class TrueHistory {
       for (int b = 0; b < versions.size(); b++) {
         boolean hadSeen = seenByWriter.get(a).contains(b);
         boolean supersedes = versions.get(a).supersedes(versions.get(b));
-        assertThat(exact ? supersedes == hadSeen : hadSeen || !supersedes)
-            .as("%d had seen %d: %s, supersedes it: %s; %s", a, b, hadSeen, supersedes, story)
-            .isTrue();
-        assertThat(!hadSeen || versions.get(a).time().compareTo(versions.get(b).time()) > 0)
-            .as("%d had seen %d and is later; %s", a, b, story)
-            .isTrue();
+        if (exact ? supersedes != hadSeen : supersedes && !hadSeen)
+          fail("%d had seen %d: %s, supersedes it: %s; %s", a, b, hadSeen, supersedes, story);
+        if (hadSeen && versions.get(a).time().compareTo(versions.get(b).time()) <= 0)
+          fail("%d had seen %d and is not later; %s", a, b, story);
       }
     }
   }

@@ -7,11 +7,13 @@ import io.gramme.core.causality.StateNode;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.DataType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -37,7 +39,8 @@ public final class TrueUpdates {
       Map<List<String>, String> puts,
       Long amount) {}
 
-  private static final Comparator<List<String>> BY_PATH = Comparator.comparing(List::toString);
+  private static final Comparator<List<String>> BY_PATH =
+      (one, other) -> Arrays.compare(one.toArray(String[]::new), other.toArray(String[]::new));
 
   /** The path of the only counter. */
   public static final List<String> COUNTER = List.of("visits_counter", "");
@@ -70,23 +73,30 @@ public final class TrueUpdates {
   /** The value of a replica that knows these updates, by path. */
   public Map<List<String>, String> value(Set<Dot> known) {
     Map<List<String>, Update> latest = new HashMap<>();
-    Map<Long, Dot> lastCounts = new HashMap<>();
+
     for (Dot dot : known) {
       Update update = updates.get(dot);
       for (List<String> path : update.puts().keySet()) {
         if (!isRemoved(dot, path, known)) latest.merge(path, update, TrueUpdates::later);
       }
-      if (update.amount() != null)
-        lastCounts.merge(dot.writerId(), dot, (a, b) -> a.counter() > b.counter() ? a : b);
     }
     Map<List<String>, String> value = new TreeMap<>(BY_PATH);
     latest.forEach((path, update) -> value.put(path, update.puts().get(path)));
-    lastCounts.values().stream()
+    count(known).ifPresent(sum -> value.put(COUNTER, sum));
+    return value;
+  }
+
+  /** The part of {@link #value} at {@link #COUNTER}. */
+  public Optional<String> count(Set<Dot> known) {
+    Map<Long, Dot> lastCounts = new HashMap<>();
+    for (Dot dot : known)
+      if (updates.get(dot).amount() != null)
+        lastCounts.merge(dot.writerId(), dot, (a, b) -> a.counter() > b.counter() ? a : b);
+    return lastCounts.values().stream()
         .filter(dot -> !isRemoved(dot, COUNTER, known))
         .map(this::total)
         .reduce(Long::sum)
-        .ifPresent(sum -> value.put(COUNTER, sum.toString()));
-    return value;
+        .map(String::valueOf);
   }
 
   /** What a map shows, in the form of {@link #value}. */

@@ -13,6 +13,7 @@ import io.gramme.request.coordination.WriteOutcome.Written;
 import io.gramme.simulation.ViolationException;
 import io.gramme.storage.Loss;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -209,10 +210,11 @@ final class KeyHistory {
     if (item.settings().keepsSiblings() || siblings.isEmpty()) return covered;
     Version newest = siblings.newest().versions().get(0);
     List<Version> all = history.versions();
+    BitSet discarded = new BitSet();
     for (int number = 0; number < all.size(); number++) {
-      if (BY_AGE.compare(all.get(number), newest) <= 0) covered = covered.and(number);
+      if (BY_AGE.compare(all.get(number), newest) <= 0) discarded.set(number);
     }
-    return covered;
+    return covered.and(new Events(discarded));
   }
 
   /** The acknowledged writes that are lost if only these remain. */

@@ -8,7 +8,6 @@ import io.gramme.core.datatypes.RandomUpdate;
 import io.gramme.core.datatypes.TrueUpdates;
 import io.gramme.core.model.DataType;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The requests that update one set or map, and the value that follows from them. A part of the
@@ -57,7 +55,7 @@ final class UpdateHistory {
   Optional<String> wrongValue(Siblings siblings, List<Dot> known) {
     Map<List<String>, String> shown = new HashMap<>(TrueUpdates.shownBy(type, siblings.state()));
     String count = shown.remove(TrueUpdates.COUNTER);
-    String sum = increments.value(Set.copyOf(known)).get(TrueUpdates.COUNTER);
+    String sum = increments.count(Set.copyOf(known)).orElse(null);
     if (!Objects.equals(count, sum)) return Optional.of("the count " + count + ", not " + sum);
     List<ClientRequest> all = known.stream().map(requests::get).distinct().toList();
     for (List<String> path : paths(all, shown)) {
@@ -68,8 +66,7 @@ final class UpdateHistory {
   }
 
   private static Set<List<String>> paths(List<ClientRequest> all, Map<List<String>, String> shown) {
-    Set<List<String>> paths = new TreeSet<>(Comparator.comparing(List::toString));
-    paths.addAll(shown.keySet());
+    Set<List<String>> paths = new HashSet<>(shown.keySet());
     for (ClientRequest request : all) paths.addAll(updateOf(request).puts().keySet());
     return paths;
   }
@@ -104,8 +101,9 @@ final class UpdateHistory {
   }
 
   private static boolean isRemoved(ClientRequest put, List<String> path, List<ClientRequest> all) {
-    return all.stream()
-        .anyMatch(other -> other.seen().contains(put.number()) && updateOf(other).removes(path));
+    for (ClientRequest other : all)
+      if (other.seen().contains(put.number()) && updateOf(other).removes(path)) return true;
+    return false;
   }
 
   private static RandomUpdate updateOf(ClientRequest request) {
