@@ -126,6 +126,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   private boolean isComplete = true;
   private Peers peers = Peers.NONE;
   private Optional<Ring> ring = Optional.empty();
+  private Optional<ClusterView> cluster = Optional.empty();
   private HintsView published = HintsView.NONE;
 
   /**
@@ -322,6 +323,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
 
   private Behavior<Command> onPeersChanged(PeersChanged message) {
     peers = message.peers();
+    updateCluster();
     repairEffects.onPeersChanged(peers);
     sendToBuffers();
     return this;
@@ -329,6 +331,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
 
   private Behavior<Command> onRingChanged(RingChanged message) {
     ring = Optional.of(message.ring());
+    updateCluster();
     sendToBuffers();
     return this;
   }
@@ -374,7 +377,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
 
   private Behavior<Command> onTickDue(TickDue message) {
     long nowMillis = host.steadyMillis();
-    view().ifPresent(view -> rangeRepairs.onTick(view, nowMillis));
+    cluster.ifPresent(view -> rangeRepairs.onTick(view, nowMillis));
     sendToBuffers();
     HintsView view =
         new HintsView(
@@ -389,15 +392,14 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   }
 
   private void sendToBuffers() {
-    view()
-        .ifPresent(
-            view -> buffers.values().forEach(each -> each.tell(new HintBuffer.Tick(view, peers))));
+    cluster.ifPresent(
+        view -> buffers.values().forEach(each -> each.tell(new HintBuffer.Tick(view, peers))));
   }
 
-  private Optional<ClusterView> view() {
+  private void updateCluster() {
     Set<NodeId> reachable = new HashSet<>(peers.reachable());
     reachable.add(node.id());
-    return ring.map(known -> new ClusterView(known, reachable));
+    cluster = ring.map(known -> new ClusterView(known, reachable));
   }
 
   private ActorRef<HintBuffer.Command> buffer(NodeId target) {
