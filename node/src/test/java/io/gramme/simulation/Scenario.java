@@ -125,8 +125,8 @@ public final class Scenario {
     hints = anyHints();
     attempts = random.any(List.of(2, 4, 12));
     voters = new Voters.Limits(random.between(1, 2), random.any(List.of(1L, 5L, 1L << 20)));
-    fetchesRecords = seed % 3 != 2;
-    pageBytes = seed % 2 == 0 ? 300 : 1 << 18;
+    fetchesRecords = seed % 2 == 0;
+    pageBytes = seed % 4 == 0 ? 300 : 1 << 18;
   }
 
   public static Scenario of(long seed) {
