@@ -15,6 +15,7 @@ import io.gramme.cli.session.WatchLoop;
 import io.gramme.documents.Documents;
 import io.gramme.documents.HintStatus;
 import io.gramme.documents.overview.ClusterOverview;
+import io.gramme.documents.overview.IndexBuild;
 import io.gramme.documents.overview.MemberOverview;
 import io.gramme.documents.overview.Problem;
 import io.gramme.documents.overview.StopVerdict;
@@ -119,11 +120,23 @@ public final class OverviewCommands {
     ClusterOverview overview = Documents.read(response.tree(), ClusterOverview.class);
     StopVerdict verdict = overview.stopCheck();
     if (acceptsFailures) verdict = verdict.acceptingFailures();
+    verdict = withBuilds(verdict, overview);
     for (MemberOverview member : overview.members())
       if (member.isUpWithoutReport()
           && !hasNoHints(new NodeSession(session.client(), member.http())))
         verdict = verdict.withReason(member.id() + " stores hints, or does not show them.");
     return NodeResponse.of(Documents.tree(verdict)).with("node", overview.asked());
+  }
+
+  /** The check of version 0.2 omits builds, and each upgraded member begins with one. */
+  private static StopVerdict withBuilds(StopVerdict ofNode, ClusterOverview overview) {
+    StopVerdict verdict = ofNode;
+    for (MemberOverview member : overview.members()) {
+      if (member.figures().indexBuild().isEmpty() || member.id().equals(overview.asked())) continue;
+      String reason = IndexBuild.reasonAgainstStop(member.id());
+      if (!verdict.reasons().contains(reason)) verdict = verdict.withReason(reason);
+    }
+    return verdict;
   }
 
   private static boolean hasNoHints(NodeSession member) {

@@ -148,6 +148,17 @@ class OverviewCommandsTest {
   }
 
   @Test
+  void upgradeCheckWaitsForBuildThatReleaseIgnores() {
+    String tree =
+        "{'asked':'n1','stop_check':{'can_stop':true,'can_stop_with_failures':true},"
+            + "'members':[{'id':'n2','state':'up','answered':true,"
+            + "'index_build':{'partitions':8,'partitions_left':1}}]}";
+    runner.nodes.respond(OVERVIEW, 200, tree.replace('\'', '"'));
+    assertThat(runner.run("upgrade-check", "--accept-failures")).isEqualTo(1);
+    assertThat(runner.out()).contains("n2 still builds its indexes");
+  }
+
+  @Test
   void upgradeCheckAsksEarlierMembersForTheirHints() {
     String tree =
         "{'asked':'n1','stop_check':{'can_stop':true,'reasons':[],'warnings':[]},"

@@ -6,4 +6,10 @@ package io.gramme.documents.overview;
  * @param partitions the number of partitions in the ring
  * @param partitionsLeft the partitions for which the member answers no query yet, at least 1
  */
-public record IndexBuild(int partitions, int partitionsLeft) {}
+public record IndexBuild(int partitions, int partitionsLeft) {
+
+  /** The reason against the stop of another member during the build of this one. */
+  public static String reasonAgainstStop(String member) {
+    return member + " still builds its indexes, so queries cannot use it.";
+  }
+}

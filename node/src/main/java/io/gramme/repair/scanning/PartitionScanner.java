@@ -97,7 +97,8 @@ public final class PartitionScanner extends AbstractBehavior<PartitionScanner.Co
 
   private Behavior<Command> onPartitionsChanged(PartitionsChanged message) {
     plan.onPartitions(message.count(), now());
-    return this;
+    // Until the first command, the node does not report that its indexes need a build.
+    return current instanceof Wait ? apply(plan.next(now())) : this;
   }
 
   private Behavior<Command> onSliceAnswered(SliceAnswered message) {

@@ -1,5 +1,6 @@
 package io.gramme.service.overview.findings;
 
+import io.gramme.documents.overview.IndexBuild;
 import io.gramme.documents.overview.Problem;
 import io.gramme.documents.overview.StopVerdict;
 import io.gramme.service.overview.findings.FailingRequests.Affected;
@@ -9,7 +10,8 @@ import java.util.Optional;
 
 /**
  * Decides whether an operator can stop one member now, for example for an upgrade. Every bucket
- * must keep its quorums or its majority, and no transfers, hints or enrolments may be in progress.
+ * must keep its quorums or its majority, and no transfers, hints, enrolments or builds of indexes
+ * may be in progress.
  *
  * @param node the id of the member
  * @param isSettled whether no partition moves
@@ -62,6 +64,8 @@ public record StopCheck(
     Count unverified = new Count(member.report().unverified().partitions(), "unverified partition");
     if (unverified.number() > 0 && !member.id().equals(node))
       reasons.add(member.id() + " has " + unverified + ".");
+    if (member.report().figures().indexBuild().isPresent() && !member.id().equals(node))
+      reasons.add(IndexBuild.reasonAgainstStop(member.id()));
   }
 
   List<String> warnings() {

@@ -56,6 +56,15 @@ class StopCheckTest {
   }
 
   @Test
+  void waitsForBuildsOfOtherMembers() {
+    Map<String, Object> report =
+        Map.of("figures", Map.of("index_build", Map.of("partitions", 8, "partitions_left", 1)));
+    assertThat(
+            check(cluster(WHOLE, member("ann", report), member("bob", report)), ONE_DOWN).reasons())
+        .containsExactly("bob still builds its indexes, so queries cannot use it.");
+  }
+
+  @Test
   void waitsForHints() {
     MemberState back = member("bob", Condition.UP, 12, Map.of());
     assertThat(check(cluster(WHOLE, ANN, back), ONE_DOWN).reasons())
