@@ -56,10 +56,18 @@ final class IndexedKeys {
    * @param quorum the parameter {@code r}
    */
   void assertFoundBy(StoreClient client, String quorum) {
+    assertFoundInTurns(List.of(client), quorum);
+  }
+
+  /** The same, and each page continues at the next node. */
+  void assertFoundInTurns(List<StoreClient> nodes, String quorum) {
+    StoreClient client = nodes.get(0);
+    int turn = 0;
     List<String> found = new ArrayList<>();
     String from = "";
     do {
-      JsonNode page = page(client, range(quorum) + "&max_results=" + PAGE_RESULTS + from);
+      StoreClient next = nodes.get(turn++ % nodes.size());
+      JsonNode page = page(next, range(quorum) + "&max_results=" + PAGE_RESULTS + from);
       page.path("results").forEach(result -> found.add(result.toString()));
       from = page.has("continuation") ? "&continuation=" + page.get("continuation").asText() : "";
     } while (!from.isEmpty() && found.size() <= results().size());

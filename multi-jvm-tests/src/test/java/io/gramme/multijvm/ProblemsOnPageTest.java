@@ -85,7 +85,7 @@ class ProblemsOnPageTest {
     }
     second.stop();
     // Without this file, the node builds its indexes again: one record in each second.
-    Files.delete(second.disk().root().resolve("index-series"));
+    Files.delete(second.disk().root().resolve("term-series"));
     second.configure(slices(1, 1));
     // The warning begins at twice this space, and writes are rejected below it.
     second.configure("gramme.storage.min-free-bytes = " + (long) (free * FREE_PART));

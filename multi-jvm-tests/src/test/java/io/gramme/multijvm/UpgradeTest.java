@@ -21,6 +21,7 @@ class UpgradeTest extends UpgradeAndReturn {
   void checkWithFirstUpgraded(IndexedKeys indexed) {
     indexed.assertFoundBy(first.client(), "all");
     indexed.assertFoundBy(second.client(), "all");
+    indexed.assertFoundInTurns(JVMS.clients(), "all");
     FollowedKey.assertWatched(first.client(), second.client());
   }
 

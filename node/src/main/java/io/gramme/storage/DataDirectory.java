@@ -23,6 +23,7 @@ import io.gramme.storage.records.DatabaseSnapshot;
 import io.gramme.storage.records.FailureMarkingEngine;
 import io.gramme.storage.records.HintStore;
 import io.gramme.storage.records.IndexState;
+import io.gramme.storage.records.NodeTerms;
 import io.gramme.storage.records.Store;
 import io.gramme.storage.records.Sweep;
 import java.io.File;
@@ -84,6 +85,7 @@ public final class DataDirectory implements AutoCloseable {
   private final boolean damageSetAside;
   private final ConcurrentMap<Integer, Store> stores = new ConcurrentHashMap<>();
   private final HintStore hints;
+  private final NodeTerms terms;
   private final ChangeLogs changeLogs;
   private final TableWatch tables;
   private final WriteWatch writes;
@@ -124,6 +126,7 @@ public final class DataDirectory implements AutoCloseable {
             dependencies.nanos());
     this.writer = new GroupCommit(engine, settings, space, state::onWriteFailed);
     this.hints = new HintStore(writer, state);
+    this.terms = new NodeTerms(writer, state, state.indexSeries(), this::store);
     var first = new LogPosition(startCount(), dependencies.randomness().getAsLong() >>> 2);
     this.changeLogs =
         new ChangeLogs(
@@ -331,8 +334,7 @@ public final class DataDirectory implements AutoCloseable {
   public Store store(int partition) {
     Objects.checkIndex(partition, Partitions.MAX_COUNT);
     return stores.computeIfAbsent(
-        partition,
-        p -> new Store(p, writer, state, state.validity(), state.indexSeries(), changeLogs));
+        partition, p -> new Store(p, writer, state, state.validity(), terms, changeLogs));
   }
 
   /** The change logs of all stores in this directory. */

@@ -111,7 +111,13 @@ public final class DirectoryMarks {
   }
 
   private void deleteIndexSeries() throws IOException {
+    deleteFormerIndexSeries();
     if (Files.deleteIfExists(indexSeriesFile().path())) new DurableFolder(root).sync();
+  }
+
+  /** With its series, version 0.2 would answer queries from entries that no write has changed. */
+  void deleteFormerIndexSeries() throws IOException {
+    if (Files.deleteIfExists(root.resolve("index-series"))) new DurableFolder(root).sync();
   }
 
   /** Stores the identity with the current incarnation. */
@@ -152,7 +158,7 @@ public final class DirectoryMarks {
   }
 
   DurableFile indexSeriesFile() {
-    return new DurableFile(root.resolve("index-series"));
+    return new DurableFile(root.resolve("term-series"));
   }
 
   /** A random id of a directory or of an incarnation, never 0. */

@@ -121,7 +121,8 @@ final class DirectoryState implements DamageReporter {
     return before.get().clean() ? Optional.empty() : Optional.of(Loss.KILL);
   }
 
-  private IndexSeries recordIndexSeries(Optional<Loss> loss) {
+  private IndexSeries recordIndexSeries(Optional<Loss> loss) throws IOException {
+    marks.deleteFormerIndexSeries();
     DurableFile seriesFile = marks.indexSeriesFile();
     int count = marks.identity().startCount();
     IndexSeries series;

@@ -184,6 +184,7 @@ class ArchitectureTest {
           "CleanupRunner",
           "TransferRunner",
           "Enrolments",
+          "SearchFrames",
           "SessionRunner",
           "RangeRepairs",
           "PekkoCluster",

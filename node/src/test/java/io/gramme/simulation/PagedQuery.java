@@ -7,14 +7,10 @@ import io.gramme.cluster.buckets.RaisedReplicas;
 import io.gramme.core.index.Query;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.Bucket;
-import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
-import io.gramme.replica.vnode.QueryProtocol.FindTerms;
 import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
-import io.gramme.replica.vnode.QueryProtocol.Target;
-import io.gramme.replica.vnode.QueryProtocol.TermSearch;
 import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Reason;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
@@ -65,6 +61,8 @@ public final class PagedQuery {
   private final Request request;
   private final Listener listener;
   private final List<TermEntry> results = new ArrayList<>();
+  private final boolean hasSharedScans;
+  private boolean isHeld;
   private long lastNumber;
 
   public PagedQuery(NodeProcess process, Request request, Listener listener) {
@@ -73,6 +71,14 @@ public final class PagedQuery {
     this.world = process.world;
     this.request = request;
     this.listener = listener;
+    // The other queries search as in a ring with a node of version 0.2.
+    hasSharedScans = world.random.chance(800);
+  }
+
+  /** Begins a query whose scans last until a cleanup while members change. It waits for them. */
+  public void beginWithSlowScans() {
+    isHeld = true;
+    begin();
   }
 
   public void begin() {
@@ -97,7 +103,8 @@ public final class PagedQuery {
           return reach.suspected().contains(node) ? Standing.SUSPECTED : Standing.UNREACHABLE;
         },
         catalog.mayHaveNewReplicas(bucket, machine.wallMillis() - RaisedReplicas.FILL_MILLIS),
-        FilledReplicas.count(Scope.of(bucket), catalog, process.repair.sessions.raised()));
+        FilledReplicas.count(Scope.of(bucket), catalog, process.repair.sessions.raised()),
+        hasSharedScans);
   }
 
   private final class Page implements QueryEffect.Shell {
@@ -114,7 +121,7 @@ public final class PagedQuery {
               after,
               request.pageEntries(),
               request.r(),
-              request.timeout(),
+              isHeld ? request.timeout().plus(Searches.SLOW_SCAN) : request.timeout(),
               Queries.Turn.FIRST);
       round = new IndexRound(page, plan(), Requests.REPLICA_TIMEOUT, () -> ++lastNumber);
     }
@@ -138,12 +145,14 @@ public final class PagedQuery {
     }
 
     @Override
-    public void search(NodeId node, TermSearch search, List<Target> targets, long deadlineMillis) {
-      List<FindTerms> commands =
-          new SearchPartitions(search, targets, deadlineMillis, replies).commands(replies);
+    public void search(QueryEffect.Search search) {
+      SearchPartitions message = search.message(replies);
+      boolean isSlow = isHeld && !machine.ring().isSettled();
       process.send(
-          node,
-          there -> world.stalls.stepOfVnode(there, () -> commands.forEach(there.replica::receive)));
+          search.node(),
+          there ->
+              world.stalls.stepOfVnode(
+                  there, () -> there.replica.searches.receive(message, isSlow)));
     }
 
     @Override

@@ -68,6 +68,8 @@ public enum PlantedFault {
   NO_COMPARISON,
   /** Queries use the ring from before a change, and the fence does not reject them. */
   QUERY_PASSES_FENCE,
+  /** A partition counts for a query although its node has cleaned it up during the scan. */
+  CLEANUP_DURING_SCAN_COUNTS,
   /** The disk ignores the sync of a vote. */
   VOTES_NOT_SYNCED,
   /** A start finds the ceiling 0. */

@@ -22,6 +22,7 @@ import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.records.ChangeLogs;
 import io.gramme.storage.records.DamageReporter;
 import io.gramme.storage.records.LogUpkeep;
+import io.gramme.storage.records.NodeTerms;
 import io.gramme.storage.records.StartValidity;
 import io.gramme.storage.records.Store;
 import io.gramme.storage.records.VoterEntry;
@@ -50,6 +51,7 @@ public final class Replica implements DamageReporter {
 
   final DiskWriter disk;
   final Voters voters;
+  final Searches searches;
 
   private final NodeProcess process;
   private final Machine machine;
@@ -88,8 +90,10 @@ public final class Replica implements DamageReporter {
             voters,
             process.lateRecords);
     StartValidity validity = database.validity();
+    var terms = new NodeTerms(disk.writer, this, database.indexSeries(), this::store);
+    searches = new Searches(process, fences);
     for (int partition = 0; partition < world.scenario.partitions; partition++) {
-      Store store = new Store(partition, disk.writer, this, validity, database.indexSeries(), logs);
+      Store store = new Store(partition, disk.writer, this, validity, terms, logs);
       if (world.has(PlantedFault.PROMISES_LOST_AT_START)) forgetCeiling(store);
       stores.add(store);
       vnodes.add(LentContext.start(Vnode.create(store, dependencies)));
@@ -142,6 +146,7 @@ public final class Replica implements DamageReporter {
     if (command instanceof MaintenanceProtocol.SyncMatching) machine.disks.onConfirmation();
     Messages.note(machine, command);
     world.observers.serve(process, command, this::serve);
+    if (command instanceof TransferProtocol.CleanUpRecords) searches.onCleanup();
     disk.commitLater();
   }
 

@@ -7,23 +7,25 @@ import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.records.ChangeLogs;
 import io.gramme.storage.records.DamageReporter;
 import io.gramme.storage.records.IndexSeries;
+import io.gramme.storage.records.NodeTerms;
 import io.gramme.storage.records.StartValidity;
 import io.gramme.storage.records.Store;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Creates stores whose disk has never failed or been damaged. */
 public record Harmless() implements DamageReporter {
 
   public static Store store(GroupCommit writer) {
-    return store(writer, IndexSeries.ofEmpty(1));
-  }
 
-  public static Store store(GroupCommit writer, IndexSeries series) {
     try {
       StartValidity none = StartValidity.read(new DurableFile(Path.of("there-is-no-such-file")), 1);
-      return new Store(1, writer, new Harmless(), none, series, logs(writer));
+      AtomicReference<Store> store = new AtomicReference<>();
+      var terms = new NodeTerms(writer, new Harmless(), IndexSeries.ofEmpty(1), any -> store.get());
+      store.set(new Store(1, writer, new Harmless(), none, terms, logs(writer)));
+      return store.get();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -343,7 +343,7 @@ class LossTest {
     EntryKind kind = EntryKind.LOG_LABEL;
     directory
         .writer()
-        .scan(kind.firstOf(EntryKind.LOGS), kind.endOf(EntryKind.LOGS), (k, v) -> labels.add(k));
+        .scan(kind.firstOf(EntryKind.NODE), kind.endOf(EntryKind.NODE), (k, v) -> labels.add(k));
     overwrite(labels.get(0));
     var upkeep = new LogUpkeep(directory.changeLogs(), Duration.ofDays(1));
     while (upkeep.isDue()) upkeep.slice();

@@ -5,7 +5,7 @@ import io.gramme.core.model.Bucket;
 import java.util.function.Predicate;
 
 /**
- * The request for the next entries of a range in one partition. The page ends at the first of its
+ * The request for the next entries of a range on one node. The page ends at the first of its
  * limits. It scans at least one entry, unless the subject of that entry is too long.
  *
  * @param after the position before the first entry; {@link TermEntry#START} to begin

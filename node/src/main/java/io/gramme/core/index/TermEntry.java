@@ -30,6 +30,7 @@ public record TermEntry(Term term, Blob key) implements Comparable<TermEntry> {
 
   @Override
   public int compareTo(TermEntry other) {
+    if (this == other) return 0;
     int byTerm = term.compareTo(other.term);
     return byTerm != 0 ? byTerm : key.compareTo(other.key);
   }

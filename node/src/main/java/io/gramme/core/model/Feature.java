@@ -11,6 +11,7 @@ public enum Feature {
   BATCHES("batches", 1, "several messages in one frame"),
   WRITE_IDENTITIES("identities", 1, "writes that take effect once"),
   INDEXES("indexes", 1, "queries by index"),
+  SHARED_SCANS("shared_scans", 1, "one scan of an index for all partitions of a node"),
   DATA_TYPES("datatypes", 2, "bucket types with a datatype"),
   /**
    * Versions with data types store and repair old counters, so the format stays. Their increment

@@ -169,7 +169,10 @@ final class CommandFormats {
                     request, partition, in.readList(LeafEntry::readFrom), deadline, replyTo)));
   }
 
-  /** A search has several partitions, so it lacks the fields of the commands. */
+  /**
+   * A search has several partitions, so it lacks the fields of the commands. Version 0.2 neither
+   * sends nor reads the last field.
+   */
   Format<String, SearchPartitions> search() {
     return Format.format(
         "T",
@@ -183,14 +186,17 @@ final class CommandFormats {
                       .writeVarLong(each.partition())
                       .writeLong(each.stamp()));
           refs.write(it.replyTo(), out.writeLong(it.deadlineMillis()));
+          if (it.isShared()) out.writeBoolean(true);
         },
-        in ->
-            new SearchPartitions(
-                readSearch(in),
-                in.readList(
-                    each -> new Target(each.readLong(), each.readVarInt(), each.readLong())),
-                in.readLong(),
-                refs.read(in)));
+        in -> {
+          TermSearch search = readSearch(in);
+          List<Target> targets =
+              in.readList(each -> new Target(each.readLong(), each.readVarInt(), each.readLong()));
+          long deadlineMillis = in.readLong();
+          ActorRef<Reply> replyTo = refs.read(in);
+          boolean isShared = !in.isAtEnd() && in.readBoolean();
+          return new SearchPartitions(search, targets, isShared, deadlineMillis, replyTo);
+        });
   }
 
   private static void write(TermSearch search, ByteWriter out) {

@@ -24,10 +24,14 @@ public record CommandGuard(ThisNode node, Fences fences) {
     // Only a reaper with an outdated ring asks now. It would overlook the new replicas.
     if (command instanceof SyncMatching && fences.isMoving(command.partition()))
       return Optional.of(Reason.RING_CHANGED);
-    if (command.stamp() >= fences.minStamp(command.partition())) return Optional.empty();
+    return refusalOfStamp(command.partition(), command.stamp());
+  }
+
+  /** The reason why the fence of a partition rejects a ring stamp; empty if it passes. */
+  Optional<Reason> refusalOfStamp(int partition, long stamp) {
+    if (stamp >= fences.minStamp(partition)) return Optional.empty();
     // After a start the replica counts as unreachable, so that a fallback may replace it.
-    boolean isAtStart = fences.isAtStart(command.partition());
-    return Optional.of(isAtStart ? Reason.RING_BEHIND : Reason.RING_CHANGED);
+    return Optional.of(fences.isAtStart(partition) ? Reason.RING_BEHIND : Reason.RING_CHANGED);
   }
 
   private static boolean changesVersions(Command command) {

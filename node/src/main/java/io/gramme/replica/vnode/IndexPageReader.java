@@ -10,19 +10,25 @@ import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Key;
 import io.gramme.replica.vnode.VnodeProtocol.ListNames;
+import io.gramme.storage.records.NodeTerms;
 import io.gramme.storage.records.Store;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.function.IntPredicate;
 
 /**
- * Reads one page of an index from a store. A page ends when it is full or when the scan limit is
- * reached, so that other requests are not delayed. Deleted and expired values are omitted.
+ * Reads one page of an index. A page ends when it is full or when the scan limit is reached, so
+ * that other requests are not delayed. Deleted and expired values are omitted.
  */
-public final class IndexPageReader {
+final class IndexPageReader {
 
   /** The maximum size of the entries and values that are read, except for the last: 4 MiB. */
   private static final long MAX_SCANNED_BYTES = 4 << 20;
+
+  /** A page, and the same entries by their partitions. */
+  record Terms(IndexPage page, Map<Integer, List<TermEntry>> byPartition) {}
 
   private final IndexScan scan;
   private final long nowMillis;
@@ -41,19 +47,40 @@ public final class IndexPageReader {
   }
 
   /**
-   * Reads a page. Throws the exceptions of the store.
+   * Reads a page of the keys of one partition. Throws the exceptions of the store.
    *
    * @param nowMillis time for the expiry of values, in milliseconds since 1970
-   * @return empty if the index has entries, and those of the store are not complete
    */
-  public static Optional<IndexPage> read(Store store, IndexScan scan, long nowMillis) {
+  static IndexPage readKeys(Store store, IndexScan scan, long nowMillis) {
     IndexPageReader reader = new IndexPageReader(scan, nowMillis);
-    if (!scan.range().index().hasEntries())
-      store.forEachIn(scan.bucket(), reader.firstKey(), reader::onRecord);
-    else if (store.hasCompleteIndexes())
-      store.forEachTerm(scan.bucket(), scan.range(), scan.after(), reader::onEntry);
-    else return Optional.empty();
-    return Optional.of(new IndexPage(reader.entries, reader.last, reader.isEnd));
+    store.forEachIn(scan.bucket(), reader.firstKey(), reader::onRecord);
+    return reader.page();
+  }
+
+  /**
+   * Reads a page of the stored entries of some partitions, like {@link #readKeys}. Those of other
+   * partitions count toward the scan limit.
+   */
+  static Terms readTerms(NodeTerms terms, IntPredicate isAsked, IndexScan scan, long nowMillis) {
+    IndexPageReader reader = new IndexPageReader(scan, nowMillis);
+    Map<Integer, List<TermEntry>> byPartition = new HashMap<>();
+    terms.forEach(
+        scan.bucket(),
+        scan.range(),
+        scan.after(),
+        (entry, partition, expiresMillis) -> {
+          boolean exists = expiresMillis == RecordTerms.NEVER || expiresMillis > nowMillis;
+          int before = reader.entries.size();
+          if (!reader.add(entry, exists && isAsked.test(partition), 0)) return false;
+          if (reader.entries.size() > before)
+            byPartition.computeIfAbsent(partition, first -> new ArrayList<>()).add(entry);
+          return true;
+        });
+    return new Terms(reader.page(), byPartition);
+  }
+
+  private IndexPage page() {
+    return new IndexPage(entries, last, isEnd);
   }
 
   /** The lowest key that is in the range and after the position. */
@@ -70,10 +97,6 @@ public final class IndexPageReader {
     if (!scan.range().contains(entry) || entry.compareTo(scan.after()) <= 0) return false;
     boolean exists = !scan.range().entriesOf(key.name(), record.siblings(), nowMillis).isEmpty();
     return add(entry, exists, record.siblings().maxEncodedBytes());
-  }
-
-  private boolean onEntry(TermEntry entry, long expiresMillis) {
-    return add(entry, expiresMillis == RecordTerms.NEVER || expiresMillis > nowMillis, 0);
   }
 
   private boolean add(TermEntry entry, boolean exists, long recordBytes) {

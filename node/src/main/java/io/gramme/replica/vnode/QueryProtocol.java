@@ -35,6 +35,24 @@ public interface QueryProtocol {
       if (maxBytes < 1) throw new IllegalArgumentException("maxBytes " + maxBytes);
     }
 
+    /** The search whose limits are the sum of those of several partitions. */
+    TermSearch times(int partitions) {
+      return new TermSearch(
+          query,
+          after,
+          (int) Math.min((long) limit * partitions, IndexScan.MAX_ENTRIES),
+          Math.min(maxBytes, IndexScan.MAX_BYTES) * partitions);
+    }
+
+    /**
+     * A page without progress ends before a term that is too long for the expression. Its refusal
+     * is {@link Reason#ANSWER_TOO_LARGE}: version 0.2 can decode that, and no other cause of it
+     * applies to a search.
+     */
+    boolean isAdvancedBy(IndexPage page) {
+      return page.isEnd() || !page.last().equals(after);
+    }
+
     IndexScan scan() {
       return new IndexScan(
           query.bucket(),
@@ -55,9 +73,16 @@ public interface QueryProtocol {
    * The same search in several partitions of a node, in one frame. Each target has its own
    * response. They can arrive in a {@link BatchProtocol.ReplyBatch}, which {@code replyTo} must
    * accept.
+   *
+   * @param isShared whether the targets share the limits of the search, and one {@link
+   *     TermsOfNode}. Only an index with stored entries permits it, and version 0.2 ignores it
    */
   record SearchPartitions(
-      TermSearch search, List<Target> targets, long deadlineMillis, ActorRef<Reply> replyTo)
+      TermSearch search,
+      List<Target> targets,
+      boolean isShared,
+      long deadlineMillis,
+      ActorRef<Reply> replyTo)
       implements VnodeProtocol.Input, WireMessage {
 
     public SearchPartitions {
@@ -65,22 +90,27 @@ public interface QueryProtocol {
       if (targets.isEmpty()) throw new IllegalArgumentException("a search needs a target");
     }
 
-    /** The command for each vnode. */
-    public List<FindTerms> commands(ActorRef<Reply> collector) {
+    /** Whether one {@link NodeSearch} serves all targets. Otherwise each vnode reads its keys. */
+    public boolean readsTerms() {
+      return search.query().range().index().hasEntries();
+    }
+
+    /** The command for each vnode, unless the search {@link #readsTerms}. */
+    public List<FindKeys> commands(ActorRef<Reply> collector) {
       return targets.stream()
           .map(
               it ->
-                  new FindTerms(
+                  new FindKeys(
                       it.request(), it.partition(), it.stamp(), search, deadlineMillis, collector))
           .toList();
     }
   }
 
   /**
-   * Reads the next entries of one partition. It meets the fence, so a former replica does not
-   * respond after its cleanup. The response is {@link TermsFound} or {@link Refused}.
+   * Reads the next keys of one partition. It meets the fence, so a former replica does not respond
+   * after its cleanup. The response is {@link TermsFound} or {@link Refused}.
    */
-  record FindTerms(
+  record FindKeys(
       long request,
       int partition,
       long stamp,
@@ -95,17 +125,8 @@ public interface QueryProtocol {
      */
     public Reply answer(Store store, NodeId self, boolean isVerified, long nowMillis) {
       if (!isVerified) return new Refused(request, self, Reason.UNVERIFIED);
-      return IndexPageReader.read(store, search.scan(), nowMillis)
-          .map(page -> reply(page, self))
-          .orElseGet(() -> new Refused(request, self, Reason.INDEXES_INCOMPLETE));
-    }
-
-    /**
-     * A page without progress ends before a term that is too long for the expression. Version 0.2
-     * can decode the reason, and no other cause of it applies to a search.
-     */
-    private Reply reply(IndexPage page, NodeId self) {
-      return page.isEnd() || !page.last().equals(search.after())
+      IndexPage page = IndexPageReader.readKeys(store, search.scan(), nowMillis);
+      return search.isAdvancedBy(page)
           ? new TermsFound(request, self, page)
           : new Refused(request, self, Reason.ANSWER_TOO_LARGE);
     }
@@ -113,4 +134,35 @@ public interface QueryProtocol {
 
   /** The next entries of a replica that is verified and has all entries of its records. */
   record TermsFound(long request, NodeId from, IndexPage page) implements Reply {}
+
+  /**
+   * The {@link TermsFound} of several targets from one scan. They share its position, which can be
+   * as long as a term.
+   *
+   * @param parts at least one
+   * @param last as in {@link IndexPage}
+   */
+  record TermsOfNode(NodeId from, List<Part> parts, TermEntry last, boolean isEnd)
+      implements Reply {
+
+    /** The entries of one target. */
+    public record Part(long request, List<TermEntry> entries) {}
+
+    public TermsOfNode {
+      parts = List.copyOf(parts);
+      if (parts.isEmpty()) throw new IllegalArgumentException("a response needs a target");
+    }
+
+    @Override
+    public long request() {
+      return parts.get(0).request();
+    }
+
+    /** The response to each target. */
+    public List<TermsFound> split() {
+      return parts.stream()
+          .map(it -> new TermsFound(it.request(), from, new IndexPage(it.entries(), last, isEnd)))
+          .toList();
+    }
+  }
 }

@@ -14,6 +14,7 @@ import io.gramme.platform.wire.WireMessage;
 import io.gramme.replica.vnode.MaintenanceProtocol.MatchingSynced;
 import io.gramme.replica.vnode.MaintenanceProtocol.TombstonesReaped;
 import io.gramme.replica.vnode.QueryProtocol.TermsFound;
+import io.gramme.replica.vnode.QueryProtocol.TermsOfNode;
 import io.gramme.replica.vnode.TransferProtocol.Fenced;
 import io.gramme.replica.vnode.TransferProtocol.MatchingFound;
 import io.gramme.replica.vnode.TransferProtocol.RecordCopy;
@@ -192,6 +193,31 @@ final class ReplyFormats {
           TermEntry last = isLastEntry ? entries.get(entries.size() - 1) : TermEntry.readFrom(in);
           return new TermsFound(request, from, new IndexPage(entries, last, in.readBoolean()));
         });
+  }
+
+  static Format<String, TermsOfNode> termsOfNode() {
+    return Format.format(
+        "w",
+        TermsOfNode.class,
+        (it, out) -> {
+          out.writeNode(it.from()).writeList(it.parts(), part -> write(part, out));
+          it.last().writeTo(out);
+          out.writeBoolean(it.isEnd());
+        },
+        in ->
+            new TermsOfNode(
+                in.readNode(),
+                in.readList(ReplyFormats::readPart),
+                TermEntry.readFrom(in),
+                in.readBoolean()));
+  }
+
+  private static void write(TermsOfNode.Part part, ByteWriter out) {
+    out.writeLong(part.request()).writeList(part.entries(), entry -> entry.writeTo(out));
+  }
+
+  private static TermsOfNode.Part readPart(ByteReader in) {
+    return new TermsOfNode.Part(in.readLong(), in.readList(TermEntry::readFrom));
   }
 
   private static SortedMap<Integer, Long> readRoots(ByteReader in) {

@@ -31,10 +31,18 @@ final class ScanThreads implements Vnode.Scans, AutoCloseable {
 
   private record Subject(String type, Blob bucket) {}
 
+  private record Scan(Runnable task, int places) {}
+
+  /** The waiting scans of one bucket, and the sum of their places. */
+  private static final class Turns {
+    final Queue<Scan> scans = new ArrayDeque<>();
+    int size;
+  }
+
   private final ThreadPoolExecutor threads;
 
   /** In the order of the turns. No queue is empty, and the threads have one task for each scan. */
-  private final Map<Subject, Queue<Runnable>> waiting = new LinkedHashMap<>();
+  private final Map<Subject, Turns> waiting = new LinkedHashMap<>();
 
   private int size;
 
@@ -57,13 +65,20 @@ final class ScanThreads implements Vnode.Scans, AutoCloseable {
   }
 
   @Override
-  public synchronized boolean offer(String type, Blob bucket, Runnable scan) {
-    if (size == MAX_WAITING || threads.isShutdown()) return false;
-    Queue<Runnable> scans =
-        waiting.computeIfAbsent(new Subject(type, bucket), first -> new ArrayDeque<>());
-    if (scans.size() == MAX_WAITING_PER_BUCKET) return false;
-    scans.add(scan);
-    size++;
+  public boolean offer(String type, Blob bucket, Runnable scan) {
+    return offer(type, bucket, 1, scan);
+  }
+
+  /** The same for a scan that takes several places of the queue. */
+  synchronized boolean offer(String type, Blob bucket, int places, Runnable scan) {
+    if (size + places > MAX_WAITING || threads.isShutdown()) return false;
+    Subject subject = new Subject(type, bucket);
+    Turns turns = waiting.containsKey(subject) ? waiting.get(subject) : new Turns();
+    if (turns.size + places > MAX_WAITING_PER_BUCKET) return false;
+    waiting.put(subject, turns);
+    turns.scans.add(new Scan(scan, places));
+    turns.size += places;
+    size += places;
     threads.execute(this::runNext);
     return true;
   }
@@ -78,11 +93,12 @@ final class ScanThreads implements Vnode.Scans, AutoCloseable {
 
   private synchronized Runnable takeNext() {
     Subject first = waiting.keySet().iterator().next();
-    Queue<Runnable> scans = waiting.remove(first);
-    Runnable next = scans.remove();
-    if (!scans.isEmpty()) waiting.put(first, scans);
-    size--;
-    return next;
+    Turns turns = waiting.remove(first);
+    Scan next = turns.scans.remove();
+    if (!turns.scans.isEmpty()) waiting.put(first, turns);
+    turns.size -= next.places();
+    size -= next.places();
+    return next.task();
   }
 
   /** Drops the waiting scans. A running one ends without an interrupt, which could close files. */

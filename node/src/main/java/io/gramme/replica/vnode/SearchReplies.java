@@ -1,14 +1,8 @@
 package io.gramme.replica.vnode;
 
-import io.gramme.core.index.TermEntry;
-import io.gramme.replica.vnode.BatchProtocol.ReplyBatch;
 import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
-import io.gramme.replica.vnode.QueryProtocol.TermsFound;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -17,27 +11,22 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Collects the responses to one {@link SearchPartitions}, so that they share a frame. Unlike {@link
- * ReplyBatches} it waits for the last response, because a query needs all of them. A slow vnode
- * delays the others only for a moment.
+ * Collects the responses of the vnodes to one {@link SearchPartitions} for keys, so that they share
+ * a frame. Unlike {@link ReplyBatches} it waits for the last response, because a query needs all of
+ * them. A slow vnode delays the others only for a moment.
  */
 final class SearchReplies extends AbstractBehavior<Object> {
 
   /** Far less than the replica timeout, after which the query asks other nodes. */
   private static final Duration MAX_WAIT = Duration.ofMillis(50);
 
-  /** A batch is sent when its entries have this size. */
-  private static final long BATCH_BYTES = 128 << 10;
-
   private record WaitEnded() {}
 
   private record DeadlinePassed() {}
 
   private final TimerScheduler<Object> timers;
-  private final ActorRef<Object> recipient;
+  private final SearchFrames frames;
   private final Duration timeout;
-  private final List<Reply> batch = new ArrayList<>();
-  private long batchBytes;
   private int missing;
   private boolean isWaiting = true;
 
@@ -59,7 +48,7 @@ final class SearchReplies extends AbstractBehavior<Object> {
     super(context);
     this.timers = timers;
     this.timeout = timeout;
-    recipient = search.replyTo().unsafeUpcast();
+    frames = new SearchFrames(search);
     missing = search.targets().size();
     timers.startSingleTimer(new WaitEnded(), MAX_WAIT);
   }
@@ -74,26 +63,16 @@ final class SearchReplies extends AbstractBehavior<Object> {
   }
 
   private Behavior<Object> onReply(Reply reply) {
-    batch.add(reply);
-    if (reply instanceof TermsFound found) {
-      batchBytes += found.page().last().size();
-      for (TermEntry entry : found.page().entries()) batchBytes += entry.size();
-    }
+    frames.add(reply);
     missing--;
-    if (missing == 0 || !isWaiting || batchBytes >= BATCH_BYTES) send();
+    if (missing == 0 || !isWaiting) frames.flush();
     return missing == 0 ? Behaviors.stopped() : this;
   }
 
   private Behavior<Object> onWaitEnded() {
     isWaiting = false;
-    if (!batch.isEmpty()) send();
+    frames.flush();
     timers.startSingleTimer(new DeadlinePassed(), timeout);
     return this;
-  }
-
-  private void send() {
-    recipient.tell(new ReplyBatch(batch));
-    batch.clear();
-    batchBytes = 0;
   }
 }

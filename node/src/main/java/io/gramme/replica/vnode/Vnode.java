@@ -19,7 +19,7 @@ import io.gramme.replica.vnode.MaintenanceProtocol.ReapTombstones;
 import io.gramme.replica.vnode.MaintenanceProtocol.ScrubEntries;
 import io.gramme.replica.vnode.MaintenanceProtocol.SyncMatching;
 import io.gramme.replica.vnode.MaintenanceProtocol.TombstonesReaped;
-import io.gramme.replica.vnode.QueryProtocol.FindTerms;
+import io.gramme.replica.vnode.QueryProtocol.FindKeys;
 import io.gramme.replica.vnode.RecordRules.Change;
 import io.gramme.replica.vnode.RecordRules.VersionSource;
 import io.gramme.replica.vnode.TransferProtocol.CleanUpRecords;
@@ -167,7 +167,7 @@ public final class Vnode extends AbstractBehavior<Command> {
         .onMessage(FindMatching.class, this::onFindMatching)
         .onMessage(CleanUpRecords.class, this::onCleanUpRecords)
         .onMessage(ListNames.class, this::onListNames)
-        .onMessage(FindTerms.class, this::onFindTerms)
+        .onMessage(FindKeys.class, this::onFindKeys)
         .build();
   }
 
@@ -431,7 +431,7 @@ public final class Vnode extends AbstractBehavior<Command> {
             new NamePageReader(list, node.nowMillis()).read(store, node.id(), isVerified));
   }
 
-  private Behavior<Command> onFindTerms(FindTerms find) {
+  private Behavior<Command> onFindKeys(FindKeys find) {
     Bucket bucket = find.search().query().bucket();
     return scan(
         find,

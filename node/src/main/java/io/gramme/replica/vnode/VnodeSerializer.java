@@ -36,6 +36,7 @@ public final class VnodeSerializer extends BinarySerializer {
     all.addAll(ReplyFormats.ofPartitions());
     all.add(commands.search());
     all.add(ReplyFormats.termsFound());
+    all.add(ReplyFormats.termsOfNode());
     all.addAll(batches(commands));
     return all;
   }
@@ -44,6 +45,7 @@ public final class VnodeSerializer extends BinarySerializer {
     var commands = new FormatTable<>("batched message", formats.ofKeys());
     List<Format<String, ? extends WireMessage>> batched = new ArrayList<>(ReplyFormats.ofKeys());
     batched.add(ReplyFormats.termsFound());
+    batched.add(ReplyFormats.termsOfNode());
     var replies = new FormatTable<>("batched message", batched);
     return List.of(
         format(

@@ -1,6 +1,8 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Partitions;
+import io.gramme.platform.stats.Metric;
 import io.gramme.replica.vnode.BatchProtocol.CommandBatch;
 import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
 import io.gramme.replica.vnode.VnodeProtocol.Command;
@@ -43,6 +45,9 @@ public final class Vnodes extends AbstractBehavior<Input> {
 
   /** Twice the members of the largest ring, so that no running peer loses its collector. */
   private static final int MAX_RECIPIENTS_OF_BATCHES = 8_192;
+
+  /** The targets of a waiting search that take about 1 KiB, and so one place of the queue. */
+  private static final int TARGETS_PER_PLACE = 32;
 
   private final IntFunction<Store> stores;
   private final ReplyBatches replies;
@@ -100,9 +105,32 @@ public final class Vnodes extends AbstractBehavior<Input> {
   }
 
   private Behavior<Input> onSearchPartitions(SearchPartitions search) {
+    if (search.readsTerms()) searchTerms(search);
+    else searchKeys(search);
+    return this;
+  }
+
+  private void searchTerms(SearchPartitions search) {
+    ThisNode node = dependencies.node();
+    CommandGuard guard = new CommandGuard(node, dependencies.fences());
+    Runnable scan =
+        () ->
+            SearchFrames.send(
+                search, NodeSearch.begin(search, stores, guard, dependencies.verified()).finish());
+    Bucket bucket = search.search().query().bucket();
+    int places = 1 + search.targets().size() / TARGETS_PER_PLACE;
+    if (scans.offer(bucket.type(), bucket.name(), places, scan)) return;
+    node.stats().count(Metric.VNODE_REFUSALS, search.targets().size());
+    SearchFrames.send(
+        search,
+        search.targets().stream()
+            .<Reply>map(it -> new Refused(it.request(), node.id(), Reason.OVERLOADED))
+            .toList());
+  }
+
+  private void searchKeys(SearchPartitions search) {
     ActorRef<Reply> replyTo = search.targets().size() == 1 ? search.replyTo() : collector(search);
     for (Command command : search.commands(replyTo)) onCommand(command);
-    return this;
   }
 
   /** It runs on the threads of the vnodes, so that their responses wake no others. */

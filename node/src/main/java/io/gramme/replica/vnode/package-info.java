@@ -4,7 +4,7 @@
  * <p>Main types: {@link io.gramme.replica.vnode.VnodeProtocol} (the messages), {@link
  * io.gramme.replica.vnode.Vnode} (the actor), {@link io.gramme.replica.vnode.RecordRules} (its
  * decisions), {@link io.gramme.replica.vnode.Voter} (its votes on consistent keys). Only the vnode
- * of a partition accesses its store. It acknowledges a write only after the store has it with the
+ * of a partition writes its records. It acknowledges a write only after the store has it with the
  * requested durability.
  */
 package io.gramme.replica.vnode;

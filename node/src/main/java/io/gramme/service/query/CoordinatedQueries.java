@@ -129,7 +129,14 @@ public final class CoordinatedQueries implements Queries {
             self,
             node -> node.equals(self) ? Standing.REACHABLE : standing(node, peers),
             catalog.get().mayHaveNewReplicas(bucket, view.nowMillis() - RaisedReplicas.FILL_MILLIS),
-            FilledReplicas.count(BucketCatalog.Scope.of(bucket), catalog.get(), raised)));
+            FilledReplicas.count(BucketCatalog.Scope.of(bucket), catalog.get(), raised),
+            peers.byId().values().stream().noneMatch(CoordinatedQueries::scansEachPartition)));
+  }
+
+  private static boolean scansEachPartition(Peers.Peer peer) {
+    return (peer.isReachable() || peer.isSuspected())
+        && peer.supports(Feature.INDEXES)
+        && !peer.supports(Feature.SHARED_SCANS);
   }
 
   private static Standing standing(NodeId node, Peers peers) {

@@ -4,6 +4,7 @@ import io.gramme.core.index.IndexScan;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Key;
+import io.gramme.replica.vnode.QueryProtocol.Target;
 import io.gramme.replica.vnode.QueryProtocol.TermSearch;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import io.gramme.request.coordination.ReadOutcome;
@@ -132,7 +133,7 @@ public final class IndexRound {
   }
 
   PageMemory.Use memory() {
-    return new PageMemory.Use(merge.heldBytes() + entries.heldBytes(), merge.awaited());
+    return new PageMemory.Use(merge.heldBytes() + entries.heldBytes(), merge.awaitedTerms());
   }
 
   private void planAgain(QueryPlan current) {
@@ -177,21 +178,22 @@ public final class IndexRound {
     }
   }
 
-  /** With twice its share of the page, a replica is rarely asked again. */
   private void search(List<QueryEffect> effects, long nowMillis) {
-    int twiceTheShare = 2 * request.max() / plan.ring().partitions();
-    int limit = Math.max(MIN_ENTRIES_PER_REPLY, Math.min(twiceTheShare, IndexScan.MAX_ENTRIES));
-    long maxBytes = Math.max(1, MAX_BUFFERED_BYTES / merge.sources());
     merge
         .nextRequests(requestNumbers, nowMillis)
-        .forEach(
-            (frame, targets) ->
-                effects.add(
-                    new QueryEffect.Search(
-                        frame.node(),
-                        new TermSearch(request.query(), frame.after(), limit, maxBytes),
-                        targets,
-                        deadlineMillis)));
+        .forEach((frame, targets) -> effects.add(search(frame, targets)));
+  }
+
+  /** With twice its share of the page, a node is rarely asked again. */
+  private QueryEffect search(RingMerge.Frame frame, List<Target> targets) {
+    boolean isShared = plan.sharesScans(request.query());
+    long partitions = isShared ? targets.size() : 1;
+    long twiceTheShare = 2 * partitions * request.max() / plan.ring().partitions();
+    long wanted = Math.min(twiceTheShare, Math.min(request.max(), IndexScan.MAX_ENTRIES));
+    int limit = (int) Math.max(MIN_ENTRIES_PER_REPLY, wanted);
+    long maxBytes = Math.max(1, partitions * MAX_BUFFERED_BYTES / merge.sources());
+    TermSearch search = new TermSearch(request.query(), frame.after(), limit, maxBytes);
+    return new QueryEffect.Search(frame.node(), search, targets, isShared, deadlineMillis);
   }
 
   /** A page that has results ends early, so that a slow stream continues. */

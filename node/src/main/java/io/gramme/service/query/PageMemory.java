@@ -10,8 +10,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * The memory of all pages of a node. It decides when a page begins, and which page ends at the
- * limit. The size of a response is unknown until it arrives, so each awaited one counts as a long
- * term. Not thread-safe.
+ * limit. The size of a response is unknown until it arrives, so long terms stand for the awaited
+ * ones. Not thread-safe.
  */
 final class PageMemory {
   /** The longest term with the default settings. */
@@ -26,7 +26,7 @@ final class PageMemory {
    * The memory of one page.
    *
    * @param heldBytes the responses and results that it has
-   * @param awaited the number of responses that are not overdue
+   * @param awaited the number of long terms to reserve for the responses that are not overdue
    */
   record Use(long heldBytes, int awaited) {
     private long expectedBytes() {

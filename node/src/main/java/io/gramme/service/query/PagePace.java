@@ -1,5 +1,6 @@
 package io.gramme.service.query;
 
+import io.gramme.core.index.Query;
 import java.time.Duration;
 
 /**
@@ -12,6 +13,12 @@ final class PagePace {
 
   /** The shortest pause of one core, for each partition: about five times the cost of its scans. */
   static final long NANOS_PER_PARTITION = 300_000;
+
+  /** A shared scan and its messages cost about as much as the scans of this many partitions. */
+  private static final int COST_OF_NODE = 4;
+
+  /** A partition with scans of its own costs about this many times one in a shared scan. */
+  private static final int SHARING_FACTOR = 16;
 
   /** The longest pause, as a multiple of the shortest. */
   static final int MAX_STRETCH = 10;
@@ -48,10 +55,18 @@ final class PagePace {
     return hasRoom ? Duration.ZERO : Duration.ofNanos(Math.max(0, nextNanos - nowNanos));
   }
 
+  /** The cost of a page, as a number of partitions that have scans of their own. */
+  static int costOf(QueryPlan plan, Query query) {
+    int partitions = plan.ring().partitions();
+    if (!plan.sharesScans(query)) return partitions;
+    int ofNodes = COST_OF_NODE * plan.ring().participants().size();
+    return Math.min(partitions, ofNodes + partitions / SHARING_FACTOR);
+  }
+
   /** A page that begins ahead of the pace delays the next one only by its own pause. */
-  void onBegin(long nowNanos, int partitions, long keyRequests) {
+  void onBegin(long nowNanos, int cost, long keyRequests) {
     long lateNanos = Math.max(0, Math.min(LATE_NANOS, nowNanos - nextNanos));
     long stretch = Math.min(MAX_STRETCH, 1 + keyRequests / cores);
-    nextNanos = nowNanos - lateNanos + stretch * partitions * NANOS_PER_PARTITION / cores;
+    nextNanos = nowNanos - lateNanos + stretch * cost * NANOS_PER_PARTITION / cores;
   }
 }

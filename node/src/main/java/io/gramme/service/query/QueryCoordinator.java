@@ -1,11 +1,7 @@
 package io.gramme.service.query;
 
 import io.gramme.cluster.liveness.NodeRefs;
-import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.BatchProtocol.ReplyBatch;
-import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
-import io.gramme.replica.vnode.QueryProtocol.Target;
-import io.gramme.replica.vnode.QueryProtocol.TermSearch;
 import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import io.gramme.request.coordination.Coordinators;
@@ -201,8 +197,8 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
 
   private void begin(WaitingPage next, long nowMillis) {
     Duration left = Duration.ofMillis(next.deadlineMillis() - nowMillis);
-    int partitions = next.create().plan().ring().partitions();
-    pace.onBegin(System.nanoTime(), partitions, node.keyRequests().getAsLong());
+    int cost = PagePace.costOf(next.create().plan(), next.create().request().query());
+    pace.onBegin(System.nanoTime(), cost, node.keyRequests().getAsLong());
     RunningPage page = new RunningPage(next.create(), left);
     pages.put(next.create().page(), page);
     page.perform(page.round.begin(nowMillis));
@@ -251,11 +247,11 @@ public final class QueryCoordinator extends AbstractBehavior<QueryCoordinator.Co
     }
 
     @Override
-    public void search(NodeId to, TermSearch search, List<Target> targets, long deadlineMillis) {
+    public void search(QueryEffect.Search search) {
       node.vnodes()
-          .on(to, node.view().peers())
+          .on(search.node(), node.view().peers())
           .<VnodeProtocol.Input>unsafeUpcast()
-          .tell(new SearchPartitions(search, targets, deadlineMillis, replies));
+          .tell(search.message(replies));
     }
 
     @Override

@@ -1,12 +1,15 @@
 package io.gramme.service.query;
 
 import io.gramme.core.model.NodeId;
+import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
 import io.gramme.replica.vnode.QueryProtocol.Target;
 import io.gramme.replica.vnode.QueryProtocol.TermSearch;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import io.gramme.request.coordination.ReadPlan;
 import io.gramme.service.query.Queries.Outcome;
 import java.time.Duration;
 import java.util.List;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** What an {@link IndexRound} asks its shell to do. */
 public sealed interface QueryEffect {
@@ -17,7 +20,7 @@ public sealed interface QueryEffect {
   interface Shell {
 
     /** Sends a search for some partitions to a node, in one frame. */
-    void search(NodeId node, TermSearch search, List<Target> targets, long deadlineMillis);
+    void search(Search search);
 
     /** Starts a read, and passes its outcome to {@link IndexRound#onRead}. */
     void read(long request, ReadPlan plan, Duration timeout);
@@ -29,11 +32,17 @@ public sealed interface QueryEffect {
     void finish(Outcome outcome);
   }
 
-  record Search(NodeId node, TermSearch search, List<Target> targets, long deadlineMillis)
+  record Search(
+      NodeId node, TermSearch search, List<Target> targets, boolean isShared, long deadlineMillis)
       implements QueryEffect {
+
+    public SearchPartitions message(ActorRef<Reply> replyTo) {
+      return new SearchPartitions(search, targets, isShared, deadlineMillis, replyTo);
+    }
+
     @Override
     public void perform(Shell shell) {
-      shell.search(node, search, targets, deadlineMillis);
+      shell.search(this);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.gramme.service.query;
 
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.index.Query;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
@@ -22,6 +23,7 @@ import java.util.function.Function;
  * @param mayHaveNewReplicas whether {@code n_val} was set so recently that primaries may lack keys
  * @param filledReplicas number of replicas that have all keys: {@code n_val}, or the former one
  *     until anti-entropy has filled the others
+ * @param hasSharedScans whether each node that a query may ask scans its terms at once
  */
 public record QueryPlan(
     Ring ring,
@@ -29,7 +31,8 @@ public record QueryPlan(
     NodeId self,
     Function<NodeId, Standing> standing,
     boolean mayHaveNewReplicas,
-    int filledReplicas) {
+    int filledReplicas,
+    boolean hasSharedScans) {
 
   /** Whether a query may ask a node. */
   public enum Standing {
@@ -50,6 +53,11 @@ public record QueryPlan(
    * @param counts all must be reached
    */
   record Replicas(List<NodeId> primaries, List<Count> counts, long stamp) {}
+
+  /** Whether a page needs one scan of each node. Otherwise it needs one of each replica. */
+  boolean sharesScans(Query query) {
+    return hasSharedScans && query.range().index().hasEntries();
+  }
 
   /** The R of a query in a group of this size. As for a read, it can exceed the size. */
   int required(Quorum r, int replicas) {

@@ -4,6 +4,7 @@ import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.QueryProtocol.Target;
 import io.gramme.replica.vnode.QueryProtocol.TermsFound;
+import io.gramme.replica.vnode.QueryProtocol.TermsOfNode;
 import io.gramme.replica.vnode.VnodeProtocol.Refused;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import io.gramme.service.query.PartitionMerge.Candidate;
@@ -26,10 +27,16 @@ import java.util.function.LongSupplier;
  * Merges the candidates of all partitions of one ring in order, and decides which replicas are
  * asked for more. A partition is <i>ready</i> while it has candidates. Without any it is
  * <i>empty</i> until its end, and no entry beyond its position can be taken.
+ *
+ * <p>A shared scan ends at one position for all its partitions. Further entries are requested only
+ * when the merge has reached that position, so that these partitions share the next scan too.
  */
 final class RingMerge {
 
-  /** The maximum number of requests in flight. An overdue request does not count. */
+  /**
+   * The maximum number of requests in flight, unless they share scans. An overdue request does not
+   * count.
+   */
   static final int MAX_REQUESTS = 128;
 
   /**
@@ -38,16 +45,32 @@ final class RingMerge {
    */
   static final int MAX_FURTHER_REQUESTS = 8;
 
+  /** A shared response has 128 KiB, one more entry and its position: at most four long terms. */
+  private static final int LONG_TERMS_PER_SHARED_SCAN = 4;
+
   private static final Comparator<PartitionMerge> BY_POSITION =
       Comparator.comparing(PartitionMerge::merged).thenComparingInt(PartitionMerge::partition);
 
   /** The requests that share a frame have the same node and position. */
-  record Frame(NodeId node, TermEntry after) {}
+  record Frame(NodeId node, TermEntry after) {
 
-  private record Asked(PartitionMerge partition, Source source, long atMillis) {}
+    /** A term can have 64 KiB, and each partition computes this hash. */
+    @Override
+    public int hashCode() {
+      return 31 * node.hashCode() + after.key().hashCode();
+    }
+  }
+
+  private record Selected(PartitionMerge partition, Source source) {}
+
+  /**
+   * @param longTerms the memory to reserve for the response, as in {@link #awaitedTerms}
+   */
+  private record Asked(PartitionMerge partition, Source source, long atMillis, int longTerms) {}
 
   private final TermEntry start;
   private final NodeStandings nodes;
+  private final boolean sharesScans;
   private final Queue<PartitionMerge> ready =
       new PriorityQueue<>(Comparator.comparing(PartitionMerge::firstEntry));
   private final NavigableSet<PartitionMerge> empty = new TreeSet<>(BY_POSITION);
@@ -58,12 +81,14 @@ final class RingMerge {
   private final Map<Long, Asked> asked = new HashMap<>();
   private final Shortage shortage = new Shortage();
   private int awaited;
+  private int awaitedTerms;
   private int sources;
   private long heldBytes;
 
   RingMerge(PageRequest request, QueryPlan plan, NodeStandings nodes, TermEntry start) {
     this.start = start;
     this.nodes = nodes;
+    sharesScans = plan.sharesScans(request.query());
     for (int partition = 0; partition < plan.ring().partitions(); partition++) {
       QueryPlan.Replicas replicas = plan.replicas(partition, request.r());
       sources += replicas.primaries().size();
@@ -82,8 +107,9 @@ final class RingMerge {
     return heldBytes;
   }
 
-  int awaited() {
-    return awaited;
+  /** The memory to reserve for the responses that are not overdue, as a number of long terms. */
+  int awaitedTerms() {
+    return awaitedTerms;
   }
 
   boolean isEnd() {
@@ -109,12 +135,17 @@ final class RingMerge {
 
   /** Ignores a repeated response, and one to an earlier merge. */
   void onReply(Reply reply, long nowMillis) {
+    if (!(reply instanceof TermsOfNode shared)) onReply(reply, 1, nowMillis);
+    else for (TermsFound part : shared.split()) onReply(part, shared.parts().size(), nowMillis);
+  }
+
+  private void onReply(Reply reply, int sharers, long nowMillis) {
     Asked it = asked.remove(reply.request());
     if (it == null) return;
-    if (it.source().request() == Request.AWAITED) awaited--;
+    if (it.source().request() == Request.AWAITED) endWait(it);
     nodes.onResponse(it.source().node(), nowMillis);
     heldBytes -= it.source().heldBytes();
-    if (reply instanceof TermsFound found) it.source().onPage(found.page());
+    if (reply instanceof TermsFound found) it.source().onPage(found.page(), sharers);
     else it.source().onRefusal(Obstacle.of(((Refused) reply).why()));
     heldBytes += it.source().heldBytes();
     update(it.partition());
@@ -129,9 +160,14 @@ final class RingMerge {
       if (!isOverdue || it.source().request() != Request.AWAITED) continue;
       it.source().onOverdue();
       nodes.onOverdue(node);
-      awaited--;
+      endWait(it);
     }
     for (PartitionMerge partition : List.copyOf(empty)) update(partition);
+  }
+
+  private void endWait(Asked it) {
+    awaited--;
+    awaitedTerms -= it.longTerms();
   }
 
   /** A ready partition merges later, so that it holds one response of each replica at most. */
@@ -170,37 +206,45 @@ final class RingMerge {
    * all partitions are examined, so that the error names them.
    */
   Map<Frame, List<Target>> nextRequests(LongSupplier numbers, long nowMillis) {
-    List<Asked> next = new ArrayList<>();
+    List<Selected> next = new ArrayList<>();
     while (!changed.isEmpty()) {
       PartitionMerge partition = changed.first();
-      boolean isFirst = partition.merged().position().equals(start);
-      int room = (isFirst ? MAX_REQUESTS : MAX_FURTHER_REQUESTS) - awaited - next.size();
+      int room = maxRequests(partition) - awaited - next.size();
       if (room <= 0 && shortage.isEmpty()) break;
       Optional<List<Source>> selected = partition.select();
       if (selected.isEmpty()) shortage.add(partition.partition(), partition.obstacles());
       else if (shortage.isEmpty()) {
         for (Source source : selected.get().subList(0, Math.min(room, selected.get().size())))
-          next.add(new Asked(partition, source, nowMillis));
+          next.add(new Selected(partition, source));
         if (selected.get().size() > room) break;
       }
       changed.pollFirst();
     }
-    return shortage.isEmpty() ? send(next, numbers) : Map.of();
+    return shortage.isEmpty() ? send(next, numbers, nowMillis) : Map.of();
   }
 
-  private Map<Frame, List<Target>> send(List<Asked> next, LongSupplier numbers) {
+  /** The number of requests in flight below which an empty partition is asked. */
+  private int maxRequests(PartitionMerge partition) {
+    if (!sharesScans)
+      return partition.merged().position().equals(start) ? MAX_REQUESTS : MAX_FURTHER_REQUESTS;
+    boolean isReached = !hasCandidate() && !partition.merged().isBeyond(empty.first().merged());
+    return isReached ? Integer.MAX_VALUE : 0;
+  }
+
+  private Map<Frame, List<Target>> send(List<Selected> next, LongSupplier numbers, long nowMillis) {
     Map<Frame, List<Target>> frames = new LinkedHashMap<>();
-    for (Asked it : next) {
+    for (Selected it : next) {
       long request = numbers.getAsLong();
       PartitionMerge partition = it.partition();
-      asked.put(request, it);
+      Frame frame = new Frame(it.source().node(), partition.merged().position());
+      List<Target> targets = frames.computeIfAbsent(frame, first -> new ArrayList<>());
+      int ofSharedScan = targets.isEmpty() ? LONG_TERMS_PER_SHARED_SCAN : 0;
+      int longTerms = sharesScans ? ofSharedScan : 1;
+      targets.add(new Target(request, partition.partition(), partition.stamp()));
+      asked.put(request, new Asked(partition, it.source(), nowMillis, longTerms));
       it.source().onAsked();
       awaited++;
-      frames
-          .computeIfAbsent(
-              new Frame(it.source().node(), partition.merged().position()),
-              frame -> new ArrayList<>())
-          .add(new Target(request, partition.partition(), partition.stamp()));
+      awaitedTerms += longTerms;
     }
     return frames;
   }

@@ -84,7 +84,10 @@ final class Source {
     request = Request.OVERDUE;
   }
 
-  void onPage(IndexPage page) {
+  /**
+   * @param sharers the number of pages that share the memory of this page's position
+   */
+  void onPage(IndexPage page, int sharers) {
     request = Request.NONE;
     entries = page.entries();
     taken = 0;
@@ -97,7 +100,7 @@ final class Source {
       reach = Reach.at(entries.get(entries.size() - 1));
     } else {
       reach = Reach.at(page.last());
-      heldBytes += page.last().size();
+      heldBytes += page.last().size() / sharers;
     }
   }
 

@@ -128,7 +128,7 @@ public final class DeadRanges {
     if (!ranges.containsKey(section)) return List.of(new EntryChange.Delete(key));
     EntryChange count = new ChecksummedValue(160, ranges.get(section)::writeTo).under(key);
     boolean needsStops =
-        section.bytes()[0] == 0 || ByteBuffer.wrap(section.bytes()).getInt() == EntryKind.LOGS;
+        section.bytes()[0] == 0 || ByteBuffer.wrap(section.bytes()).getInt() == EntryKind.NODE;
     if (storedBytes.containsKey(section) || !needsStops) return List.of(count);
     byte[] stop = section.bytes().clone();
     stop[stop.length - 1]--;

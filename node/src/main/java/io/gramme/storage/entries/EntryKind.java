@@ -17,14 +17,15 @@ import io.gramme.storage.records.StoredKey;
  *   record              partition 'r' key                                      record
  *   tombstone           partition 't' millis key                               nothing
  *   voter               partition 'v'                                          ceiling permit
- *   term                partition 'x' type bucket index term name              expiry
+ *   former term         partition 'x' type bucket index term name              expiry
  *   built               partition 'z'                                          start
  *   stop                partition, the letter before a kind, nothing or 0      nothing
- *   change              LOGS 'C' id start counter                              millis name
- *   end of a log        LOGS 'C' id 255, nothing or 0                          nothing
- *   log head            LOGS 'H' type bucket                                   id permit trimmed refill
- *   log label           LOGS 'L' id                                            type bucket
- *   log starts          LOGS 'S'                                               positions
+ *   change              NODE 'C' id start counter                              millis name
+ *   end of a log        NODE 'C' id 255, nothing or 0                          nothing
+ *   log head            NODE 'H' type bucket                                   id permit trimmed refill
+ *   log label           NODE 'L' id                                            type bucket
+ *   log starts          NODE 'S'                                               positions
+ *   term                NODE 'X' type bucket index term name partition         expiry
  * database of hints
  *   hint                'h' target 0 partition key                             millis record
  *   pending repair      'o' target 0 partition                                 nothing
@@ -57,7 +58,9 @@ public enum EntryKind {
   /** The ceiling of the partition's promises, and the permit under which the replica votes. */
   VOTER('v'),
   /** An entry for each term of a record in a secondary index, with its latest expiry. */
-  TERM('x'),
+  TERM('X'),
+  /** A term as version 0.2 stores it. No query reads it, and a build deletes it. */
+  FORMER_TERM('x'),
   /** The start in which the terms of the partition became complete. */
   BUILT('z'),
   /** An entry of a change log: the record of a key has changed. */
@@ -75,8 +78,10 @@ public enum EntryKind {
   /** The deleted entries of a section that no compaction has removed; see {@link DeadRanges}. */
   DEAD('d');
 
-  /** The number that the change logs have in place of a partition. They follow all partitions. */
-  public static final int LOGS = Integer.MAX_VALUE;
+  /**
+   * The number that change logs and terms have in place of a partition. They follow all partitions.
+   */
+  public static final int NODE = Integer.MAX_VALUE;
 
   private static final int PARTITION_BYTES = Integer.BYTES;
 

@@ -198,7 +198,7 @@ public final class ChangeLogs {
     if (!current.isFollowing()) return 0;
     try {
       return writer.approximateBytes(
-          EntryKind.CHANGE.firstOf(EntryKind.LOGS), EntryKind.CHANGE.endOf(EntryKind.LOGS));
+          EntryKind.CHANGE.firstOf(EntryKind.NODE), EntryKind.CHANGE.endOf(EntryKind.NODE));
     } catch (StorageFailedException | StorageClosedException | StoreDamagedException e) {
       return 0;
     }

@@ -1,9 +1,6 @@
 package io.gramme.storage.records;
 
 import io.gramme.core.model.Blob;
-import io.gramme.core.model.Durability;
-import io.gramme.storage.commit.WriteFailure;
-import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.entries.EntryKind;
 import io.gramme.storage.files.StorageFailedException;
@@ -13,30 +10,20 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * One slice of the build of a partition's secondary indexes. A build checks all entries, and then
- * adds the missing ones of all records. Writes can come between slices: each changes the entries by
- * which its records differ, so it creates no wrong entry and leaves a checked record complete. An
- * instance runs once.
+ * One slice of the build of a partition's secondary indexes. After a {@link TermPurge}, a build
+ * deletes the entries of version 0.2, and then adds the missing ones of all records. Writes can
+ * come between slices: each changes the entries by which its records differ, so it creates no wrong
+ * entry and leaves a checked record complete. An instance runs once.
  */
 final class IndexBuildSlice {
 
   private static final long MAX_BATCH_BYTES = 256 << 10;
   private static final long MAX_SCANNED_BYTES = 4 << 20;
 
-  /** The writer counts its failures, and each restarts the build. */
-  private static final WriteListener UNWATCHED =
-      new WriteListener() {
-        @Override
-        public void stored() {}
-
-        @Override
-        public void failed(WriteFailure reason) {}
-      };
-
   /**
    * The place at which a build continues.
    *
-   * @param kind {@link EntryKind#TERM}, and then {@link EntryKind#RECORD}
+   * @param kind {@link EntryKind#FORMER_TERM}, and then {@link EntryKind#RECORD}
    * @param from the lowest key that is not checked
    */
   record Position(EntryKind kind, Blob from) {
@@ -47,6 +34,7 @@ final class IndexBuildSlice {
   }
 
   private final PartitionEntries entries;
+  private final IndexWrites writes;
   private final int limit;
   private final TermCheck check;
   private final List<EntryChange> batch = new ArrayList<>();
@@ -60,6 +48,7 @@ final class IndexBuildSlice {
    */
   IndexBuildSlice(PartitionEntries entries, int limit) {
     this.entries = entries;
+    this.writes = new IndexWrites(entries.writer());
     this.limit = limit;
     this.check = new TermCheck(entries, this::correct);
   }
@@ -75,12 +64,14 @@ final class IndexBuildSlice {
   Optional<Position> run(Position position, EntryChange mark) {
     if (position.kind() == EntryKind.RECORD) scan(position, this::checkRecord);
     else {
-      scan(position, check::checkEntry);
+      scan(position, (key, value) -> correct(new EntryChange.Delete(key)));
+      flush();
       if (next.isEmpty())
         scan(Position.firstOf(EntryKind.RECORD, entries.partition()), this::checkRecord);
     }
     flush();
-    if (next.isEmpty()) finish(mark);
+    // The mark follows all entries in the log.
+    if (next.isEmpty()) writes.submitShrinking(List.of(mark));
     return next;
   }
 
@@ -117,22 +108,11 @@ final class IndexBuildSlice {
     if (batchBytes >= MAX_BATCH_BYTES) flush();
   }
 
-  /** The mark is small, and passes on a low disk. It follows all entries in the log. */
-  private void finish(EntryChange mark) {
-    if (!entries.writer().submitShrinking(List.of(mark), 0, Durability.OS, UNWATCHED))
-      throw rejected();
-  }
-
-  private StorageFailedException rejected() {
-    return new StorageFailedException(
-        "the indexes of partition "
-            + entries.partition()
-            + " need a build, but the disk accepts no writes");
-  }
-
   private void flush() {
     if (batch.isEmpty()) return;
-    if (!entries.writer().submit(batch, Durability.OS, UNWATCHED)) throw rejected();
+    if (batch.stream().allMatch(EntryChange.Delete.class::isInstance))
+      writes.submitShrinking(batch);
+    else writes.submit(batch);
     batch.clear();
     batchBytes = 0;
   }

@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The starts up to this one in which every write has changed the secondary indexes too. A small
- * file has the first and the last of them. A version without indexes does not update the file, so
- * its start ends the series.
+ * file has the first and the last of them. Versions up to 0.2 do not update the file, so their
+ * start ends the series.
  *
  * <p>The mark of a partition names the start in which its entries became complete. It counts only
  * within the series.

@@ -48,7 +48,7 @@ record LogHead(long id, long permit, int validFrom, LogPosition trimmed, Refill 
   }
 
   static byte[] keyOf(Bucket bucket) {
-    ByteWriter out = EntryKind.LOG_HEAD.begin(EntryKind.LOGS);
+    ByteWriter out = EntryKind.LOG_HEAD.begin(EntryKind.NODE);
     StoredKey.writeBucket(out, bucket);
     return out.toByteArray();
   }

@@ -27,12 +27,12 @@ record LogKeys(long id) {
 
   /** The lower bound of the labels of all logs, inclusive. */
   static byte[] firstLabel() {
-    return EntryKind.LOG_LABEL.firstOf(EntryKind.LOGS);
+    return EntryKind.LOG_LABEL.firstOf(EntryKind.NODE);
   }
 
   /** The upper bound of the labels of all logs, exclusive. */
   static byte[] endOfLabels() {
-    return EntryKind.LOG_LABEL.endOf(EntryKind.LOGS);
+    return EntryKind.LOG_LABEL.endOf(EntryKind.NODE);
   }
 
   /** The log that has this key as its label. */
@@ -46,7 +46,7 @@ record LogKeys(long id) {
   }
 
   byte[] label() {
-    return EntryKind.LOG_LABEL.begin(EntryKind.LOGS).writeLong(id).toByteArray();
+    return EntryKind.LOG_LABEL.begin(EntryKind.NODE).writeLong(id).toByteArray();
   }
 
   /**
@@ -125,7 +125,7 @@ record LogKeys(long id) {
   }
 
   private ByteWriter begin() {
-    return EntryKind.CHANGE.begin(EntryKind.LOGS).writeLong(id);
+    return EntryKind.CHANGE.begin(EntryKind.NODE).writeLong(id);
   }
 
   private static ByteReader afterPrefix(byte[] key) {

@@ -61,7 +61,7 @@ final class LogRefill {
     logs.writer()
         .scan(
             StoredKey.firstOf(partition + 1),
-            Arrays.copyOf(EntryKind.CHANGE.firstOf(EntryKind.LOGS), Integer.BYTES),
+            Arrays.copyOf(EntryKind.CHANGE.firstOf(EntryKind.NODE), Integer.BYTES),
             (key, value) -> !first.add(key));
     if (first.isEmpty()) return false;
     partition = ByteBuffer.wrap(first.get(0)).getInt();

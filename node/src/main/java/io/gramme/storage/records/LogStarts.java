@@ -44,7 +44,7 @@ record LogStarts(List<LogPosition> firsts) {
   }
 
   static byte[] key() {
-    return EntryKind.LOG_STARTS.firstOf(EntryKind.LOGS);
+    return EntryKind.LOG_STARTS.firstOf(EntryKind.NODE);
   }
 
   EntryChange toChange() {

@@ -1,26 +1,26 @@
 package io.gramme.storage.records;
 
-import io.gramme.core.codec.ByteReader;
-import io.gramme.core.codec.MalformedBytesException;
-import io.gramme.core.index.TermEntry;
-import io.gramme.core.index.TermRange;
-import io.gramme.core.model.Blob;
-import io.gramme.core.model.Bucket;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.index.IndexTerm;
+import io.gramme.core.index.RecordTerms;
+import io.gramme.core.model.Key;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.entries.ChecksummedValue;
 import io.gramme.storage.entries.EntryKind;
 import io.gramme.storage.records.IndexBuildSlice.Position;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The secondary indexes of one partition: their entries, their mark and their build.
  *
  * <p>The entries are complete if the mark is in the {@link IndexSeries}, and no write has failed
- * since. Writes that waited behind a failed one have changed the entries of a record that does not
- * exist. Any thread can call {@link #state} and {@link #forEach}; the store's lock guards the rest.
+ * and no entry was damaged since. Writes that waited behind a failed one have changed the entries
+ * of a record that does not exist. Any thread can call {@link #state}; the store's lock guards the
+ * rest.
  */
 final class PartitionIndexes {
 
@@ -28,27 +28,34 @@ final class PartitionIndexes {
   private static final long REVOKED = -1;
 
   /**
-   * The state as of a number of failed batches.
+   * The state as of a number of faults.
    *
-   * @param failures the count of {@link io.gramme.storage.commit.GroupCommit#failures}
+   * @param faults the count of {@link NodeTerms#faults}
    */
-  private record Known(IndexState state, long failures) {}
+  private record Known(IndexState state, long faults) {}
+
+  /** The number of deleted entries, and the size of the record that was read for them. */
+  record Purged(int entries, long recordBytes) {}
 
   private final PartitionEntries entries;
+  private final NodeTerms terms;
   private final IndexSeries series;
   private volatile Known known = new Known(IndexState.UNKNOWN, 0);
   private Position position;
+  private long requiredPass = 1;
+  private long faultsAtLastSlice;
 
-  PartitionIndexes(PartitionEntries entries, IndexSeries series) {
+  PartitionIndexes(PartitionEntries entries, NodeTerms terms, StartValidity validity) {
     this.entries = entries;
-    this.series = series;
-    this.position = Position.firstOf(EntryKind.TERM, entries.partition());
+    this.terms = terms;
+    this.series = terms.series().after(validity);
+    this.position = Position.firstOf(EntryKind.FORMER_TERM, entries.partition());
   }
 
   /** The state, without a read of the disk. */
   IndexState state() {
     Known last = known;
-    return last.failures() == entries.writer().failures() ? last.state() : IndexState.INCOMPLETE;
+    return last.faults() == terms.faults() ? last.state() : IndexState.INCOMPLETE;
   }
 
   /** Whether the entries match the records. The first call reads the mark. */
@@ -66,63 +73,80 @@ final class PartitionIndexes {
     }
   }
 
-  /** The change that demands a build, also after a restart. {@link #restartBuild} follows it. */
-  EntryChange revocation() {
+  /**
+   * Demands a build, because any entry may become wrong or missing. Searches do not take the
+   * store's lock, so the call precedes the write that causes this.
+   *
+   * @return the change that demands the build after a restart too
+   */
+  EntryChange revoke() {
+    restartBuild();
+    requiredPass = terms.buildPurge().nextPass();
     return mark(REVOKED);
   }
 
-  /** Reports that any entry may be wrong or missing. */
-  void restartBuild() {
-    known = new Known(IndexState.INCOMPLETE, entries.writer().failures());
-    position = Position.firstOf(EntryKind.TERM, entries.partition());
+  private void restartBuild() {
+    known = new Known(IndexState.INCOMPLETE, terms.faults());
+    position = Position.firstOf(EntryKind.FORMER_TERM, entries.partition());
   }
 
   /**
-   * Continues the build; see {@link IndexBuildSlice}.
+   * Whether a failed batch has undone the record that a write replaces. That write leaves wrong
+   * entries, which a purge on another thread may have passed already.
+   */
+  boolean isUndone(Key key, LocalRecord before) {
+    if (faultsAtLastSlice == terms.faults()) return false;
+    try {
+      return !RecordTerms.of(entries.record(key).siblings())
+          .equals(RecordTerms.of(before.siblings()));
+    } catch (StoreDamagedException damaged) {
+      return true;
+    }
+  }
+
+  /** Whether the build waits for a pass of {@link NodeTerms#buildPurge}. */
+  boolean awaitsPurge() {
+    return !areComplete() && !terms.buildPurge().hasEnded(requiredPass);
+  }
+
+  /**
+   * Continues the build after its purge; see {@link IndexBuildSlice}.
    *
    * @return whether the entries are complete
    */
   boolean build(int limit) {
     if (areComplete()) return true;
-    if (known.failures() != entries.writer().failures()) restartBuild();
+    if (known.faults() != terms.faults()) restartBuild();
+    faultsAtLastSlice = known.faults();
+    if (awaitsPurge()) return false;
     Optional<Position> next =
         new IndexBuildSlice(entries, limit).run(position, mark(series.start()));
     if (next.isPresent()) {
       position = next.get();
       return false;
     }
-    known = new Known(IndexState.COMPLETE, known.failures());
+    known = new Known(IndexState.COMPLETE, known.faults());
     return areComplete();
   }
 
-  /** Visits the entries of a range after a position. Throws like {@link PartitionEntries}. */
-  void forEach(Bucket bucket, TermRange range, TermEntry after, Store.TermVisitor visitor) {
-    TermEntry first = new TermEntry(range.from(), Blob.EMPTY);
-    TermEntry next = new TermEntry(after.term(), after.key().successor());
-    byte[] from = keyOf(bucket, range, first.compareTo(next) > 0 ? first : next);
-    byte[] to = keyOf(bucket, range, new TermEntry(range.to(), Blob.EMPTY));
-    to[to.length - 1]++;
-    if (Arrays.compareUnsigned(from, to) >= 0) return;
-    int shared = TermKey.begin(entries.partition(), bucket, range.index()).size();
-    entries
-        .writer()
-        .scan(
-            from,
-            to,
-            (key, value) ->
-                visitor.visit(entry(key, shared), ChecksummedValue.readLong(key, value)));
-  }
-
-  private byte[] keyOf(Bucket bucket, TermRange range, TermEntry entry) {
-    return TermKey.positionOf(entries.partition(), bucket, range.index(), entry);
-  }
-
-  private static TermEntry entry(byte[] key, int from) {
-    try {
-      return TermKey.readEntry(ByteReader.of(ByteBuffer.wrap(key, from, key.length - from)));
-    } catch (MalformedBytesException e) {
-      throw new StoreDamagedException(e.getMessage(), e);
-    }
+  /**
+   * Deletes the entries of those terms that a record lacks. A damaged record keeps its entries
+   * until a scrub has removed it.
+   */
+  Purged purge(Key key, List<IndexTerm> stored) {
+    Optional<Siblings> siblings = entries.readable(key).map(LocalRecord::siblings);
+    if (siblings.isEmpty()) return new Purged(0, 0);
+    Set<IndexTerm> correct = RecordTerms.of(siblings.get()).keySet();
+    List<EntryChange> deletes =
+        stored.stream()
+            .filter(term -> !correct.contains(term))
+            .map(term -> new TermKey(entries.partition(), key, term).toBytes())
+            // A write since the scan may have deleted it.
+            .filter(entry -> entries.writer().get(entry).isPresent())
+            .<EntryChange>map(EntryChange.Delete::new)
+            .toList();
+    if (!deletes.isEmpty()) new IndexWrites(entries.writer()).submitShrinking(deletes);
+    return new Purged(deletes.size(), siblings.get().memoryBytes());
   }
 
   private EntryChange mark(long start) {

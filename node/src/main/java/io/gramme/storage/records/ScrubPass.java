@@ -22,9 +22,10 @@ import java.util.Optional;
  * records. Each record needs its index entry, its entries by time and its terms, and no others may
  * exist. The hash of a leaf must be the XOR of its index entries, on disk and in memory.
  *
- * <p>Incomplete terms are no damage, and are left to their build. Wrong entries are corrected
- * immediately, an index entry together with its leaf. Slices do not depend on each other, so writes
- * can come between them. An instance checks one slice.
+ * <p>Incomplete terms are no damage, and are left to their build. A {@link TermPurge} finds the
+ * terms without a record. Wrong entries are corrected immediately, an index entry together with its
+ * leaf. Slices do not depend on each other, so writes can come between them. An instance checks one
+ * slice.
  */
 final class ScrubPass {
 
@@ -115,7 +116,6 @@ final class ScrubPass {
     }
     if (EntryKind.RECORD.isKindOf(key)) checkRecord(key, value);
     else if (EntryKind.VOTER.isKindOf(key)) checkVoterEntry(key, value);
-    else if (EntryKind.TERM.isKindOf(key) && indexes.areComplete()) terms.checkEntry(key, value);
   }
 
   /** Nothing here can restore the ceiling, so the replica must enrol again. */
@@ -208,8 +208,7 @@ final class ScrubPass {
       damage.reportRemoval(
           new StoreDamagedException("the record at " + path + " has a damaged key"));
     }
-    entries.repair(List.of(new EntryChange.Delete(key), indexes.revocation()));
-    indexes.restartBuild();
+    entries.repair(List.of(new EntryChange.Delete(key), indexes.revoke()));
     removed.add(path);
   }
 

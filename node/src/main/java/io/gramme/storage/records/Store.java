@@ -1,8 +1,7 @@
 package io.gramme.storage.records;
 
 import io.gramme.core.causality.LocalRecord;
-import io.gramme.core.index.TermEntry;
-import io.gramme.core.index.TermRange;
+import io.gramme.core.index.IndexTerm;
 import io.gramme.core.merkle.Branch;
 import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.merkle.TreeNode;
@@ -61,19 +60,6 @@ public final class Store {
     boolean visit(Key key, LocalRecord record);
   }
 
-  /** Receives the entries of a secondary index. */
-  @FunctionalInterface
-  public interface TermVisitor {
-
-    /**
-     * Receives the next entry.
-     *
-     * @param expiresMillis as in {@link io.gramme.core.index.RecordTerms}
-     * @return whether to continue
-     */
-    boolean visit(TermEntry entry, long expiresMillis);
-  }
-
   /** A key whose record contains only tombstones, and its position in their order by time. */
   public record Deleted(Key key, Blob position) {}
 
@@ -82,6 +68,10 @@ public final class Store {
    */
   public static final long MAX_TOTAL_BYTES = 4 << 20;
 
+  /** The position of a scrub that has passed its partition, and checks the terms of the node. */
+  private static final Optional<Blob> AT_TERMS =
+      Optional.of(Blob.wrap(EntryKind.TERM.firstOf(EntryKind.NODE)));
+
   private final int partition;
   private final GroupCommit writer;
   private final DamageReporter damage;
@@ -89,6 +79,7 @@ public final class Store {
   private final PartitionTrees trees;
   private final TimeIndexes times;
   private final PartitionIndexes indexes;
+  private final NodeTerms terms;
   private final ChangeLogs logs;
   private boolean tombstonesCounted;
   private long tombstones;
@@ -98,16 +89,17 @@ public final class Store {
       GroupCommit writer,
       DamageReporter damage,
       StartValidity validity,
-      IndexSeries series,
+      NodeTerms terms,
       ChangeLogs logs) {
     this.logs = logs;
+    this.terms = terms;
     this.partition = partition;
     this.writer = writer;
     this.damage = damage;
     this.entries = new PartitionEntries(partition, writer);
     this.trees = new PartitionTrees(entries, validity);
     this.times = new TimeIndexes(partition, writer);
-    this.indexes = new PartitionIndexes(entries, series.after(validity));
+    this.indexes = new PartitionIndexes(entries, terms, validity);
   }
 
   /**
@@ -139,8 +131,10 @@ public final class Store {
       Durability durability,
       WriteListener listener) {
     boolean areTreesValid;
+    boolean isUndone;
     try {
       areTreesValid = trees.areValid();
+      isUndone = indexes.isUndone(key, before);
     } catch (StorageClosedException e) {
       listener.failed(WriteFailure.CLOSED);
       return;
@@ -151,7 +145,7 @@ public final class Store {
     RecordUpdate update = RecordUpdate.of(partition, key, before, after);
     List<EntryChange> changes = new ArrayList<>(update.changes());
     if (areTreesValid) changes.addAll(trees.changes(update.leafChanges()));
-    if (update.lacksTerms()) changes.add(indexes.revocation());
+    if (update.lacksTerms() || isUndone) changes.add(indexes.revoke());
     BooleanSupplier submit =
         () ->
             RecordUpdate.isShrinking(before, after)
@@ -164,7 +158,6 @@ public final class Store {
             : submit.getAsBoolean();
     if (!isAccepted) return;
     if (areTreesValid) trees.flip(update.leafChanges());
-    if (update.lacksTerms()) indexes.restartBuild();
     tombstones += update.tombstones();
     update.timeEntries().forEach(times::added);
   }
@@ -315,7 +308,8 @@ public final class Store {
   /**
    * Checks a slice of the partition: records against their checksums, all other entries against the
    * records. It corrects wrong entries. It removes damaged records, so that other replicas can
-   * restore them, and records a full repair in {@link DataDirectory#pendingRepairs} first.
+   * restore them, and records a full repair in {@link DataDirectory#pendingRepairs} first. The
+   * scrub of partition 0 ends with a {@link TermPurge} for all partitions.
    *
    * @param after the end of the previous slice; empty for the first one
    * @param limit the maximum number of entries, at least 1; a record has at least two
@@ -324,8 +318,19 @@ public final class Store {
    * @throws StorageFailedException if the disk cannot be read, or rejects corrections
    * @throws StorageClosedException if the directory is closed
    */
-  public synchronized ScrubResult scrub(Optional<Blob> after, int limit) {
+  public ScrubResult scrub(Optional<Blob> after, int limit) {
     if (limit < 1) throw new IllegalArgumentException("limit is " + limit + ", must be at least 1");
+    if (after.equals(AT_TERMS)) {
+      TermPurge.Slice slice = reading(() -> terms.scrubPurge().slice(limit));
+      return new ScrubResult(
+          slice.isEnd() ? Optional.empty() : AT_TERMS, slice.checked(), slice.deleted(), List.of());
+    }
+    ScrubResult own = scrubOwnEntries(after, limit);
+    if (partition > 0 || own.last().isPresent()) return own;
+    return new ScrubResult(AT_TERMS, own.entries(), own.repaired(), own.removed());
+  }
+
+  private synchronized ScrubResult scrubOwnEntries(Optional<Blob> after, int limit) {
     clearSummaries();
     return reading(() -> new ScrubPass(entries, trees, indexes, damage).slice(after, limit));
   }
@@ -335,9 +340,16 @@ public final class Store {
     return indexes.state();
   }
 
-  /** Whether the terms match the records. The first call reads the disk, like {@link #get}. */
-  public synchronized boolean hasCompleteIndexes() {
-    return indexes.areComplete();
+  /**
+   * Whether the terms match the records. Only the first call waits: it reads the disk, like {@link
+   * #get}.
+   */
+  public boolean hasCompleteIndexes() {
+    IndexState state = indexes.state();
+    if (state != IndexState.UNKNOWN) return state == IndexState.COMPLETE;
+    synchronized (this) {
+      return indexes.areComplete();
+    }
   }
 
   /**
@@ -347,20 +359,25 @@ public final class Store {
    * @param limit the maximum number of terms and records; 0 completes only an empty partition
    * @return whether the indexes are complete
    */
-  public synchronized boolean buildIndexes(int limit) {
-    return reading(() -> indexes.build(limit));
+  public boolean buildIndexes(int limit) {
+    if (awaitsPurge()) reading(() -> terms.buildPurge().slice(limit));
+    synchronized (this) {
+      return reading(() -> indexes.build(limit));
+    }
   }
 
-  /**
-   * Visits the entries of a range after a position, in order and with expired ones. Throws like
-   * {@link #forEach}. They are reliable only if {@link #hasCompleteIndexes}.
-   */
-  public void forEachTerm(Bucket bucket, TermRange range, TermEntry after, TermVisitor visitor) {
-    reading(
-        () -> {
-          indexes.forEach(bucket, range, after, visitor);
-          return true;
-        });
+  private synchronized boolean awaitsPurge() {
+    return indexes.awaitsPurge();
+  }
+
+  /** See {@link PartitionIndexes#purge}. Any thread can call it. */
+  synchronized PartitionIndexes.Purged purge(Key key, List<IndexTerm> stored) {
+    return indexes.purge(key, stored);
+  }
+
+  /** The terms of all stores of this database. */
+  public NodeTerms terms() {
+    return terms;
   }
 
   /** Corrections and failed writes change entries without {@link #put}. */

@@ -12,17 +12,19 @@ import io.gramme.core.model.Key;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.entries.ChecksummedValue;
 import io.gramme.storage.entries.EntryKind;
+import java.nio.ByteBuffer;
 
 /**
- * The key of an entry of a secondary index: partition, kind of entry, bucket type, bucket, index,
- * term, key name. Index and term are escaped like the bucket of a {@link StoredKey}, so the entries
- * of an index sort like {@link TermEntry}.
+ * The key of an entry of a secondary index: bucket type, bucket, index, term, key name, partition.
+ * The names are escaped like the bucket of a {@link StoredKey}, so the entries of an index sort
+ * like {@link TermEntry}, across the partitions of a node.
  */
 record TermKey(int partition, Key key, IndexTerm term) {
 
   byte[] toBytes() {
-    return positionOf(
-        partition, key.bucket(), term.index(), new TermEntry(term.term(), key.name()));
+    ByteWriter out = begin(key.bucket(), term.index(), term.term());
+    StoredKey.writeName(out, key.name());
+    return out.writeInt(partition).toByteArray();
   }
 
   /**
@@ -35,18 +37,31 @@ record TermKey(int partition, Key key, IndexTerm term) {
   }
 
   /** The bytes with which all keys of an index begin. */
-  static ByteWriter begin(int partition, Bucket bucket, IndexName index) {
-    ByteWriter out = EntryKind.TERM.begin(partition);
+  static ByteWriter begin(Bucket bucket, IndexName index) {
+    ByteWriter out = EntryKind.TERM.begin(EntryKind.NODE);
     StoredKey.writeBucket(out, bucket);
     StoredKey.writeName(out, index.bytes());
     return out;
   }
 
-  /** The key of an entry, which need not exist. */
-  static byte[] positionOf(int partition, Bucket bucket, IndexName index, TermEntry entry) {
-    ByteWriter out = begin(partition, bucket, index);
-    StoredKey.writeName(out, entry.term().bytes());
-    return out.writeRaw(entry.key().bytes()).toByteArray();
+  private static ByteWriter begin(Bucket bucket, IndexName index, Term term) {
+    ByteWriter out = begin(bucket, index);
+    StoredKey.writeName(out, term.bytes());
+    return out;
+  }
+
+  /** The lower bound of the keys from an entry on, which need not exist. */
+  static byte[] firstOf(Bucket bucket, IndexName index, TermEntry entry) {
+    ByteWriter out = begin(bucket, index, entry.term());
+    StoredKey.writeName(out, entry.key());
+    return out.toByteArray();
+  }
+
+  /** The upper bound of the keys with a term, exclusive. */
+  static byte[] endOf(Bucket bucket, IndexName index, Term term) {
+    byte[] end = begin(bucket, index, term).toByteArray();
+    end[end.length - 1]++;
+    return end;
   }
 
   /**
@@ -57,19 +72,24 @@ record TermKey(int partition, Key key, IndexTerm term) {
   static TermKey fromBytes(byte[] bytes) {
     ByteReader in = ByteReader.of(bytes);
     try {
-      int partition = EntryKind.TERM.readPartition(in);
+      EntryKind.TERM.readPartition(in);
       Bucket bucket = StoredKey.readBucket(in);
       IndexName index = new IndexName(StoredKey.readName(in));
       TermEntry entry = readEntry(in);
       return new TermKey(
-          partition, new Key(bucket, entry.key()), new IndexTerm(index, entry.term()));
+          in.readInt(), new Key(bucket, entry.key()), new IndexTerm(index, entry.term()));
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("the key of a term with " + e.getMessage());
     }
   }
 
-  /** Reads the rest of a key after {@link #begin}. Throws like {@link #fromBytes}. */
+  /** Reads the term and the name that follow the index. Throws like {@link #fromBytes}. */
   static TermEntry readEntry(ByteReader in) {
-    return new TermEntry(new Term(StoredKey.readName(in)), in.readRest());
+    return new TermEntry(new Term(StoredKey.readName(in)), StoredKey.readName(in));
+  }
+
+  /** The partition of an undamaged key. */
+  static int partitionOf(byte[] key) {
+    return ByteBuffer.wrap(key).getInt(key.length - Integer.BYTES);
   }
 }

@@ -41,7 +41,7 @@ class UnmarkedMessagesTest {
       HintProtocol: CreateHintedVersion RequireRepair
       MaintenanceProtocol: BuildIndexes Expire FindTombstones ScrubEntries
       QueryCoordinator: CancelPage CreatePage
-      QueryProtocol: FindTerms
+      QueryProtocol: FindKeys
       RingGossip: Broadcast PeersAnswered PeersChanged RingHostsFound RingStateChanged
       RingGossip: SeedStatusChanged
       RingKeeper: MergeDelta PeersChanged

@@ -59,6 +59,7 @@ import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
 import io.gramme.replica.vnode.QueryProtocol.Target;
 import io.gramme.replica.vnode.QueryProtocol.TermSearch;
 import io.gramme.replica.vnode.QueryProtocol.TermsFound;
+import io.gramme.replica.vnode.QueryProtocol.TermsOfNode;
 import io.gramme.replica.vnode.TransferProtocol.Fence;
 import io.gramme.replica.vnode.TransferProtocol.Fenced;
 import io.gramme.replica.vnode.TransferProtocol.FetchRecords;
@@ -216,7 +217,18 @@ class WireProtocolTest {
                 new NamesListed(1, ANN, List.of(), Blob.EMPTY, true, false),
                 new NamesListed(1, ANN, List.of(Blob.utf8("k")), Blob.utf8("l"), false, true),
                 new SearchPartitions(
-                    SEARCH, List.of(new Target(1, 63, 5), new Target(-2, 300, 6)), 2, REPLIES),
+                    SEARCH,
+                    List.of(new Target(1, 63, 5), new Target(-2, 300, 6)),
+                    false,
+                    2,
+                    REPLIES),
+                new TermsOfNode(
+                    ANN,
+                    List.of(
+                        new TermsOfNode.Part(1, List.of(TAGGED)),
+                        new TermsOfNode.Part(-2, List.of())),
+                    TAGGED,
+                    false),
                 new TermsFound(1, ANN, new IndexPage(List.of(TAGGED), TAGGED, false)),
                 new TermsFound(1, ANN, new IndexPage(List.of(), TAGGED, true)),
                 new Fenced(1, ANN),
@@ -336,6 +348,7 @@ class WireProtocolTest {
   /** Released nodes send these without their last field. */
   private static List<WireMessage> messagesWithOptionalField() {
     return List.of(
+        new SearchPartitions(SEARCH, List.of(new Target(1, 63, 5)), true, 2, REPLIES),
         new Get(1, 63, 5, CART, 16 << 10, 2, REPLIES),
         new DigestRead(3, ANN, -7, 1 << 20),
         new HintProtocol.GetHints(1, 63, CART, 1 << 14, 2, REPLIES));

@@ -32,7 +32,6 @@ import io.gramme.storage.commit.SpaceGuard;
 import io.gramme.storage.engine.Headroom;
 import io.gramme.storage.engine.MemoryEngine;
 import io.gramme.storage.engine.StorageSettings;
-import io.gramme.storage.records.IndexSeries;
 import io.gramme.storage.records.Store;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +68,9 @@ class IndexPageReaderProperties {
     }
 
     IndexPage read(IndexScan scan) {
-      return IndexPageReader.read(store, scan, NOW).orElseThrow();
+      return scan.range().index().hasEntries()
+          ? IndexPageReader.readTerms(store.terms(), any -> true, scan, NOW).page()
+          : IndexPageReader.readKeys(store, scan, NOW);
     }
 
     @Override
@@ -118,20 +119,6 @@ class IndexPageReaderProperties {
       IndexPage page = partition.read(IndexScan.of(SHOP, TermRange.ALL_KEYS, TermEntry.START, 9));
       assertThat(page.entries()).hasSize(4);
       assertThat(page.isEnd()).isFalse();
-    }
-  }
-
-  @Example
-  void readsOnlyKeysBeforeBuild() {
-    try (Partition partition = new Partition()) {
-      partition.put(key(1), Cart.holding(1, tagged("t_bin", "a")));
-      Store unbuilt = Harmless.store(partition.writer, IndexSeries.beginningAt(2));
-      IndexScan terms = IndexScan.of(SHOP, TAG_A, TermEntry.START, 1);
-      IndexScan keys = IndexScan.of(SHOP, TermRange.ALL_KEYS, TermEntry.START, 1);
-      assertThat(IndexPageReader.read(unbuilt, terms, NOW)).isEmpty();
-      TermEntry entry = TermEntry.ofKey(key(1).name());
-      assertThat(IndexPageReader.read(unbuilt, keys, NOW))
-          .contains(new IndexPage(List.of(entry), entry, true));
     }
   }
 

@@ -58,6 +58,16 @@ class ScanThreadsTest {
   }
 
   @Test
+  void countsAllPlacesOfLargeScanUntilItRuns() {
+    int places = ScanThreads.MAX_WAITING_PER_BUCKET;
+    assertThat(threads.offer("default", Blob.utf8("a"), places, () -> {})).isTrue();
+    assertThat(offer("a", () -> {})).isFalse();
+    firstEnds.complete(null);
+    for (int i = 0; i < 3; i++)
+      await().until(() -> threads.offer("default", Blob.utf8("a"), places, () -> {}));
+  }
+
+  @Test
   void continuesAfterScanFails() {
     var next = new CompletableFuture<Void>();
     offer("a", () -> Integer.parseInt("a bug"));

@@ -187,6 +187,7 @@ class VnodeQueryTest {
     return new SearchPartitions(
         new TermSearch(query, TermEntry.START, 8, 1_000),
         IntStream.range(0, partitions).mapToObj(each -> new Target(each, each, 4)).toList(),
+        false,
         60_000,
         replyTo);
   }

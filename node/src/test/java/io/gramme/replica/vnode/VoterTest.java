@@ -261,7 +261,9 @@ class VoterTest extends VoterFixture {
     var range = new TermRange(IndexName.of("tag_bin"), Term.EMPTY, new Term(Blob.utf8("z")));
     directory
         .store(PARTITION)
-        .forEachTerm(NAME.bucket(), range, TermEntry.START, (it, expiry) -> terms.add(it.term()));
+        .terms()
+        .forEach(
+            NAME.bucket(), range, TermEntry.START, (it, partition, expiry) -> terms.add(it.term()));
     assertThat(terms).containsExactly(new Term(Blob.utf8("b")));
   }
 

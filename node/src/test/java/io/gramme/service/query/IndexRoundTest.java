@@ -73,7 +73,25 @@ class IndexRoundTest {
   }
 
   @Test
-  void limitsRequestsInFlight() {
+  void scansEachNodeOnceWithManyPartitions() {
+    ring.ring = QueriedRing.settled(5, 512);
+    for (int i = 0; i < 10; i++) ring.store("k" + i, tagged(1, "t"), ring.primaries("k" + i));
+    assertThat(keys(page(1_000))).hasSize(10);
+    assertThat(ring.effects(Search.class)).map(Search::node).doesNotHaveDuplicates();
+  }
+
+  /** Each node has fewer than 3,000 entries to send, and a response has room for 1,000. */
+  @Test
+  void continuesAllPartitionsOfNodeInOneScan() {
+    ring.ring = QueriedRing.settled(5, 64);
+    for (int i = 0; i < 4_000; i++) ring.store("k" + i, tagged(1, "t"), ring.primaries("k" + i));
+    assertThat(keys(page(10_000))).hasSize(4_000);
+    assertThat(ring.effects(Search.class).size()).isBetween(6, 15);
+  }
+
+  @Test
+  void limitsRequestsInFlightWithoutSharedScans() {
+    ring.hasSharedScans = false;
     ring.ring = QueriedRing.settled(3, 256);
     assertThat(page(10)).isEqualTo(new Page(List.of(), true));
     assertThat(ring.maxScansInFlight).isEqualTo(RingMerge.MAX_REQUESTS);
@@ -134,7 +152,9 @@ class IndexRoundTest {
             ring.paused.add(CAT);
           }
         };
-    assertThat(keys(page(32))).isEqualTo(all);
+    Query query = new Query(ring.bucket, TermRange.ALL_KEYS);
+    assertThat(keys(ring.page(new PageRequest(query, TermEntry.START, 32, r, timeout, Turn.FIRST))))
+        .isEqualTo(all);
     assertThat(ring.effects(Read.class)).isEmpty();
   }
 
@@ -261,7 +281,10 @@ class IndexRoundTest {
     assertThat(page.entries()).hasSize(21);
     assertThat(page.isEnd()).isFalse();
     assertThat(ring.effects(Search.class))
-        .allMatch(it -> it.search().maxBytes() * 3 * 8 <= IndexRound.MAX_BUFFERED_BYTES);
+        .allMatch(
+            it ->
+                it.search().maxBytes() * 3 * 8
+                    <= it.targets().size() * IndexRound.MAX_BUFFERED_BYTES);
   }
 
   @Test

@@ -20,11 +20,15 @@ import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.core.ring.TransferMark;
 import io.gramme.core.ring.TransferMarks;
+import io.gramme.platform.stats.NodeStats;
+import io.gramme.replica.vnode.CommandGuard;
+import io.gramme.replica.vnode.Fences;
 import io.gramme.replica.vnode.MemoryVnodes;
-import io.gramme.replica.vnode.QueryProtocol.FindTerms;
-import io.gramme.replica.vnode.QueryProtocol.Target;
-import io.gramme.replica.vnode.QueryProtocol.TermSearch;
+import io.gramme.replica.vnode.NodeSearch;
+import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
 import io.gramme.replica.vnode.RecordRules;
+import io.gramme.replica.vnode.TestNodes;
+import io.gramme.replica.vnode.VerifiedReplicas;
 import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.MergeCause;
 import io.gramme.replica.vnode.VnodeProtocol.Reason;
@@ -95,6 +99,7 @@ final class QueriedRing implements QueryEffect.Shell {
   Ring ring;
   BucketProperties properties = BucketProperties.NEW_TYPE;
   boolean mayHaveNewReplicas;
+  boolean hasSharedScans = true;
   int filledReplicas = Integer.MAX_VALUE;
   long nowMillis = START_MILLIS;
 
@@ -109,6 +114,7 @@ final class QueriedRing implements QueryEffect.Shell {
 
   private final Disks disks;
   private final Random random;
+  private final NodeStats stats = new NodeStats(0);
   private final List<Runnable> inFlight = new ArrayList<>();
   private final List<Runnable> held = new ArrayList<>();
   private final Set<Long> scans = new HashSet<>();
@@ -239,7 +245,8 @@ final class QueriedRing implements QueryEffect.Shell {
         NODES.get(0),
         node -> now.getOrDefault(node, Standing.REACHABLE),
         mayHaveNewReplicas,
-        Math.min(filledReplicas, properties.replicas()));
+        Math.min(filledReplicas, properties.replicas()),
+        hasSharedScans);
   }
 
   private void perform(List<QueryEffect> next) {
@@ -263,26 +270,37 @@ final class QueriedRing implements QueryEffect.Shell {
   }
 
   @Override
-  public void search(NodeId node, TermSearch search, List<Target> targets, long deadlineMillis) {
+  public void search(QueryEffect.Search search) {
+    NodeId node = search.node();
     if (paused.contains(node)) return;
-    for (Target it : targets) {
-      var find =
-          new FindTerms(it.request(), it.partition(), it.stamp(), search, deadlineMillis, UNUSED);
-      Reply reply =
-          refusals.containsKey(node)
-              ? new VnodeProtocol.Refused(it.request(), node, refusals.get(node))
-              : find.answer(
-                  store(node, it.partition()), node, !unverified.contains(node), nowMillis);
-      scans.add(it.request());
+    for (Reply reply : replies(node, search.message(UNUSED))) {
+      scans.add(reply.request());
       Runnable response =
           () -> {
-            scans.remove(it.request());
+            scans.remove(reply.request());
             perform(round.onReplies(List.of(reply), nowMillis));
           };
       if (slow.contains(node)) held.add(response);
       else send(response);
     }
     maxScansInFlight = Math.max(maxScansInFlight, scans.size());
+  }
+
+  private List<? extends Reply> replies(NodeId node, SearchPartitions search) {
+    if (refusals.containsKey(node))
+      return search.targets().stream()
+          .map(it -> new VnodeProtocol.Refused(it.request(), node, refusals.get(node)))
+          .toList();
+    boolean isVerified = !unverified.contains(node);
+    if (!search.readsTerms())
+      return search.commands(UNUSED).stream()
+          .map(it -> it.answer(store(node, it.partition()), node, isVerified, nowMillis))
+          .toList();
+    Fences open = new Fences();
+    search.targets().forEach(it -> open.adopt(it.partition(), 0));
+    var guard = new CommandGuard(TestNodes.of(node, () -> nowMillis, 0, stats), open);
+    var verified = isVerified ? VerifiedReplicas.allVerified() : VerifiedReplicas.noneVerified();
+    return NodeSearch.begin(search, partition -> store(node, partition), guard, verified).finish();
   }
 
   @Override

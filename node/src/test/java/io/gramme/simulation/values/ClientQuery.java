@@ -27,6 +27,7 @@ final class ClientQuery implements PagedQuery.Listener {
   private final Question question;
   private final Map<Item, QueryPromise.Before> keys = new LinkedHashMap<>();
   private final long beginMillis;
+  private final boolean hasSlowScans;
   private final boolean isRequired;
 
   ClientQuery(Client client, Item item, Runnable onEnd) {
@@ -40,7 +41,8 @@ final class ClientQuery implements PagedQuery.Listener {
         keys.put(each, cluster.oracle.promise(each).now());
     question = world.random.chance(200) ? Question.ALL_KEYS : Question.anyRange(world.random);
     beginMillis = world.now();
-    isRequired = cluster.availability.mustQuery(item);
+    hasSlowScans = !world.members.latestRing().isSettled() && world.random.chance(150);
+    isRequired = !hasSlowScans && cluster.availability.mustQuery(item);
   }
 
   void begin(NodeProcess process) {
@@ -52,7 +54,9 @@ final class ClientQuery implements PagedQuery.Listener {
             world.random.any(PAGE_ENTRIES),
             Quorum.of(replicas),
             Client.TIMEOUT);
-    new PagedQuery(process, request, this).begin();
+    PagedQuery query = new PagedQuery(process, request, this);
+    if (hasSlowScans) query.beginWithSlowScans();
+    else query.begin();
   }
 
   @Override

@@ -14,7 +14,7 @@ import io.gramme.replica.vnode.MaintenanceProtocol.DeletedKey;
 import io.gramme.replica.vnode.MaintenanceProtocol.MatchingSynced;
 import io.gramme.replica.vnode.MaintenanceProtocol.SyncMatching;
 import io.gramme.replica.vnode.MaintenanceProtocol.TombstonesFound;
-import io.gramme.replica.vnode.QueryProtocol.FindTerms;
+import io.gramme.replica.vnode.QueryProtocol.FindKeys;
 import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.VnodeProtocol.Command;
 import io.gramme.replica.vnode.VnodeProtocol.CreateVersion;
@@ -52,7 +52,7 @@ final class FaultyReplicas implements Observer {
   public void serve(NodeProcess at, Command command, Consumer<Command> vnode) {
     if (command instanceof Merge it) merge(at, it, vnode);
     else if (command instanceof CreateVersion it) create(at, it, vnode);
-    else if (command instanceof FindTerms it) search(at, it, vnode);
+    else if (command instanceof FindKeys it) search(at, it, vnode);
     else if (command instanceof SyncMatching it && world.has(PlantedFault.REAP_UNCONFIRMED))
       it.replyTo().tell(new MatchingSynced(it.request(), at.id(), it.entries()));
     else vnode.accept(command);
@@ -142,14 +142,14 @@ final class FaultyReplicas implements Observer {
         .put(key, before, change.apply(before), Durability.OS, Replica.NO_LISTENER);
   }
 
-  private void search(NodeProcess at, FindTerms it, Consumer<Command> vnode) {
+  private void search(NodeProcess at, FindKeys it, Consumer<Command> vnode) {
     if (world.has(PlantedFault.UNVERIFIED_REPLICA_ANSWERS_QUERIES))
       it.replyTo()
           .tell(
               it.answer(at.replica.store(it.partition()), at.id(), true, at.machine.wallMillis()));
     else if (world.has(PlantedFault.QUERY_PASSES_FENCE))
       vnode.accept(
-          new FindTerms(
+          new FindKeys(
               it.request(),
               it.partition(),
               VnodeProtocol.UNFENCED,

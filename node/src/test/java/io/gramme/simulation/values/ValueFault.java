@@ -88,6 +88,7 @@ public record ValueFault(String pattern, List<Fault> faults) {
         "a read with R \\+ W > N misses .*|I1: .*",
         Fault.CHANGE_MEMBERS,
         Fault.DELAY_GOSSIP);
+    add(PlantedFault.CLEANUP_DURING_SCAN_COUNTS, "I9: a query misses .*", Fault.CHANGE_MEMBERS);
     add(PlantedFault.QUERY_PASSES_FENCE, "I9: a query misses .*", Fault.CHANGE_MEMBERS);
   }
 

@@ -172,6 +172,16 @@ public final class Audit {
                 found.put(Blob.wrap(key), Blob.wrap(value));
               return true;
             });
+    directory
+        .writer()
+        .scan(
+            EntryKind.TERM.firstOf(EntryKind.NODE),
+            EntryKind.TERM.endOf(EntryKind.NODE),
+            (key, value) -> {
+              if (TermKey.partitionOf(key) == partition)
+                found.put(Blob.wrap(key), Blob.wrap(value));
+              return true;
+            });
     return found;
   }
 }

@@ -102,14 +102,14 @@ class EntryBytesTest {
   }
 
   @Test
-  void writesTermsAfterTheirRecord() {
+  void writesTermsAfterAllPartitions() {
     put(Cart.CART, holding(1, Cart.tagged("n_int", "-12, 0, 7").expiring(new Expiry.At(9))));
-    String index = "000000037864656661756c740073686f7000016e5f696e740001";
+    String index = "7fffffff5864656661756c740073686f7000016e5f696e740001";
     assertThat(entries().stream().map(line -> line.replaceFirst(" .{8}", " ")))
         .endsWith(
-            index + "7dcecd000163617274 0000000000000009",
-            index + "80000163617274 0000000000000009",
-            index + "8137000163617274 0000000000000009");
+            index + "7dcecd000163617274000100000003 0000000000000009",
+            index + "80000163617274000100000003 0000000000000009",
+            index + "8137000163617274000100000003 0000000000000009");
   }
 
   @Test

@@ -144,7 +144,7 @@ abstract class LogFixture {
     directory
         .writer()
         .scan(
-            kind.firstOf(EntryKind.LOGS), kind.endOf(EntryKind.LOGS), (key, any) -> keys.add(key));
+            kind.firstOf(EntryKind.NODE), kind.endOf(EntryKind.NODE), (key, any) -> keys.add(key));
     return keys;
   }
 

@@ -9,6 +9,8 @@ import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.index.IndexTerm;
 import io.gramme.core.index.Term;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Expiry;
@@ -27,6 +29,9 @@ import io.gramme.storage.engine.EngineContract;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.entries.ChecksummedValue;
+import io.gramme.storage.entries.EntryKind;
+import io.gramme.storage.files.DurableFile;
 import io.gramme.storage.files.StorageFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -170,9 +175,11 @@ class PartitionIndexesTest {
         entry(1, "b").expiring(0),
         entry(2, "a").expiring(7),
         new EntryChange.Put(entry(3, "a").toBytes(), new byte[] {1}),
-        entry(4, "a").expiring(0),
-        new EntryChange.Put(new byte[] {0, 0, 0, PARTITION, 'x', 1, 2, 3}, new byte[0]));
-    assertThat(store().scrub(Optional.empty(), 99).repaired()).isEqualTo(6);
+        entry(4, "a").expiring(0));
+    assertThat(store().scrub(Optional.empty(), 99).repaired()).isEqualTo(3);
+    Store first = directory.store(0);
+    assertThat(first.scrub(first.scrub(Optional.empty(), 99).last(), 99))
+        .isEqualTo(new ScrubResult(Optional.empty(), 5, 2, List.of()));
     assertThat(store().hasCompleteIndexes()).isTrue();
     Audit.check(directory, PARTITION);
   }
@@ -201,12 +208,75 @@ class PartitionIndexesTest {
     assertThat(store().hasCompleteIndexes()).isFalse();
   }
 
+  @Test
+  void voidsSeriesOfReleaseAndDeletesItsEntries() throws IOException {
+    byte[] former = EntryKind.FORMER_TERM.begin(PARTITION).writeText("any term").toByteArray();
+    Path formerSeries = data.resolve("index-series");
+    goBack(
+        () -> {
+          put(1, "a");
+          write(ChecksummedValue.ofLong(0).under(former));
+          IndexSeries.ofEmpty(directory.startCount()).writeTo(new DurableFile(formerSeries));
+        });
+    assertThat(formerSeries).doesNotExist();
+    assertThat(store().hasCompleteIndexes()).isFalse();
+    Audit.check(directory, PARTITION);
+    assertThat(directory.writer().get(former)).isEmpty();
+  }
+
+  @Test
+  void purgesAllPartitionsInOnePass() throws IOException {
+    for (int partition = 0; partition < 8; partition++)
+      write(new TermKey(partition, key(partition), entry(1, "a").term()).expiring(0));
+    goBack(() -> {});
+    for (int partition = 0; partition < 8; partition++) Audit.check(directory, partition);
+    assertThat(store().terms().buildPurge().nextPass()).isEqualTo(2);
+  }
+
+  @Test
+  void purgesAgainForPartitionThatLosesRecordDuringPass() throws IOException {
+    for (int i = 1; i <= 3; i++) put(i, "a");
+    goBack(() -> {});
+    assertThat(store().buildIndexes(1)).isFalse();
+    write(new EntryChange.Put(new StoredKey(PARTITION, key(1)).toBytes(), new byte[] {1}));
+    assertThat(store().scrub(Optional.empty(), 99).removed()).hasSize(1);
+    Audit.check(directory, PARTITION);
+  }
+
+  /** The vnode has read a write that then fails, and pauses while another vnode purges. */
+  @Test
+  void purgesAgainAfterWriteThatReplacesUndoneRecord() {
+    put(1, "a");
+    LocalRecord undone = Cart.holding(2, tagged("t_bin", "b"));
+    broken.next(FailingEngine.Next.FAILS);
+    assertThat(put(key(1), undone, Durability.OS).await()).isEqualTo("FAILED");
+    awaitAdmission();
+    Audit.check(directory, 0);
+    store().put(key(1), undone, Cart.holding(3, tagged("t_bin", "c")), Durability.OS, new Answer());
+    Audit.check(directory, PARTITION);
+  }
+
+  @Test
+  void buildsAllPartitionsAfterScanFindsDamagedEntry() {
+    put(1, "a");
+    write(
+        new EntryChange.Put(entry(1, "a").toBytes(), new byte[] {1}),
+        new EntryChange.Put(entry(2, "a").toBytes(), new byte[] {1}));
+    IndexTerm term = entry(1, "a").term();
+    TermRange range = TermRange.exactly(term.index(), term.term());
+    NodeTerms.Visitor all = (entry, partition, expiry) -> true;
+    assertThatThrownBy(() -> store().terms().forEach(key(1).bucket(), range, TermEntry.START, all))
+        .isInstanceOf(StoreDamagedException.class);
+    assertThat(List.of(store(), directory.store(0))).noneMatch(Store::hasCompleteIndexes);
+    Audit.check(directory, PARTITION);
+  }
+
   /** So many deletes create the stops of their sections. */
   @Test
   void findsNoDamageAfterManyDeletes() {
     for (int i = 0; i < 300; i++) put(i, "a");
     for (int i = 0; i < 300; i++) put(key(i), Cart.deleted(i, 3), Durability.OS).await();
-    assertThat(directory.writer().get(new byte[] {0, 0, 0, PARTITION, 'w'})).isPresent();
+    assertThat(directory.writer().get(new byte[] {127, -1, -1, -1, 'W'})).isPresent();
     ScrubResult scrub = store().scrub(Optional.empty(), 9_999);
     assertThat(scrub.repaired() + scrub.removed().size()).isZero();
     Audit.check(directory, PARTITION);
@@ -239,7 +309,7 @@ class PartitionIndexesTest {
   }
 
   private Path series() {
-    return data.resolve("index-series");
+    return data.resolve("term-series");
   }
 
   private Store store() {

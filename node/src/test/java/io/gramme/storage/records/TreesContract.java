@@ -128,7 +128,7 @@ abstract class TreesContract {
     private void goBack(Action action) {
       if (engine() == EngineChoice.MEMORY) return;
       directory.close();
-      DurableFile series = new DurableFile(data.resolve("index-series"));
+      DurableFile series = new DurableFile(data.resolve("term-series"));
       try {
         String text = series.text();
         directory = open(EngineWithoutTerms::new);

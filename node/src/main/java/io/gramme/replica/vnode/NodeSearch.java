@@ -1,0 +1,156 @@
+package io.gramme.replica.vnode;
+
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.Partitions;
+import io.gramme.platform.stats.Metric;
+import io.gramme.replica.vnode.QueryProtocol.SearchPartitions;
+import io.gramme.replica.vnode.QueryProtocol.Target;
+import io.gramme.replica.vnode.QueryProtocol.TermSearch;
+import io.gramme.replica.vnode.QueryProtocol.TermsOfNode;
+import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import io.gramme.replica.vnode.VnodeProtocol.Refused;
+import io.gramme.replica.vnode.VnodeProtocol.Reply;
+import io.gramme.storage.engine.StorageClosedException;
+import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.records.NodeTerms;
+import io.gramme.storage.records.Store;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves all targets of a search with one scan of the node's terms, outside the vnodes. These
+ * continue meanwhile, and can delete entries: in a cleanup behind a new fence, or after damage. A
+ * target therefore counts only if it passes all checks before and after the scan.
+ *
+ * <p>An instance runs once, on a thread that may wait for the disk.
+ */
+public final class NodeSearch {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeSearch.class);
+
+  /**
+   * @param losses the count of {@link VerifiedReplicas#lossCount} before the first check
+   */
+  private record Admitted(Target target, Store store, int losses) {}
+
+  private final SearchPartitions search;
+  private final ThisNode node;
+  private final CommandGuard guard;
+  private final VerifiedReplicas verified;
+  private final List<Admitted> admitted = new ArrayList<>();
+  private final List<Reply> replies = new ArrayList<>();
+
+  private NodeSearch(SearchPartitions search, CommandGuard guard, VerifiedReplicas verified) {
+    this.search = search;
+    this.node = guard.node();
+    this.guard = guard;
+    this.verified = verified;
+  }
+
+  /**
+   * Selects the targets for the scan.
+   *
+   * @param stores returns the store of a partition
+   */
+  public static NodeSearch begin(
+      SearchPartitions search,
+      IntFunction<Store> stores,
+      CommandGuard guard,
+      VerifiedReplicas verified) {
+    NodeSearch begun = new NodeSearch(search, guard, verified);
+    boolean isLate = guard.node().isPast(search.deadlineMillis());
+    if (isLate) guard.node().stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
+    for (Target target : search.targets()) {
+      int partition = target.partition();
+      if (isLate) begun.refuse(target, Reason.DEADLINE_PASSED);
+      else if (partition < 0 || partition >= Partitions.MAX_COUNT)
+        begun.refuse(target, Reason.NO_SUCH_PARTITION);
+      else
+        begun.admit(new Admitted(target, stores.apply(partition), verified.lossCount(partition)));
+    }
+    return begun;
+  }
+
+  private void admit(Admitted it) {
+    if (passes(it)) admitted.add(it);
+  }
+
+  /** Scans, and returns the responses to all targets. */
+  public List<Reply> finish() {
+    try {
+      if (!admitted.isEmpty()) scan();
+    } catch (StoreDamagedException e) {
+      LOG.error(
+          "A secondary index is damaged: {}. The node builds its indexes again", e.getMessage());
+      refuseAll(Reason.RECORD_DAMAGED);
+    } catch (StorageFailedException | StorageClosedException e) {
+      LOG.warn("Read of a secondary index failed: {}", e.getMessage());
+      refuseAll(Reason.STORE_FAILED);
+    }
+    return replies;
+  }
+
+  private void scan() {
+    BitSet asked = new BitSet();
+    for (Admitted it : admitted) asked.set(it.target().partition());
+    TermSearch limits =
+        search.isShared() ? search.search() : search.search().times(admitted.size());
+    NodeTerms terms = admitted.get(0).store().terms();
+    IndexPageReader.Terms found =
+        IndexPageReader.readTerms(terms, asked::get, limits.scan(), node.nowMillis());
+    if (limits.isAdvancedBy(found.page())) respond(found);
+    else refuseAll(Reason.ANSWER_TOO_LARGE);
+  }
+
+  private void respond(IndexPageReader.Terms found) {
+    List<TermsOfNode.Part> parts = new ArrayList<>(admitted.size());
+    for (Admitted it : admitted) {
+      List<TermEntry> entries =
+          found.byPartition().getOrDefault(it.target().partition(), List.of());
+      if (passes(it)) parts.add(new TermsOfNode.Part(it.target().request(), entries));
+    }
+    if (parts.isEmpty()) return;
+    // At the end, no receiver reads the position.
+    TermEntry last = found.page().isEnd() ? TermEntry.START : found.page().last();
+    var all = new TermsOfNode(node.id(), parts, last, found.page().isEnd());
+    if (search.isShared()) replies.add(all);
+    else replies.addAll(all.split());
+  }
+
+  /** Whether a target counts now. Otherwise it receives its refusal. */
+  private boolean passes(Admitted it) {
+    Optional<Reason> refusal =
+        guard.refusalOfStamp(it.target().partition(), it.target().stamp()).or(() -> lack(it));
+    refusal.ifPresent(why -> refuse(it.target(), why));
+    return refusal.isEmpty();
+  }
+
+  /** A scrub revokes the entries before it records its loss, so they are checked first. */
+  private Optional<Reason> lack(Admitted it) {
+    boolean isComplete;
+    try {
+      isComplete = it.store().hasCompleteIndexes();
+    } catch (StorageFailedException | StorageClosedException e) {
+      return Optional.of(Reason.STORE_FAILED);
+    }
+    int partition = it.target().partition();
+    if (!verified.isVerified(partition) || verified.lossCount(partition) != it.losses())
+      return Optional.of(Reason.UNVERIFIED);
+    return isComplete ? Optional.empty() : Optional.of(Reason.INDEXES_INCOMPLETE);
+  }
+
+  private void refuseAll(Reason why) {
+    for (Admitted it : admitted) refuse(it.target(), why);
+  }
+
+  private void refuse(Target target, Reason why) {
+    node.stats().count(Metric.VNODE_REFUSALS);
+    replies.add(new Refused(target.request(), node.id(), why));
+  }
+}

@@ -1,0 +1,106 @@
+package io.gramme.storage.records;
+
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermRange;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.storage.commit.GroupCommit;
+import io.gramme.storage.engine.StoreDamagedException;
+import io.gramme.storage.entries.ChecksummedValue;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+
+/**
+ * The entries of the secondary indexes of all partitions of a node. They have one order, so that
+ * one scan serves a query. Each {@link Store} writes its own entries, and states whether they are
+ * complete. Thread-safe.
+ */
+public final class NodeTerms {
+
+  /** Receives the entries of an index. */
+  @FunctionalInterface
+  public interface Visitor {
+    /**
+     * Receives the next entry.
+     *
+     * @param expiresMillis as in {@link io.gramme.core.index.RecordTerms}
+     * @return whether to continue
+     */
+    boolean visit(TermEntry entry, int partition, long expiresMillis);
+  }
+
+  private final GroupCommit writer;
+  private final DamageReporter damage;
+  private final IndexSeries series;
+  private final AtomicLong damages = new AtomicLong();
+  private final TermPurge buildPurge;
+  private final TermPurge scrubPurge;
+
+  /**
+   * @param stores returns the store of a partition
+   */
+  public NodeTerms(
+      GroupCommit writer, DamageReporter damage, IndexSeries series, IntFunction<Store> stores) {
+    this.writer = writer;
+    this.damage = damage;
+    this.series = series;
+    buildPurge = new TermPurge(this, writer, stores, store -> !store.hasCompleteIndexes());
+    scrubPurge = new TermPurge(this, writer, stores, Store::hasCompleteIndexes);
+  }
+
+  /**
+   * Visits the entries of a range after a position, in order and with expired ones. Those of a
+   * partition are reliable only if {@link Store#hasCompleteIndexes} before and after the call.
+   * Throws like {@link Store#forEach}.
+   */
+  public void forEach(Bucket bucket, TermRange range, TermEntry after, Visitor visitor) {
+    TermEntry first = new TermEntry(range.from(), Blob.EMPTY);
+    TermEntry next = new TermEntry(after.term(), after.key().successor());
+    byte[] from = TermKey.firstOf(bucket, range.index(), first.compareTo(next) > 0 ? first : next);
+    byte[] to = TermKey.endOf(bucket, range.index(), range.to());
+    if (Arrays.compareUnsigned(from, to) >= 0) return;
+    int shared = TermKey.begin(bucket, range.index()).size();
+    try {
+      writer.scan(
+          from,
+          to,
+          (key, value) -> {
+            long expiresMillis = ChecksummedValue.readLong(key, value);
+            ByteReader rest = ByteReader.of(ByteBuffer.wrap(key, shared, key.length - shared));
+            return visitor.visit(TermKey.readEntry(rest), TermKey.partitionOf(key), expiresMillis);
+          });
+    } catch (StoreDamagedException e) {
+      onDamage(e);
+      throw e;
+    }
+  }
+
+  /** The partition of a damaged entry is unknown, so all of them need a build. */
+  void onDamage(StoreDamagedException found) {
+    damage.reportDamage(
+        new StoreDamagedException("a secondary index: " + found.getMessage(), found));
+    damages.incrementAndGet();
+  }
+
+  /** The number of failed batches and damaged entries. After each, any entry may be wrong. */
+  long faults() {
+    return writer.failures() + damages.get();
+  }
+
+  IndexSeries series() {
+    return series;
+  }
+
+  /** The purge of the partitions that need a build. */
+  TermPurge buildPurge() {
+    return buildPurge;
+  }
+
+  /** The purge of the other partitions. */
+  TermPurge scrubPurge() {
+    return scrubPurge;
+  }
+}
