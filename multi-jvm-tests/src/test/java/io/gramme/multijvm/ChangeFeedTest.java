@@ -28,11 +28,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * node, because reaping takes minutes and the retention a day.
  */
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("long")
 class ChangeFeedTest {
 
   @RegisterExtension static final Jvms JVMS = Jvms.fiveAndSpare("feed");
 
-  private static final boolean IS_LONG = "long".equals(System.getProperty("gramme.multijvm"));
   private static final int WRITTEN_ONCE = 300;
   private static final int CHANGES_PER_STEP = 5;
   private static final String CONSISTENT = "consistent";
@@ -48,7 +48,6 @@ class ChangeFeedTest {
 
   @Test
   @Order(1)
-  @Tag("long")
   void keyThatIsWrittenOnceCausesAtMostOneAndAHalfEvents() {
     FeedBucket bucket = FeedBucket.plain("once");
     bucket.setFeed(JVMS.clients(), true);
@@ -102,18 +101,18 @@ class ChangeFeedTest {
 
     change(this::split);
     changeAndCompare(this::heal);
-    if (IS_LONG)
-      for (Runnable fault : List.<Runnable>of(second::kill, JVMS.node(3)::pause)) {
-        change(fault);
-        replicated.forEach(orders -> orders.awaitMirrored(first));
-        changeAndCompare(JVMS::startAll);
-      }
+
+    for (Runnable fault : List.<Runnable>of(second::kill, JVMS.node(3)::pause)) {
+      change(fault);
+      replicated.forEach(orders -> orders.awaitMirrored(first));
+      changeAndCompare(JVMS::startAll);
+    }
 
     change(JVMS.node(4)::kill);
     replicated.forEach(orders -> orders.awaitMirrored(first));
     assertThat(ofOneReplica.gaps()).isEmpty();
     changeAndCompare(() -> startWithWipedDisk(JVMS.node(4)));
-    if (IS_LONG) changeAndCompare(() -> join(JVMS.node(6)));
+    changeAndCompare(() -> join(JVMS.node(6)));
 
     assertThat(ofOneReplica.gaps()).as("responses with 410 for n_val 1").hasSize(1);
     for (FollowedOrders orders : replicated) {
@@ -188,7 +187,6 @@ class ChangeFeedTest {
 
   @Test
   @Order(3)
-  @Tag("long")
   void lateConsumerReceivesReapedDeleteAndExpiry() {
     FeedBucket bucket = FeedBucket.plain("reaped");
     Replicas replicas = new Replicas(JVMS.all());
@@ -229,7 +227,6 @@ class ChangeFeedTest {
 
   @Test
   @Order(4)
-  @Tag("long")
   void lateConsumerReceives410AfterRetentionAndBeginsAgain() {
     FeedBucket bucket = FeedBucket.plain("trimmed");
     ObjectPath path = bucket.key("order").with("w", "all");

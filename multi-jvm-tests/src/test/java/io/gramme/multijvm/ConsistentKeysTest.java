@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -41,7 +42,7 @@ class ConsistentKeysTest {
   private static final boolean IS_LONG = "long".equals(System.getProperty("gramme.multijvm"));
   private static final int NAMES = IS_LONG ? 1_000 : 50;
   private static final int PHASES = 5;
-  private static final int ADDITIONS_PER_PHASE = IS_LONG ? 100 : 10;
+  private static final int ADDITIONS_PER_PHASE = 100;
 
   private final ConditionalClient first = new ConditionalClient(JVMS.node(1).client());
 
@@ -122,8 +123,10 @@ class ConsistentKeysTest {
     assertThat(revision(untilDecided(() -> first.create(lock, "bob")))).isGreaterThan(before);
   }
 
+  /** {@link SoakTest} has the same faults. */
   @Test
   @Order(4)
+  @Tag("long")
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void countLosesNoAdditionDuringKillsSplitWipedDiskAndReplacement() {
     ObjectPath path = path("count");
@@ -144,7 +147,7 @@ class ConsistentKeysTest {
       three.kill();
       additions.assertCountedAt(one.client(), PHASES * ADDITIONS_PER_PHASE * Additions.CLIENTS);
     }
-    if (IS_LONG) assertSecondReleaseRefusesDirectoryOf(three);
+    assertSecondReleaseRefusesDirectoryOf(three);
   }
 
   private static void killAndStartAll(NodeProcess node) {

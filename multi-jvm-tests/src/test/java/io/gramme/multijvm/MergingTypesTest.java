@@ -14,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -90,7 +91,9 @@ class MergingTypesTest {
     awaitValue(cart, List.of("eggs"));
   }
 
+  /** {@link SoakTest} has the same fault. */
   @Test
+  @Tag("long")
   void countsIncrementsOnceWhileNodeIsKilled() throws Exception {
     String visits = "/types/counters/buckets/pages/datatypes/home";
     AtomicInteger sent = new AtomicInteger();
