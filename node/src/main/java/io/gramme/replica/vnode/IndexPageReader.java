@@ -13,9 +13,7 @@ import io.gramme.replica.vnode.VnodeProtocol.ListNames;
 import io.gramme.storage.records.NodeTerms;
 import io.gramme.storage.records.Store;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
@@ -27,8 +25,8 @@ final class IndexPageReader {
   /** The maximum size of the entries and values that are read, except for the last: 4 MiB. */
   private static final long MAX_SCANNED_BYTES = 4 << 20;
 
-  /** A page, and the same entries by their partitions. */
-  record Terms(IndexPage page, Map<Integer, List<TermEntry>> byPartition) {}
+  /** A page, and the partition of each of its entries. */
+  record Terms(IndexPage page, List<Integer> partitions) {}
 
   private final IndexScan scan;
   private final long nowMillis;
@@ -63,20 +61,18 @@ final class IndexPageReader {
    */
   static Terms readTerms(NodeTerms terms, IntPredicate isAsked, IndexScan scan, long nowMillis) {
     IndexPageReader reader = new IndexPageReader(scan, nowMillis);
-    Map<Integer, List<TermEntry>> byPartition = new HashMap<>();
+    List<Integer> partitions = new ArrayList<>();
     terms.forEach(
         scan.bucket(),
         scan.range(),
         scan.after(),
         (entry, partition, expiresMillis) -> {
           boolean exists = expiresMillis == RecordTerms.NEVER || expiresMillis > nowMillis;
-          int before = reader.entries.size();
           if (!reader.add(entry, exists && isAsked.test(partition), 0)) return false;
-          if (reader.entries.size() > before)
-            byPartition.computeIfAbsent(partition, first -> new ArrayList<>()).add(entry);
+          if (reader.entries.size() > partitions.size()) partitions.add(partition);
           return true;
         });
-    return new Terms(reader.page(), byPartition);
+    return new Terms(reader.page(), partitions);
   }
 
   private IndexPage page() {

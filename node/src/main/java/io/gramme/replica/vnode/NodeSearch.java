@@ -16,9 +16,13 @@ import io.gramme.storage.files.StorageFailedException;
 import io.gramme.storage.records.NodeTerms;
 import io.gramme.storage.records.Store;
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +30,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Serves all targets of a search with one scan of the node's terms, outside the vnodes. These
  * continue meanwhile, and can delete entries: in a cleanup behind a new fence, or after damage. A
- * target therefore counts only if it passes all checks before and after the scan.
+ * target therefore counts only if it passes all checks before and after the scan. Targets with one
+ * request number count only together.
  *
  * <p>An instance runs once, on a thread that may wait for the disk.
  */
@@ -44,6 +49,7 @@ public final class NodeSearch {
   private final CommandGuard guard;
   private final VerifiedReplicas verified;
   private final List<Admitted> admitted = new ArrayList<>();
+  private final Set<Long> refused = new HashSet<>();
   private final List<Reply> replies = new ArrayList<>();
 
   private NodeSearch(SearchPartitions search, CommandGuard guard, VerifiedReplicas verified) {
@@ -97,24 +103,28 @@ public final class NodeSearch {
   }
 
   private void scan() {
-    BitSet asked = new BitSet();
-    for (Admitted it : admitted) asked.set(it.target().partition());
+    Map<Integer, Target> asked = new HashMap<>(2 * admitted.size());
+    for (Admitted it : admitted) asked.put(it.target().partition(), it.target());
     TermSearch limits =
         search.isShared() ? search.search() : search.search().times(admitted.size());
     NodeTerms terms = admitted.get(0).store().terms();
     IndexPageReader.Terms found =
-        IndexPageReader.readTerms(terms, asked::get, limits.scan(), node.nowMillis());
-    if (limits.isAdvancedBy(found.page())) respond(found);
+        IndexPageReader.readTerms(terms, asked::containsKey, limits.scan(), node.nowMillis());
+    if (limits.isAdvancedBy(found.page())) respond(found, asked);
     else refuseAll(Reason.ANSWER_TOO_LARGE);
   }
 
-  private void respond(IndexPageReader.Terms found) {
-    List<TermsOfNode.Part> parts = new ArrayList<>(admitted.size());
-    for (Admitted it : admitted) {
-      List<TermEntry> entries =
-          found.byPartition().getOrDefault(it.target().partition(), List.of());
-      if (passes(it)) parts.add(new TermsOfNode.Part(it.target().request(), entries));
+  private void respond(IndexPageReader.Terms found, Map<Integer, Target> asked) {
+    Map<Long, List<TermEntry>> entries = new LinkedHashMap<>();
+    for (Admitted it : admitted)
+      if (passes(it)) entries.computeIfAbsent(it.target().request(), first -> new ArrayList<>());
+    entries.keySet().removeAll(refused);
+    for (int i = 0; i < found.partitions().size(); i++) {
+      long request = asked.get(found.partitions().get(i)).request();
+      if (entries.containsKey(request)) entries.get(request).add(found.page().entries().get(i));
     }
+    List<TermsOfNode.Part> parts = new ArrayList<>();
+    entries.forEach((request, own) -> parts.add(new TermsOfNode.Part(request, own)));
     if (parts.isEmpty()) return;
     // At the end, no receiver reads the position.
     TermEntry last = found.page().isEnd() ? TermEntry.START : found.page().last();
@@ -150,6 +160,7 @@ public final class NodeSearch {
   }
 
   private void refuse(Target target, Reason why) {
+    if (!refused.add(target.request())) return;
     node.stats().count(Metric.VNODE_REFUSALS);
     replies.add(new Refused(target.request(), node.id(), why));
   }

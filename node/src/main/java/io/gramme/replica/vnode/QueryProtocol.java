@@ -66,7 +66,10 @@ public interface QueryProtocol {
     }
   }
 
-  /** One partition of a search, with the number of its response and the sender's ring stamp. */
+  /**
+   * One partition of a search, with the number of its response and the sender's ring stamp. In a
+   * shared search, several targets can have one number, and thus one response.
+   */
   record Target(long request, int partition, long stamp) {}
 
   /**
@@ -145,7 +148,7 @@ public interface QueryProtocol {
   record TermsOfNode(NodeId from, List<Part> parts, TermEntry last, boolean isEnd)
       implements Reply {
 
-    /** The entries of one target. */
+    /** The entries of all targets with one request number. */
     public record Part(long request, List<TermEntry> entries) {}
 
     public TermsOfNode {
@@ -158,7 +161,7 @@ public interface QueryProtocol {
       return parts.get(0).request();
     }
 
-    /** The response to each target. */
+    /** The response to each request number. */
     public List<TermsFound> split() {
       return parts.stream()
           .map(it -> new TermsFound(it.request(), from, new IndexPage(it.entries(), last, isEnd)))

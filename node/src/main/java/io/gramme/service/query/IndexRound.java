@@ -102,6 +102,7 @@ public final class IndexRound {
   public List<QueryEffect> onReplies(List<Reply> replies, long nowMillis) {
     if (isFinished) return List.of();
     for (Reply reply : replies) merge.onReply(reply, nowMillis);
+    if (merge.hasDividedGroup()) merge = merge.withoutGroups(request, plan);
     return advance(nowMillis);
   }
 
@@ -172,9 +173,7 @@ public final class IndexRound {
           Math.min(REPLICA_TIMEOUTS_PER_READ * replicaTimeoutMillis, deadlineMillis - nowMillis);
       effects.add(
           new QueryEffect.Read(
-              number,
-              plan.read(key, candidate.partition(), candidate.toRead()),
-              Duration.ofMillis(timeoutMillis)));
+              number, plan.read(key, candidate.toRead()), Duration.ofMillis(timeoutMillis)));
     }
   }
 

@@ -18,8 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Selects the replicas of one partition, and merges their entries up to the position that a quorum
- * has reached.
+ * Selects the replicas of one partition, or of a group of partitions that have the same ones, and
+ * merges their entries up to the position that a quorum has reached.
  *
  * <p>A replica is asked only when it has nothing beyond that position, and always from there. Its
  * response therefore covers everything from the position to its reach, also if it arrives late.
@@ -31,9 +31,9 @@ final class PartitionMerge {
    *
    * @param toRead the replicas that were compared, if some of them lack the entry; else none
    */
-  record Candidate(TermEntry entry, int partition, List<NodeId> toRead) {}
+  record Candidate(TermEntry entry, List<NodeId> toRead) {}
 
-  private final int partition;
+  private final List<Integer> partitions;
   private final Replicas replicas;
   private final boolean asksAll;
   private final NodeStandings nodes;
@@ -45,8 +45,12 @@ final class PartitionMerge {
    * @param asksAll whether all prompt replicas must reach a position, beyond the quorum
    */
   PartitionMerge(
-      int partition, Replicas replicas, boolean asksAll, NodeStandings nodes, TermEntry after) {
-    this.partition = partition;
+      List<Integer> partitions,
+      Replicas replicas,
+      boolean asksAll,
+      NodeStandings nodes,
+      TermEntry after) {
+    this.partitions = partitions;
     this.replicas = replicas;
     this.asksAll = asksAll;
     this.nodes = nodes;
@@ -55,8 +59,12 @@ final class PartitionMerge {
     merged = Reach.at(after);
   }
 
-  int partition() {
-    return partition;
+  List<Integer> partitions() {
+    return partitions;
+  }
+
+  int firstPartition() {
+    return partitions.get(0);
   }
 
   long stamp() {
@@ -187,7 +195,7 @@ final class PartitionMerge {
     boolean areEqual = true;
     for (int i = 1; i < entries.size(); i++) areEqual &= first.equals(entries.get(i));
     if (areEqual) {
-      for (TermEntry entry : first) candidates.add(new Candidate(entry, partition, List.of()));
+      for (TermEntry entry : first) candidates.add(new Candidate(entry, List.of()));
       return;
     }
     SortedMap<TermEntry, Integer> copies = new TreeMap<>();
@@ -195,7 +203,6 @@ final class PartitionMerge {
       for (TermEntry entry : own) copies.merge(entry, 1, Integer::sum);
     copies.forEach(
         (entry, count) ->
-            candidates.add(
-                new Candidate(entry, partition, count == compared.size() ? List.of() : compared)));
+            candidates.add(new Candidate(entry, count == compared.size() ? List.of() : compared)));
   }
 }

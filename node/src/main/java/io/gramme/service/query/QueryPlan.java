@@ -104,7 +104,8 @@ public record QueryPlan(
    * The read of a key from all replicas whose entries were compared. An ordinary read could end
    * with other replicas, and would count an outdated value of an unverified one.
    */
-  ReadPlan read(Key key, int partition, List<NodeId> compared) {
+  ReadPlan read(Key key, List<NodeId> compared) {
+    int partition = ring.partitionOf(key);
     return new ReadPlan(
         key,
         partition,

@@ -9,6 +9,7 @@ import io.gramme.replica.vnode.VnodeProtocol.Refused;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import io.gramme.service.query.PartitionMerge.Candidate;
 import io.gramme.service.query.Queries.PageRequest;
+import io.gramme.service.query.QueryPlan.Replicas;
 import io.gramme.service.query.Source.Request;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,6 +31,7 @@ import java.util.function.LongSupplier;
  *
  * <p>A shared scan ends at one position for all its partitions. Further entries are requested only
  * when the merge has reached that position, so that these partitions share the next scan too.
+ * Partitions with the same replicas then form a group, which this class treats as one partition.
  */
 final class RingMerge {
 
@@ -49,7 +51,7 @@ final class RingMerge {
   private static final int LONG_TERMS_PER_SHARED_SCAN = 4;
 
   private static final Comparator<PartitionMerge> BY_POSITION =
-      Comparator.comparing(PartitionMerge::merged).thenComparingInt(PartitionMerge::partition);
+      Comparator.comparing(PartitionMerge::merged).thenComparingInt(PartitionMerge::firstPartition);
 
   /** The requests that share a frame have the same node and position. */
   record Frame(NodeId node, TermEntry after) {
@@ -80,21 +82,54 @@ final class RingMerge {
 
   private final Map<Long, Asked> asked = new HashMap<>();
   private final Shortage shortage = new Shortage();
+  private TermEntry taken;
+  private boolean hasDividedGroup;
   private int awaited;
   private int awaitedTerms;
   private int sources;
   private long heldBytes;
 
   RingMerge(PageRequest request, QueryPlan plan, NodeStandings nodes, TermEntry start) {
+    this(request, plan, nodes, start, plan.sharesScans(request.query()));
+  }
+
+  private RingMerge(
+      PageRequest request,
+      QueryPlan plan,
+      NodeStandings nodes,
+      TermEntry start,
+      boolean hasGroups) {
     this.start = start;
     this.nodes = nodes;
     sharesScans = plan.sharesScans(request.query());
+    taken = start;
+    Map<Replicas, List<Integer>> groups = new LinkedHashMap<>();
     for (int partition = 0; partition < plan.ring().partitions(); partition++) {
-      QueryPlan.Replicas replicas = plan.replicas(partition, request.r());
+      Replicas replicas = plan.replicas(partition, request.r());
       sources += replicas.primaries().size();
-      empty.add(new PartitionMerge(partition, replicas, plan.asksAll(), nodes, start));
+      groups.computeIfAbsent(replicas, first -> new ArrayList<>()).add(partition);
     }
+    groups.forEach(
+        (replicas, group) -> {
+          List<List<Integer>> parts =
+              hasGroups ? List.of(group) : group.stream().map(List::of).toList();
+          for (List<Integer> part : parts)
+            empty.add(new PartitionMerge(part, replicas, plan.asksAll(), nodes, start));
+        });
     changed.addAll(empty);
+  }
+
+  /**
+   * Whether a response applies only to some partitions of a group, so that each needs its own
+   * quorum. That is a refusal, or the response of a node that has just gone back to version 0.2.
+   */
+  boolean hasDividedGroup() {
+    return hasDividedGroup;
+  }
+
+  /** A new merge of single partitions, which continues after the last candidate of this one. */
+  RingMerge withoutGroups(PageRequest request, QueryPlan plan) {
+    return new RingMerge(request, plan, nodes, taken, false);
   }
 
   /** The number of replicas that may each have a response in memory. */
@@ -129,14 +164,21 @@ final class RingMerge {
   Shortage shortageAtDeadline() {
     Shortage all = new Shortage();
     for (PartitionMerge partition : empty)
-      if (partition.waitsForOverdue()) all.add(partition.partition(), partition.obstacles());
+      if (partition.waitsForOverdue()) all.add(partition.partitions(), partition.obstacles());
     return all;
   }
 
   /** Ignores a repeated response, and one to an earlier merge. */
   void onReply(Reply reply, long nowMillis) {
-    if (!(reply instanceof TermsOfNode shared)) onReply(reply, 1, nowMillis);
-    else for (TermsFound part : shared.split()) onReply(part, shared.parts().size(), nowMillis);
+    if (reply instanceof TermsOfNode shared)
+      for (TermsFound part : shared.split()) onReply(part, shared.parts().size(), nowMillis);
+    else if (isForGroup(reply)) hasDividedGroup = true;
+    else onReply(reply, 1, nowMillis);
+  }
+
+  private boolean isForGroup(Reply reply) {
+    Asked it = asked.get(reply.request());
+    return it != null && it.partition().partitions().size() > 1;
   }
 
   private void onReply(Reply reply, int sharers, long nowMillis) {
@@ -174,7 +216,7 @@ final class RingMerge {
   private void update(PartitionMerge partition) {
     if (!empty.remove(partition)) return;
     changed.remove(partition);
-    shortage.remove(partition.partition());
+    shortage.remove(partition.partitions());
     place(partition);
   }
 
@@ -197,6 +239,7 @@ final class RingMerge {
   Candidate takeCandidate() {
     PartitionMerge partition = ready.remove();
     Candidate first = partition.takeCandidate();
+    taken = first.entry();
     place(partition);
     return first;
   }
@@ -212,7 +255,7 @@ final class RingMerge {
       int room = maxRequests(partition) - awaited - next.size();
       if (room <= 0 && shortage.isEmpty()) break;
       Optional<List<Source>> selected = partition.select();
-      if (selected.isEmpty()) shortage.add(partition.partition(), partition.obstacles());
+      if (selected.isEmpty()) shortage.add(partition.partitions(), partition.obstacles());
       else if (shortage.isEmpty()) {
         for (Source source : selected.get().subList(0, Math.min(room, selected.get().size())))
           next.add(new Selected(partition, source));
@@ -240,7 +283,8 @@ final class RingMerge {
       List<Target> targets = frames.computeIfAbsent(frame, first -> new ArrayList<>());
       int ofSharedScan = targets.isEmpty() ? LONG_TERMS_PER_SHARED_SCAN : 0;
       int longTerms = sharesScans ? ofSharedScan : 1;
-      targets.add(new Target(request, partition.partition(), partition.stamp()));
+      for (int each : partition.partitions())
+        targets.add(new Target(request, each, partition.stamp()));
       asked.put(request, new Asked(partition, it.source(), nowMillis, longTerms));
       it.source().onAsked();
       awaited++;

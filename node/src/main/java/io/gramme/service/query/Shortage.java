@@ -19,12 +19,12 @@ final class Shortage {
 
   private final Map<Integer, Map<NodeId, Obstacle>> partitions = new TreeMap<>();
 
-  void add(int partition, Map<NodeId, Obstacle> obstacles) {
-    partitions.put(partition, obstacles);
+  void add(List<Integer> group, Map<NodeId, Obstacle> obstacles) {
+    for (int partition : group) partitions.put(partition, obstacles);
   }
 
-  void remove(int partition) {
-    partitions.remove(partition);
+  void remove(List<Integer> group) {
+    if (!partitions.isEmpty()) group.forEach(partitions::remove);
   }
 
   boolean isEmpty() {

@@ -50,6 +50,7 @@ class NodeSearchTest {
   private final VerifiedReplicas verified = VerifiedReplicas.allVerified();
   @AutoClose private DataDirectory directory;
   private long nowMillis;
+  private long secondRequest = 1;
 
   @BeforeEach
   void fill(@TempDir Path root) {
@@ -72,6 +73,16 @@ class NodeSearchTest {
                 List.of(new Part(0, entries(0, 3)), new Part(1, entries(1))),
                 entry(3),
                 false));
+  }
+
+  @Test
+  void countsTargetsOfOneRequestOnlyTogether() {
+    secondRequest = 0;
+    assertThat(begin(3, true).finish())
+        .containsExactly(
+            new TermsOfNode(ANN, List.of(new Part(0, entries(0, 1, 3))), entry(3), false));
+    verified.markUnverified(1);
+    assertThat(begin(3, true).finish()).containsExactly(new Refused(0, ANN, Reason.UNVERIFIED));
   }
 
   @Test
@@ -148,10 +159,10 @@ class NodeSearchTest {
         search(RED, limit, isShared), directory::store, new CommandGuard(node, fences), verified);
   }
 
-  private static SearchPartitions search(TermRange range, int limit, boolean isShared) {
+  private SearchPartitions search(TermRange range, int limit, boolean isShared) {
     return new SearchPartitions(
         new TermSearch(new Query(Bucket.of("carts"), range), TermEntry.START, limit, 1_000),
-        List.of(new Target(0, 0, STAMP), new Target(1, 1, STAMP)),
+        List.of(new Target(0, 0, STAMP), new Target(secondRequest, 1, STAMP)),
         isShared,
         60_000,
         TestInbox.<Reply>create().getRef());

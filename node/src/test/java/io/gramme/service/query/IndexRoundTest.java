@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -87,6 +88,29 @@ class IndexRoundTest {
     for (int i = 0; i < 4_000; i++) ring.store("k" + i, tagged(1, "t"), ring.primaries("k" + i));
     assertThat(keys(page(10_000))).hasSize(4_000);
     assertThat(ring.effects(Search.class).size()).isBetween(6, 15);
+  }
+
+  @Test
+  void continuesWithSinglePartitionsWhenEachNodeLosesAnotherOneOfGroup() {
+    ring.ring = QueriedRing.settled(3, 64);
+    List<Integer> group = ring.ring.partitionsOf(ANN);
+    List<String> all = IntStream.range(1_000, 2_500).mapToObj(i -> "k" + i).toList();
+    for (String key : all) ring.store(key, tagged(1, "t"), THREE);
+    ring.beforeEffect =
+        effect -> {
+          if (effect instanceof Search it && !it.search().after().equals(TermEntry.START))
+            for (int i = 0; i < 3; i++) ring.lostPartitions.put(THREE.get(i), Set.of(group.get(i)));
+        };
+    assertThat(keys(page(10_000))).isEqualTo(all);
+    assertThat(ring.lostPartitions).isNotEmpty();
+  }
+
+  @Test
+  void findsAllKeysWhenOnlyReplicaHasJustGoneBack() {
+    ring.properties = ring.properties.with(Map.of("n_val", 1));
+    for (int i = 0; i < 60; i++) ring.store("k" + i, tagged(1, "t"), ring.primaries("k" + i));
+    ring.wentBack.add(BOB);
+    assertThat(keys(page(1_000))).hasSize(60);
   }
 
   @Test

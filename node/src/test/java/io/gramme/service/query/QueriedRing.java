@@ -95,6 +95,11 @@ final class QueriedRing implements QueryEffect.Shell {
   final Set<NodeId> paused = new HashSet<>();
   final Set<NodeId> slow = new HashSet<>();
   final Set<NodeId> unverified = new HashSet<>();
+  final Map<NodeId, Set<Integer>> lostPartitions = new HashMap<>();
+
+  /** These nodes respond to each target by itself, although the plan has shared scans. */
+  final Set<NodeId> wentBack = new HashSet<>();
+
   final List<QueryEffect> effects = new ArrayList<>();
   Ring ring;
   BucketProperties properties = BucketProperties.NEW_TYPE;
@@ -300,6 +305,15 @@ final class QueriedRing implements QueryEffect.Shell {
     search.targets().forEach(it -> open.adopt(it.partition(), 0));
     var guard = new CommandGuard(TestNodes.of(node, () -> nowMillis, 0, stats), open);
     var verified = isVerified ? VerifiedReplicas.allVerified() : VerifiedReplicas.noneVerified();
+    lostPartitions.getOrDefault(node, Set.of()).forEach(verified::markUnverified);
+    if (search.isShared() && wentBack.contains(node))
+      return search.targets().stream()
+          .map(
+              it ->
+                  new SearchPartitions(
+                      search.search(), List.of(it), false, search.deadlineMillis(), UNUSED))
+          .<Reply>flatMap(single -> replies(node, single).stream())
+          .toList();
     return NodeSearch.begin(search, partition -> store(node, partition), guard, verified).finish();
   }
 
