@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ClusterSimulationTest {
 
   private static final MixedHistories HISTORIES = MixedHistories.DEFAULT;
-  private static final int SEEDS = Integer.getInteger("gramme.simulation.seeds", 48);
+  private static final int SEEDS = Integer.getInteger("gramme.simulation.seeds", 70);
   private static final int MAX_SEARCH = 1_000;
 
   /** Where the search for a fault begins. It only saves time. */
