@@ -15,12 +15,11 @@
     <!-- By default, a class has the whole machine for its nodes. -->
     <test.processes>1</test.processes>
     <!-- These classes run two at a time, after the others, because their nodes often wait for timers. Such a class has its own
-         nodes and folders, and asserts no response time. -->
+         nodes and folders, and asserts no response time. One whose clients or nodes keep two cores busy is quicker alone. -->
     <test.paired>
-      BackupTest, ChangeFeedTest, ClosedRingTest, ConsistentKeysTest, ContractTest, DistributionTest, ElasticityTest,
-      ForegroundNodeTest, LauncherTest, LongSimulationTest, MovedNodesTest, PreparedStartTest, RandomRequestsTest,
-      ReadmeTest, RiakJavaClientTest, RingChangesSuite, SecurityTest, SettingsTest, ShortTimersSuite, SoakTest,
-      StatusUnderFaultsTest, ThreeNodesSuite, UpgradeTest
+      BackupTest, ClosedRingTest, ConsistentKeysTest, ContractTest, DistributionTest, ForegroundNodeTest, LauncherTest,
+      LongSimulationTest, MovedNodesTest, PreparedStartTest, RandomRequestsTest, ReadmeTest, SettingsTest, ShortTimersSuite,
+      ThreeNodesSuite
     </test.paired>
     <!-- These classes share a ring with others, and run as a part of their suite. -->
     <test.in-suites>
