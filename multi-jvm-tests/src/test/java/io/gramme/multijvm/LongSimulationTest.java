@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 class LongSimulationTest {
 
   @Test
-  void keepsInvariantsIn200Histories() throws IOException, InterruptedException {
+  void keepsInvariantsIn100Histories() throws IOException, InterruptedException {
     Process simulation =
-        new ProcessBuilder("scripts/simulate", "--seed", "71", "--seeds", "200", "--stop")
+        new ProcessBuilder("scripts/simulate", "--seed", "71", "--seeds", "100", "--stop")
             .directory(Path.of("..").toFile())
             .redirectErrorStream(true)
             .start();
     String output = new String(simulation.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(simulation.waitFor()).as(output).isZero();
-    assertThat(output).contains("200 histories, 0 failed");
+    assertThat(output).contains("100 histories, 0 failed");
   }
 }

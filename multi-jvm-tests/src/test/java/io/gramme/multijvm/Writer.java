@@ -12,8 +12,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Writer implements AutoCloseable {
 
-  /** The pause after a node did not respond. */
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  /** The interval between two writes, which leaves the processors to the nodes. */
+  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final String name;
   private final List<StoreClient> nodes;
@@ -65,8 +65,8 @@ final class Writer implements AutoCloseable {
         if (response.isAcknowledged()) history.acknowledged(path, "v" + number);
       } catch (UncheckedIOException e) {
         // The write was not acknowledged, so it may be missing.
-        LockSupport.parkNanos(PAUSE_NANOS);
       }
+      LockSupport.parkNanos(INTERVAL_NANOS);
     }
   }
 
