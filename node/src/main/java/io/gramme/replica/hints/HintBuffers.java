@@ -58,6 +58,9 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   /** The interval of {@link TickDue}. */
   public static final Duration TICK = Duration.ofMillis(500);
 
+  /** One commit adds at most this number of members. */
+  static final int MAX_UNKNOWN_TARGETS = 256;
+
   /** The commands from this node. Peers send {@link HintProtocol.Command}. */
   public sealed interface Command {}
 
@@ -240,16 +243,19 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
   private Optional<Reason> refusal(NodeId target, int partition) {
     if (ring.isEmpty() || !uncounted.isEmpty()) return Optional.of(Reason.OVERLOADED);
     boolean isInRing = partition >= 0 && partition < ring.get().partitions();
-    return isInRing && isKnown(target, partition, ring.get())
-        ? Optional.empty()
-        : Optional.of(Reason.NO_SUCH_PARTITION);
+    if (!isInRing) return Optional.of(Reason.NO_SUCH_PARTITION);
+    return hasRoomFor(target, ring.get()) ? Optional.empty() : Optional.of(Reason.HINTS_FULL);
   }
 
-  /** A node that was removed by force has its slot in the quorums until the partition settles. */
-  private boolean isKnown(NodeId target, int partition, Ring known) {
+  /**
+   * This ring may lack the target: the coordinator has a later one, or the target was removed by
+   * force and keeps its slot until the partition settles. Each target has an actor, so their number
+   * has a limit.
+   */
+  private boolean hasRoomFor(NodeId target, Ring known) {
     return buffers.containsKey(target)
         || known.participants().contains(target)
-        || known.originList(partition).contains(target);
+        || buffers.size() < known.participants().size() + MAX_UNKNOWN_TARGETS;
   }
 
   private void refuse(long request, ActorRef<VnodeProtocol.Reply> replyTo, Reason reason) {

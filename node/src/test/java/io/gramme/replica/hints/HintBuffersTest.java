@@ -270,10 +270,24 @@ class HintBuffersTest {
   }
 
   @Test
-  void rejectsHintForUnknownNodeAndAfterDeadline() {
+  void storesHintsForLimitedNumberOfNodesThatItsRingLacks() {
     start(1 << 20);
-    storeHint(new NodeId("eve"), 1, "milk", soon());
-    assertThat(reply()).isEqualTo(new Refused(1, ANN, Reason.NO_SUCH_PARTITION));
+    int stored = 0;
+    VnodeProtocol.Reply reply;
+    do {
+      storeHint(new NodeId("new" + stored), 1, "milk", soon());
+      reply = reply();
+    } while (reply instanceof VnodeProtocol.Stored
+        && ++stored < 2 * HintBuffers.MAX_UNKNOWN_TARGETS);
+    assertThat(stored).isGreaterThanOrEqualTo(HintBuffers.MAX_UNKNOWN_TARGETS);
+    assertThat(reply).isEqualTo(new Refused(1, ANN, Reason.HINTS_FULL));
+    storeHint(BOB, 1, "milk", soon());
+    assertThat(reply()).isInstanceOf(VnodeProtocol.Stored.class);
+  }
+
+  @Test
+  void rejectsHintAfterDeadline() {
+    start(1 << 20);
     storeHint(BOB, 1, "milk", soon() - 3_600_000);
     assertThat(reply()).isEqualTo(new Refused(1, ANN, Reason.DEADLINE_PASSED));
   }
