@@ -1,10 +1,8 @@
 package io.gramme.simulation;
 
-import io.gramme.cluster.buckets.RaisedReplicas;
 import io.gramme.core.causality.Context;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Payload;
-import io.gramme.core.model.Value;
 import io.gramme.request.consensus.Condition;
 import io.gramme.request.consensus.ConsensusPlan;
 import io.gramme.request.consensus.Decision;
@@ -37,11 +35,12 @@ public record KeyValue(NodeProcess process) {
     } else if (isConsistent(key)) {
       decide(key, new KeyOperation.Read(), options.timeout(), it -> callback.accept(it.ofRead()));
     } else {
-      long sinceMillis = machine.wallMillis() - RaisedReplicas.FILL_MILLIS;
+
       ReadPlan plan =
           ((RequestPlanner.Plan<ReadPlan>) planner(key).read(key, options))
               .plan()
-              .waitingForAll(machine.catalog().mayHaveNewReplicas(key.bucket(), sinceMillis));
+              .waitingForAll(
+                  machine.catalog().mayHaveNewReplicas(key.bucket(), machine.wallMillis()));
       read(plan, options.timeout(), it -> callback.accept(it.asOf(machine.wallMillis())));
     }
   }
@@ -61,11 +60,9 @@ public record KeyValue(NodeProcess process) {
     if (!process.machine.isParticipant()) {
       process.enqueue(() -> callback.accept(new WriteOutcome.Refused(HAS_LEFT)));
     } else if (isConsistent(key)) {
-      Payload expiring =
-          payload instanceof Value it ? it.expiring(options.lifetime().expiry()) : payload;
       decide(
           key,
-          new KeyOperation.Write(Condition.NONE, expiring),
+          new KeyOperation.Write(Condition.NONE, planner(key).ofConsistentWrite(payload, options)),
           options.timeout(),
           it -> callback.accept(it.ofWrite()));
     } else {
@@ -82,14 +79,7 @@ public record KeyValue(NodeProcess process) {
   /** Submits an operation on a consistent key. */
   public void decide(
       Key key, KeyOperation operation, Duration timeout, Consumer<Decision> callback) {
-    Machine machine = process.machine;
-    var plan =
-        new ConsensusPlan(
-            key,
-            machine.ring().partitionOf(key),
-            machine.catalog().replicasOf(key.bucket()),
-            operation);
-    process.requests.submit(plan, timeout, callback);
+    process.requests.submit(ConsensusPlan.of(planner(key), key, operation), timeout, callback);
   }
 
   private boolean isConsistent(Key key) {

@@ -3,7 +3,6 @@ package io.gramme.simulation;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.FilledReplicas;
-import io.gramme.cluster.buckets.RaisedReplicas;
 import io.gramme.core.index.Query;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.Bucket;
@@ -102,7 +101,7 @@ public final class PagedQuery {
           if (reach.reachable().contains(node)) return Standing.REACHABLE;
           return reach.suspected().contains(node) ? Standing.SUSPECTED : Standing.UNREACHABLE;
         },
-        catalog.mayHaveNewReplicas(bucket, machine.wallMillis() - RaisedReplicas.FILL_MILLIS),
+        catalog.mayHaveNewReplicas(bucket, machine.wallMillis()),
         FilledReplicas.count(Scope.of(bucket), catalog, process.repair.sessions.raised()),
         hasSharedScans);
   }

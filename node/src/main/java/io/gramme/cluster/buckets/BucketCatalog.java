@@ -7,6 +7,7 @@ import io.gramme.core.causality.HybridTime;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * The properties that clients have set for buckets and bucket types. Nodes exchange entries, and
- * the later of two entries wins. Immutable and thread-safe.
+ * the latest value of each property wins. Immutable and thread-safe.
  */
 public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> {
 
@@ -75,19 +76,31 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
    * @param author the node that received the change; breaks ties
    * @param values the differences from the type or from the defaults. A reset leaves at most the
    *     mark of {@link ChangeFeeds}
+   * @param times empty if a version up to 0.2.0 has stored the entry; it then wins or loses as a
+   *     whole
    * @param bytes the memory that the values take, about
    */
-  public record Entry(HybridTime time, String author, Map<String, Object> values, int bytes) {
+  public record Entry(
+      HybridTime time,
+      String author,
+      Map<String, Object> values,
+      Optional<PropertyTimes> times,
+      int bytes) {
 
     public Entry(HybridTime time, String author, Map<String, Object> values) {
-      this(time, author, Map.copyOf(values), PropertyValues.bytesOf(values));
+      this(time, author, values, Optional.empty());
+    }
+
+    Entry(
+        HybridTime time, String author, Map<String, Object> values, Optional<PropertyTimes> times) {
+      this(time, author, Map.copyOf(values), times, PropertyValues.bytesOf(values));
     }
 
     /**
      * Whether this entry wins over another. Two nodes can create one name at the same time. A
      * consistent type then wins at any time, because its clients already depend on its promise.
      */
-    public boolean isLaterThan(Entry other) {
+    boolean isLaterThan(Entry other) {
       boolean isConsistent = BucketProperties.isConsistent(values);
       if (isConsistent != BucketProperties.isConsistent(other.values)) return isConsistent;
       int byTime = time.compareTo(other.time);
@@ -220,10 +233,11 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   }
 
   /**
-   * Whether a client may have set the number of replicas since a point in time. New replicas may
-   * then lack keys.
+   * Whether a client may have set the number of replicas so recently that new replicas may lack
+   * keys.
    */
-  public boolean mayHaveNewReplicas(Bucket bucket, long sinceMillis) {
+  public boolean mayHaveNewReplicas(Bucket bucket, long nowMillis) {
+    long sinceMillis = nowMillis - RaisedReplicas.FILL_MILLIS;
     if (hasConsistentTypes && isConsistent(bucket.type())) return false;
     return isSetSince(Scope.of(bucket), sinceMillis)
         || isSetSince(Scope.ofType(bucket.type()), sinceMillis);
@@ -258,30 +272,40 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
 
   /** The entry that results when a client changes some values. */
   public Entry changed(Scope scope, Map<String, Object> change, HybridTime now, String author) {
-    Map<String, Object> values = new HashMap<>(valuesAt(scope));
-    values.putAll(isConsistent(scope.type()) ? ConsistentRules.changeable(change) : change);
     HybridTime time = HybridTime.latest(now, timeAt(scope).next());
-    values.putAll(feeds.markOfChange(scope, change, time, author));
-    return new Entry(time, author, values);
+    Map<String, Object> set =
+        new HashMap<>(isConsistent(scope.type()) ? ConsistentRules.changeable(change) : change);
+    set.putAll(feeds.markOfChange(scope, change, time, author));
+    Map<String, Object> values = new HashMap<>(valuesAt(scope));
+    values.putAll(set);
+    return new Entry(
+        time,
+        author,
+        values,
+        Optional.of(timesAt(scope).with(values.keySet(), set.keySet(), time)));
   }
 
   /** The entry that removes all values of a scope. */
   public Entry reset(Scope scope, HybridTime now, String author) {
     HybridTime time = HybridTime.latest(now, timeAt(scope).next());
-    return new Entry(time, author, feeds.markOfReset(scope, time, author));
+    Map<String, Object> mark = feeds.markOfReset(scope, time, author);
+    return new Entry(
+        time, author, mark, Optional.of(PropertyTimes.replacingAll(mark.keySet(), time)));
   }
 
+  /** The journal stores the results of merges, so that an earlier version reads the same values. */
   @Override
   public List<PlacedEntry> wanted(List<PlacedEntry> others) {
-    return others.stream().filter(each -> wants(each.scope(), each.entry())).toList();
+    List<PlacedEntry> wanted = new ArrayList<>();
+    for (PlacedEntry other : others) {
+      Entry own = entries.get(other.scope());
+      Entry merged = own == null ? other.entry() : PropertyTimes.merge(own, other.entry());
+      if (merged != own) wanted.add(PlacedEntry.of(other.scope(), merged));
+    }
+    return wanted;
   }
 
-  private boolean wants(Scope scope, Entry entry) {
-    Entry current = entries.get(scope);
-    return current == null || entry.isLaterThan(current);
-  }
-
-  /** This catalog with an entry, unless it has a later one for the scope. */
+  /** This catalog with an entry, merged with its own for the scope. */
   public BucketCatalog with(Scope scope, Entry entry) {
     return with(Map.of(scope, entry));
   }
@@ -289,18 +313,14 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   @Override
   public BucketCatalog with(List<PlacedEntry> others) {
     Map<Scope, Entry> latest = new HashMap<>();
-    for (PlacedEntry each : others)
-      latest.merge(each.scope(), each.entry(), (a, b) -> b.isLaterThan(a) ? b : a);
+    for (PlacedEntry each : others) latest.merge(each.scope(), each.entry(), PropertyTimes::merge);
     return with(latest);
   }
 
-  /** This catalog with those entries that are later than its own. */
+  /** This catalog merged with some entries. */
   public BucketCatalog with(Map<Scope, Entry> others) {
     Map<Scope, Entry> all = new HashMap<>(entries);
-    others.forEach(
-        (scope, entry) -> {
-          if (wants(scope, entry)) all.put(scope, entry);
-        });
+    others.forEach((scope, entry) -> all.merge(scope, entry, PropertyTimes::merge));
     return new BucketCatalog(all);
   }
 
@@ -366,6 +386,14 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     return hasConsistentTypes && !scope.isType() && isConsistent(scope.type())
         ? ConsistentRules.changeable(entry.values())
         : entry.values();
+  }
+
+  private PropertyTimes timesAt(Scope scope) {
+    Entry entry = entries.get(scope);
+    if (entry == null) return PropertyTimes.NONE;
+    return entry
+        .times()
+        .orElseGet(() -> PropertyTimes.replacingAll(entry.values().keySet(), entry.time()));
   }
 
   private HybridTime timeAt(Scope scope) {

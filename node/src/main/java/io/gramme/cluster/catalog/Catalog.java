@@ -3,7 +3,7 @@ package io.gramme.cluster.catalog;
 import java.util.List;
 
 /**
- * Entries that every node stores. Nodes that have merged the same entries, in any order, have equal
+ * Entries that every node stores. Nodes that exchange their entries, in any order, end with equal
  * catalogs.
  *
  * @param <S> this type of catalog
@@ -17,7 +17,7 @@ public interface Catalog<S, E> {
   /** All entries in the order in which a peer needs them. Each access encodes an entry again. */
   List<E> encoded();
 
-  /** Those of the entries that would change this catalog. */
+  /** The entries that this catalog must store for those of a peer. */
   List<E> wanted(List<E> others);
 
   /** The result of merging entries into this catalog. */

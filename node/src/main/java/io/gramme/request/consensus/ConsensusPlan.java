@@ -1,6 +1,7 @@
 package io.gramme.request.consensus;
 
 import io.gramme.core.model.Key;
+import io.gramme.request.coordination.RequestPlanner;
 
 /**
  * One request for a consistent key. It names no replicas: each attempt asks the current ring.
@@ -11,5 +12,10 @@ public record ConsensusPlan(Key key, int partition, int replicas, KeyOperation o
 
   boolean isRead() {
     return operation instanceof KeyOperation.Read;
+  }
+
+  public static ConsensusPlan of(RequestPlanner planner, Key key, KeyOperation operation) {
+    return new ConsensusPlan(
+        key, planner.ring().partitionOf(key), planner.bucket().replicas(), operation);
   }
 }

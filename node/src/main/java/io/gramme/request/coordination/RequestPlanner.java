@@ -5,6 +5,7 @@ import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.model.Durability;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
@@ -152,6 +153,13 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
     Quorum atLeastOne(Quorum quorum) {
       return quorum.among(replicas) == 0 ? Quorum.ONE : quorum;
     }
+  }
+
+  /** The payload that a consistent write proposes. A value keeps a time of expiry that it has. */
+  public Payload ofConsistentWrite(Payload payload, WriteOptions options) {
+    return payload instanceof Value value && value.expiry() instanceof Expiry.At
+        ? payload
+        : expiring(payload, options);
   }
 
   /** Sets the expiry of a value. Tombstones do not expire. */

@@ -1,7 +1,6 @@
 package io.gramme.service.data;
 
 import io.gramme.cluster.buckets.BucketProperties;
-import io.gramme.cluster.buckets.RaisedReplicas;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.datatypes.Operation;
@@ -10,7 +9,6 @@ import io.gramme.core.datatypes.StateAsValue;
 import io.gramme.core.merkle.EntryDigest;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeUpdate;
-import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
@@ -359,20 +357,16 @@ public final class CoordinatedKeyValue implements KeyValue {
     Optional<RequestPlanner> planner = planner(key).filter(it -> it.bucket().isConsistent());
     if (planner.isEmpty()) return writeRefused(figures.failed(key, notReady()));
     if (payload instanceof DataTypeUpdate) return writeRefused(new Refusal.WrongDataType());
-    Payload expiring =
-        payload instanceof Value value && !(value.expiry() instanceof Expiry.At)
-            ? value.expiring(options.lifetime().or(planner.get().bucket().lifetime()).expiry())
-            : payload;
     stats.writes().begin();
-    var write = new KeyOperation.Write(condition, expiring);
+    var write =
+        new KeyOperation.Write(condition, planner.get().ofConsistentWrite(payload, options));
     return decide(planner.get(), key, write, options.timeout(), options.trace())
         .thenApply(decision -> ended(key, decision.ofWrite(), startNanos, options));
   }
 
   private CompletionStage<Decision> decide(
       RequestPlanner planner, Key key, KeyOperation operation, Duration timeout, Trace trace) {
-    int partition = planner.ring().partitionOf(key);
-    var plan = new ConsensusPlan(key, partition, planner.bucket().replicas(), operation);
+    ConsensusPlan plan = ConsensusPlan.of(planner, key, operation);
     return awaited.ask(
         timeout,
         new Decision.Refused(new Refusal.TimedOut()),
@@ -400,8 +394,10 @@ public final class CoordinatedKeyValue implements KeyValue {
   }
 
   private boolean mayHaveNewReplicas(Key key) {
-    long since = wallMillis.getAsLong() - RaisedReplicas.FILL_MILLIS;
-    return view.catalog().filter(all -> all.mayHaveNewReplicas(key.bucket(), since)).isPresent();
+
+    return view.catalog()
+        .filter(all -> all.mayHaveNewReplicas(key.bucket(), nowMillis()))
+        .isPresent();
   }
 
   private Refusal notReady() {

@@ -128,7 +128,7 @@ public final class CoordinatedQueries implements Queries {
             properties.get(),
             self,
             node -> node.equals(self) ? Standing.REACHABLE : standing(node, peers),
-            catalog.get().mayHaveNewReplicas(bucket, view.nowMillis() - RaisedReplicas.FILL_MILLIS),
+            catalog.get().mayHaveNewReplicas(bucket, view.nowMillis()),
             FilledReplicas.count(BucketCatalog.Scope.of(bucket), catalog.get(), raised),
             peers.byId().values().stream().noneMatch(CoordinatedQueries::scansEachPartition)));
   }

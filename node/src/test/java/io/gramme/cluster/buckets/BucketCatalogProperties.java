@@ -183,15 +183,21 @@ class BucketCatalogProperties {
   void detectsBucketsWithRecentChangeOfReplicas() {
     Entry three = new Entry(time(5), "ann", Map.of("n_val", 3));
     BucketCatalog catalog = BucketCatalog.EMPTY.with(CARTS, three);
-    assertThat(catalog.mayHaveNewReplicas(Bucket.of("carts"), 5)).isTrue();
-    assertThat(catalog.mayHaveNewReplicas(Bucket.of("carts"), 6)).isFalse();
-    assertThat(catalog.mayHaveNewReplicas(Bucket.of("other"), 0)).isFalse();
+    assertThat(catalog.mayHaveNewReplicas(Bucket.of("carts"), RaisedReplicas.FILL_MILLIS + 5))
+        .isTrue();
+    assertThat(catalog.mayHaveNewReplicas(Bucket.of("carts"), RaisedReplicas.FILL_MILLIS + 6))
+        .isFalse();
+    assertThat(catalog.mayHaveNewReplicas(Bucket.of("other"), RaisedReplicas.FILL_MILLIS))
+        .isFalse();
     BucketCatalog noted = BucketCatalog.EMPTY.with(CARTS, entry(5, "ann"));
-    assertThat(noted.mayHaveNewReplicas(Bucket.of("carts"), 5)).isFalse();
+    assertThat(noted.mayHaveNewReplicas(Bucket.of("carts"), RaisedReplicas.FILL_MILLIS + 5))
+        .isFalse();
     BucketCatalog reset = noted.with(CARTS, noted.reset(CARTS, time(7), "ann"));
-    assertThat(reset.mayHaveNewReplicas(Bucket.of("carts"), 5)).isTrue();
+    assertThat(reset.mayHaveNewReplicas(Bucket.of("carts"), RaisedReplicas.FILL_MILLIS + 5))
+        .isTrue();
     BucketCatalog ofType = BucketCatalog.EMPTY.with(Scope.ofType("default"), three);
-    assertThat(ofType.mayHaveNewReplicas(Bucket.of("other"), 5)).isTrue();
+    assertThat(ofType.mayHaveNewReplicas(Bucket.of("other"), RaisedReplicas.FILL_MILLIS + 5))
+        .isTrue();
   }
 
   private static BucketCatalog withEntries(int number, Map<String, Object> values) {

@@ -106,7 +106,7 @@ class ChangeFeedsProperties {
     BucketCatalog catalog = Request.RESET.after(Request.BUCKET_ON.after(BucketCatalog.EMPTY));
 
     assertThat(catalog.entries().get(BUCKET).values()).containsOnlyKeys(ChangeFeeds.MARK);
-    assertThat(catalog.mayHaveNewReplicas(ORDERS, 0)).isTrue();
+    assertThat(catalog.mayHaveNewReplicas(ORDERS, RaisedReplicas.FILL_MILLIS)).isTrue();
   }
 
   private static BucketCatalog change(

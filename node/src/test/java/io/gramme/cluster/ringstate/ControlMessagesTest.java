@@ -93,7 +93,8 @@ class ControlMessagesTest {
             Map.of("mod", "m"),
             "big",
             1L << 40);
-    PlacedEntry placed = new PlacedEntry("default", new byte[] {0, -1}, 9, "ann", values);
+    PlacedEntry placed =
+        new PlacedEntry("default", new byte[] {0, -1}, 9, "ann", values, List.of(0L, 1L << 60));
     Entries entries = wired(new Entries(List.of(placed), ANN, 2));
     assertThat(entries.entries().get(0)).usingRecursiveComparison().isEqualTo(placed);
     Adopted adopted = wired(new Adopted(List.of(placed)));
@@ -167,7 +168,9 @@ class ControlMessagesTest {
   void readsLongestStoredName() {
     Map<String, Object> values = Map.of("\u4e2d".repeat(21_000), 1);
     Adopted adopted =
-        wired(new Adopted(List.of(new PlacedEntry("default", new byte[] {1}, 9, "ann", values))));
+        wired(
+            new Adopted(
+                List.of(new PlacedEntry("default", new byte[] {1}, 9, "ann", values, List.of()))));
     assertThat(adopted.entries().get(0).values()).isEqualTo(values);
   }
 

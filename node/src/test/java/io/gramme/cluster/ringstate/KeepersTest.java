@@ -49,7 +49,8 @@ class KeepersTest {
   private static final NodeId BOB = new NodeId("bob");
   private static final Scope CARTS = Scope.of(Bucket.of("carts"));
   private static final PlacedEntry FROM_BOB =
-      new PlacedEntry("default", new byte[] {'b'}, 1L << 20, "bob", Map.of("n_val", 5, "r", "one"));
+      new PlacedEntry(
+          "default", new byte[] {'b'}, 1L << 20, "bob", Map.of("n_val", 5, "r", "one"), List.of());
 
   @AutoClose("shutdownTestKit")
   private final ActorTestKit kit = ActorTestKit.create("keepers", CONFIG);
@@ -104,7 +105,7 @@ class KeepersTest {
     BucketCatalog adopted = next(catalogs);
     assertThat(adopted.of(Bucket.of("b")).orElseThrow().replicas()).isEqualTo(5);
     PlacedEntry earlier =
-        new PlacedEntry("default", new byte[] {'b'}, 1, "bob", Map.of("n_val", 7));
+        new PlacedEntry("default", new byte[] {'b'}, 1, "bob", Map.of("n_val", 7), List.of());
     keeper.tell(new Entries(List.of(earlier), BOB, 2));
     keeper.tell(new Compare(adopted.digest() + 1, peer.getRef()));
     Entries received = peer.receiveMessage();
