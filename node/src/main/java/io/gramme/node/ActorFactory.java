@@ -422,7 +422,7 @@ final class ActorFactory {
     SplittableRandom random = new SplittableRandom(node.randomness().getAsLong());
     return PartitionScanner.create(
         new ScrubPlan(dependencies.settings().repair().scrub(), verified, random),
-        new PartitionScanner.Dependencies(vnodes, admission, SCRUB_TIMEOUT, node.wallMillis()));
+        new PartitionScanner.Dependencies(vnodes, admission, SCRUB_TIMEOUT, node));
   }
 
   Behavior<PartitionScanner.Command> indexBuilder(
@@ -432,7 +432,7 @@ final class ActorFactory {
         new IndexBuildPlan(
             dependencies.settings().repair().scrub().sliceEntries(),
             partition -> directory.store(partition).indexState() == IndexState.COMPLETE),
-        new PartitionScanner.Dependencies(vnodes, admission, SCRUB_TIMEOUT, node.wallMillis()));
+        new PartitionScanner.Dependencies(vnodes, admission, SCRUB_TIMEOUT, node));
   }
 
   Behavior<PartitionScanner.Command> expirer(
@@ -442,7 +442,7 @@ final class ActorFactory {
     return PartitionScanner.create(
         new ExpiryPlan(settings.expiry(), time::isUncertain),
         new PartitionScanner.Dependencies(
-            vnodes, admission, settings.antiEntropy().timeout(), time));
+            vnodes, admission, settings.antiEntropy().timeout(), node));
   }
 
   Behavior<Transfers.Command> transfers(

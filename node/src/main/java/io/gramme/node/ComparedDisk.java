@@ -2,6 +2,7 @@ package io.gramme.node;
 
 import io.gramme.cluster.liveness.OwnDisk;
 import io.gramme.core.model.ReapMark;
+import io.gramme.repair.reaping.ReapMarks;
 import io.gramme.service.NodeView;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.files.StorageFailedException;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * The data directory, with the effects of {@link io.gramme.cluster.liveness.DiskCheck}. Before the
  * comparison ends, the node rejects requests of clients and takes no part in reaping. Thread-safe.
  */
-final class ComparedDisk implements OwnDisk {
+final class ComparedDisk implements OwnDisk, ReapMarks.Disk {
 
   private static final Logger LOG = LoggerFactory.getLogger(ComparedDisk.class);
 
@@ -74,20 +75,21 @@ final class ComparedDisk implements OwnDisk {
 
   @Override
   public void follow(ReapMark higher) {
-    blocking.execute(() -> write(higher));
+    blocking.execute(() -> store(higher));
   }
 
-  /** Stores a mark for a node that reaps a partition; empty if the comparison has not ended. */
-  Optional<ReapMark> store(ReapMark higher) {
-    return mayServe ? write(higher) : Optional.empty();
+  @Override
+  public boolean isCompared() {
+    return mayServe;
   }
 
-  /** The epoch of the ring on this disk; 0 without a ring. */
-  long ringEpoch() {
+  @Override
+  public long ringEpoch() {
     return view.state().ring().map(it -> it.version().epoch()).orElse(0L);
   }
 
-  private Optional<ReapMark> write(ReapMark higher) {
+  @Override
+  public Optional<ReapMark> store(ReapMark higher) {
     try {
       return Optional.of(directory.storeReapMark(higher));
     } catch (StorageFailedException e) {

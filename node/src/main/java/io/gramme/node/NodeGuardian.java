@@ -203,8 +203,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     antiEntropy = startBlocking(actors.antiEntropy(vnodes, admission), AntiEntropy.PATH);
     ActorRef<AntiEntropy.Command> comparisons = antiEntropy.unsafeUpcast();
     enroller = start(actors.enroller(vnodes, comparisons), "enroller");
-    var reapMarks =
-        startBlocking(ReapMarks.create(self, disk::store, disk::ringEpoch), ReapMarks.PATH);
+    var reapMarks = startBlocking(ReapMarks.create(self, disk), ReapMarks.PATH);
     reaper = start(actors.reaper(vnodes, hints, comparisons, reapMarks, admission), "reaper");
     scanners =
         List.of(

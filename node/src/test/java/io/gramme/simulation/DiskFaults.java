@@ -129,7 +129,7 @@ public final class DiskFaults {
     world.count(Event.OUTDATED_DISKS, machine.id);
     if (!mayBeOutdated)
       throw new ViolationException("I1: " + machine.id + " sets the data of its latest disk aside");
-    mayBeOutdated = false;
+    mayBeOutdated = !world.members.latestRing().isMember(machine.id);
     replace(Loss.EMPTY_DIRECTORY, Directory.empty(machine), machine.ring());
   }
 

@@ -55,7 +55,7 @@ final class DiskWriter {
 
   /** Whether writes wait for the disk. */
   boolean isBusy() {
-    return isScheduled;
+    return isScheduled || isCommitting;
   }
 
   /** Schedules the batch of the writes that wait. */

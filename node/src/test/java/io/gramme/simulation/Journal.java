@@ -1,9 +1,11 @@
 package io.gramme.simulation;
 
 import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.ringstate.RingDelta;
+import io.gramme.cluster.ringstate.RingState;
 import io.gramme.core.ring.Ring;
-import io.gramme.core.ring.RingHistory;
 import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.TransferMarks;
 import java.util.List;
 
 /** The ring and the bucket properties that one machine stores, with a model of their gossip. */
@@ -11,28 +13,22 @@ final class Journal {
 
   private final Machine machine;
   private final World world;
-  private Ring ring;
-  private RingHistory history;
+  private RingState state;
   private BucketCatalog catalog;
   private long deafUntilMillis;
 
   Journal(Machine machine, Ring ring, BucketCatalog catalog) {
     this.machine = machine;
     this.world = machine.world;
-    this.ring = ring;
-    this.history = RingHistory.of(ring.version());
+    this.state = RingState.BLANK.merge(deltaOf(ring));
     this.catalog = catalog;
   }
 
-  /** The higher version, with the marks of both. */
-  static Ring merged(Ring one, Ring other) {
-    if (one == other) return one;
-    if (!one.id().equals(other.id()))
-      return other.version().epoch() > one.version().epoch() ? other : one;
-    Ring both = one.with(one.marks().merge(other.marks()));
-    return both != one && both.equals(other) ? other : both;
+  private RingDelta deltaOf(Ring ring) {
+    return RingDelta.about(world.members.firstRing()).with(ring.version()).with(ring.marks());
   }
 
+  /** Returns one of the two if it equals the result. */
   static BucketCatalog merged(BucketCatalog one, BucketCatalog other) {
     if (one == other) return one;
     BucketCatalog both = one.with(other.entries());
@@ -40,12 +36,16 @@ final class Journal {
     return both.equals(other) ? other : both;
   }
 
+  RingState state() {
+    return state;
+  }
+
   Ring ring() {
-    return ring;
+    return state.ring().orElseThrow();
   }
 
   List<RingVersion> ringHistory() {
-    return history.versions();
+    return state.versions();
   }
 
   BucketCatalog catalog() {
@@ -54,23 +54,29 @@ final class Journal {
 
   /** Another directory has another ring. A member confirms its properties before it stores data. */
   void replace(Ring other) {
-    if (other != ring) world.members.onRingChanged();
-    ring = other;
-    history = RingHistory.of(other.version());
+    if (!other.equals(ring())) world.members.onRingChanged();
+    state = RingState.BLANK.merge(deltaOf(other));
   }
 
   void ignoreGossip(long millis) {
     deafUntilMillis = world.now() + millis;
   }
 
-  /** Stores what is new in a ring, and passes it on. */
   void learn(Ring other) {
-    Ring before = ring;
-    ring = merged(ring, other);
-    if (ring == before) return;
-    history = history.adopt(ring.version());
+    learn(deltaOf(other));
+  }
+
+  void learn(TransferMarks marks) {
+    learn(RingDelta.about(state.root()).with(marks));
+  }
+
+  /** Stores what is new in a delta, and passes it on. */
+  private void learn(RingDelta delta) {
+    RingState before = state;
+    state = state.merge(delta);
+    if (state == before) return;
     world.members.onRingChanged();
-    world.note(() -> machine.id + " has " + Messages.text(ring));
+    world.note(() -> machine.id + " has " + Messages.text(ring()));
     machine.process().ifPresent(NodeProcess::onRing);
     gossip();
   }
@@ -87,16 +93,16 @@ final class Journal {
 
   /** Sends the ring and the bucket properties to the machines that lack a part of them. */
   void gossip() {
-    Ring sent = ring;
+    RingDelta sent = state.everything();
     BucketCatalog properties = catalog;
     for (Machine peer : world.members.all()) {
       if (peer.process().isEmpty()) continue;
       Journal theirs = peer.journal;
       // Equal values become one object, which makes the next comparison cheap.
-      if (theirs.ring != sent && theirs.ring.equals(sent)) theirs.ring = sent;
       if (theirs.catalog != properties && theirs.catalog.equals(properties))
         theirs.catalog = properties;
-      if (merged(theirs.ring, sent) != theirs.ring) send(peer, () -> theirs.learn(sent));
+      if (!theirs.state.digest().equals(state.digest()) && theirs.state.merge(sent) != theirs.state)
+        send(peer, () -> theirs.learn(sent));
       if (theirs.catalog != properties) send(peer, () -> theirs.learn(properties));
     }
   }

@@ -1,6 +1,7 @@
 package io.gramme.simulation;
 
 import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.ringstate.RingState;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
@@ -67,7 +68,12 @@ public final class Members {
 
   /** The ring that gossip gives to all machines in the end. */
   public Ring latestRing() {
-    if (latestRing.isEmpty()) latestRing = all.stream().map(Machine::ring).reduce(Journal::merged);
+    if (latestRing.isEmpty())
+      latestRing =
+          all.stream()
+              .map(it -> it.journal.state())
+              .reduce((one, other) -> one.merge(other.everything()))
+              .flatMap(RingState::ring);
     return latestRing.orElseThrow();
   }
 

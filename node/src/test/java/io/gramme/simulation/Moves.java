@@ -6,21 +6,21 @@ import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.Stage;
 import io.gramme.core.ring.TransferMark;
+import io.gramme.core.ring.TransferMarks;
 import io.gramme.documents.TransferStatus.Outgoing;
 import io.gramme.repair.ReplyTo;
 import io.gramme.repair.antientropy.AntiEntropy;
 import io.gramme.repair.enrolment.Enroller;
 import io.gramme.repair.transfer.Checkpoint;
 import io.gramme.repair.transfer.CleanupRunner;
+import io.gramme.repair.transfer.RunningTransfers;
 import io.gramme.repair.transfer.TransferRunner;
 import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The real {@link TransferRunner}s and the real {@link CleanupRunner} of a process. */
-final class Moves implements CleanupRunner.Listener {
+/** The real {@link RunningTransfers} and the real {@link CleanupRunner} of a process. */
+final class Moves implements CleanupRunner.Listener, RunningTransfers.Ports<Moves.Transfer> {
 
   /** A transfer that begins here fetches nothing, so its comparisons must move all records. */
   private static final Checkpoint AT_END = new Checkpoint(Blob.EMPTY, true, 0, 0);
@@ -29,37 +29,66 @@ final class Moves implements CleanupRunner.Listener {
   private final ActorRef<Enroller.Command> enroller;
   private final TransferSettings settings;
   private final CleanupRunner cleanup;
-  private final Map<Integer, Transfer> transfers = new TreeMap<>();
+  private final RunningTransfers<Transfer> transfers;
 
   Moves(NodeProcess process, ActorRef<Enroller.Command> enroller) {
     this.process = process;
     this.enroller = enroller;
     this.settings =
         new TransferSettings(
-            1,
+            2,
             Duration.ofMillis(300),
             process.world.scenario.pageBytes,
             Duration.ofSeconds(2),
             Duration.ofMillis(500));
     this.cleanup = new CleanupRunner(new ProcessHost(process), settings, this);
+    this.transfers =
+        new RunningTransfers<>(
+            process.id(),
+            settings.concurrentLimit(),
+            () -> process.machine.catalog().hasConsistentTypes(),
+            this);
   }
 
   void onRing(Ring ring) {
     cleanup.onRing(ring);
-    transfers.values().removeIf(transfer -> !transfer.continuesIn(ring));
-    for (int partition = 0; partition < ring.partitions(); partition++) {
-      if (!transfers.containsKey(partition) && ring.range(partition, process.id()).isPresent())
-        transfers.put(partition, new Transfer(partition, ring));
-    }
+    transfers.onRing(ring);
   }
 
   void onPeers() {
     cleanup.onPeers(process.peers.others());
-    transfers.values().forEach(it -> it.tell(runner -> runner.onPeers(process.peers.others())));
+    transfers.all().forEach(it -> tell(it, runner -> runner.onPeers(process.peers.others())));
   }
 
   void onTick() {
     cleanup.onTick();
+    transfers.startMissing();
+  }
+
+  @Override
+  public Transfer start(long number, int partition, Ring ring) {
+    return new Transfer(number, partition, ring);
+  }
+
+  @Override
+  public void tell(Transfer transfer, Consumer<TransferRunner> input) {
+    transfer.host.enqueue(
+        () -> {
+          if (!transfer.runner.isFinished()) input.accept(transfer.runner);
+          if (!transfer.runner.isFinished()) return;
+          stop(transfer);
+          transfers.onStopped(transfer.number, transfer.partition);
+        });
+  }
+
+  @Override
+  public void stop(Transfer transfer) {
+    transfer.host.end();
+  }
+
+  @Override
+  public void deleteCheckpointsExcept(RingId current) {
+    process.machine.directory.checkpoints.keySet().removeIf(it -> !it.of().equals(current));
   }
 
   @Override
@@ -71,7 +100,8 @@ final class Moves implements CleanupRunner.Listener {
         () -> process.id() + " has cleaned up " + count + " records of " + partition);
   }
 
-  private final class Transfer implements TransferRunner.Ports {
+  final class Transfer implements TransferRunner.Ports {
+    private final long number;
 
     private final int partition;
     private final RingId of;
@@ -79,7 +109,8 @@ final class Moves implements CleanupRunner.Listener {
     private final ProcessHost host = new ProcessHost(process);
     private final TransferRunner runner;
 
-    Transfer(int partition, Ring ring) {
+    Transfer(long number, int partition, Ring ring) {
+      this.number = number;
       this.partition = partition;
       this.of = ring.id();
       this.move = new Directory.Move(of, partition);
@@ -90,15 +121,6 @@ final class Moves implements CleanupRunner.Listener {
       Checkpoint first = process.world.scenario.fetchesRecords ? Checkpoint.START : AT_END;
       runner.begin(
           process.machine.directory.checkpoints.getOrDefault(move, first), process.peers.others());
-      if (process.machine.catalog().hasConsistentTypes()) tell(TransferRunner::onConsistentType);
-    }
-
-    /** Another ring version stops the transfer. */
-    boolean continuesIn(Ring ring) {
-      if (of.equals(ring.id())) tell(it -> it.onRing(ring));
-      boolean continues = of.equals(ring.id()) && !runner.isFinished();
-      if (!continues) host.end();
-      return continues;
     }
 
     private void compare(AntiEntropy.Command command) {
@@ -110,17 +132,15 @@ final class Moves implements CleanupRunner.Listener {
       else process.repair.ref.tell(command);
     }
 
-    void tell(Consumer<TransferRunner> input) {
-      if (!runner.isFinished()) input.accept(runner);
-    }
-
     @Override
     public void requestFetch() {
-      host.enqueue(runner::onFetchGranted);
+      process.enqueue(() -> transfers.onFetchRequested(number, partition));
     }
 
     @Override
-    public void releaseFetch() {}
+    public void releaseFetch() {
+      process.enqueue(() -> transfers.onFetchReleased(number, partition));
+    }
 
     @Override
     public void save(Checkpoint checkpoint) {
@@ -136,12 +156,9 @@ final class Moves implements CleanupRunner.Listener {
     @Override
     public void publish(TransferMark mark) {
       process.enqueue(
-          () -> {
-            Ring ring = process.machine.ring();
-            if (of.equals(ring.id()))
+          () ->
               process.machine.journal.learn(
-                  ring.with(ring.marks().with(partition, process.id(), mark)));
-          });
+                  TransferMarks.none(of).with(partition, process.id(), mark)));
     }
   }
 }

@@ -174,6 +174,7 @@ public final class NodeProcess {
     repair.sessions.onRing(ring);
     reaper.reaps.onRing(ring);
     moves.onRing(ring);
+    scans.onRing(ring);
   }
 
   void onCatalog() {

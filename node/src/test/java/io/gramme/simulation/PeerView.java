@@ -10,6 +10,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingId;
+import io.gramme.repair.reaping.ReapMarks;
 import io.gramme.request.coordination.Reach;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +26,7 @@ import java.util.TreeSet;
  * A model of the failure detector of one process, behind the product's {@link DiskCheck}. It is
  * late, and sometimes wrong.
  */
-public final class PeerView implements OwnDisk {
+public final class PeerView implements OwnDisk, ReapMarks.Disk {
 
   static final long PROBE_EVERY_MILLIS = 400;
 
@@ -76,6 +77,11 @@ public final class PeerView implements OwnDisk {
     Map<NodeId, Peers.Peer> all = new HashMap<>();
     for (NodeId id : others) all.put(id, new Peers.Peer(id, "", true));
     return new Peers(all);
+  }
+
+  /** Whether this node ignores a peer for its outdated disk. */
+  public boolean ignores(Machine peer) {
+    return outdated.contains(peer);
   }
 
   /** Takes a peer for down, although it runs. */
@@ -199,9 +205,18 @@ public final class PeerView implements OwnDisk {
     process.onPeers();
   }
 
-  /** Stores a mark for a node that reaps; empty before the disk was compared. */
-  Optional<ReapMark> store(ReapMark higher) {
-    if (!isServing) return Optional.empty();
+  @Override
+  public boolean isCompared() {
+    return isServing;
+  }
+
+  @Override
+  public long ringEpoch() {
+    return machine.ring().version().epoch();
+  }
+
+  @Override
+  public Optional<ReapMark> store(ReapMark higher) {
     follow(higher);
     return Optional.of(mark());
   }

@@ -25,12 +25,7 @@ final class Reaper {
 
   Reaper(NodeProcess process) {
     this.process = process;
-    this.marks =
-        LentContext.start(
-            ReapMarks.create(
-                process.id(),
-                process.peers::store,
-                () -> process.machine.ring().version().epoch()));
+    this.marks = LentContext.start(ReapMarks.create(process.id(), process.peers));
     Scenario scenario = process.world.scenario;
     var settings =
         new TombstoneSettings(

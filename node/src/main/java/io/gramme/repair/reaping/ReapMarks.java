@@ -4,8 +4,6 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.ReapMark;
 import io.gramme.platform.wire.ControlMessage;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -36,29 +34,29 @@ public final class ReapMarks extends AbstractBehavior<ReapMarks.Command> {
   public record MarkStored(long request, NodeId from, long stored, long agreed, long ringEpoch)
       implements ControlMessage {}
 
-  private final NodeId self;
-  private final Function<ReapMark, Optional<ReapMark>> store;
-  private final LongSupplier ringEpoch;
+  /** The disk with the mark. */
+  public interface Disk {
+    /** Whether it was compared with the disks of the members. */
+    boolean isCompared();
 
-  /**
-   * @param store merges a mark into the stored one and returns the result; empty while the node
-   *     must not take part in reaping, or after a disk error
-   * @param ringEpoch the epoch of this node's ring; never lower than in its responses to probes
-   */
-  public static Behavior<Command> create(
-      NodeId self, Function<ReapMark, Optional<ReapMark>> store, LongSupplier ringEpoch) {
-    return Behaviors.setup(context -> new ReapMarks(context, self, store, ringEpoch));
+    /** Merges a mark into the stored one, and returns the result; empty after a disk error. */
+    Optional<ReapMark> store(ReapMark higher);
+
+    /** The epoch of this node's ring; never lower than in its responses to probes. */
+    long ringEpoch();
   }
 
-  private ReapMarks(
-      ActorContext<Command> context,
-      NodeId self,
-      Function<ReapMark, Optional<ReapMark>> store,
-      LongSupplier ringEpoch) {
+  private final NodeId self;
+  private final Disk disk;
+
+  public static Behavior<Command> create(NodeId self, Disk disk) {
+    return Behaviors.setup(context -> new ReapMarks(context, self, disk));
+  }
+
+  private ReapMarks(ActorContext<Command> context, NodeId self, Disk disk) {
     super(context);
     this.self = self;
-    this.store = store;
-    this.ringEpoch = ringEpoch;
+    this.disk = disk;
   }
 
   @Override
@@ -68,12 +66,12 @@ public final class ReapMarks extends AbstractBehavior<ReapMarks.Command> {
 
   /** Without a reply, the owner reaps nothing and tries again later. */
   private Behavior<Command> onStoreMark(StoreMark message) {
-    store
-        .apply(new ReapMark(message.stored(), message.agreed()))
+    // A higher mark would hide that the data is outdated.
+    if (!disk.isCompared()) return this;
+    disk.store(new ReapMark(message.stored(), message.agreed()))
         .map(
             it ->
-                new MarkStored(
-                    message.request(), self, it.stored(), it.agreed(), ringEpoch.getAsLong()))
+                new MarkStored(message.request(), self, it.stored(), it.agreed(), disk.ringEpoch()))
         .ifPresent(message.replyTo()::tell);
     return this;
   }

@@ -13,6 +13,7 @@ import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.VnodeProtocol;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -29,17 +30,11 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
 
   sealed interface Command {}
 
-  /** A transfer stage or mark of the same ring version has changed. */
-  record RingChanged(Ring ring) implements Command {}
+  /** An input of {@link RunningTransfers}. */
+  record InputDue(Consumer<TransferRunner> input) implements Command {}
 
   /** The reachable peers or their addresses have changed. */
   record PeersChanged(Peers peers) implements Command {}
-
-  /** A consistent type exists. */
-  record ConsistentTypeFound() implements Command {}
-
-  /** The fetch queue has a place for this partition. */
-  record FetchGranted() implements Command {}
 
   private record CallbackDue(Runnable callback) implements Command {}
 
@@ -119,32 +114,20 @@ final class PartitionTransfer extends AbstractBehavior<PartitionTransfer.Command
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessage(RingChanged.class, this::onRingChanged)
+        .onMessage(InputDue.class, this::onInputDue)
         .onMessage(PeersChanged.class, this::onPeersChanged)
-        .onMessage(ConsistentTypeFound.class, this::onConsistentTypeFound)
-        .onMessage(FetchGranted.class, this::onFetchGranted)
         .onMessage(CallbackDue.class, this::onCallbackDue)
         .build();
   }
 
-  private Behavior<Command> onRingChanged(RingChanged message) {
-    runner.onRing(message.ring());
+  private Behavior<Command> onInputDue(InputDue message) {
+    message.input().accept(runner);
     return next();
   }
 
   private Behavior<Command> onPeersChanged(PeersChanged message) {
     peers = message.peers();
     runner.onPeers(peers.reachable());
-    return next();
-  }
-
-  private Behavior<Command> onConsistentTypeFound(ConsistentTypeFound message) {
-    runner.onConsistentType();
-    return next();
-  }
-
-  private Behavior<Command> onFetchGranted(FetchGranted message) {
-    runner.onFetchGranted();
     return next();
   }
 

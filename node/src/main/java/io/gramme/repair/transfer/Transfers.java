@@ -16,12 +16,8 @@ import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.Vnodes;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -32,6 +28,7 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * The actor for all transfers of this node. It starts a {@link PartitionTransfer} for each
@@ -67,17 +64,7 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
   /** An operator changes the number of partitions that this node fetches at the same time. */
   public record ChangeLimit(int concurrentLimit) implements Command {}
 
-  private record FetchRequested(long number, int partition) implements Command {}
-
-  private record FetchReleased(long number, int partition) implements Command {}
-
-  private record IncomingChanged(long number, Incoming view) implements Command {}
-
-  private record TransferStopped(long number, int partition) implements Command {}
-
-  private record OutgoingChanged(Outgoing view) implements Command {}
-
-  private record TickDue() implements Command {}
+  private record CallbackDue(Runnable callback) implements Command {}
 
   /** Stores a transfer mark of this node and sends it to all members. */
   @FunctionalInterface
@@ -114,43 +101,36 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
     }
   }
 
-  private record Running(long number, ActorRef<PartitionTransfer.Command> actor) {}
-
   private final Dependencies dependencies;
+  private final ActorRef<Command> self;
   private final ActorRef<PartitionCleanup.Command> cleanup;
-  private final Map<Integer, Running> running = new HashMap<>();
-  private final SortedMap<Integer, Incoming> views = new TreeMap<>();
-  private int concurrentLimit;
-  private FetchQueue queue;
+  private final RunningTransfers<Child> running;
   private Outgoing outgoing = TransfersView.NONE.outgoing();
+  private Optional<TransfersView> published = Optional.empty();
   private Peers peers = Peers.NONE;
-  private Optional<Ring> ring = Optional.empty();
-  private boolean isPaused;
-  private boolean changed = true;
-  private long lastNumber;
 
   public static Behavior<Command> create(Dependencies dependencies) {
     return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(new TickDue(), TICK);
-                  return new Transfers(context, dependencies);
-                }));
+        context -> Behaviors.withTimers(timers -> new Transfers(context, timers, dependencies)));
   }
 
-  private Transfers(ActorContext<Command> context, Dependencies dependencies) {
+  private Transfers(
+      ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
     super(context);
     this.dependencies = dependencies;
-    this.concurrentLimit = dependencies.settings().concurrentLimit();
-    this.queue = new FetchQueue(concurrentLimit);
-    this.isPaused = dependencies.checkpoints().isPaused();
-    ActorRef<Command> self = context.getSelf();
+    this.self = context.getSelf();
+    this.running =
+        new RunningTransfers<>(
+            dependencies.node().id(),
+            dependencies.settings().concurrentLimit(),
+            dependencies.hasConsistentType(),
+            new Children());
     this.cleanup =
         context.spawn(
-            PartitionCleanup.create(dependencies, view -> self.tell(new OutgoingChanged(view))),
+            PartitionCleanup.create(dependencies, view -> enqueue(() -> outgoing = view)),
             "shedder");
-    cleanup.tell(new PartitionCleanup.PausedChanged(isPaused));
+    setPaused(dependencies.checkpoints().isPaused());
+    timers.startTimerWithFixedDelay(new CallbackDue(this::onTick), TICK);
   }
 
   @Override
@@ -159,78 +139,32 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
         .onMessage(RingChanged.class, this::onRingChanged)
         .onMessage(PeersChanged.class, this::onPeersChanged)
         .onMessage(ConsistentTypeFound.class, this::onConsistentTypeFound)
-        .onMessage(Pause.class, this::onPause)
-        .onMessage(Resume.class, this::onResume)
+        .onMessage(Pause.class, message -> onPauseChanged(true, message.replyTo()))
+        .onMessage(Resume.class, message -> onPauseChanged(false, message.replyTo()))
         .onMessage(ChangeLimit.class, this::onChangeLimit)
-        .onMessage(FetchRequested.class, this::onFetchRequested)
-        .onMessage(FetchReleased.class, this::onFetchReleased)
-        .onMessage(IncomingChanged.class, this::onIncomingChanged)
-        .onMessage(TransferStopped.class, this::onTransferStopped)
-        .onMessage(OutgoingChanged.class, this::onOutgoingChanged)
-        .onMessage(TickDue.class, this::onTickDue)
+        .onMessage(CallbackDue.class, this::onCallbackDue)
         .build();
   }
 
-  /** A new ring version stops all transfers. The fetched records stay on disk. */
   private Behavior<Command> onRingChanged(RingChanged message) {
-    Ring now = message.ring();
-    boolean isSame = ring.filter(before -> before.id().equals(now.id())).isPresent();
-    ring = Optional.of(now);
-    cleanup.tell(new PartitionCleanup.RingChanged(now));
-    if (!isSame) {
-      stopAll();
-      deleteOldCheckpoints(now);
-    }
-    running.values().forEach(each -> each.actor().tell(new PartitionTransfer.RingChanged(now)));
-    return startMissing();
-  }
-
-  private void deleteOldCheckpoints(Ring now) {
-    try {
-      dependencies.checkpoints().deleteOthers(now.id());
-    } catch (UncheckedIOException e) {
-      getContext().getLog().warn("Cannot delete old checkpoints: {}", e.getMessage());
-    }
+    cleanup.tell(new PartitionCleanup.RingChanged(message.ring()));
+    running.onRing(message.ring());
+    return this;
   }
 
   private Behavior<Command> onPeersChanged(PeersChanged message) {
     peers = message.peers();
     cleanup.tell(new PartitionCleanup.PeersChanged(peers));
-    running.values().forEach(each -> each.actor().tell(new PartitionTransfer.PeersChanged(peers)));
+    running.all().forEach(each -> each.actor.tell(new PartitionTransfer.PeersChanged(peers)));
     return this;
   }
 
   private Behavior<Command> onConsistentTypeFound(ConsistentTypeFound message) {
-    running
-        .values()
-        .forEach(each -> each.actor().tell(new PartitionTransfer.ConsistentTypeFound()));
+    running.onConsistentType();
     return this;
   }
 
-  private Behavior<Command> onPause(Pause message) {
-    pause(true);
-    stopAll();
-    message.replyTo().tell(view());
-    return this;
-  }
-
-  private Behavior<Command> onResume(Resume message) {
-    pause(false);
-    startMissing();
-    message.replyTo().tell(view());
-    return this;
-  }
-
-  private Behavior<Command> onChangeLimit(ChangeLimit message) {
-    concurrentLimit = message.concurrentLimit();
-    queue.changeLimit(concurrentLimit);
-    return grantFetches();
-  }
-
-  private void pause(boolean paused) {
-    isPaused = paused;
-    changed = true;
-    cleanup.tell(new PartitionCleanup.PausedChanged(paused));
+  private Behavior<Command> onPauseChanged(boolean paused, ActorRef<TransfersView> replyTo) {
     try {
       dependencies.checkpoints().setPaused(paused);
     } catch (UncheckedIOException e) {
@@ -241,116 +175,99 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
               paused,
               e);
     }
-  }
-
-  /** Starts the missing transfers, including those whose actor has failed. */
-  private Behavior<Command> startMissing() {
-    if (isPaused || ring.isEmpty()) return this;
-    Ring now = ring.get();
-    for (int partition = 0; partition < now.partitions(); partition++) {
-      if (!running.containsKey(partition)
-          && now.range(partition, dependencies.node().id()).isPresent()) start(partition, now);
-    }
+    setPaused(paused);
+    replyTo.tell(view());
     return this;
   }
 
-  private void start(int partition, Ring now) {
-    long number = ++lastNumber;
-    ActorRef<PartitionTransfer.Command> transfer =
-        getContext()
-            .spawnAnonymous(
-                PartitionTransfer.create(
-                    new PartitionTransfer.Request(
-                        partition, now, peers, dependencies, listener(number, partition))),
-                DispatcherSelector.sameAsParent());
-    if (dependencies.hasConsistentType().getAsBoolean())
-      transfer.tell(new PartitionTransfer.ConsistentTypeFound());
-    running.put(partition, new Running(number, transfer));
-    getContext().watchWith(transfer, new TransferStopped(number, partition));
-    changed = true;
+  private void setPaused(boolean paused) {
+    cleanup.tell(new PartitionCleanup.PausedChanged(paused));
+    running.setPaused(paused);
   }
 
-  private PartitionTransfer.Listener listener(long number, int partition) {
-    ActorRef<Command> self = getContext().getSelf();
-    return new PartitionTransfer.Listener() {
-      @Override
-      public void fetchRequested() {
-        self.tell(new FetchRequested(number, partition));
-      }
-
-      @Override
-      public void fetchReleased() {
-        self.tell(new FetchReleased(number, partition));
-      }
-
-      @Override
-      public void seen(Incoming view) {
-        self.tell(new IncomingChanged(number, view));
-      }
-    };
-  }
-
-  private void stopAll() {
-    running.values().forEach(each -> getContext().stop(each.actor()));
-    running.clear();
-    views.clear();
-    queue = new FetchQueue(concurrentLimit);
-    changed = true;
-  }
-
-  private boolean isRunning(long number, int partition) {
-    Running known = running.get(partition);
-    return known != null && known.number() == number;
-  }
-
-  private Behavior<Command> onFetchRequested(FetchRequested message) {
-    if (!isRunning(message.number(), message.partition())) return this;
-    queue.add(message.partition());
-    return grantFetches();
-  }
-
-  private Behavior<Command> onFetchReleased(FetchReleased message) {
-    if (!isRunning(message.number(), message.partition())) return this;
-    queue.release(message.partition());
-    return grantFetches();
-  }
-
-  private Behavior<Command> grantFetches() {
-    for (int partition : queue.next())
-      running.get(partition).actor().tell(new PartitionTransfer.FetchGranted());
+  private Behavior<Command> onChangeLimit(ChangeLimit message) {
+    running.changeLimit(message.concurrentLimit());
     return this;
   }
 
-  private Behavior<Command> onIncomingChanged(IncomingChanged message) {
-    if (!isRunning(message.number(), message.view().partition())) return this;
-    views.put(message.view().partition(), message.view());
-    changed = true;
+  private Behavior<Command> onCallbackDue(CallbackDue message) {
+    message.callback().run();
     return this;
   }
 
-  private Behavior<Command> onTransferStopped(TransferStopped message) {
-    if (!isRunning(message.number(), message.partition())) return this;
-    running.remove(message.partition());
-    views.remove(message.partition());
-    queue.release(message.partition());
-    changed = true;
-    return grantFetches();
-  }
-
-  private Behavior<Command> onOutgoingChanged(OutgoingChanged message) {
-    changed |= !outgoing.equals(message.view());
-    outgoing = message.view();
-    return this;
-  }
-
-  private Behavior<Command> onTickDue(TickDue message) {
-    startMissing();
-    if (changed) dependencies.view().accept(view());
-    changed = false;
-    return this;
+  private void onTick() {
+    running.startMissing();
+    TransfersView now = view();
+    if (published.filter(now::equals).isEmpty()) dependencies.view().accept(now);
+    published = Optional.of(now);
   }
 
   private TransfersView view() {
-    return new TransfersView(isPaused, List.copyOf(views.values()), outgoing);
+    List<Incoming> incoming = running.all().stream().flatMap(each -> each.view.stream()).toList();
+    return new TransfersView(running.isPaused(), incoming, outgoing);
+  }
+
+  /** Other actors may call it. */
+  private void enqueue(Runnable callback) {
+    self.tell(new CallbackDue(callback));
+  }
+
+  private final class Children implements RunningTransfers.Ports<Child> {
+    @Override
+    public Child start(long number, int partition, Ring ring) {
+      return new Child(number, partition, ring);
+    }
+
+    @Override
+    public void tell(Child transfer, Consumer<TransferRunner> input) {
+      transfer.actor.tell(new PartitionTransfer.InputDue(input));
+    }
+
+    @Override
+    public void stop(Child transfer) {
+      getContext().stop(transfer.actor);
+    }
+
+    @Override
+    public void deleteCheckpointsExcept(RingId current) {
+      try {
+        dependencies.checkpoints().deleteOthers(current);
+      } catch (UncheckedIOException e) {
+        getContext().getLog().warn("Cannot delete old checkpoints: {}", e.getMessage());
+      }
+    }
+  }
+
+  /** The actor of a transfer, and its last report. */
+  private final class Child implements PartitionTransfer.Listener {
+    private final long number;
+    private final int partition;
+    private final ActorRef<PartitionTransfer.Command> actor;
+    private Optional<Incoming> view = Optional.empty();
+
+    Child(long number, int partition, Ring ring) {
+      this.number = number;
+      this.partition = partition;
+      var request = new PartitionTransfer.Request(partition, ring, peers, dependencies, this);
+      actor =
+          getContext()
+              .spawnAnonymous(PartitionTransfer.create(request), DispatcherSelector.sameAsParent());
+      getContext().watchWith(actor, new CallbackDue(() -> running.onStopped(number, partition)));
+    }
+
+    @Override
+    public void fetchRequested() {
+      enqueue(() -> running.onFetchRequested(number, partition));
+    }
+
+    @Override
+    public void fetchReleased() {
+      enqueue(() -> running.onFetchReleased(number, partition));
+    }
+
+    @Override
+    public void seen(Incoming now) {
+      enqueue(() -> view = Optional.of(now));
+    }
   }
 }

@@ -15,7 +15,6 @@ import io.gramme.replica.changes.ChangeProtocol.Reply;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.service.NodeView;
-import io.gramme.service.feed.Cursor.Place;
 import io.gramme.service.feed.Feeds.Outcome;
 import io.gramme.service.feed.Feeds.PageRequest;
 import java.time.Duration;
@@ -230,21 +229,10 @@ public final class FeedCoordinator extends AbstractBehavior<FeedCoordinator.Comm
     }
 
     @Override
-    public void readLog(NodeId member, Place after, int max) {
-      PageRequest request = create.request();
+    public void readLog(FeedEffect.ReadLog read) {
       long nowMillis = node.view().nowMillis();
-      long deadlineMillis = nowMillis + request.timeout().toMillis();
-      delays.onAsked(member, nowMillis);
-      logs.get(member)
-          .tell(
-              new ReadChanges(
-                  number,
-                  request.bucket(),
-                  after.log(),
-                  after.position(),
-                  max,
-                  deadlineMillis,
-                  replies));
+      delays.onAsked(read.member(), nowMillis);
+      logs.get(read.member()).tell(read.message(number, create.request(), nowMillis, replies));
     }
 
     @Override

@@ -25,9 +25,7 @@ class ReapMarksTest {
 
   @Test
   void repliesWithStoredMark() {
-    ActorRef<ReapMarks.Command> marks =
-        kit.spawn(
-            ReapMarks.create(ANN, mark -> Optional.of(mark.merge(new ReapMark(3, 3))), () -> 2));
+    ActorRef<ReapMarks.Command> marks = kit.spawn(ReapMarks.create(ANN, new DiskAtThree(true, 2)));
     marks.tell(new StoreMark(7, 5, 0, owner.ref()));
     owner.expectMessage(new MarkStored(7, ANN, 5, 3, 2));
   }
@@ -35,9 +33,15 @@ class ReapMarksTest {
   /** Without a reply, the owner reaps nothing. */
   @Test
   void doesNotReplyWhenDiskStoresNoMark() {
-    ActorRef<ReapMarks.Command> marks =
-        kit.spawn(ReapMarks.create(ANN, mark -> Optional.empty(), () -> 2));
+    ActorRef<ReapMarks.Command> marks = kit.spawn(ReapMarks.create(ANN, new DiskAtThree(false, 2)));
     marks.tell(new StoreMark(7, 5, 0, owner.ref()));
     owner.expectNoMessage(Duration.ofMillis(100));
+  }
+
+  private record DiskAtThree(boolean isCompared, long ringEpoch) implements ReapMarks.Disk {
+    @Override
+    public Optional<ReapMark> store(ReapMark higher) {
+      return Optional.of(higher.merge(new ReapMark(3, 3)));
+    }
   }
 }

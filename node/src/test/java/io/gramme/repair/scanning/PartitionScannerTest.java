@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.FastTicks;
 import io.gramme.config.NodeSettings.ExpirySettings;
+import io.gramme.core.causality.HybridClock;
 import io.gramme.core.model.NodeId;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.admission.WorkKind;
+import io.gramme.platform.stats.NodeStats;
 import io.gramme.replica.vnode.MaintenanceProtocol.Expire;
 import io.gramme.replica.vnode.MaintenanceProtocol.Expired;
+import io.gramme.replica.vnode.ThisNode;
 import io.gramme.replica.vnode.VnodeProtocol;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,13 +41,21 @@ class PartitionScannerTest {
 
   @BeforeEach
   void start() {
+    var node =
+        new ThisNode(
+            ANN,
+            new HybridClock(() -> NOW, 0),
+            () -> NOW,
+            0,
+            () -> 1,
+            new NodeStats(0, Duration.ofDays(1)));
     var settings = new ExpirySettings(Duration.ofMillis(1), Duration.ofMillis(MARGIN), SLICE);
     ActorRef<PartitionScanner.Command> scanner =
         kit.spawn(
             PartitionScanner.create(
                 new ExpiryPlan(settings, isClockUncertain::get),
                 new PartitionScanner.Dependencies(
-                    vnodes.getRef(), admission.getRef(), Duration.ofSeconds(30), () -> NOW)));
+                    vnodes.getRef(), admission.getRef(), Duration.ofSeconds(30), node)));
     scanner.tell(new PartitionScanner.PartitionsChanged(4));
   }
 

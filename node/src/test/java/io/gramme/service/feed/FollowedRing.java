@@ -219,13 +219,17 @@ final class FollowedRing implements FeedEffect.Shell {
   }
 
   @Override
-  public void readLog(NodeId member, Place after, int max) {
+  public void readLog(FeedEffect.ReadLog read) {
+    NodeId member = read.member();
     if (paused.contains(member)) return;
     Reply reply =
         refusals.containsKey(member)
             ? new ChangesRefused(0, member, refusals.get(member))
             : new ChangesRead(
-                0, member, otherNVal.getOrDefault(member, nVal), log(member).read(after, max));
+                0,
+                member,
+                otherNVal.getOrDefault(member, nVal),
+                log(member).read(read.after(), read.max()));
     inFlight.add(() -> round.onLog(reply, nowMillis));
   }
 

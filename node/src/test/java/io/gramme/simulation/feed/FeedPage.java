@@ -12,7 +12,6 @@ import io.gramme.replica.changes.ChangeProtocol.ReadChanges;
 import io.gramme.replica.changes.ChangeProtocol.Reply;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
-import io.gramme.service.feed.Cursor;
 import io.gramme.service.feed.FeedEffect;
 import io.gramme.service.feed.FeedPlan;
 import io.gramme.service.feed.FeedRing;
@@ -93,12 +92,10 @@ final class FeedPage implements FeedEffect.Shell {
   }
 
   @Override
-  public void readLog(NodeId member, Cursor.Place after, int max) {
-    var replyTo = new ReplyTo<Reply>(reply -> process.carry(member, () -> onLog(reply)));
-    long deadline = now() + request.timeout().toMillis();
-    var read =
-        new ReadChanges(0, request.bucket(), after.log(), after.position(), max, deadline, replyTo);
-    process.send(member, there -> logs.receive(there, read));
+  public void readLog(FeedEffect.ReadLog read) {
+    var replyTo = new ReplyTo<Reply>(reply -> process.carry(read.member(), () -> onLog(reply)));
+    ReadChanges message = read.message(0, request, now(), replyTo);
+    process.send(read.member(), there -> logs.receive(there, message));
   }
 
   private void onLog(Reply reply) {

@@ -18,7 +18,7 @@ import java.util.List;
  * reachable from the coordinator, including itself, and while all nodes have had time to detect
  * earlier faults. It holds while members change, unless the ring of the coordinator is outdated, or
  * a joint partition lacks nodes for one of its two quorums. A leaving node does not count for a
- * partition that has settled.
+ * partition that has settled, and a node with an outdated disk for none.
  *
  * <p>If some replicas must sync, no disk may be full: the first replicas sync, and without a
  * fallback no other node replaces one that rejects the write.
@@ -144,6 +144,7 @@ final class Availability {
     List<Machine> named =
         island.stream()
             .filter(it -> asked.ring().preferenceList(item.partition()).contains(it.id))
+            .filter(it -> !asked.process().orElseThrow().peers.ignores(it))
             .toList();
     long accepting = named.stream().filter(it -> !it.hardware.isFull()).count();
     return deliversInTime()
