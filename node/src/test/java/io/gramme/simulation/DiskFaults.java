@@ -1,5 +1,6 @@
 package io.gramme.simulation;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.storage.Loss;
 import io.gramme.storage.entries.EntryKind;
@@ -186,6 +187,11 @@ public final class DiskFaults {
     // The disk had the only copy of a commit. An operator repeats it.
     if (world.members.latestRing().version().epoch() < before.version().epoch())
       machine.journal.learn(before);
+    // Only the joining nodes still have the commit, so the members reap without them.
+    if (itsRing.participants().stream()
+        .noneMatch(it -> world.members.get(it).ring().id().equals(before.id())))
+      for (NodeId id : before.participants())
+        if (!itsRing.isMember(id)) world.members.get(id).disks.onLeft();
   }
 
   private void restartAfter(Loss loss, Runnable fault) {
