@@ -36,8 +36,8 @@ final class Registers implements AutoCloseable {
   private static final int WRITERS = 2;
   private static final int READERS = 2;
 
-  /** The interval between two requests of a thread. Five threads then nearly fill two cores. */
-  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
+  /** The interval between two requests of a thread. */
+  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private static final int MIN_VALUE_CHARS = 1024;
   private static final String PADDING = "\n" + " ".repeat(MIN_VALUE_CHARS);

@@ -2,18 +2,13 @@ package io.gramme.multijvm;
 
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * A client that writes new keys to several nodes in turn, and records the acknowledged writes.
  * After a failure it uses the next node.
  */
 final class Writer implements AutoCloseable {
-
-  /** The interval between two writes, which leaves the processors to the nodes. */
-  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final String name;
   private final List<StoreClient> nodes;
@@ -66,7 +61,6 @@ final class Writer implements AutoCloseable {
       } catch (UncheckedIOException e) {
         // The write was not acknowledged, so it may be missing.
       }
-      LockSupport.parkNanos(INTERVAL_NANOS);
     }
   }
 
