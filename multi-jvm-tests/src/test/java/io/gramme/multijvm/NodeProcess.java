@@ -156,6 +156,8 @@ final class NodeProcess {
     if (isRunning()) throw new IllegalStateException(id + " runs already");
     List<String> all = new ArrayList<>(given);
     if (classes.hasPbPort()) all.add("-Dgramme.pb.port=" + pbPort);
+    // The test network needs two settings of Pekko, and their trial takes a quarter of a start.
+    if (classes.equals(NodeClasses.ofThisBuild())) all.add("-Dgramme.dev.trial-start=off");
     Path log = folder.resolve("log.txt");
     running = Optional.of(Jvm.startBy(by, classes, name, configuration, log, all));
     paused = false;

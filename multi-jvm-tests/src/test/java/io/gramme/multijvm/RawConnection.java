@@ -1,5 +1,6 @@
 package io.gramme.multijvm;
 
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +23,7 @@ final class RawConnection implements AutoCloseable {
 
   private RawConnection(Socket socket) throws IOException {
     this.socket = socket;
-    this.in = socket.getInputStream();
+    this.in = new BufferedInputStream(socket.getInputStream());
   }
 
   /** Connects to a port of this machine. */
@@ -78,10 +79,12 @@ final class RawConnection implements AutoCloseable {
   /** Waits for one response or the end of the connection. */
   Received receive() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    int end = -1;
     try {
       for (int next = in.read(); next >= 0; next = in.read()) {
         bytes.write(next);
-        if (isComplete(bytes)) return whole(bytes);
+        if (end < 0 && next == '\n') end = sizeOfResponse(bytes);
+        if (bytes.size() == end) return whole(bytes);
       }
     } catch (IOException e) {
       // A reset connection has ended too.
@@ -90,10 +93,11 @@ final class RawConnection implements AutoCloseable {
     return new Received(text.isEmpty() ? Kind.NOTHING : Kind.INCOMPLETE, 0, text);
   }
 
-  private static boolean isComplete(ByteArrayOutputStream bytes) {
+  /** The bytes of head and body; -1 while the head is incomplete. */
+  private static int sizeOfResponse(ByteArrayOutputStream bytes) {
     String text = bytes.toString(StandardCharsets.ISO_8859_1);
     int head = text.indexOf(END_OF_HEAD);
-    return head >= 0 && text.length() - head - END_OF_HEAD.length() >= length(text, head);
+    return head < 0 ? -1 : head + END_OF_HEAD.length() + length(text, head);
   }
 
   private static int length(String text, int head) {

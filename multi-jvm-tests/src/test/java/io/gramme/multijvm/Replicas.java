@@ -87,7 +87,7 @@ record Replicas(List<NodeProcess> nodes) {
   /** The different contents of a key's primaries; one if they are equal. */
   Set<Object> digests(ObjectPath path) {
     Set<Object> digests = new HashSet<>();
-    for (NodeProcess node : primaries(path)) {
+    for (NodeProcess node : nodes.size() == PRIMARIES ? nodes : primaries(path)) {
       Map<String, Object> replica = of(node, path);
       digests.add(replica.getOrDefault("digest", node + " refused: " + replica));
     }

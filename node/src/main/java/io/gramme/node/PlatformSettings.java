@@ -2,6 +2,7 @@ package io.gramme.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.gramme.config.ConfigReader;
 import io.gramme.config.Configuration;
 import io.gramme.config.NodeSettings;
 import io.gramme.config.SettingRefusedException;
@@ -46,7 +47,7 @@ public record PlatformSettings(Config config) {
    */
   public void check() throws IOException {
     List<String> own = Configuration.ownPlatformSettings(config);
-    if (own.isEmpty()) return;
+    if (!new ConfigReader(config, "gramme.dev").flag("trial-start") || own.isEmpty()) return;
     Path folder = Files.createTempDirectory("gramme-" + NAME);
     try {
       start(folder);
