@@ -174,6 +174,17 @@ public final class Ring {
     return version().epoch() << 2 | stage(partition).ordinal();
   }
 
+  /**
+   * Whether a node may take over the only copy of a write with {@code n} replicas. An old replica
+   * may while the partition is pending, because the last comparison of its transfer is still to
+   * come.
+   */
+  public boolean takesHandoff(NodeId node, int partition, int n) {
+    return stage(partition) == Stage.PENDING
+        ? isPrimary(node, partition, n)
+        : position(targetList(partition), node) < n;
+  }
+
   /** Whether all partitions have settled. */
   public boolean isSettled() {
     return isSettled;

@@ -226,12 +226,15 @@ public final class CleanupRunner implements CleanupEffect.Shell {
   @Override
   public void push(long call, NodeId replica, RecordCopy copy) {
     attempts.onSent(request(call), copy.key(), replica);
+    Current checked = current.orElseThrow();
+    // With the stamp, a replica that has passed the partition on rejects the record.
     send(
         replica,
         call,
         new VnodeProtocol.Merge(
             request(call),
-            current.orElseThrow().partition(),
+            checked.partition(),
+            checked.ring().stamp(checked.partition()),
             copy.key(),
             copy.siblings(),
             copy.policy(),

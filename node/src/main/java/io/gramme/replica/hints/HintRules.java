@@ -135,7 +135,7 @@ public record HintRules(
 
   /**
    * The reachable node that receives a hint. This is the target. If the hint is old, or the target
-   * is no longer a primary, it is the first other reachable replica.
+   * is no longer a primary or has passed the partition on, it is the first other reachable replica.
    *
    * @param nowMillis the wall clock
    */
@@ -147,11 +147,12 @@ public record HintRules(
     boolean isRaised = replicas > hint.record().policy().replicas();
     boolean isPrimary =
         ring.participants().contains(target)
-            && ring.isPrimary(target, position.partition(), replicas);
+            && ring.takesHandoff(target, position.partition(), replicas);
     if (isPrimary && view.reaches(target)) return Optional.of(new Recipient(target, isRaised));
     if (isPrimary && !isOld(hint.sinceMillis(), nowMillis)) return Optional.empty();
     return ring.replicaNodes(position.partition(), replicas).stream()
         .filter(node -> !node.equals(target) && view.reaches(node))
+        .filter(node -> ring.takesHandoff(node, position.partition(), replicas))
         .findFirst()
         .map(node -> new Recipient(node, isPrimary));
   }

@@ -24,7 +24,15 @@ public record CommandGuard(ThisNode node, Fences fences) {
     // Only a reaper with an outdated ring asks now. It would overlook the new replicas.
     if (command instanceof SyncMatching && fences.isMoving(command.partition()))
       return Optional.of(Reason.RING_CHANGED);
+    if (command instanceof Merge merge && isMisdirectedHint(merge))
+      return Optional.of(Reason.RING_CHANGED);
     return refusalOfStamp(command.partition(), command.stamp());
+  }
+
+  /** Its sender would delete the hint, and a node that has left passes no record on. */
+  private boolean isMisdirectedHint(Merge merge) {
+    return merge.cause() == VnodeProtocol.MergeCause.HANDOFF
+        && fences.rejectsHandoff(node.id(), merge.partition(), merge.policy().replicas());
   }
 
   /** The reason why the fence of a partition rejects a ring stamp; empty if it passes. */

@@ -1,5 +1,6 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.Stage;
 import java.util.Optional;
@@ -70,6 +71,13 @@ public final class Fences {
   /** Whether this node knows that a partition is getting other replicas. */
   public boolean isMoving(int partition) {
     return ring.filter(it -> partition < it.partitions() && it.stage(partition) != Stage.SETTLED)
+        .isPresent();
+  }
+
+  /** Whether the ring of this node says that other nodes must receive a hint. */
+  boolean rejectsHandoff(NodeId self, int partition, int replicas) {
+    return ring.filter(
+            it -> partition < it.partitions() && !it.takesHandoff(self, partition, replicas))
         .isPresent();
   }
 

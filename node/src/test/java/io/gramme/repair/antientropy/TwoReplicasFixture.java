@@ -135,7 +135,7 @@ public abstract class TwoReplicasFixture {
   protected void startScanner(ScanPlan plan) {
     var dependencies =
         new PartitionScanner.Dependencies(
-            ann, kit.spawn(FreeAdmission.create()), TIMEOUT, System::currentTimeMillis);
+            ann, kit.spawn(FreeAdmission.create()), TIMEOUT, comparingNode);
     kit.spawn(PartitionScanner.create(plan, dependencies))
         .tell(new PartitionScanner.PartitionsChanged(ring().partitions()));
   }

@@ -214,6 +214,7 @@ class TransfersTest {
     int kept = joining.partitionsOf(ANN).get(0);
     for (int i = 0; i < 50; i++) create(ann, moved, key(i), 1);
     create(ann, kept, key(0), 1);
+    fencesOfBob.adopt(joining);
     start();
     tell(with(joining, TransferMark.COMPLETE));
     Awaitility.await().until(() -> view.get().outgoing().recordsCleanedUp() == 50);
@@ -227,6 +228,21 @@ class TransfersTest {
   }
 
   @Test
+  void keepsRecordsWhenBobHasPassedThePartitionOn() {
+    RingVersion alone = first(1, "ann");
+    Ring joining =
+        Ring.of(alone.next(ANN, 1, members("ann", "bob"), TransferMarks.none(alone.id())));
+    Ring settled = with(joining, TransferMark.COMPLETE);
+    int moved = joining.partitionsOf(BOB).get(0);
+    create(ann, moved, key(0), 1);
+    fencesOfBob.adopt(moved, settled.stamp(moved) + 1);
+    start();
+    tell(settled);
+    Awaitility.await().until(() -> view.get().outgoing().partitionsUnfinished() == 1);
+    assertThat(find(ann, moved, key(0)).siblings().isEmpty()).isFalse();
+  }
+
+  @Test
   void deletesNothingWhileBobIsUnreachableOrTransferContinues() {
     Ring joining =
         Ring.of(
@@ -234,6 +250,7 @@ class TransfersTest {
                 .next(ANN, 1, members("ann", "bob"), TransferMarks.none(first(1, "ann").id())));
     int moved = joining.partitionsOf(BOB).get(0);
     create(ann, moved, key(0), 1);
+    fencesOfBob.adopt(joining);
     start();
     tell(joining);
     setPeers(false);

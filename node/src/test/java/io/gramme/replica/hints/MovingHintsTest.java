@@ -49,14 +49,22 @@ class MovingHintsTest {
       Stream.iterate(0, p -> p + 1).filter(p -> LEAVING.rank(p, ANN) < 2).findFirst().orElseThrow();
 
   @Test
-  void sendsHintToLeavingNodeUntilPartitionIsSettled() {
+  void sendsHintToLeavingNodeWhilePartitionIsPending() {
     assertThat(recipient(LEAVING, Set.of(ANN, BOB, CAT))).contains(new Recipient(ANN, false));
     assertThat(recipient(LEAVING, Set.of(BOB, CAT))).isEmpty();
   }
 
+  /** The new replicas may have ended their last comparison with the leaving node. */
+  @Test
+  void sendsHintToNewReplicaWhilePartitionIsJoint() {
+    assertThat(recipient(marked(TransferMark.READY), Set.of(ANN, CAT)))
+        .contains(new Recipient(CAT, false));
+    assertThat(recipient(marked(TransferMark.READY), Set.of(ANN))).isEmpty();
+  }
+
   @Test
   void sendsHintToAnyReplicaWhenPartitionIsSettled() {
-    Ring settled = settled();
+    Ring settled = marked(TransferMark.COMPLETE);
     assertThat(settled.participants()).doesNotContain(ANN);
     assertThat(recipient(settled, Set.of(ANN, CAT))).contains(new Recipient(CAT, false));
     assertThat(RULES.mayDeliver(ANN, 0, new ClusterView(settled, Set.of(CAT)), 1)).isTrue();
@@ -67,10 +75,10 @@ class MovingHintsTest {
         ANN, new HintPosition(MOVING, CART), HINT, new ClusterView(ring, reachable), 1);
   }
 
-  private static Ring settled() {
+  private static Ring marked(TransferMark mark) {
     TransferMarks marks = LEAVING.marks();
     for (int p = 0; p < LEAVING.partitions(); p++) {
-      for (NodeId node : LEAVING.gaining(p)) marks = marks.with(p, node, TransferMark.COMPLETE);
+      for (NodeId node : LEAVING.gaining(p)) marks = marks.with(p, node, mark);
     }
     return LEAVING.with(marks);
   }

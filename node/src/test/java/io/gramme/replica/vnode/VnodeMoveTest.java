@@ -20,6 +20,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Value;
 import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
+import io.gramme.core.ring.TransferMark;
 import io.gramme.core.ring.TransferMarks;
 import io.gramme.replica.vnode.MaintenanceProtocol.MatchingSynced;
 import io.gramme.replica.vnode.MaintenanceProtocol.SyncMatching;
@@ -119,6 +120,32 @@ class VnodeMoveTest {
     assertThat(answerTo(confirm)).isEqualTo(new MatchingSynced(1, ANN, List.of()));
     fences.adopt(Ring.of(alone.next(ANN, 1, two, TransferMarks.none(alone.id()))));
     assertThat(answerTo(confirm)).isEqualTo(new Refused(1, ANN, Reason.RING_CHANGED));
+  }
+
+  /** The sender has an outdated ring, and would delete the only other copy. */
+  @Test
+  void rejectsHintOnceThePartitionIsPassedOn() {
+    NodeId bob = new NodeId("bob");
+    RingVersion alone = RingVersion.first(List.of(Member.of(ANN)), 8, 3);
+    Ring leaving =
+        Ring.of(alone.next(ANN, 1, List.of(Member.of(bob)), TransferMarks.none(alone.id())));
+    var hint =
+        new Merge(
+            1,
+            7,
+            CART,
+            siblings(),
+            policy(1),
+            MergeCause.HANDOFF,
+            Durability.OS,
+            NOW,
+            replies.getRef());
+    fences.adopt(leaving);
+    assertThat(answerTo(hint)).isEqualTo(new Stored(1, ANN));
+    for (TransferMark mark : List.of(TransferMark.READY, TransferMark.COMPLETE)) {
+      fences.adopt(leaving.with(leaving.marks().with(7, bob, mark)));
+      assertThat(answerTo(hint)).isEqualTo(new Refused(1, ANN, Reason.RING_CHANGED));
+    }
   }
 
   @Test

@@ -72,8 +72,8 @@ final class Availability {
    * responds, even if others wrongly suspect it to be down.
    */
   boolean mustRead() {
-    if (world.now() < disturbances.lastHarmMillis() + 2 * NOTICED_MILLIS
-        || !world.network.conditions().losesNothing()) return false;
+    if (world.now() < disturbances.lastHarmMillis() + 2 * NOTICED_MILLIS || !deliversInTime())
+      return false;
     List<Machine> all = world.members.inService();
     return world.network.isWhole()
         && all.stream()
