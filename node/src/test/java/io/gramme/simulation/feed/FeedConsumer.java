@@ -209,7 +209,7 @@ final class FeedConsumer {
     if (outlastsReaping || hasTrimmed) lost.addAll(lostLogs.joinedSince(proof.ring()));
     long commits = world.members.latestRing().version().epoch() - proof.ring().version().epoch();
     return switch (gone.cause()) {
-      case TRIMMED -> outlastsRetention;
+      case TRIMMED -> outlastsRetention || hasTrimmed && lostLogs.hasReturnedSince(proof.ring());
       case LOST_LOGS -> wasOff || lost.size() >= lostLogs.majority();
       case RING_HISTORY -> outlastsReaping && commits > 1;
       case TURNED_OFF -> wasOff;

@@ -77,6 +77,17 @@ final class LostLogs implements Observer {
         .reduce(millis, Math::min);
   }
 
+  /** Whether a node has joined since a ring with the log of an earlier membership. */
+  boolean hasReturnedSince(Ring ring) {
+    Set<NodeId> left = new TreeSet<>();
+    for (Commit it : commits) {
+      if (it.epoch() > ring.version().epoch() && it.joining().stream().anyMatch(left::contains))
+        return true;
+      left.addAll(it.leaving());
+    }
+    return false;
+  }
+
   Set<NodeId> joinedSince(Ring ring) {
     Set<NodeId> nodes = new TreeSet<>();
     for (Commit it : commits) if (it.epoch() > ring.version().epoch()) nodes.addAll(it.joining());

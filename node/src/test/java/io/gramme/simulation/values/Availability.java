@@ -77,7 +77,12 @@ final class Availability {
     List<Machine> all = world.members.inService();
     return world.network.isWhole()
         && all.stream()
-            .allMatch(it -> it.isAwake() && hasGoodDisk(it) && namesOnlyRunningNodes(it.ring()));
+            .allMatch(
+                it ->
+                    it.isAwake()
+                        && hasGoodDisk(it)
+                        && namesOnlyRunningNodes(it.ring())
+                        && all.stream().noneMatch(it.process().orElseThrow().peers::ignores));
   }
 
   private boolean namesOnlyRunningNodes(Ring ring) {

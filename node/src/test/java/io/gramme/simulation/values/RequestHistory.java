@@ -9,6 +9,7 @@ import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.simulation.ViolationException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ import java.util.Map;
  * recognizes copies. {@link UpdateHistory} checks sets and maps.
  */
 final class RequestHistory {
+
+  /** The limit of decision 0041. */
+  private static final int MARKS_OF_VALUE = 32;
 
   private record Copy(ClientRequest request, Version version) {}
 
@@ -164,11 +168,32 @@ final class RequestHistory {
     Events counted = Events.NONE;
     for (int number : shown.toArray()) {
       ClientRequest request = ofVersion(number);
-      if (gone.contains(request.number()))
+      if (gone.contains(request.number()) && !mayHaveLostMark(number, replaced))
         throw broken(holder + " shows " + request + ", which a later one has seen and replaced");
       if (counted.contains(request.number())) throw broken(holder + " shows " + request + " twice");
       counted = counted.and(request.number());
     }
+  }
+
+  /**
+   * Whether one client has replaced another copy, and so many later writes that its mark is gone.
+   */
+  private boolean mayHaveLostMark(int shown, Events replaced) {
+    Copy twin = copies.get(shown);
+    return !replaced.contains(shown)
+        && copies.stream()
+            .map(Copy::request)
+            .filter(
+                it ->
+                    it.seen().contains(twin.request().number())
+                        && !it.seenVersions().contains(shown))
+            .anyMatch(it -> countSince(it.seenVersions(), twin.version().time()) > MARKS_OF_VALUE);
+  }
+
+  private long countSince(Events versions, HybridTime time) {
+    return Arrays.stream(versions.toArray())
+        .filter(it -> copies.get(it).version().time().millis() >= time.millis())
+        .count();
   }
 
   private ViolationException broken(String what) {
