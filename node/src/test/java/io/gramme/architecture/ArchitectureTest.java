@@ -180,6 +180,7 @@ class ArchitectureTest {
           "ActorHost",
           "RunningReaps",
           "ReapRunner",
+          "ScanRunner",
           "RunningSessions",
           "CleanupRunner",
           "TransferRunner",

@@ -139,8 +139,8 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
         .onMessage(RingChanged.class, this::onRingChanged)
         .onMessage(PeersChanged.class, this::onPeersChanged)
         .onMessage(ConsistentTypeFound.class, this::onConsistentTypeFound)
-        .onMessage(Pause.class, message -> onPauseChanged(true, message.replyTo()))
-        .onMessage(Resume.class, message -> onPauseChanged(false, message.replyTo()))
+        .onMessage(Pause.class, this::onPause)
+        .onMessage(Resume.class, this::onResume)
         .onMessage(ChangeLimit.class, this::onChangeLimit)
         .onMessage(CallbackDue.class, this::onCallbackDue)
         .build();
@@ -164,7 +164,15 @@ public final class Transfers extends AbstractBehavior<Transfers.Command> {
     return this;
   }
 
-  private Behavior<Command> onPauseChanged(boolean paused, ActorRef<TransfersView> replyTo) {
+  private Behavior<Command> onPause(Pause message) {
+    return storePaused(true, message.replyTo());
+  }
+
+  private Behavior<Command> onResume(Resume message) {
+    return storePaused(false, message.replyTo());
+  }
+
+  private Behavior<Command> storePaused(boolean paused, ActorRef<TransfersView> replyTo) {
     try {
       dependencies.checkpoints().setPaused(paused);
     } catch (UncheckedIOException e) {
