@@ -64,6 +64,11 @@ final class Cluster {
     return machines(world.members.latestRing().replicaNodes(item.partition(), replicaCount(item)));
   }
 
+  /** The replicas that suffice for a quorum at a node that takes a move for pending. */
+  List<Machine> firstGroupOf(Item item) {
+    return machines(world.members.latestRing().groups(item.partition(), replicaCount(item)).get(0));
+  }
+
   List<Machine> machines(List<NodeId> ids) {
     return ids.stream().map(world.members::get).toList();
   }

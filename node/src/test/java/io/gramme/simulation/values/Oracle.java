@@ -130,7 +130,7 @@ final class Oracle {
     for (KeyHistory history : histories) {
       Item item = history.item();
       Events taken = before.held().get(item.number()).without(held(history, List.of(machine)));
-      if (isOfDisk) history.onDiskLoss(machine.id, inRecords(history, cluster.replicasOf(item)));
+      if (isOfDisk) history.onDiskLoss(machine.id, inRecords(history, cluster.firstGroupOf(item)));
       if (taken.isEmpty() && !isOfDisk) continue;
       history.checkSynced(held(history, world.members.all()), loss);
       Events excused =
