@@ -117,7 +117,8 @@ final class PartitionMerge {
     Preference ofNode = nodes.preference(source.node());
     if (ofNode == Preference.UNUSABLE) return ofNode;
     return switch (source.request()) {
-      case NONE -> ofNode;
+      case NONE ->
+          ofNode == Preference.THIS_NODE && !replicas.prefersSelf() ? Preference.REACHABLE : ofNode;
       case AWAITED -> Preference.AWAITED;
       case OVERDUE -> Preference.OVERDUE;
     };

@@ -51,8 +51,10 @@ public record QueryPlan(
    * The replicas of one partition.
    *
    * @param counts all must be reached
+   * @param prefersSelf false beyond the ring's N. No fence tells such a replica that it has lost
+   *     its place, so with an outdated ring it would miss later writes
    */
-  record Replicas(List<NodeId> primaries, List<Count> counts, long stamp) {}
+  record Replicas(List<NodeId> primaries, List<Count> counts, long stamp, boolean prefersSelf) {}
 
   /** Whether a page needs one scan of each node. Otherwise it needs one of each replica. */
   boolean sharesScans(Query query) {
@@ -87,7 +89,9 @@ public record QueryPlan(
       addCounts(filled, Math.min(required(r, filled.replicas()), filled.replicas()), counts);
     }
     addCounts(all, required(r, all.replicas()), counts);
-    return new Replicas(all.primaries(), counts, all.stamp());
+    boolean prefersSelf =
+        ring.isPrimary(self, partition, Math.min(bucket.replicas(), ring.version().replicas()));
+    return new Replicas(all.primaries(), counts, all.stamp(), prefersSelf);
   }
 
   /** The smaller group of a ring that grows or shrinks needs at most all its replicas. */

@@ -73,6 +73,18 @@ class IndexRoundTest {
     assertThat(ring.effects(Read.class)).isEmpty();
   }
 
+  /** A later ring has given the fourth place to another node, which this node does not know. */
+  @Test
+  void asksReplicasWithFenceBeforeThisNode() {
+    ring.ring = QueriedRing.settled(4, 8);
+    ring.properties = ring.properties.with(Map.of("n_val", 4));
+    r = Quorum.ONE;
+    for (int i = 0; i < 60; i++)
+      ring.store("k" + i, tagged(1, "t"), ring.primaries("k" + i).subList(0, 3));
+
+    assertThat(keys(page(1_000))).hasSize(60);
+  }
+
   @Test
   void scansEachNodeOnceWithManyPartitions() {
     ring.ring = QueriedRing.settled(5, 512);
