@@ -26,7 +26,7 @@ final class IndexPageReader {
   private static final long MAX_SCANNED_BYTES = 4 << 20;
 
   /** A page, and the partition of each of its entries. */
-  record Terms(IndexPage page, List<Integer> partitions) {}
+  record NodePage(IndexPage page, List<Integer> partitions) {}
 
   private final IndexScan scan;
   private final long nowMillis;
@@ -59,7 +59,7 @@ final class IndexPageReader {
    * Reads a page of the stored entries of some partitions, like {@link #readKeys}. Those of other
    * partitions count toward the scan limit.
    */
-  static Terms readTerms(NodeTerms terms, IntPredicate isAsked, IndexScan scan, long nowMillis) {
+  static NodePage readTerms(NodeTerms terms, IntPredicate isAsked, IndexScan scan, long nowMillis) {
     IndexPageReader reader = new IndexPageReader(scan, nowMillis);
     List<Integer> partitions = new ArrayList<>();
     terms.forEach(
@@ -72,7 +72,7 @@ final class IndexPageReader {
           if (reader.entries.size() > partitions.size()) partitions.add(partition);
           return true;
         });
-    return new Terms(reader.page(), partitions);
+    return new NodePage(reader.page(), partitions);
   }
 
   private IndexPage page() {

@@ -108,13 +108,13 @@ public final class NodeSearch {
     TermSearch limits =
         search.isShared() ? search.search() : search.search().times(admitted.size());
     NodeTerms terms = admitted.get(0).store().terms();
-    IndexPageReader.Terms found =
+    IndexPageReader.NodePage found =
         IndexPageReader.readTerms(terms, asked::containsKey, limits.scan(), node.nowMillis());
     if (limits.isAdvancedBy(found.page())) respond(found, asked);
     else refuseAll(Reason.ANSWER_TOO_LARGE);
   }
 
-  private void respond(IndexPageReader.Terms found, Map<Integer, Target> asked) {
+  private void respond(IndexPageReader.NodePage found, Map<Integer, Target> asked) {
     Map<Long, List<TermEntry>> entries = new LinkedHashMap<>();
     for (Admitted it : admitted)
       if (passes(it)) entries.computeIfAbsent(it.target().request(), first -> new ArrayList<>());
