@@ -355,6 +355,11 @@ final class DirectoryState implements DamageReporter {
     apply(Loss.REMOVED_ENTRY, damage.getMessage());
   }
 
+  @Override
+  public void reportIncompleteLog() {
+    apply(Loss.INCOMPLETE_CHANGE_LOG);
+  }
+
   /** Records that the database may contain data of a format, unless it has a higher one. */
   synchronized void raiseFormat(int format) {
     if (identity().format() >= format) return;

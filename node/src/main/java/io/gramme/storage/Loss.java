@@ -76,10 +76,7 @@ public enum Loss {
   /** A damaged entry is about to be removed, perhaps after a repair and an enrolment. */
   REMOVED_ENTRY(WHILE_RUNNING, INCARNATION, PERMIT, VERIFICATION),
 
-  /**
-   * A change log cannot continue, and cannot be ended alone. The change logs lie below this
-   * package, so they revoke the permit themselves.
-   */
+  /** A change log cannot continue, and cannot be ended alone. */
   INCOMPLETE_CHANGE_LOG(WHILE_RUNNING, PERMIT),
 
   /** A peer knows a start that the original of this directory had after the copy was made. */

@@ -104,6 +104,11 @@ public final class Hints implements DamageReporter {
   }
 
   @Override
+  public void reportIncompleteLog() {
+    throw new AssertionError("hints have no change log");
+  }
+
+  @Override
   public void reportRemoval(StoreDamagedException damage) {
     throw new AssertionError(damage);
   }

@@ -173,6 +173,11 @@ public final class Replica implements DamageReporter {
   }
 
   @Override
+  public void reportIncompleteLog() {
+    database.apply(Loss.INCOMPLETE_CHANGE_LOG);
+  }
+
+  @Override
   public void reportRemoval(StoreDamagedException damage) {
     reportDamage(damage);
     onLoss(Loss.REMOVED_ENTRY);

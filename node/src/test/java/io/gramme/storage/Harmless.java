@@ -43,6 +43,11 @@ public record Harmless() implements DamageReporter {
   }
 
   @Override
+  public void reportIncompleteLog() {
+    throw new AssertionError("a change log is incomplete");
+  }
+
+  @Override
   public void reportRemoval(StoreDamagedException damage) {
     throw new AssertionError(damage);
   }

@@ -68,7 +68,7 @@ public final class ChangeLogs {
     this.writer = writer;
     this.counters = new LogCounters(first);
     var heads = new LogHeads(writer, damage, permit, firstValidStart, first, randomness);
-    this.current = new CurrentLogs(heads, counters, damage, permit);
+    this.current = new CurrentLogs(heads, counters, damage);
   }
 
   /**

@@ -34,18 +34,15 @@ final class CurrentLogs {
   private final LogHeads heads;
   private final LogCounters counters;
   private final DamageReporter damage;
-  private final ContinuityPermit permit;
   private final LongAdder trimmed = new LongAdder();
   private volatile Feeds feeds = UNKNOWN;
   private volatile boolean mayHaveStaleHeads;
   private volatile long upkeepRequests;
 
-  CurrentLogs(
-      LogHeads heads, LogCounters counters, DamageReporter damage, ContinuityPermit permit) {
+  CurrentLogs(LogHeads heads, LogCounters counters, DamageReporter damage) {
     this.heads = heads;
     this.counters = counters;
     this.damage = damage;
-    this.permit = permit;
   }
 
   synchronized void follow(Predicate<Bucket> hasFeed, LongSupplier wallMillis) {
@@ -106,7 +103,7 @@ final class CurrentLogs {
 
   void endAll() {
     try {
-      permit.revoke();
+      damage.reportIncompleteLog();
     } catch (StorageFailedException e) {
       damage.reportDamage(new StoreDamagedException("a change log has a gap: " + e.getMessage()));
     }

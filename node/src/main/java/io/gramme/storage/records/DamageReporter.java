@@ -15,4 +15,11 @@ public interface DamageReporter {
    *     record must stay
    */
   void reportRemoval(StoreDamagedException damage);
+
+  /**
+   * Reports that a change log cannot continue, and cannot be ended alone. All logs end.
+   *
+   * @throws io.gramme.storage.files.StorageFailedException if the report cannot be stored
+   */
+  void reportIncompleteLog();
 }
