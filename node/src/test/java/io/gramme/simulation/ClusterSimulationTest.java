@@ -31,31 +31,27 @@ class ClusterSimulationTest {
   /** Where the search for a fault begins. It only saves time. */
   private static final Map<PlantedFault, Integer> SEARCH_FROM =
       Map.ofEntries(
-          Map.entry(PlantedFault.REUSE_DOT_AFTER_LOST_TAIL, 12),
-          Map.entry(PlantedFault.REMOVE_HINT_ON_SENDING, 3),
-          Map.entry(PlantedFault.REMOVE_CHANGED_HINT, 11),
-          Map.entry(PlantedFault.REAP_WITH_HINTS_OUTSTANDING, 5),
-          Map.entry(PlantedFault.REAP_UNCONFIRMED, 6),
-          Map.entry(PlantedFault.NO_FALLBACKS, 17),
-          Map.entry(PlantedFault.BLIND_WRITE_COVERS_A_TOMBSTONE_BESIDE_A_VALUE, 2),
-          Map.entry(PlantedFault.READ_DROPS_A_SIBLING, 5),
-          Map.entry(PlantedFault.WIPED_REPLICA_IS_VERIFIED, 3),
+          Map.entry(PlantedFault.REUSE_DOT_AFTER_LOST_TAIL, 35),
+          Map.entry(PlantedFault.REMOVE_HINT_ON_SENDING, 4),
+          Map.entry(PlantedFault.REMOVE_CHANGED_HINT, 122),
+          Map.entry(PlantedFault.REAP_WITH_HINTS_OUTSTANDING, 4),
+          Map.entry(PlantedFault.NO_FALLBACKS, 5),
+          Map.entry(PlantedFault.READ_DROPS_A_SIBLING, 25),
+          Map.entry(PlantedFault.WIPED_REPLICA_IS_VERIFIED, 2),
           Map.entry(PlantedFault.FOLLOW_MACHINE_CLOCK, 2),
-          Map.entry(PlantedFault.OUTDATED_DISK_COUNTS, 12),
-          Map.entry(PlantedFault.IGNORE_SUSPECTED_NODES, 7),
-          Map.entry(PlantedFault.IGNORE_FORMER_REPLICAS, 7),
-          Map.entry(PlantedFault.REPEAT_INCREMENTS, 3),
-          Map.entry(PlantedFault.CHECK_DELETED_SIBLINGS_SEPARATELY, 2),
-          Map.entry(PlantedFault.QUERY_ASKS_ONE_REPLICA, 16),
-          Map.entry(PlantedFault.QUERY_DROPS_DISPUTED_ENTRIES, 4),
-          Map.entry(PlantedFault.UNVERIFIED_REPLICA_ANSWERS_QUERIES, 6),
-          Map.entry(PlantedFault.TRUST_ENTRIES_AFTER_EARLIER_VERSION, 16),
-          Map.entry(PlantedFault.TOKEN_OMITS_EARLIER_WRITES, 2),
-          Map.entry(PlantedFault.TOKEN_NAMES_NO_FALLBACK, 15),
+          Map.entry(PlantedFault.OUTDATED_DISK_COUNTS, 7),
+          Map.entry(PlantedFault.REPEAT_INCREMENTS, 16),
+          Map.entry(PlantedFault.CHECK_DELETED_SIBLINGS_SEPARATELY, 65),
+          Map.entry(PlantedFault.QUERY_ASKS_ONE_REPLICA, 15),
+          Map.entry(PlantedFault.QUERY_DROPS_DISPUTED_ENTRIES, 16),
+          Map.entry(PlantedFault.UNVERIFIED_REPLICA_ANSWERS_QUERIES, 39),
+          Map.entry(PlantedFault.TRUST_ENTRIES_AFTER_EARLIER_VERSION, 5),
+          Map.entry(PlantedFault.TOKEN_NAMES_NO_FALLBACK, 42),
           Map.entry(PlantedFault.TOKEN_NEVER_AGES, 2),
-          Map.entry(PlantedFault.NO_COMPARISON, 12),
+          Map.entry(PlantedFault.NO_COMPARISON, 5),
           Map.entry(PlantedFault.QUERY_PASSES_FENCE, 3),
-          Map.entry(PlantedFault.CLEANUP_DURING_SCAN_COUNTS, 5));
+          Map.entry(PlantedFault.CLEANUP_DURING_SCAN_COUNTS, 223),
+          Map.entry(PlantedFault.NO_FENCE, 2));
 
   /** {@code FeedSimulationTest} has the histories that are made for these. */
   private static final Set<Enum<?>> RARE =
@@ -133,10 +129,10 @@ class ClusterSimulationTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "5 | shows request .* twice",
-        "1 | shows request .*, which a later one has seen and replaced",
-        "22 | wins over request .*, which has seen it",
-        "641 | shows .[xyz]. .*, which a later request removed or replaced"
+        "1 | shows request .* twice",
+        "22 | shows request .*, which a later one has seen and replaced",
+        "3 | wins over request .*, which has seen it",
+        "95 | shows .[xyz]. .*, which a later request removed or replaced"
       })
   void detectsEachEffectOfUnrelatedCopies(long firstSeed, String violation) {
     assertDetected(PlantedFault.EACH_COPY_HAS_ITS_OWN_IDENTITY, firstSeed, "I8: .*" + violation);
