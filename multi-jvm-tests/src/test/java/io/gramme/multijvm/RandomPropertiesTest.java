@@ -71,12 +71,13 @@ class RandomPropertiesTest {
 
   /**
    * The properties without the name of the bucket. Null becomes 0, because both mean that values
-   * never expire.
+   * never expire. The numbers 0 and 1 become the flags that they mean in Riak.
    */
   private static ObjectNode sent(JsonNode properties) {
     ObjectNode sent = properties.deepCopy();
     sent.remove("name");
     if (sent.path("gramme_expires_in").isNull()) sent.put("gramme_expires_in", 0);
+    if (sent.path("allow_mult").isInt()) sent.put("allow_mult", sent.get("allow_mult").asBoolean());
     return sent;
   }
 }
