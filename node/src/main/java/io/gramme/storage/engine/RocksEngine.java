@@ -43,6 +43,7 @@ public final class RocksEngine implements Engine {
   private final ReentrantLock files = new ReentrantLock(true);
 
   private final RocksCompaction compaction;
+  private final TrickleSync trickle;
   private volatile boolean closing;
   private boolean closed;
 
@@ -51,6 +52,8 @@ public final class RocksEngine implements Engine {
     this.options = options;
     this.database = database;
     this.compaction = new RocksCompaction(database, options.opening());
+    this.trickle =
+        new TrickleSync(this::activity, TrickleSync.diskOf(directory.resolve("CURRENT")));
   }
 
   /**
@@ -74,9 +77,10 @@ public final class RocksEngine implements Engine {
 
   private static RocksEngine open(Path directory, RocksOptions options) {
     try {
-      return new RocksEngine(
-              directory, options, RocksDB.open(options.opening(), directory.toString()))
-          .checked();
+      RocksDB database = RocksDB.open(options.opening(), directory.toString());
+      RocksEngine engine = new RocksEngine(directory, options, database).checked();
+      engine.trickle.start();
+      return engine;
     } catch (RocksDBException e) {
       options.close();
       throw failure("opening " + directory, e);
@@ -176,6 +180,16 @@ public final class RocksEngine implements Engine {
     }
   }
 
+  TrickleSync.Activity activity() {
+    return whileOpen(
+        "watching",
+        () ->
+            new TrickleSync.Activity(
+                database.getLatestSequenceNumber(),
+                database.getLongProperty("rocksdb.num-running-flushes") > 0
+                    || database.getLongProperty("rocksdb.num-running-compactions") > 0));
+  }
+
   @Override
   public Headroom headroom() {
     return whileOpen("sizing", compaction::headroom);
@@ -255,6 +269,7 @@ public final class RocksEngine implements Engine {
   @Override
   public void close() {
     closing = true;
+    trickle.close();
     lock.writeLock().lock();
     try {
       if (closed) return;
