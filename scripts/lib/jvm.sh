@@ -63,6 +63,8 @@ launcher_flags() {
   JVM_FLAGS+=(-XX:Tier4InvocationThreshold=10000 -XX:Tier4MinInvocationThreshold=1200
     -XX:Tier4CompileThreshold=30000 -XX:Tier4BackEdgeThreshold=80000)
   JVM_FLAGS+=("${INLINING[@]}")
+  # By default, a thread wakes 20 times a second to update the counters of jstat. Java 25 has no such thread.
+  [ "$JAVA_VERSION" -ge 25 ] || JVM_FLAGS+=(-XX:PerfDataSamplingInterval=1000)
   if [ "$JAVA_VERSION" -ge 21 ] && ! stores_profiles; then
     JVM_FLAGS+=(-XX:+UseZGC)
     # Since Java 24, ZGC is always generational, and the option does not exist.

@@ -86,7 +86,7 @@ public final class NodeServices {
     overview = services.overview(admin, report);
     ringAdmin = services.ringAdmin(overview);
     metrics = services.metrics();
-    pauses = PauseMonitor.start(node.stats().slow().delays());
+    pauses = PauseMonitor.start(node.stats());
     startSampling(node, report, system, blocking);
   }
 

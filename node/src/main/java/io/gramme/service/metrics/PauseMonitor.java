@@ -3,6 +3,7 @@ package io.gramme.service.metrics;
 import com.sun.management.GarbageCollectionNotificationInfo;
 import com.sun.management.GcInfo;
 import io.gramme.platform.stats.Delays;
+import io.gramme.platform.stats.NodeStats;
 import io.gramme.platform.stats.Wait;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -17,25 +18,27 @@ import javax.management.openmbean.CompositeData;
 /**
  * Records the periods in which the garbage collector or the machine stops the threads of this
  * process. A thread sleeps for short times: if it wakes up late, so do the others.
+ *
+ * <p>Only slow requests need these periods, so the thread sleeps longer on a node without requests.
  */
 public final class PauseMonitor implements AutoCloseable {
 
-  private static final Duration SLEEP = Duration.ofMillis(10);
-
+  private final NodeStats stats;
   private final Delays delays;
   private final NotificationListener listener = this::onNotification;
   private final Thread thread;
   private volatile boolean isClosed;
 
-  private PauseMonitor(Delays delays) {
-    this.delays = delays;
+  private PauseMonitor(NodeStats stats) {
+    this.stats = stats;
+    this.delays = stats.slow().delays();
     thread = new Thread(this::run, "pause-monitor");
     thread.setDaemon(true);
   }
 
   /** Starts to record. */
-  public static PauseMonitor start(Delays delays) {
-    PauseMonitor monitor = new PauseMonitor(delays);
+  public static PauseMonitor start(NodeStats stats) {
+    PauseMonitor monitor = new PauseMonitor(stats);
     for (GarbageCollectorMXBean each : ManagementFactory.getGarbageCollectorMXBeans()) {
       if (pausesThreads(each) && each instanceof NotificationEmitter emitter)
         emitter.addNotificationListener(monitor.listener, notification -> true, "");
@@ -65,10 +68,13 @@ public final class PauseMonitor implements AutoCloseable {
   }
 
   private void run() {
+    MonitorSleep sleeps = new MonitorSleep();
     while (!isClosed) {
-      long dueNanos = System.nanoTime() + SLEEP.toNanos();
+      Duration sleep =
+          sleeps.next(stats.reads().total() + stats.writes().total() + stats.keyRequestsInFlight());
+      long dueNanos = System.nanoTime() + sleep.toNanos();
       try {
-        Thread.sleep(SLEEP.toMillis());
+        Thread.sleep(sleep.toMillis());
       } catch (InterruptedException e) {
         return;
       }
