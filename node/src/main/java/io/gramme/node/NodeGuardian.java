@@ -371,7 +371,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   }
 
   private Behavior<Command> onInjectPartition(InjectPartition message) {
-    getContext().getLog().warn("Simulating a network partition from {}", message.peers());
+    if (message.peers().isEmpty()) getContext().getLog().info("No network partition is simulated");
+    else getContext().getLog().warn("Simulating a network partition from {}", message.peers());
     faults.change(message.peers(), dependencies.view().peers(), getContext().getSystem());
     return this;
   }
