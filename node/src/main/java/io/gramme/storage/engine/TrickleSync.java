@@ -50,7 +50,7 @@ final class TrickleSync implements AutoCloseable {
   }
 
   /**
-   * The disk of a file that nobody writes. The sync of any file empties the cache, but that of a
+   * The disk of a file that never changes. The sync of any file empties the cache, but that of a
    * table could receive an error in place of the engine.
    */
   static Disk diskOf(Path file) {
