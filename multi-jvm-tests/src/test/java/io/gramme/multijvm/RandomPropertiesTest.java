@@ -71,7 +71,7 @@ class RandomPropertiesTest {
 
   /**
    * The properties without the name of the bucket. Null becomes 0, because both mean that values
-   * never expire. The numbers 0 and 1 become the flags that they mean in Riak.
+   * never expire. An integer in allow_mult becomes the flag that it means in Riak.
    */
   private static ObjectNode sent(JsonNode properties) {
     ObjectNode sent = properties.deepCopy();
