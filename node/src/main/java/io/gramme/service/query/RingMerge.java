@@ -107,15 +107,13 @@ final class RingMerge {
     for (int partition = 0; partition < plan.ring().partitions(); partition++) {
       Replicas replicas = plan.replicas(partition, request.r());
       sources += replicas.primaries().size();
-      groups.computeIfAbsent(replicas, first -> new ArrayList<>()).add(partition);
+      if (hasGroups) groups.computeIfAbsent(replicas, first -> new ArrayList<>()).add(partition);
+      else
+        empty.add(new PartitionMerge(List.of(partition), replicas, plan.asksAll(), nodes, start));
     }
     groups.forEach(
-        (replicas, group) -> {
-          List<List<Integer>> parts =
-              hasGroups ? List.of(group) : group.stream().map(List::of).toList();
-          for (List<Integer> part : parts)
-            empty.add(new PartitionMerge(part, replicas, plan.asksAll(), nodes, start));
-        });
+        (replicas, group) ->
+            empty.add(new PartitionMerge(group, replicas, plan.asksAll(), nodes, start)));
     changed.addAll(empty);
   }
 
