@@ -16,8 +16,11 @@ record DiskSpeed(long fastFromNanos, OptionalLong readBytes, Totals measured) {
 
   static final Duration SLOW_FOR = Duration.ofSeconds(1);
 
-  /** Ten times the time of a task in memory. Busy processors alone do not cause this mean. */
-  static final Duration MAX_MEAN = Duration.ofNanos(250_000);
+  /**
+   * The time of a task includes its waits for a core. On busy processors, these cause means of
+   * several hundred microseconds.
+   */
+  static final Duration MAX_MEAN = Duration.ofMillis(1);
 
   /** The time of tasks after which their mean counts. One task that loses its core is shorter. */
   static final Duration SAMPLE = Duration.ofMillis(100);

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -27,6 +28,9 @@ final class DiskTasks extends AbstractExecutorService {
 
   /** After a pause of the process, a scheduler runs all checks that it has missed. */
   static final Duration MIN_CHECK_INTERVAL = Duration.ofMillis(20);
+
+  /** The executor whose task runs on this thread of a reactor. */
+  private static final ThreadLocal<DiskTasks> RUNNING = new ThreadLocal<>();
 
   private final ExecutorService pool;
   private final Predicate<Runnable> isShort;
@@ -71,6 +75,19 @@ final class DiskTasks extends AbstractExecutorService {
     else pool.execute(task);
   }
 
+  /**
+   * Runs a short task that may wait for the disk, after the tasks that the reactor has now. Empty
+   * if it has none, or if the caller is no such task on a reactor.
+   */
+  static Optional<Executor> afterQueuedTasks() {
+    DiskTasks running = RUNNING.get();
+    if (running == null) return Optional.empty();
+    return running
+        .reactor
+        .filter(Reactor::hasTasks)
+        .map(it -> task -> it.execute(() -> running.run(task)));
+  }
+
   private void run(Runnable task) {
     if (!isFast) {
       pool.execute(task);
@@ -78,9 +95,11 @@ final class DiskTasks extends AbstractExecutorService {
     }
     begun.increment();
     long startNanos = nanos.getAsLong();
+    RUNNING.set(this);
     try {
       Reactor.runReplaceably(task);
     } finally {
+      RUNNING.set(null);
       busyNanos.add(nanos.getAsLong() - startNanos);
       ended.increment();
     }

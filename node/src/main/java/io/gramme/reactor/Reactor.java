@@ -99,6 +99,10 @@ public final class Reactor extends AbstractExecutorService {
     if (!isOwnThread()) wakeOne();
   }
 
+  boolean hasTasks() {
+    return !tasks.isEmpty();
+  }
+
   /** Gives the socket poller to the reactor. There is one poller, which returns after each poll. */
   void watch(SocketPoller poller) {
     this.poller.set(poller);

@@ -2,6 +2,8 @@ package io.gramme.reactor;
 
 import com.typesafe.config.Config;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import org.apache.pekko.actor.Cancellable;
@@ -40,6 +42,11 @@ public final class VnodeExecutor extends ExecutorServiceConfigurator {
   public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
     ExecutorServiceFactory pool = pools.createExecutorServiceFactory(id, threads);
     return DiskReads.areReported() ? () -> checked(pool.createExecutorService()) : pool;
+  }
+
+  /** See {@link DiskTasks#afterQueuedTasks}. */
+  public static Optional<Executor> afterQueuedTasks() {
+    return DiskTasks.afterQueuedTasks();
   }
 
   private ExecutorService checked(ExecutorService pool) {

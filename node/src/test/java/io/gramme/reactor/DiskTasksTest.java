@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -139,6 +141,39 @@ class DiskTasksTest {
     var next = new CompletableFuture<Thread>();
     submit(reporting(next));
     assertThat(result(next)).isSameAs(blocked);
+  }
+
+  @Test
+  void postponesNothingWithoutQueuedTasks() {
+    var later = new CompletableFuture<Optional<Executor>>();
+    submit(() -> later.complete(DiskTasks.afterQueuedTasks()));
+
+    assertThat(later).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(Optional.empty());
+    assertThat(DiskTasks.afterQueuedTasks()).isEmpty();
+  }
+
+  @Test
+  void replacesThreadOfBlockedTaskThatWasPostponed() {
+    var queued = new CompletableFuture<Thread>();
+    var begun = new CompletableFuture<Thread>();
+    Runnable hanging =
+        () -> {
+          reporting(begun).run();
+          disk.join();
+        };
+    submit(
+        () -> {
+          reactor.execute(reporting(queued));
+          DiskTasks.afterQueuedTasks().orElseThrow().execute(hanging);
+        });
+    assertThat(result(begun)).isSameAs(result(queued));
+    var heartbeat = new CompletableFuture<Thread>();
+    reactor.execute(reporting(heartbeat));
+
+    checkAfter(DiskTasks.MIN_CHECK_INTERVAL);
+    checkAfter(DiskTasks.MIN_CHECK_INTERVAL);
+
+    assertThat(result(heartbeat)).isNotSameAs(result(begun));
   }
 
   /** Starts a task that waits for the disk, with another behind it, and returns its thread. */

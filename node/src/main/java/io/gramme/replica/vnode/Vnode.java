@@ -8,6 +8,7 @@ import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
 import io.gramme.platform.stats.Metric;
 import io.gramme.platform.stats.Wait;
+import io.gramme.reactor.VnodeExecutor;
 import io.gramme.replica.vnode.MaintenanceProtocol.BuildIndexes;
 import io.gramme.replica.vnode.MaintenanceProtocol.EntriesScrubbed;
 import io.gramme.replica.vnode.MaintenanceProtocol.Expire;
@@ -56,6 +57,7 @@ import io.gramme.storage.records.ScrubResult;
 import io.gramme.storage.records.Store;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -563,6 +565,11 @@ public final class Vnode extends AbstractBehavior<Command> {
     @Override
     public void failed(WriteFailure why) {
       refuse(command, Reason.of(why));
+    }
+
+    @Override
+    public Optional<Executor> afterQueuedWork() {
+      return VnodeExecutor.afterQueuedTasks();
     }
   }
 

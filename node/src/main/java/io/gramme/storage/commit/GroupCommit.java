@@ -12,10 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -27,7 +30,9 @@ import org.slf4j.LoggerFactory;
  * at most one sync (group commit, DeWitt et al. 1984). Reads include the waiting writes.
  *
  * <p>A thread of its own writes the batches. One exception is a write with {@link Durability#OS}
- * when nothing else waits: its caller performs it, because waking another thread takes longer.
+ * when nothing else waits: its caller performs it, because waking another thread takes longer. A
+ * caller with {@link WriteListener#afterQueuedWork} postpones that, so that its next writes share
+ * the batch.
  *
  * <p>Writes take effect in the order of submission. A buffered write is acknowledged immediately.
  * It reaches the engine after {@link StorageSettings.Batching#flushEveryMillis}, with {@link
@@ -42,6 +47,9 @@ import org.slf4j.LoggerFactory;
 public final class GroupCommit implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
+
+  /** A larger batch gains nothing, and its thread would serve no other task for too long. */
+  static final int MAX_POSTPONED_BYTES = 128 << 10;
 
   /**
    * A waiting write.
@@ -73,6 +81,9 @@ public final class GroupCommit implements AutoCloseable {
 
   /** Whether a thread writes a batch or notifies its listeners. */
   private boolean isBusy;
+
+  /** The number of writes at the head of the queue that wait for {@link #commitPostponed}. */
+  private int postponed;
 
   private int awaited;
   private int unflushedObjects;
@@ -137,10 +148,19 @@ public final class GroupCommit implements AutoCloseable {
 
   /** Writes the next batch in the caller's thread, if writes wait and no other thread writes. */
   public void commitNext() {
+    commitIf(() -> true);
+  }
+
+  /** Any other write in the queue has woken the writer's thread, and may need a sync. */
+  private void commitPostponed() {
+    commitIf(() -> queue.size() == postponed);
+  }
+
+  private void commitIf(BooleanSupplier isCallers) {
     List<Write> batch;
     lock.lock();
     try {
-      if (isBusy || queue.isEmpty()) return;
+      if (isBusy || queue.isEmpty() || !isCallers.getAsBoolean()) return;
       batch = drain();
     } finally {
       lock.unlock();
@@ -216,9 +236,24 @@ public final class GroupCommit implements AutoCloseable {
    */
   private List<Write> callerBatch(long nowNanos) {
     if (isBusy) return List.of();
-    if (queue.size() == 1 && queue.getFirst().durability() == Durability.OS) return drain();
+    Write last = queue.getLast();
+    if (queue.size() == postponed + 1 && last.durability() == Durability.OS)
+      return postpone(last) ? List.of() : drain();
     if (queue.size() == 1 || isDue(nowNanos)) work.signal();
     return List.of();
+  }
+
+  private boolean postpone(Write write) {
+    if (unflushedBytes > MAX_POSTPONED_BYTES || isHalfFull()) return false;
+    Optional<Executor> later = write.listener().afterQueuedWork();
+    if (later.isEmpty()) return false;
+    try {
+      if (postponed == 0) later.get().execute(this::commitPostponed);
+    } catch (RejectedExecutionException stopping) {
+      return false;
+    }
+    postponed++;
+    return true;
   }
 
   private Optional<WriteFailure> refusal(boolean full, long bytes) {
@@ -399,6 +434,7 @@ public final class GroupCommit implements AutoCloseable {
       bytes += write.bytes();
       batch.add(write);
     }
+    postponed = 0;
     committing = batch;
     isBusy = true;
     return batch;

@@ -1,5 +1,8 @@
 package io.gramme.storage.commit;
 
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
 /**
  * Receives the result of a write: exactly one call of one method.
  *
@@ -15,4 +18,12 @@ public interface WriteListener {
 
   /** The write is not stored, and reads no longer include it. */
   void failed(WriteFailure reason);
+
+  /**
+   * Runs a task after the caller's queued work, whose writes can then share the batch of this one.
+   * The writer asks in the caller's thread. A caller that blocks for the result must return none.
+   */
+  default Optional<Executor> afterQueuedWork() {
+    return Optional.empty();
+  }
 }
