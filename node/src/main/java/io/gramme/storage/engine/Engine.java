@@ -75,7 +75,8 @@ public interface Engine extends AutoCloseable {
   }
 
   /**
-   * Keeps later compactions small enough for the free disk space, as far as the engine can.
+   * Keeps later compactions small enough for the free disk space, and their tables fit for the
+   * cache, as far as the engine can. Call it every few seconds.
    *
    * @throws io.gramme.storage.files.StorageFailedException if the disk cannot be written
    */

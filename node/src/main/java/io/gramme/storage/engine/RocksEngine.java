@@ -43,6 +43,7 @@ public final class RocksEngine implements Engine {
   private final ReentrantLock files = new ReentrantLock(true);
 
   private final RocksCompaction compaction;
+  private final RocksFilters filters;
   private final TrickleSync trickle;
   private volatile boolean closing;
   private boolean closed;
@@ -52,6 +53,7 @@ public final class RocksEngine implements Engine {
     this.options = options;
     this.database = database;
     this.compaction = new RocksCompaction(database, options.opening());
+    this.filters = new RocksFilters(database, options.cacheBytes());
     this.trickle =
         new TrickleSync(this::activity, TrickleSync.diskOf(directory.resolve("CURRENT")));
   }
@@ -201,6 +203,8 @@ public final class RocksEngine implements Engine {
         "limiting the compactions of",
         () -> {
           compaction.limit(roomBytes);
+          // RocksDB writes a file for each change of its options.
+          if (roomBytes > 0) filters.adapt();
           return true;
         });
   }

@@ -20,7 +20,8 @@ import org.rocksdb.WriteOptions;
  * the database.
  *
  * <p>The cache and two write buffers bound the memory outside the heap. The cache also contains the
- * filters and indexes, in parts. More data therefore make reads slower, and not the process larger.
+ * filters and indexes, in parts if they are {@linkplain RocksFilters large}. More data therefore
+ * make reads slower, and not the process larger.
  */
 public final class RocksOptions implements AutoCloseable {
 
@@ -43,6 +44,7 @@ public final class RocksOptions implements AutoCloseable {
   private static final long INFO_LOG_BYTES = 1 << 20;
   private static final int INFO_LOGS = 2;
 
+  private final long cacheBytes;
   private final Cache cache;
   private final Filter filter = new BloomFilter(FILTER_BITS_PER_KEY);
   private final Options options = new Options();
@@ -51,6 +53,7 @@ public final class RocksOptions implements AutoCloseable {
   private final WriteOptions syncing = new WriteOptions().setSync(true);
 
   public RocksOptions(StorageSettings.Memory memory) {
+    this.cacheBytes = memory.cacheBytes();
     this.cache = new HyperClockCache(memory.cacheBytes(), ANY_ENTRY_SIZE, ANY_SHARDS, false);
     options.setCreateIfMissing(true).setTableFormatConfig(tables());
     bufferWrites(memory.writeBufferBytes());
@@ -149,6 +152,10 @@ public final class RocksOptions implements AutoCloseable {
         .setCacheIndexAndFilterBlocksWithHighPriority(true)
         .setPinTopLevelIndexAndFilter(true)
         .setPinL0FilterAndIndexBlocksInCache(true);
+  }
+
+  long cacheBytes() {
+    return cacheBytes;
   }
 
   Options opening() {
