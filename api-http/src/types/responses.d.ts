@@ -31,8 +31,30 @@ interface Change {
 /** A version of a key. A deleted one has no value. */
 interface Sibling {
   deleted: boolean;
+  vtag: string;
+  content_type?: string;
+  /** Seconds. */
+  expires_in?: number;
   value_encoding?: 'json' | 'text' | 'base64';
   value?: unknown;
+}
+
+/** The result of a key in a batch. A data type has `type` in place of siblings. */
+interface KeyResult {
+  status: number;
+  error?: string;
+  begun?: boolean;
+  context?: string;
+  siblings?: Sibling[];
+  type?: string;
+}
+
+/** An index on a field, with the members that have not built it yet. */
+interface DeclaredIndex {
+  name: string;
+  field: string;
+  built: boolean;
+  building: string[];
 }
 
 /** An event of X-Gramme-Explain. */

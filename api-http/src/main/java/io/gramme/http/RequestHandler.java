@@ -11,6 +11,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.http.access.RequestAudit;
 import io.gramme.http.access.RequestCheck;
 import io.gramme.http.access.WaitingClient;
+import io.gramme.http.batch.BatchResource;
 import io.gramme.http.connection.Responder;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
@@ -183,7 +184,7 @@ final class RequestHandler implements Responder {
   private CompletionStage<HttpResponse> respondToStream(Request head, RequestEntity entity) {
     int maxBytes = maxBodyBytes(head);
     long expected = entity.getContentLengthOption().orElse(0);
-    if (expected > maxBytes) return rejectAfterBody(head, entity, tooLarge());
+    if (expected > maxBytes) return rejectAfterBody(head, entity, tooLarge(head));
     return memory
         .requests()
         .take(expected)
@@ -208,10 +209,10 @@ final class RequestHandler implements Responder {
                 return respondTo(head.with(Blob.wrap(body.bytes().toArrayUnsafe())), reservation);
               reservation.release();
               if (failure != null)
-                return done(closing(responses.small(unreadable(failure).adaptedTo(head))));
+                return done(closing(responses.small(unreadable(head, failure).adaptedTo(head))));
               boolean isTooLarge = body.status() == PartialBody.Status.TOO_LARGE;
               return done(
-                  responses.small((isTooLarge ? tooLarge() : overloaded()).adaptedTo(head)));
+                  responses.small((isTooLarge ? tooLarge(head) : overloaded()).adaptedTo(head)));
             })
         .thenCompose(Function.identity());
   }
@@ -228,6 +229,7 @@ final class RequestHandler implements Responder {
   }
 
   private int maxBodyBytes(Request head) {
+    if (BatchResource.serves(head.route())) return BatchResource.MAX_BODY_BYTES;
     int importBytes = Trait.IMPORT.appliesTo(head) ? RecordBatch.ACCEPTED_BYTES : 0;
     return Math.max(settings.limits().maxValueBytes(), importBytes);
   }
@@ -236,13 +238,15 @@ final class RequestHandler implements Responder {
     return Response.overloaded(memory.requests().refusal());
   }
 
-  private Response tooLarge() {
+  private Response tooLarge(Request head) {
+    if (BatchResource.serves(head.route()))
+      return Response.text(413, "a batch has at most " + BatchResource.MAX_BODY_BYTES + " bytes\n");
     return Response.text(413, KeyRules.valueTooLarge(settings.limits()) + "\n");
   }
 
-  private Response unreadable(Throwable failure) {
+  private Response unreadable(Request head, Throwable failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    if (cause instanceof EntityStreamSizeException) return tooLarge();
+    if (cause instanceof EntityStreamSizeException) return tooLarge(head);
     if (cause instanceof TimeoutException)
       return Response.text(
           408, "the body did not arrive within " + settings.bodyTimeout().toMillis() + " ms\n");

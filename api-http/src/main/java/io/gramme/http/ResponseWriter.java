@@ -2,6 +2,7 @@ package io.gramme.http;
 
 import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.ByteBudget;
+import io.gramme.http.batch.BatchResource;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;
@@ -51,6 +52,9 @@ record ResponseWriter(
   }
 
   private Response inPlaceOf(Request request, Response tooLarge) {
+    if (BatchResource.serves(request.route()))
+      return Response.text(
+          503, "the node has no memory for the results of the batch; its writes may be stored\n");
     return request.isChange() && !tooLarge.isProblem()
         ? Response.text(503, RefusalText.STORED_WITHOUT_RESPONSE + "\n")
         : Response.overloaded(budget.refusal());

@@ -98,6 +98,11 @@ final class MemoryBuckets implements Buckets {
   }
 
   @Override
+  public List<String> membersWithoutFieldIndexes() {
+    return earlierMembers;
+  }
+
+  @Override
   public List<String> membersWithoutFeeds() {
     return earlierMembers;
   }

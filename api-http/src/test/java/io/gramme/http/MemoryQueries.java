@@ -46,7 +46,7 @@ final class MemoryQueries implements Queries {
         store
             .keys()
             .filter(key -> key.bucket().equals(query.bucket()))
-            .flatMap(key -> query.range().entriesOf(key.name(), store.siblings(key), now).stream())
+            .flatMap(key -> query.entriesOf(key.name(), store.siblings(key), now).stream())
             .filter(entry -> entry.compareTo(request.after()) > 0)
             .filter(entry -> query.expression().matches(query.range().subject(entry)))
             .sorted()

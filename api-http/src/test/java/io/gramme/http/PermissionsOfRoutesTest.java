@@ -109,6 +109,8 @@ class PermissionsOfRoutesTest {
           Map.entry("/types/default/buckets/b/changes", "list_keys,get"),
           Map.entry("/buckets/b/index/$bucket/_", "index"),
           Map.entry("/types/default/buckets/b/index/age_int/1/9", "index"),
+          Map.entry("/buckets/b/index/$bucket/_?values=TRUE", "index,get"),
+          Map.entry("/buckets/b/indexes", "get_bucket set_bucket"),
           Map.entry("/buckets/b/records", "get"),
           Map.entry("/buckets/b/keys", "list_keys put"),
           Map.entry("/types/default/buckets/b/datatypes", "list_keys put"),
@@ -198,6 +200,7 @@ class PermissionsOfRoutesTest {
     cases(SYSTEM, GrantScope.ANY).forEach(test);
     cases(Map.of("/types", "get_bucket_type set_bucket_type"), GrantScope.ANY).forEach(test);
     cases(DATA, BUCKET).forEach(test);
+    cases(Map.of("/buckets/b/batch", USER, "/buckets/b/permissions", USER), BUCKET).forEach(test);
     cases(TYPES, TYPE).forEach(test);
   }
 

@@ -18,7 +18,9 @@ import io.gramme.http.route.RouteTable;
 import io.gramme.http.route.Services;
 import io.gramme.service.feed.Feeds;
 import io.gramme.service.metrics.MetricSource;
+import io.gramme.service.query.IndexBuilds;
 import io.gramme.service.security.NodeLevels;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -114,6 +116,8 @@ final class RunningServer implements AutoCloseable {
         store,
         listing,
         queries,
+        (bucket, index, declared) ->
+            CompletableFuture.completedStage(new IndexBuilds.Progress(List.of(), List.of())),
         page -> feeds.page(page),
         buckets,
         admin,

@@ -9,14 +9,12 @@ import io.gramme.bench.orders.MalformedCartException;
 import io.gramme.client.Bucket;
 import io.gramme.client.BucketName;
 import io.gramme.client.Found;
-import io.gramme.client.Term;
-import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
  * A shop that stores its orders and carts like the example of the Dynamo paper (§4.4). It writes
- * orders without a context, and indexes them by customer and day. It reads carts, merges them, and
- * writes them with the context of the read.
+ * orders without a context. It reads carts, merges them, and writes them with the context of the
+ * read.
  *
  * <p>Every write can be repeated safely: an order always has the same text, and a cart only grows.
  */
@@ -54,18 +52,11 @@ final class Shop {
   /** Stores an invoice, and adds it to the cart of its customer if it has one. */
   void store(Invoice invoice) throws OperationFailedException {
     long began = System.nanoTime();
-    indexed(invoice).put(invoice.number(), invoice.json());
+    orders.put(invoice.number(), invoice.json());
     puts.since(began);
     if (invoice.buyer().isPresent()) {
       update(invoice.buyer().orElseThrow(), Cart.EMPTY.with(invoice));
     }
-  }
-
-  /** The values of the bucket are texts, so the terms come from the invoice. */
-  private Bucket<String> indexed(Invoice invoice) {
-    return orders
-        .indexing("customer_bin", json -> invoice.buyer().map(Term::of).stream().toList())
-        .indexing("date_bin", json -> List.of(Term.of(invoice.day().toString())));
   }
 
   /** Merges the siblings of a cart, if it has any. */

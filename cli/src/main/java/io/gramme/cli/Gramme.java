@@ -7,7 +7,9 @@ import io.gramme.cli.backup.RestoreCommand;
 import io.gramme.cli.doctor.DoctorCommand;
 import io.gramme.cli.feed.FeedCommand;
 import io.gramme.cli.files.FileCommands;
+import io.gramme.cli.keys.BucketCommands;
 import io.gramme.cli.keys.DataTypeCommands;
+import io.gramme.cli.keys.IndexCommands;
 import io.gramme.cli.keys.KeyCommands;
 import io.gramme.cli.keys.ListCommand;
 import io.gramme.cli.keys.QueryCommand;
@@ -27,6 +29,7 @@ import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.NodeUrl;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.session.TypedInput;
 import io.gramme.cli.session.WatchLoop;
 import io.gramme.cli.terminal.Console;
@@ -203,6 +206,7 @@ public record Gramme(
             KeyCommands::all,
             DataTypeCommands::all,
             () -> List.of(ListCommand.list(), QueryCommand.action(), FeedCommand.action()),
+            () -> List.of(IndexCommands.action(), BucketCommands.count(), BucketCommands.empty()),
             TypeCommands::all,
             FileCommands::all,
             RingCommands::all,
@@ -327,7 +331,10 @@ public record Gramme(
       NodeClient connected = client.with(ConnectionOptions.of(url, parsed));
       response = run(action, new NodeSession(connected, url.address(), console), parsed);
       show(response, action.formatter(), console, parsed.has(Program.JSON));
-    } catch (NodeUnreachableException | IllegalArgumentException | UncheckedIOException e) {
+    } catch (NodeUnreachableException
+        | IllegalArgumentException
+        | UncheckedIOException
+        | StoppedException e) {
       response = NodeResponse.failed(e);
       show(response, action.formatter(), console, parsed.has(Program.JSON));
     }

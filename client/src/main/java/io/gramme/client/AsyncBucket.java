@@ -1,13 +1,17 @@
 package io.gramme.client;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A bucket whose operations return immediately. Each works like the operation of {@link Bucket}
@@ -122,11 +126,23 @@ public final class AsyncBucket<T> {
    */
   public CompletableFuture<Void> query(Query query, Consumer<? super Match> consumer) {
     MatchSequence.Pages pages = (max, from) -> operations.listings().query(query, max, from);
+    return forEach(MatchSequence.stream(pages), consumer);
+  }
+
+  /** Passes on the results of {@link Bucket#queryValues}, like {@link #query(Query, Consumer)}. */
+  public CompletableFuture<Void> queryValues(
+      Query query, Consumer<? super ValueMatch<T>> consumer) {
+    Stream<ValueMatch<T>> results =
+        MatchSequence.of((max, from) -> operations.listings().values(operations, query, max, from));
+    return forEach(results, consumer);
+  }
+
+  private <R> CompletableFuture<Void> forEach(Stream<R> results, Consumer<? super R> consumer) {
     AtomicBoolean isEnded = new AtomicBoolean();
     CompletableFuture<Void> all =
         runner.later(
             () -> {
-              Iterator<Match> matches = MatchSequence.stream(pages).iterator();
+              Iterator<R> matches = results.iterator();
               while (!isEnded.get() && matches.hasNext()) consumer.accept(matches.next());
               return null;
             });
@@ -144,5 +160,34 @@ public final class AsyncBucket<T> {
   public CompletableFuture<KeyPage> keys(int max, String continuation) {
     KeyPage.checkSize(max);
     return runner.later(() -> operations.listings().keys(max, continuation));
+  }
+
+  /** Like {@link Bucket#count}. */
+  public CompletableFuture<Long> count(Query query) {
+    return runner.later(() -> operations.listings().count(query));
+  }
+
+  /** Like {@link Bucket#getAllByName}. */
+  public CompletableFuture<Map<Name, Found<T>>> getAll(Collection<Name> keys) {
+    List<Name> copy = List.copyOf(keys);
+    return runner.later(() -> operations.batches().getAll(copy));
+  }
+
+  /** Like {@link Bucket#putAllByName}. */
+  public CompletableFuture<Void> putAll(Map<Name, T> values, Map<Name, Found<T>> reads) {
+    try {
+      return writeAll(operations.batches().puts(values, reads));
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** Like {@link Bucket#deleteAllByName}. */
+  public CompletableFuture<Void> deleteAll(Collection<Name> keys, Map<Name, Found<T>> reads) {
+    return writeAll(operations.batches().deletes(keys, reads));
+  }
+
+  private CompletableFuture<Void> writeAll(List<BatchedWrite> writes) {
+    return runner.later(() -> operations.batches().writeAll(writes));
   }
 }

@@ -2,6 +2,8 @@ package io.gramme.client;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -356,6 +358,88 @@ public final class Bucket<T> {
   /** {@link #replaceAtomically(Name, Object, Found)} with a text key. */
   public Optional<Found<T>> replaceAtomically(String key, T value, Found<T> read) {
     return replaceAtomically(Name.of(key), value, read);
+  }
+
+  /**
+   * Reads any number of keys, in batches. Each has the guarantees and the exceptions of {@link
+   * #get(Name)}; together they are no snapshot.
+   *
+   * @return a result for each key, in their order; it is empty if the key has no value
+   * @throws UnsupportedRequestException if the server has no batches
+   */
+  public Map<Name, Found<T>> getAllByName(Collection<Name> keys) {
+    return runner.now(() -> operations.batches().getAll(keys));
+  }
+
+  /** {@link #getAllByName} with text keys. */
+  public Map<String, Found<T>> getAll(Collection<String> keys) {
+    return withKeys(getAllByName(keys.stream().map(Name::of).toList()), Name::text);
+  }
+
+  /**
+   * Writes any number of keys, in batches. Each has the guarantees and the retries of {@link
+   * #put(Name, Object, Context)}; together they are no transaction.
+   *
+   * @param reads earlier reads, whose values the writes replace; a key without one has no context
+   * @throws IncompleteBatchException if some keys have failed
+   * @throws UnreadableValueException if the codec cannot encode a value; nothing is written
+   * @throws TooLargeException if a value exceeds the client's limit; nothing is written
+   */
+  public void putAllByName(Map<Name, T> values, Map<Name, Found<T>> reads) {
+    Batches<T> batches = operations.batches();
+    runner.now(() -> batches.writeAll(batches.puts(values, reads)));
+  }
+
+  /** {@link #putAllByName} with text keys. */
+  public void putAll(Map<String, T> values, Map<String, Found<T>> reads) {
+    putAllByName(withKeys(values, Name::of), withKeys(reads, Name::of));
+  }
+
+  /** {@link #putAllByName} with text keys, and without contexts. */
+  public void putAll(Map<String, T> values) {
+    putAll(values, Map.of());
+  }
+
+  /**
+   * Deletes any number of keys, as {@link #putAllByName} writes them.
+   *
+   * @param reads earlier reads; concurrent writes that they do not cover stay
+   * @throws IncompleteBatchException if some keys have failed
+   */
+  public void deleteAllByName(Collection<Name> keys, Map<Name, Found<T>> reads) {
+    Batches<T> batches = operations.batches();
+    runner.now(() -> batches.writeAll(batches.deletes(keys, reads)));
+  }
+
+  /** {@link #deleteAllByName} with text keys. */
+  public void deleteAll(Collection<String> keys, Map<String, Found<T>> reads) {
+    deleteAllByName(keys.stream().map(Name::of).toList(), withKeys(reads, Name::of));
+  }
+
+  /** {@link #deleteAllByName} with text keys, and without contexts. */
+  public void deleteAll(Collection<String> keys) {
+    deleteAll(keys, Map.of());
+  }
+
+  private static <A, B, V> Map<B, V> withKeys(Map<A, V> map, Function<A, B> keys) {
+    Map<B, V> converted = new LinkedHashMap<>();
+    map.forEach((key, value) -> converted.put(keys.apply(key), value));
+    return converted;
+  }
+
+  /**
+   * {@link #query(Query)} with the values of each key. It omits a key that has lost the term
+   * meanwhile, and needs the permission {@code get} too.
+   */
+  public Stream<ValueMatch<T>> queryValues(Query query) {
+    return MatchSequence.of(
+        (max, from) ->
+            runner.now(() -> operations.listings().values(operations, query, max, from)));
+  }
+
+  /** The number of results of {@link #query(Query)}, with its guarantee and its exceptions. */
+  public long count(Query query) {
+    return runner.now(() -> operations.listings().count(query));
   }
 
   /**

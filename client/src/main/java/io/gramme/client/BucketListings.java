@@ -1,7 +1,9 @@
 package io.gramme.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpStatus;
@@ -22,17 +24,68 @@ record BucketListings(RequestExecutor requests, Limits limits, BucketName name, 
   }
 
   MatchPage query(Query query, int max, String continuation) {
-    StringBuilder target = new StringBuilder(query.target()).append("&max_results=").append(max);
+    MatchPage page = MatchPage.parse(query, results(query.target(), max, continuation));
+    advanced(continuation, page.continuation());
+    return page;
+  }
+
+  <T> MatchSequence.Page<ValueMatch<T>> values(
+      BucketOperations<T> bucket, Query query, int max, String continuation) {
+    JsonNode page =
+        new KeysDocument(
+                results(
+                    query.target() + "&values=true", Math.min(max, Batches.MAX_KEYS), continuation))
+            .results();
+    // An earlier version ignores the parameter.
+    if (!page.path("results").isArray()) throw withoutRecords();
+    List<ValueMatch<T>> matches = new ArrayList<>();
+    for (JsonNode each : page.path("results")) {
+      if (!each.path("status").isInt()) throw withoutRecords();
+      matches.add(
+          new ValueMatch<>(
+              Term.ofBytes(FormEncoding.decode(each.path("term").asText())),
+              Name.decode(each.path("key").asText()),
+              KeysDocument.found(each, bucket)));
+    }
+    return new MatchSequence.Page<>(
+        matches, advanced(continuation, page.path("continuation").asText("")));
+  }
+
+  /** Counts page by page, so that each request ends within the timeout of an attempt. */
+  long count(Query query) {
+    long count = 0;
+    String continuation = "";
+    do {
+      JsonNode page =
+          new KeysDocument(
+                  results(query.target() + "&count=true", MatchPage.MAX_MATCHES, continuation))
+              .results();
+      if (!page.has("count")) throw withoutRecords();
+      count += page.path("count").asLong();
+      continuation = advanced(continuation, page.path("continuation").asText(""));
+    } while (!continuation.isEmpty());
+    return count;
+  }
+
+  private static UnsupportedRequestException withoutRecords() {
+    return new UnsupportedRequestException("the node has no queries with values or counts");
+  }
+
+  private byte[] results(String query, int max, String continuation) {
+    StringBuilder target = new StringBuilder(query).append("&max_results=").append(max);
     for (String option : QUERY_OPTIONS)
       if (options.reading().containsKey(option))
         target.append('&').append(option).append('=').append(options.reading().get(option));
     Response response = page(target.toString(), continuation);
     if (response.isNotFound()) throw new UnsupportedRequestException("the node has no indexes");
     if (response.status() != HttpStatus.SC_OK) throw response.problem();
-    MatchPage page = MatchPage.parse(query, response.body());
-    if (!page.isLast() && page.continuation().equals(continuation))
+    return response.body();
+  }
+
+  private static String advanced(String before, String next) {
+    if (!next.isEmpty() && next.equals(before))
       throw new MalformedAnswerException("the query repeats its continuation");
-    return page;
+    return next;
   }
 
   private Response page(String target, String continuation) {

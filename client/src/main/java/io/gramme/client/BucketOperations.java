@@ -113,14 +113,33 @@ final class BucketOperations<T> {
   }
 
   void put(Name key, EncodedWrite value, Context seen) {
-    List<Header> headers = headers(value, contextHeader(seen));
-    requireSuccess(send("PUT", key, writeQuery, headers, value.body(), isRepeatable(seen)));
+    requireSuccess(send(key, putting(key, value, seen)));
+  }
+
+  /** The request of a write. */
+  PreparedRequest putting(Name key, EncodedWrite value, Context seen) {
+    return new PreparedRequest(
+        "PUT",
+        path(key, writeQuery),
+        headers(value, contextHeader(seen)),
+        value.body(),
+        limits.answerBytes(),
+        isRepeatable(seen));
   }
 
   void delete(Name key, Context seen) {
-    List<Header> headers = contextHeader(seen);
-    requireAbsent(
-        send("DELETE", key, writeQuery, headers, PreparedRequest.NO_BODY, isRepeatable(seen)));
+    requireAbsent(send(key, deleting(key, seen)));
+  }
+
+  /** The request of a delete. */
+  PreparedRequest deleting(Name key, Context seen) {
+    return new PreparedRequest(
+        "DELETE",
+        path(key, writeQuery),
+        contextHeader(seen),
+        PreparedRequest.NO_BODY,
+        limits.answerBytes(),
+        isRepeatable(seen));
   }
 
   private boolean isRepeatable(Context seen) {
@@ -230,6 +249,10 @@ final class BucketOperations<T> {
     return new BucketListings(requests, limits, name, options);
   }
 
+  Batches<T> batches() {
+    return new Batches<>(this, requests, limits, options);
+  }
+
   WaitingOperations<T> waiting() {
     return new WaitingOperations<>(this, requests, limits, options);
   }
@@ -305,20 +328,20 @@ final class BucketOperations<T> {
     return headers;
   }
 
-  private static void requireSuccess(Response response) {
+  static void requireSuccess(Response response) {
     if (response.status() / 100 == 2) return;
     throw response.isRepeated() && response.isConsistent() ? unknown() : response.problem();
   }
 
   /** Requires success, or that the key had no value to delete. */
-  private static void requireAbsent(Response response) {
+  static void requireAbsent(Response response) {
     boolean isAbsent =
         response.status() == HttpStatus.SC_NOT_FOUND
             && EncodedValues.of(response).values().isEmpty();
     if (!isAbsent) requireSuccess(response);
   }
 
-  private static String query(SortedMap<String, String> parameters) {
+  static String query(SortedMap<String, String> parameters) {
     if (parameters.isEmpty()) return "";
     StringBuilder query = new StringBuilder();
     parameters.forEach(

@@ -8,6 +8,7 @@ public abstract sealed class GrammeException extends RuntimeException
     permits BusyClientException,
         ClosedClientException,
         ConflictException,
+        IncompleteBatchException,
         MalformedAnswerException,
         RefusedRequestException,
         TooLargeException,

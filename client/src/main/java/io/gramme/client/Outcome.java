@@ -26,8 +26,12 @@ sealed interface Outcome {
   /** An error that no other attempt can correct. */
   record Broken(RuntimeException cause) implements Outcome {}
 
-  /** The outcome of a response. */
-  static Outcome of(Endpoint node, Response response) {
+  /**
+   * The outcome of a response.
+   *
+   * @param node its text names the sender in the reason of a failure
+   */
+  static Outcome of(Object node, Response response) {
     if (!response.isUnavailable()) return new Answered(response);
     String reason = node + " responded " + response.status() + " " + response.text();
     boolean isUndone =

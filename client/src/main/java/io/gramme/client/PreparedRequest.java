@@ -15,6 +15,7 @@ import org.apache.hc.core5.http.Header;
  * @param body empty if there is none
  * @param maxAnswerBytes the highest accepted size of a response
  * @param isRepeatable whether the request may be performed twice
+ * @param isRead whether the request only reads
  * @param identity time and name of a write; empty for a read, and before the first attempt
  * @param waitNanos the time for which a node may wait for news; it extends all timeouts
  */
@@ -25,6 +26,7 @@ record PreparedRequest(
     byte[] body,
     int maxAnswerBytes,
     boolean isRepeatable,
+    boolean isRead,
     Optional<WriteIdentity> identity,
     long waitNanos) {
 
@@ -38,7 +40,16 @@ record PreparedRequest(
       byte[] body,
       int maxAnswerBytes,
       boolean isRepeatable) {
-    this(method, path, headers, body, maxAnswerBytes, isRepeatable, Optional.empty(), 0);
+    this(
+        method,
+        path,
+        headers,
+        body,
+        maxAnswerBytes,
+        isRepeatable,
+        method.equals("GET"),
+        Optional.empty(),
+        0);
   }
 
   /** A GET request. */
@@ -48,20 +59,36 @@ record PreparedRequest(
 
   PreparedRequest with(WriteIdentity other) {
     return new PreparedRequest(
-        method, path, headers, body, maxAnswerBytes, isRepeatable, Optional.of(other), waitNanos);
+        method,
+        path,
+        headers,
+        body,
+        maxAnswerBytes,
+        isRepeatable,
+        isRead,
+        Optional.of(other),
+        waitNanos);
   }
 
   PreparedRequest with(Header header) {
     List<Header> more = new ArrayList<>(headers);
     more.add(header);
     return new PreparedRequest(
-        method, path, more, body, maxAnswerBytes, isRepeatable, identity, waitNanos);
+        method, path, more, body, maxAnswerBytes, isRepeatable, isRead, identity, waitNanos);
   }
 
   /** A read that waits at the node for up to this time. */
   PreparedRequest waiting(Duration wait) {
     return new PreparedRequest(
-        method, path, headers, body, maxAnswerBytes, isRepeatable, identity, wait.toNanos());
+        method,
+        path,
+        headers,
+        body,
+        maxAnswerBytes,
+        isRepeatable,
+        isRead,
+        identity,
+        wait.toNanos());
   }
 
   /** The rest of the wait, some time after the first attempt has begun. */
@@ -100,8 +127,9 @@ record PreparedRequest(
     return !isRepeatable || headers.contains(Condition.ABSENT);
   }
 
-  /** Whether the request only reads. */
-  boolean isRead() {
-    return method.equals("GET");
+  /** This request as one that only reads, whatever its method. */
+  PreparedRequest asRead() {
+    return new PreparedRequest(
+        method, path, headers, body, maxAnswerBytes, true, true, identity, waitNanos);
   }
 }

@@ -65,11 +65,15 @@ final class RequestExecutor {
    * @throws GrammeException if there is none
    */
   Response send(KeyLocation location, PreparedRequest prepared) {
+    return operation(location, prepared).run();
+  }
+
+  private Operation operation(KeyLocation location, PreparedRequest prepared) {
     RingView view = ring.view();
     boolean isClientDriven = settings.coordination() == Coordination.CLIENT_DRIVEN;
     Route route =
         route(isClientDriven ? view.membersFor(location) : List.of(), view.replicas(), prepared);
-    return new Operation(prepared, route, prepared.isRead() && prepared.waitNanos() == 0).run();
+    return new Operation(prepared, route, prepared.isRead() && prepared.waitNanos() == 0);
   }
 
   /** Sends a request with the tokens of its key, and keeps the token of the response. */
@@ -82,11 +86,33 @@ final class RequestExecutor {
    * hedge would double the work of every node.
    */
   Response sendAnywhere(PreparedRequest prepared) {
+    return anywhere(prepared).run();
+  }
+
+  /** The response to a batch of writes, and the identity that its keys had in the last attempt. */
+  record Sent(Response response, WriteIdentity identity) {}
+
+  /** Sends a batch of writes, like {@link #sendAnywhere}. */
+  Sent sendWrites(PreparedRequest prepared) {
+    Operation operation = anywhere(prepared);
+    return new Sent(operation.run(), operation.prepared.identity().orElseThrow());
+  }
+
+  /**
+   * Continues the write of a key that has failed in a batch, as far as a single request would.
+   *
+   * @param first the result of the key, and the identity of the batch
+   */
+  Response resume(KeyLocation location, PreparedRequest prepared, Sent first) {
+    return operation(location, prepared.with(first.identity())).resume(first.response());
+  }
+
+  private Operation anywhere(PreparedRequest prepared) {
     List<Endpoint> nodes = new ArrayList<>(settings.seeds());
     RingView view = ring.view();
     if (settings.coordination() == Coordination.CLIENT_DRIVEN && !view.isUnknown())
       nodes.addAll(view.preference().get(0));
-    return new Operation(prepared, route(nodes, settings.seeds().size(), prepared), false).run();
+    return new Operation(prepared, route(nodes, settings.seeds().size(), prepared), false);
   }
 
   Timeouts timeouts() {
@@ -163,6 +189,21 @@ final class RequestExecutor {
         Thread.currentThread().interrupt();
         boolean mayHaveSucceeded = isBegun && !prepared.isRead();
         throw new UnavailableException(INTERRUPTED, mayHaveSucceeded);
+      }
+    }
+
+    Response resume(Response first) {
+      isUncertain = first.isRepeated();
+      boolean isUnperformed =
+          first.isRejectedRepeat() || WriteIdentity.requiredMicros(first).isPresent();
+      if (isUnperformed && !isUncertain) return run();
+      mayBeLogged = !first.isConsistent() && first.isOverloaded();
+      try {
+        Response response = retried(Outcome.of("the node of the batch", first));
+        return isUncertain ? response.repeated() : response;
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new UnavailableException(INTERRUPTED, true);
       }
     }
 

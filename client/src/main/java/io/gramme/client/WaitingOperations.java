@@ -83,7 +83,7 @@ record WaitingOperations<T>(
     if (response.isNotFound())
       throw new UnsupportedRequestException("the node has no change feeds");
     return switch (response.status()) {
-      case HttpStatus.SC_OK -> new ChangesDocument(response.body()).page(bucket);
+      case HttpStatus.SC_OK -> new KeysDocument(response.body()).page(bucket);
       case HttpStatus.SC_GONE -> throw new MissingChangesException(response.text());
       case HttpStatus.SC_CONFLICT ->
           throw new RefusedRequestException(response.status(), response.text());

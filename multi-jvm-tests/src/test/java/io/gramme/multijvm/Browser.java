@@ -159,6 +159,14 @@ final class Browser implements AutoCloseable {
     driver.findElement(link).click();
   }
 
+  /** Clicks the first button with a name, as soon as the page has it. */
+  void click(String name) {
+    String button = "button[name='" + name + "']";
+    Waiting.that("the page has the button " + name)
+        .until(() -> count("[aria-busy=true]") == 0 && count(button) > 0);
+    element(button).click();
+  }
+
   /** Replaces the text of the field with a name. */
   void type(String field, CharSequence... keys) {
     WebElement input = driver.findElement(By.name(field));

@@ -5,6 +5,7 @@ import static io.gramme.multijvm.CornerRequest.frame;
 import static io.gramme.multijvm.CornerRequest.get;
 import static io.gramme.multijvm.CornerRequest.http;
 import static io.gramme.multijvm.CornerRequest.post;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.gramme.core.causality.Context;
@@ -31,12 +32,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Stores keys that are near several limits at once, and builds the costliest requests for them. */
 final class Corners {
@@ -74,6 +77,8 @@ final class Corners {
         new Corner("elements x readers", 16, this::elements),
         new Corner("context x removed elements", 16, this::removes),
         new Corner("pages x large values", 64, this::pages),
+        new Corner("batches x values x metadata", 16, this::batches),
+        new Corner("declared indexes x terms x siblings", 8, this::fields),
         new Corner("watches x value", 250, this::watches),
         new Corner("far times", 16, this::farTimes));
   }
@@ -194,6 +199,51 @@ final class Corners {
     return List.of(
         get("/buckets/pages/changes?max=1000&cursor=" + encoded(cursor)),
         get("/buckets/pages/records?names=" + names));
+  }
+
+  private List<CornerRequest> batches() {
+    String metadata =
+        numbers(1_000).stream().map(it -> '"' + it + "\":\"\"").collect(Collectors.joining(","));
+    return List.of(
+        post("/buckets/pages/batch", "{\"get\":" + json(Collections.nCopies(1_000, "1")) + "}")
+            .expecting("200"),
+        writes(7, "\"value\":\"" + letters(VALUE_BYTES) + '"'),
+        writes(1, "\"value\":\"" + letters(8 * VALUE_BYTES - 100) + '"'),
+        // The condition fails, so that the join does not wait for these keys.
+        writes(900, "\"value\":1,\"if_match\":\"*\",\"metadata\":{" + metadata + "}"),
+        get("/buckets/pages/index/$bucket/_?values=true"),
+        get("/buckets/terms/index/t_bin/a/z?count=true&max_results=15"));
+  }
+
+  private static CornerRequest writes(int keys, String fields) {
+    return post(
+            "/buckets/batch-" + keys + "/batch",
+            numbers(keys).stream()
+                .map(key -> "{\"key\":\"" + key + "\"," + fields + "}")
+                .collect(Collectors.joining(",", "{\"write\":[", "]}")))
+        .expecting("200");
+  }
+
+  private List<CornerRequest> fields() {
+    String declared =
+        numbers(16).stream().map(it -> '"' + it + "_bin\":\"\"").collect(Collectors.joining(","));
+    assertThat(
+            node.client()
+                .putProperties(
+                    "fields", "{\"allow_mult\":true,\"gramme_indexes\":{" + declared + "}}")
+                .status())
+        .isEqualTo(204);
+    ObjectPath path = ObjectPath.plain("fields", "many");
+    for (int sibling = 0; sibling < 8; sibling++) put(path, terms(100)).complete(node);
+    return List.of(
+        put(path, value(1)),
+        put(ObjectPath.plain("fields", letters(KEY_BYTES)), terms(30)),
+        get("/buckets/fields/index/0_bin/a/z?values=true"));
+  }
+
+  private Content.Builder terms(int bytes) {
+    return value(0)
+        .setValue(copyFromUtf8(json(Stream.generate(() -> letters(bytes)).limit(1_000).toList())));
   }
 
   private List<CornerRequest> watches() {

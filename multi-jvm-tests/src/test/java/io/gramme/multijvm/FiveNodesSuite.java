@@ -5,5 +5,10 @@ import org.junit.platform.suite.api.Suite;
 
 /** The classes of {@link SharedRings#FIVE}. */
 @Suite
-@SelectClasses({WatchTest.class, ZoneLossTest.class, FiveNodesTest.class})
+@SelectClasses({
+  WatchTest.class,
+  RecordsOnFiveNodesTest.class,
+  ZoneLossTest.class,
+  FiveNodesTest.class
+})
 class FiveNodesSuite {}

@@ -55,6 +55,22 @@ class GrantsTest {
     browser.open("http://" + page);
   }
 
+  private static void assertBatchesFollowGrants(StoreClient writer) {
+    String path = "/buckets/menus/batch";
+    assertThat(
+            writer
+                .post(
+                    path,
+                    "{\"write\":[{\"key\":\"tea\",\"value\":1},{\"key\":\"lunch\",\"delete\":true}]}")
+                .body())
+        .containsSubsequence("tea", "204", "lunch", "403");
+    assertThat(writer.post(path, "{\"get\":[\"lunch\"]}").body())
+        .contains("403")
+        .doesNotContain("lentil");
+    assertThat(writer.send(writer.request("/buckets/menus/index/$bucket/_?values=true")).status())
+        .isEqualTo(403);
+  }
+
   /** Each user opens another node, because the browser keeps one user for each. */
   private static void assertPageFollowsGrants(RingUser operator, RingUser lister) {
     String first = JVMS.node(1).client().address() + "/ui";
@@ -75,7 +91,8 @@ class GrantsTest {
       browser.type("Bucket", "menus", Keys.ENTER);
       browser.awaitText("“index” to see the keys in order", "“get_bucket” to see the properties");
       browser.follow("lunch");
-      browser.awaitText("lentil soup");
+      browser.awaitText("lentil soup", "“put” to write to this bucket", "“delete” to delete keys");
+      assertThat(browser.element("[name=Edit]").isEnabled()).isFalse();
       browser.back();
       browser.follow("Index query");
       browser.awaitText("You need the permission “index” to query this bucket.");
@@ -107,6 +124,8 @@ class GrantsTest {
         InvalidRequest.all().forEach(each -> each.check(shop.at(node)));
       }
       assertPageFollowsGrants(operator, lister);
+      assertBatchesFollowGrants(
+          operator.add(JVMS.node(1), "writer", "\"put\",\"index\"").at(JVMS.node(1)));
       operator.remove(JVMS.node(3), "guest");
       for (NodeProcess node : JVMS.all())
         assertThat(guest.get(node, PAGE).status()).as("%s", node).isEqualTo(401);

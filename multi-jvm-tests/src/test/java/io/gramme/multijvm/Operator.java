@@ -84,20 +84,23 @@ record Operator(NodeProcess node) {
 
   /** The output of {@code gramme status --cluster}. */
   String clusterStatus() {
+    return run("status", "--cluster");
+  }
+
+  /** The output of a command at this node. */
+  String run(String... arguments) {
     try {
-      Process command =
+      ProcessBuilder command =
           new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                  "-XX:TieredStopAtLevel=1",
-                  "-cp",
-                  System.getProperty("java.class.path"),
-                  "io.gramme.cli.Gramme",
-                  "--node",
-                  node.client().address(),
-                  "status",
-                  "--cluster")
-              .start();
-      return new String(command.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+              Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+              "-XX:TieredStopAtLevel=1",
+              "-cp",
+              System.getProperty("java.class.path"),
+              "io.gramme.cli.Gramme",
+              "--node",
+              node.client().address());
+      command.command().addAll(List.of(arguments));
+      return new String(command.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

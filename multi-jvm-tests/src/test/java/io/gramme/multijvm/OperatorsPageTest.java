@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
@@ -60,7 +61,7 @@ class OperatorsPageTest {
 
   private static void awaitNames(String... names) {
     Waiting.that("the page lists the names")
-        .untilAsserted(() -> assertThat(browser.texts(".names a")).containsExactly(names));
+        .untilAsserted(() -> assertThat(browser.texts(".records a")).containsExactly(names));
   }
 
   private static void awaitSoon(Runnable assertions) {
@@ -184,8 +185,9 @@ class OperatorsPageTest {
     browser.open(page(JVMS.node(2)) + "#/types/default/buckets");
     Waiting.that("the bucket is listed").until(() -> browser.count(".names a") > 0);
     browser.element(".names a[href*=onerror]").click();
-    Waiting.that("the key is listed").until(() -> browser.count(".names a[href*='/keys/']") > 0);
-    browser.element(".names a[href*=onerror]").click();
+    Waiting.that("the key is listed").until(() -> browser.count(".records a") > 0);
+    assertThat(browser.texts(".records td")).containsExactly(MARKUP);
+    browser.element(".records a[href*=onerror]").click();
     browser.awaitText("title=\"" + MARKUP);
     assertThat(browser.element("pre").getText()).isEqualTo(MARKUP);
     assertThat(browser.element("input[name=Key]").getDomProperty("value")).isEqualTo(MARKUP);
@@ -196,6 +198,81 @@ class OperatorsPageTest {
     awaitNames(MARKUP);
     assertThat(browser.count("img[src=x]")).isZero();
     assertIsSelfContained(JVMS.node(2));
+  }
+
+  @Test
+  void losesNeitherChangeWhenAnotherClientWritesDuringEdit() {
+    String key = "default/buckets/page-edits/keys/ann";
+    Supplier<NodeResponse> stored =
+        () -> JVMS.node(2).client().get(ObjectPath.plain("page-edits", "ann"));
+    store(key, JSON, "{\"id\":12345678901234567890,\"city\":\"Oslo\"}");
+    openData(key);
+    browser.click("Edit");
+    browser.awaitText("Your text");
+    String edited = browser.element("textarea").getDomProperty("value").replace("Oslo", "Rome");
+    browser.type("Value", edited);
+    store(
+        key,
+        JSON,
+        "{\"city\":\"Bern\"}",
+        "X-Riak-Meta-By",
+        "bob",
+        "X-Riak-Index-n_int",
+        "7",
+        "X-Gramme-Expires-In",
+        "900");
+
+    browser.click("Save");
+    browser.awaitText("Your text is not saved", "Bern");
+    assertThat(browser.element("textarea").getDomProperty("value")).isEqualTo(edited);
+    assertThat(stored.get().body()).contains("Bern");
+    assertFitsOnPhone();
+    browser.savePictures("conflict");
+
+    browser.click("Replace it with my text");
+    browser.awaitText("Rome", "Index entries");
+    NodeResponse saved = stored.get();
+    assertThat(saved.body()).contains("12345678901234567890", "Rome");
+    assertThat(saved.header("X-Riak-Meta-By") + saved.header("X-Riak-Index-n_int"))
+        .isEqualTo("bob7");
+    assertThat(Integer.parseInt(saved.header("X-Gramme-Expires-In"))).isBetween(1, 900);
+    assertIsSelfContained(JVMS.node(1));
+  }
+
+  @Test
+  void createsResolvesIndexesAndDeletesRecord() {
+    String keys = "siblings/buckets/page-records/keys";
+    openData(keys);
+    browser.click("New key");
+    browser.awaitText("Your text");
+    browser.type("Name", "ann");
+    browser.type("Value", "{\"age\":34,\"city\":\"Oslo\"}");
+    browser.click("Save");
+    browser.awaitText("Download");
+
+    store(keys + "/ann", JSON, "{\"age\":34,\"city\":\"Rome\"}");
+    openData(keys + "/ann");
+    browser.click("Keep this one");
+    browser.click("Yes");
+    Waiting.that("one sibling is left").until(() -> browser.count("figure") == 1);
+
+    openData(keys);
+    awaitNames("ann");
+    assertThat(browser.texts(".records thead th")).containsExactly("Key", "age", "city");
+    browser.element(".records button").click();
+    browser.click("Declare the index");
+    browser.awaitText("/age, built");
+    assertFitsOnPhone();
+    browser.savePictures("records");
+    browser.follow("age_int");
+    browser.awaitText("Up to");
+    browser.type("Term", "34", Keys.ENTER);
+    awaitNames("ann");
+
+    browser.follow("ann");
+    browser.click("Delete");
+    browser.click("Yes");
+    browser.awaitText("This key is deleted");
   }
 
   @Test
@@ -327,6 +404,7 @@ class OperatorsPageTest {
     }
     openData(bucket + "keys");
     awaitNames(List.of(keys).subList(0, 100).toArray(String[]::new));
+    browser.awaitText("The bucket has 102 keys.");
     browser.follow("Next page");
     awaitNames("order-200", "order-201");
 
@@ -336,7 +414,8 @@ class OperatorsPageTest {
     browser.type("Up to", "town 9");
     browser.type("Expression", "n 4+$", Keys.ENTER);
     awaitNames("order-104", "order-154", "order-144", "order-194");
-    assertThat(browser.texts(".results tbody th")).containsExactly("town 4", "town 44");
+    assertThat(browser.texts(".records .term"))
+        .containsExactly("town 4", "town 4", "town 44", "town 44");
     assertFitsOnPhone();
     String shared = browser.address();
     assertIsSelfContained(JVMS.node(1));
@@ -351,7 +430,7 @@ class OperatorsPageTest {
     awaitNames("order-201");
     browser.back();
     browser.awaitText("100 results on this page.");
-    assertThat(browser.texts(".results tbody th")).containsSequence("9", "10");
+    assertThat(browser.texts(".records .term")).containsSequence("9", "10");
 
     browser.open(shared);
     awaitNames("order-104", "order-154", "order-144", "order-194");
@@ -369,8 +448,9 @@ class OperatorsPageTest {
         "has no change feed", "props --type siblings page-changes gramme_changes=true");
     assertFitsOnPhone();
     browser.savePictures("no-feed");
-    bucket.setFeed(JVMS.clients(), true);
-    beginAgain();
+    browser.click("Turn on the feed");
+    browser.click("Yes");
+    browser.awaitText("Changes appear here as they happen.");
     assertThat(browser.console()).singleElement().asString().contains("409");
 
     store(keys + "536365", JSON, "{\"9\":12345678901234567890,\"1\":[1.10]}");
@@ -471,7 +551,7 @@ class OperatorsPageTest {
       browser.awaitText("All 3 members are up.", "milk and bread", "Responses of the replicas");
       browser.open(proxy.address() + "/ui#/types/default/buckets/carts/keys");
       browser.awaitText("proxied");
-      browser.element(".names a[href$=proxied]").click();
+      browser.element(".records a[href$=proxied]").click();
       browser.awaitText("milk and bread");
       assertIsSelfContained(proxy.origin());
     }

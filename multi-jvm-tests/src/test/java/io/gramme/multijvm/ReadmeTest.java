@@ -65,6 +65,8 @@ class ReadmeTest {
         .contains("200 invoices", "mismatches   0", address(0) + "/ui", address(1), address(2));
     assertThat(last(outcomes)).contains("200 OK", "X-Riak-Vclock: ", "X-Gramme-Ring: 1", "hello");
     assertThat(last(run.typed(README.block("scripts/gramme query"))).lines())
+        .allMatch(line -> line.contains("\"customer\":\"13047\""))
+        .map(ReadmeTest::keyOf)
         .containsExactly("536367", "536368", "536369");
     assertThat(run.typed(README.block("scripts/load-orders")).get(0).text())
         .contains("100 invoices", "mismatches   0")
@@ -128,8 +130,18 @@ class ReadmeTest {
 
   @Test
   @Order(2)
+  void declaredIndexFindsEarlierValue() {
+    List<Outcome> outcomes =
+        run.typed(Document.read(ROOT, "docs/INDEXES.md").block("curl -X PUT -d '{"));
+    assertThat(outcomes.get(2).text()).contains("\"key\":\"ann\"", "Oslo");
+    assertThat(last(outcomes)).isEqualTo("{\"count\":1}");
+  }
+
+  @Test
+  @Order(2)
   void queriesFindKeysByTermAndRange() {
-    List<Outcome> outcomes = run.typed(Document.read(ROOT, "docs/INDEXES.md").block("curl -X PUT"));
+    List<Outcome> outcomes =
+        run.typed(Document.read(ROOT, "docs/INDEXES.md").block("curl -X PUT -d tea"));
     assertThat(outcomes.get(2).text()).isEqualTo("{\"keys\":[\"ann\",\"bob\"]}");
     assertThat(last(outcomes)).isEqualTo("{\"results\":[{\"9\":\"bob\"},{\"34\":\"ann\"}]}");
   }
@@ -160,9 +172,9 @@ class ReadmeTest {
     List<Outcome> imported = run.typed(page.block("printf"));
     assertThat(imported.get(2).text())
         .isEqualTo("{\"id\":\"2\",\"name\":\"Bob\",\"city\":\"Rome\",\"born\":\"1979\"}");
-    assertThat(last(imported).lines()).containsExactly("1", "3");
+    assertThat(last(imported).lines()).map(ReadmeTest::keyOf).containsExactly("1", "3");
     assertThat(run.typed(page.block("scripts/gramme export")).get(1).text())
-        .contains("\"born_int\":[\"1979\"]", "{\"end\":true,\"keys\":3}");
+        .contains("\"born_int\":\"/born\"", "{\"end\":true,\"keys\":3}");
     List<Outcome> table = run.typed(page.block("rm -f target/people-again.csv"));
     assertThat(table.get(2).text().lines())
         .containsExactly(
@@ -195,6 +207,8 @@ class ReadmeTest {
     run.markAsTyped(dataType);
     Block indexed = CLIENT.block("Bucket<String> recipes");
     run.markAsTyped(indexed);
+    Block many = CLIENT.block("Bucket<String> prices");
+    run.markAsTyped(many);
     String set = last(run.typed(Document.read(ROOT, "docs/DATA-TYPES.md").block("curl -X POST")));
     assertThat(set).contains("{\"type\":\"set\",\"value\":[\"bread\"],\"context\":");
     String cart =
@@ -203,7 +217,7 @@ class ReadmeTest {
             .replaceFirst("package [^;]+;", "")
             .replace("public record", "record");
     String program =
-        "import io.gramme.client.*;\nimport java.nio.file.Path;\n"
+        "import io.gramme.client.*;\nimport java.nio.file.Path;\nimport java.util.Map;\n"
             + "import java.util.List;\nimport java.util.stream.Stream;\nclass Examples {\n"
             + "  static ClientSettings secured(String secret) {\n"
             + secured.text()
@@ -215,6 +229,8 @@ class ReadmeTest {
             + conditional.text()
             + dataType.text()
             + indexed.text()
+            + many.text()
+            + "      System.out.println(prices.get(\"tea\").value() + \" \" + prices.get(\"jam\").value());\n"
             + "      System.out.println(withMilk);\n"
             + "      System.out.println(cart.read().values());\n"
             + "      System.out.println(isSaved + \" \" + pages.get(\"start\").value());\n"
@@ -232,6 +248,7 @@ class ReadmeTest {
         .contains(
             "[bread]",
             "[pancakes]",
+            "Optional[3.40] Optional.empty",
             "true Optional[Welcome back]",
             "Optional[bread, milk]",
             "Optional[ShoppingCart[pieces={bread=1}]]");
@@ -585,6 +602,11 @@ class ReadmeTest {
 
   private static String run(int node) {
     return " --run " + run.shell().room().resolve("hosts/n" + node);
+  }
+
+  /** The first field in a line of {@code query --values}. */
+  private static String keyOf(String line) {
+    return line.replaceFirst("^\\{\"key\":\"([^\"]*).*", "$1");
   }
 
   private static String last(List<Outcome> outcomes) {

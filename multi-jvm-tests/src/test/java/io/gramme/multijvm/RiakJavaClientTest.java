@@ -39,6 +39,7 @@ class RiakJavaClientTest {
 
       JVMS.node(2).kill();
       replicated.awaitMore(SOME);
+      assertFindsByField(client, shop.at(first));
       Waiting.that("a key with one replica is unavailable")
           .until(() -> !single.failures().isEmpty());
       JVMS.startAll();
@@ -50,6 +51,17 @@ class RiakJavaClientTest {
       JVMS.all().forEach(NodeProcess::awaitVerified);
       writers.forEach(RiakWriter::assertNoWriteIsLost);
     }
+  }
+
+  private static void assertFindsByField(RiakJavaClient client, StoreClient http) {
+    client.put("records", "ann", "{\"city\":\"Oslo\"}");
+    client.put("records", "bob", "{\"city\":\"Rome\"}");
+    assertThat(
+            http.putProperties("records", "{\"gramme_indexes\":{\"text_bin\":\"/city\"}}").status())
+        .isEqualTo(204);
+    var query = http.request("/buckets/records/index/text_bin/Oslo");
+    Waiting.that("the index is built").until(() -> http.send(query).body().contains("ann"));
+    assertThat(client.keysWithText("records", "O", "P")).containsExactly("ann");
   }
 
   /** Protects the ring, and returns a user who can write. The test continues as an operator. */

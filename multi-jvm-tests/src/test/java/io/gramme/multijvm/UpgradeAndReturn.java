@@ -33,6 +33,7 @@ abstract class UpgradeAndReturn {
   private final List<SampleUpdates> updates = new ArrayList<>();
   private final List<RingUser> readers = new ArrayList<>();
   private final List<RingUser> removedUsers = new ArrayList<>();
+  private final DeclaredKeys declared = new DeclaredKeys();
   private RingUser operator;
   private IndexedKeys indexed;
 
@@ -92,6 +93,8 @@ abstract class UpgradeAndReturn {
       upgrade.assertReadEverywhere();
       indexed.assertFoundBy(first.client(), "1");
       checkWithFirstUpgraded(indexed);
+      declared.change(second.client());
+      assertThat(DeclaredKeys.declare(first.client()).status()).isEqualTo(409);
 
       program.acceptResetsBy(second);
       upgrade.replace(second, thisVersion, registers, program);
@@ -103,6 +106,8 @@ abstract class UpgradeAndReturn {
       updateEverywhere();
       indexed.change(second.client());
       indexed.assertFoundBy(third.client(), "all");
+      assertThat(DeclaredKeys.declare(first.client()).status()).isEqualTo(204);
+      declared.assertFoundBy(first.client(), 3);
 
       upgrade.replace(second, released, registers, program);
       write("released-again", second);
@@ -110,7 +115,8 @@ abstract class UpgradeAndReturn {
       indexed.change(second.client());
       indexed.assertFoundBy(first.client(), "quorum");
       checkWithSecondBack(indexed);
-
+      declared.change(second.client());
+      declared.assertFoundBy(first.client(), 2);
       program.closeAndCheck(jvms.all());
       registers.closeAndCheck(jvms);
     }
@@ -178,8 +184,10 @@ abstract class UpgradeAndReturn {
     operator.remove(third, leaving.name());
     removedUsers.add(leaving);
     indexed.change(developer.at(third));
+    declared.change(developer.at(third));
     restart(third, thisVersion);
     indexed.assertFoundBy(developer.at(third), "1");
+    declared.assertFoundBy(developer.at(third), 1);
   }
 
   /** The first feed raises the format. */

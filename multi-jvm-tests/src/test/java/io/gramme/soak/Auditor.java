@@ -59,6 +59,8 @@ record Auditor(Nodes nodes, List<Integer> members, HistoryFile history, boolean 
         var client = new RecordingClient(nodes, members.get(turn++ % members.size()), history);
         KeyRange range = new KeyRange(kind, replicas, prefix);
         Deadline.await("a query did not succeed", () -> client.query(range).obstacle());
+        for (String index : new Declarations(nodes, client.node(), range).usable())
+          Deadline.await("an index was not built", () -> client.query(range, index).obstacle());
       }
     }
   }

@@ -2,6 +2,7 @@ package io.gramme.soak;
 
 import io.gramme.soak.history.Feed;
 import io.gramme.soak.history.Key;
+import io.gramme.soak.history.KeyRange;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,6 +56,9 @@ record Buckets(Nodes nodes) {
       if (isDataType(kind)) createType(members, kind, "\"datatype\":\"" + type(kind) + "\"");
       set(members, path(kind, 1), "n_val", "1");
     }
+    for (int replicas : List.of(1, REPLICAS))
+      new Declarations(nodes, members.get(0), new KeyRange(Key.Kind.SIBLINGS, replicas, ""))
+          .declare(0);
     for (Feed feed : FEEDS)
       set(members, path(feed.kind(), feed.replicas()), "gramme_changes", "true");
   }

@@ -1,13 +1,14 @@
 package io.gramme.soak;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.soak.history.Key;
 import io.gramme.soak.history.KeyRange;
 import io.gramme.soak.history.Match;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The pages of one query at one node. */
-record IndexPages(Nodes nodes, int node, KeyRange range) {
+record IndexPages(Nodes nodes, int node, KeyRange range, String index) {
 
   /** The index in which each value has its entry. */
   static final String INDEX = "value_bin";
@@ -37,18 +38,28 @@ record IndexPages(Nodes nodes, int node, KeyRange range) {
       for (JsonNode result : page.path("results"))
         result
             .fieldNames()
-            .forEachRemaining(term -> matches.add(new Match(term, result.get(term).asText())));
+            .forEachRemaining(term -> matches.add(match(term, result.get(term).asText())));
       String next = "&continuation=" + page.path("continuation").asText();
       if (!page.has("continuation") || next.equals(from)) return new Result(response, matches);
       from = next;
     }
   }
 
+  /** A value begins with its key, so that a declared index has the order of the entries. */
+  static String value(Key key, int number) {
+    return key.name() + ":v" + number;
+  }
+
+  /** The term of a declared index is the value itself. */
+  private Match match(String term, String key) {
+    return new Match(index.equals(INDEX) ? term : key + ":" + term, key);
+  }
+
   private String path() {
     return "%s/index/%s/%s/%s?return_terms=true&max_results=%d"
         .formatted(
             Buckets.path(range.kind(), range.replicas()),
-            INDEX,
+            index,
             range.prefix(),
             range.prefix() + LAST,
             PAGE_RESULTS);

@@ -60,16 +60,24 @@ record RecordingClient(Nodes nodes, int node, HistoryFile history) {
 
   /** Queries the entries of some keys, and returns the response for the last page. */
   Response query(KeyRange range) throws InterruptedException {
+    return query(range, IndexPages.INDEX);
+  }
+
+  /** The same in an index, which can be one of the {@link Declarations}. */
+  Response query(KeyRange range, String index) throws InterruptedException {
     long beginMicros = history.nowMicros();
-    IndexPages.Result result = new IndexPages(nodes, node, range).fetch();
+    IndexPages.Result result = new IndexPages(nodes, node, range, index).fetch();
     Span span = history.since(beginMicros);
+    // A node that has removed an index returns no results, and rightly so.
+    if (!index.equals(IndexPages.INDEX)
+        && !new Declarations(nodes, node, range).usable().contains(index)) return result.last();
     Outcome outcome = result.last().isSuccess() ? Outcome.SUCCEEDED : result.last().failure();
     history.append(
         new Entry.Query(range, result.last().exchange(node, span, outcome), result.matches()));
     return result.last();
   }
 
-  private static Outcome outcome(Change change, Response response) {
+  static Outcome outcome(Change change, Response response) {
     if (response.isSuccess()) return Outcome.SUCCEEDED;
     // A client may repeat such an increment, so it must not count.
     if (change.action() == Change.Action.INCREMENT && response.asksForRetry())

@@ -85,6 +85,7 @@ record Session(
 
   private String value(int number) {
     Key key = target.key();
+    if (!Buckets.isDataType(key.kind())) return IndexPages.value(key, number);
     boolean isRegister = key.kind() == Key.Kind.MAP && percent(50);
     return (isRegister ? KeyRequests.REGISTER : "v") + number + "-" + key.name();
   }

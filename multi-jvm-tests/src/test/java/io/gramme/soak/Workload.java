@@ -42,6 +42,12 @@ final class Workload {
   /** A query costs as much as several sessions. */
   private static final int SESSIONS_PER_QUERY = 16;
 
+  private static final int SESSIONS_PER_BATCH = 24;
+  private static final int KEYS_PER_BATCH = 3;
+
+  /** The declarations of a bucket advance by one step in this time. */
+  private static final long MICROS_PER_DECLARATION = 10_000_000;
+
   /** A query covers the keys whose numbers differ only in so many final digits. */
   private static final int OPEN_DIGITS = 2;
 
@@ -147,6 +153,7 @@ final class Workload {
   }
 
   private Task session(RecordingClient client, int writes) {
+    if (random.nextInt(SESSIONS_PER_BATCH) == 0) return batch(client, writes);
     List<RecordingClient> others =
         targets.stream().map(Target::client).filter(other -> !other.equals(client)).toList();
     Session session = new Session(client, others, nextKey(), random.split());
@@ -162,7 +169,24 @@ final class Workload {
     int length = Math.max(name.indexOf('-') + 1, name.length() - OPEN_DIGITS);
     Key.Kind kind = random.nextBoolean() ? Key.Kind.LAST_WRITE_WINS : Key.Kind.SIBLINGS;
     KeyRange range = new KeyRange(kind, near.replicas(), name.substring(0, length));
-    return () -> client.query(range);
+    if (random.nextBoolean()) return () -> client.query(range);
+    Declarations declarations = new Declarations(client.nodes(), client.node(), range);
+    boolean isChange = random.nextInt(3) == 0;
+    return () -> {
+      if (isChange) declarations.declare(client.history().nowMicros() / MICROS_PER_DECLARATION);
+      for (String index : declarations.usable()) client.query(range, index);
+    };
+  }
+
+  private Task batch(RecordingClient client, int writes) {
+    Key.Kind kind = random.nextBoolean() ? Key.Kind.LAST_WRITE_WINS : Key.Kind.SIBLINGS;
+    int replicas = random.nextInt(6) == 0 ? 1 : Buckets.REPLICAS;
+    int first = keys.size();
+    for (int i = 0; i < KEYS_PER_BATCH; i++)
+      keys.add(new Key(kind, replicas, Key.Quorum.SLOPPY, keyPrefix + keys.size()));
+    BatchSession session =
+        new BatchSession(client, List.copyOf(keys.subList(first, keys.size())), random.split());
+    return () -> session.run(writes);
   }
 
   private ActiveKey nextKey() {

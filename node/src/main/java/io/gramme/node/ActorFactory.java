@@ -32,6 +32,7 @@ import io.gramme.repair.reaping.ReapMarks;
 import io.gramme.repair.reaping.TombstoneReaper;
 import io.gramme.repair.scanning.Compactor;
 import io.gramme.repair.scanning.ExpiryPlan;
+import io.gramme.repair.scanning.FieldBuildPlan;
 import io.gramme.repair.scanning.IndexBuildPlan;
 import io.gramme.repair.scanning.PartitionScanner;
 import io.gramme.repair.scanning.ScrubPlan;
@@ -270,6 +271,7 @@ final class ActorFactory {
   private void onBucketsStored(BucketCatalog catalog) {
     if (catalog.hasHadFeeds()) use(Feature.CHANGE_FEEDS);
     DataDirectory directory = dependencies.directory();
+    directory.declaredIndexes().follow(catalog.declarations());
     if (directory.format() >= Feature.CHANGE_FEEDS.format())
       directory.changeLogs().follow(catalog::hasFeed, node.wallMillis());
   }
@@ -432,6 +434,15 @@ final class ActorFactory {
         new IndexBuildPlan(
             dependencies.settings().repair().scrub().sliceEntries(),
             partition -> directory.store(partition).indexState() == IndexState.COMPLETE),
+        new PartitionScanner.Dependencies(vnodes, admission, SCRUB_TIMEOUT, node));
+  }
+
+  Behavior<PartitionScanner.Command> fieldBuilder(
+      ActorRef<VnodeProtocol.Command> vnodes, ActorRef<Admission.Command> admission) {
+    return PartitionScanner.create(
+        new FieldBuildPlan(
+            dependencies.settings().repair().scrub().sliceEntries(),
+            dependencies.directory().declaredIndexes()::nextPartition),
         new PartitionScanner.Dependencies(vnodes, admission, SCRUB_TIMEOUT, node));
   }
 

@@ -209,6 +209,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         List.of(
             start(actors.scrubber(vnodes, admission), "scrubber"),
             start(actors.indexBuilder(vnodes, admission), "index-builder"),
+            start(actors.fieldBuilder(vnodes, admission), "field-builder"),
             start(actors.expirer(vnodes, admission), "expirer"));
     transfers =
         startBlocking(

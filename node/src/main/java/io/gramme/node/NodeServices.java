@@ -17,6 +17,7 @@ import io.gramme.service.overview.ClientReport;
 import io.gramme.service.overview.NodeReport;
 import io.gramme.service.overview.Overview;
 import io.gramme.service.overview.OverviewService;
+import io.gramme.service.query.IndexBuilds;
 import io.gramme.service.query.Queries;
 import io.gramme.service.ring.RingAdmin;
 import io.gramme.service.security.Access;
@@ -48,6 +49,7 @@ public final class NodeServices {
   private final KeyValue keyValue;
   private final Listing listing;
   private final Queries queries;
+  private final IndexBuilds indexBuilds;
   private final Feeds feeds;
   private final Buckets buckets;
   private final Access access;
@@ -76,6 +78,7 @@ public final class NodeServices {
     buckets = services.buckets();
     listing = services.listing();
     queries = services.queries();
+    indexBuilds = services.indexBuilds();
     feeds = services.feeds(keyValue);
     access = services.access();
     nodeLevels = services.nodeLevels();
@@ -133,6 +136,10 @@ public final class NodeServices {
 
   public Queries queries() {
     return queries;
+  }
+
+  public IndexBuilds indexBuilds() {
+    return indexBuilds;
   }
 
   public Feeds feeds() {

@@ -29,7 +29,9 @@ import io.gramme.service.overview.NodeReport;
 import io.gramme.service.overview.OverviewService;
 import io.gramme.service.overview.findings.CommandLine;
 import io.gramme.service.query.CoordinatedQueries;
+import io.gramme.service.query.IndexBuilds;
 import io.gramme.service.query.Queries;
+import io.gramme.service.query.SearchedBuilds;
 import io.gramme.service.ring.RingAdmin;
 import io.gramme.service.ring.RingAdminService;
 import io.gramme.service.ring.TransferService;
@@ -108,6 +110,10 @@ final class ServiceFactory {
         actors.admission(),
         scheduler,
         node.stats().failed());
+  }
+
+  IndexBuilds indexBuilds() {
+    return new SearchedBuilds(directory.nodeId(), view, vnodes, scheduler);
   }
 
   Feeds feeds(KeyValue keyValue) {

@@ -20,6 +20,7 @@ import io.gramme.storage.records.ChangeLogs;
 import io.gramme.storage.records.Compactions;
 import io.gramme.storage.records.ContinuityPermit;
 import io.gramme.storage.records.DatabaseSnapshot;
+import io.gramme.storage.records.DeclaredIndexes;
 import io.gramme.storage.records.FailureMarkingEngine;
 import io.gramme.storage.records.HintStore;
 import io.gramme.storage.records.IndexState;
@@ -345,7 +346,17 @@ public final class DataDirectory implements AutoCloseable {
   /** The number of partitions whose secondary indexes are known to need a build. It never waits. */
   public int partitionsWithIncompleteIndexes() {
     return (int)
-        stores.values().stream().filter(each -> each.indexState() == IndexState.INCOMPLETE).count();
+        stores.entrySet().stream()
+            .filter(
+                each ->
+                    each.getValue().indexState() == IndexState.INCOMPLETE
+                        || terms.declared().isBuilding(each.getKey()))
+            .count();
+  }
+
+  /** The indexes on fields of all stores in this directory. */
+  public DeclaredIndexes declaredIndexes() {
+    return terms.declared();
   }
 
   /** The hints. A directory contains either hints or partitions. */

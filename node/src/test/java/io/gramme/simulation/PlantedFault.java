@@ -56,6 +56,10 @@ public enum PlantedFault {
   TRUST_ENTRIES_AFTER_EARLIER_VERSION,
   /** A write adds its entries, and deletes none. */
   WRITE_KEEPS_FORMER_ENTRIES,
+  /** A replica answers from the entries that it has, whatever the declaration of the query. */
+  UNBUILT_INDEX_ANSWERS,
+  /** A write during the build of a declared index adds no entries of its fields. */
+  WRITE_MISSES_DECLARATION,
   /** A read responds after R answers, whatever its token. */
   READ_IGNORES_TOKEN,
   /** The token of a write omits the client's earlier writes. */

@@ -21,6 +21,7 @@ import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.records.ChangeLogs;
 import io.gramme.storage.records.DamageReporter;
+import io.gramme.storage.records.DeclaredIndexes;
 import io.gramme.storage.records.LogUpkeep;
 import io.gramme.storage.records.NodeTerms;
 import io.gramme.storage.records.StartValidity;
@@ -48,6 +49,7 @@ public final class Replica implements DamageReporter {
   public final LogPosition firstPosition;
 
   public final VerifiedReplicas verified;
+  public final DeclaredIndexes declared;
 
   final DiskWriter disk;
   final Voters voters;
@@ -91,6 +93,7 @@ public final class Replica implements DamageReporter {
             process.lateRecords);
     StartValidity validity = database.validity();
     var terms = new NodeTerms(disk.writer, this, database.indexSeries(), this::store);
+    declared = terms.declared();
     searches = new Searches(process, fences);
     for (int partition = 0; partition < world.scenario.partitions; partition++) {
       Store store = new Store(partition, disk.writer, this, validity, terms, logs);
@@ -127,6 +130,7 @@ public final class Replica implements DamageReporter {
   }
 
   void onCatalog(BucketCatalog catalog) {
+    declared.follow(catalog.declarations());
     logs.follow(catalog::hasFeed, machine::wallMillis);
     disk.commitLater();
   }

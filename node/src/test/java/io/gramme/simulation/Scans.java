@@ -4,6 +4,7 @@ import io.gramme.config.NodeSettings.ExpirySettings;
 import io.gramme.config.NodeSettings.ScrubSettings;
 import io.gramme.core.ring.Ring;
 import io.gramme.repair.scanning.ExpiryPlan;
+import io.gramme.repair.scanning.FieldBuildPlan;
 import io.gramme.repair.scanning.IndexBuildPlan;
 import io.gramme.repair.scanning.ScanRunner;
 import io.gramme.repair.scanning.ScrubPlan;
@@ -38,7 +39,8 @@ final class Scans {
                     process.machine.clock::isUncertain),
                 new ScrubPlan(SCRUBBING, replica.verified, scenario.random.random()),
                 new IndexBuildPlan(
-                    BUILD_ENTRIES, it -> replica.store(it).indexState() == IndexState.COMPLETE))
+                    BUILD_ENTRIES, it -> replica.store(it).indexState() == IndexState.COMPLETE),
+                new FieldBuildPlan(BUILD_ENTRIES, replica.declared::nextPartition))
             .map(plan -> new ScanRunner(new ProcessHost(process), plan, TIMEOUT))
             .toList();
   }

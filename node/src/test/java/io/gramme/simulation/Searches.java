@@ -1,5 +1,6 @@
 package io.gramme.simulation;
 
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.replica.vnode.CommandGuard;
 import io.gramme.replica.vnode.Fences;
 import io.gramme.replica.vnode.NodeSearch;
@@ -44,10 +45,17 @@ final class Searches {
             : replica.verified;
     NodeSearch begun =
         NodeSearch.begin(
-            search, replica::store, new CommandGuard(process.node, fences()), verified);
+            declaring(search), replica::store, new CommandGuard(process.node, fences()), verified);
     Runnable finish = () -> begun.finish().forEach(search.replyTo()::tell);
     if (isSlow) hold(finish);
     else world.stalls.stepOfVnode(process, finish);
+  }
+
+  private SearchPartitions declaring(SearchPartitions it) {
+    if (!world.has(PlantedFault.UNBUILT_INDEX_ANSWERS)) return it;
+    FieldIndexes own = process.replica.declared.of(it.search().query().bucket());
+    return new SearchPartitions(
+        it.search().declaring(own), it.targets(), it.isShared(), it.deadlineMillis(), it.replyTo());
   }
 
   private void hold(Runnable finish) {

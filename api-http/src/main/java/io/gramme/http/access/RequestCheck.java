@@ -51,13 +51,19 @@ public record RequestCheck(AccessCheck access) {
         .thenApply(decision -> result(request, decision, true).refusal());
   }
 
+  CompletionStage<Optional<Response>> refusalOf(Request head, Requirement needs) {
+    return access
+        .check(new RequestHead(head).attempt(needs))
+        .thenApply(decision -> result(head, decision, true).refusal());
+  }
+
   /** While permissions are enforced, no path without a requirement reaches a resource. */
-  private static Result result(Request head, Decision decision, boolean hasRequirement) {
+  private Result result(Request head, Decision decision, boolean hasRequirement) {
     if (!(decision instanceof Decision.Allowed allowed))
       return new Result(head, Optional.of(response((Decision.Refused) decision)));
     if (allowed.isEnforced() && !hasRequirement)
       return new Result(head, Optional.of(Response.noSuchResource()));
-    Client client = new CheckedClient(head.client(), allowed);
+    Client client = new CheckedClient(head.client(), allowed, this, head);
     return new Result(head.with(head.body(), client), Optional.empty());
   }
 

@@ -149,6 +149,7 @@ record FrontEnd(
                 nodeServices.keyValue(),
                 nodeServices.listing(),
                 nodeServices.queries(),
+                nodeServices.indexBuilds(),
                 nodeServices.feeds(),
                 nodeServices.buckets(),
                 nodeServices.admin(),

@@ -7,6 +7,7 @@ import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.metrics.MeasuredRequest;
+import io.gramme.http.object.KeyDocument;
 import io.gramme.http.object.Parameters;
 import io.gramme.service.feed.Feeds;
 import io.gramme.service.feed.Feeds.PageRequest;
@@ -43,7 +44,7 @@ public record ChangesResource(Feeds feeds, LongSupplier nowMillis, Limits limits
     if (parameters.problem().isPresent())
       return DeferredResponse.now(measurements.get().endingWith(parameters.problem().get()));
     boolean isEncoded = request.query().has("encoded", "true");
-    var responses = new FeedResponse(path, properties, isEncoded, nowMillis);
+    var responses = new FeedResponse(new KeyDocument(path, properties, isEncoded, nowMillis));
     // A consumer takes its first cursor before it lists the bucket, so that request never waits.
     return new DeferredResponse.Waiting(
         new PageAttempts(feeds, first, responses, measurements),

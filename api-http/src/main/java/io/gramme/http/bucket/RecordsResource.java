@@ -1,12 +1,12 @@
 package io.gramme.http.bucket;
 
-import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.limits.Limits;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Key;
 import io.gramme.core.quorum.Quorum;
+import io.gramme.http.batch.KeyWindows;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
@@ -16,11 +16,10 @@ import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.service.backup.RecordPage;
 import io.gramme.service.data.KeyValue;
+import io.gramme.service.data.KeyWindow;
 import io.gramme.service.status.Admin;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.stream.IntStream;
+import java.util.Queue;
 
 /**
  * Reads many keys of a bucket with one request, for import and export. A quorum of primaries
@@ -28,22 +27,20 @@ import java.util.stream.IntStream;
  */
 public final class RecordsResource {
 
-  private static final int READS_IN_FLIGHT = 16;
+  /** A page ends with the record that reaches this size. */
+  private static final long PAGE_BYTES = 1 << 20;
 
   private final KeyValue store;
   private final Admin admin;
   private final Limits limits;
-  private final ByteBudget responses;
+  private final KeyWindows windows;
   private final ReadOptions options;
 
-  /**
-   * @param responses the memory budget for responses
-   */
-  public RecordsResource(KeyValue store, Admin admin, Limits limits, ByteBudget responses) {
+  public RecordsResource(KeyValue store, Admin admin, Limits limits, KeyWindows windows) {
     this.store = store.unmeasured();
     this.admin = admin;
     this.limits = limits;
-    this.responses = responses;
+    this.windows = windows;
     this.options =
         new ReadOptions(
             Quorum.QUORUM,
@@ -59,62 +56,45 @@ public final class RecordsResource {
     if (!request.isRead()) return DeferredResponse.now(Response.notAllowed(request, "HEAD, GET"));
     try {
       Blob names = request.query().base64("names").orElse(Blob.EMPTY);
-      Reading reading = new Reading(RecordPage.requestedKeys(path.toBucket(), names));
-      return DeferredResponse.later(reading.all(), response -> response);
+      List<Key> keys = RecordPage.requestedKeys(path.toBucket(), names);
+      long nowMillis = store.nowMillis();
+      return windows.run(
+          request,
+          new KeyWindow.Bounds(keys.size(), PAGE_BYTES, options.timeout()),
+          (place, timeout) ->
+              store.getState(keys.get(place), options.within(timeout)).thenApply(Read::new),
+          reads -> page(reads, nowMillis));
     } catch (MalformedBytesException malformed) {
       return DeferredResponse.now(
           Response.text(400, "names is no list of keys: " + malformed.getMessage() + "\n"));
     }
   }
 
-  /** The reads of one request. Each step begins when the one before it has ended. */
-  private final class Reading {
+  private record Read(ReadOutcome outcome) implements KeyWindow.Result {
 
-    private final List<Key> keys;
-    private final long nowMillis = store.nowMillis();
-    private final FinishedReads finished = new FinishedReads(responses);
-
-    Reading(List<Key> keys) {
-      this.keys = keys;
+    Siblings siblings() {
+      return outcome instanceof ReadOutcome.Found found ? found.siblings() : Siblings.NONE;
     }
 
-    /** The server makes its own reservation for the response. */
-    CompletionStage<Response> all() {
-      return CompletableFuture.completedStage(0)
-          .thenCompose(this::from)
-          .whenComplete((response, failure) -> finished.close());
+    @Override
+    public long bytes() {
+      return siblings().maxEncodedBytes();
     }
 
-    private CompletionStage<Response> from(int first) {
-      if (finished.isClosed())
-        return CompletableFuture.completedStage(Response.overloaded(responses.refusal()));
-      List<ReadOutcome> outcomes = finished.inOrder();
-      for (ReadOutcome outcome : outcomes)
-        if (outcome instanceof ReadOutcome.Refused refused)
-          return CompletableFuture.completedStage(new RefusalResponse(refused.why()).response());
-      if (first == keys.size() || finished.isFull())
-        return CompletableFuture.completedStage(
-            page(outcomes.stream().map(FinishedReads::siblings).toList()));
-      int end = Math.min(keys.size(), first + READS_IN_FLIGHT);
-      return CompletableFuture.allOf(
-              IntStream.range(first, end).mapToObj(this::read).toArray(CompletableFuture[]::new))
-          .thenCompose(done -> from(end));
+    @Override
+    public boolean isLast() {
+      return outcome instanceof ReadOutcome.Refused;
     }
+  }
 
-    /** The result has no reference to the record, so that a dropped one occupies no memory. */
-    private CompletableFuture<Void> read(int place) {
-      return store
-          .getState(keys.get(place), options)
-          .thenAccept(outcome -> finished.add(place, outcome))
-          .toCompletableFuture();
-    }
-
-    private Response page(List<Siblings> records) {
-      String ring = admin.self().ringRoot().orElse("");
-      RecordPage page =
-          new RecordPage(
-              ring, nowMillis, limits.maxValueBytes(), limits.maxMetadataBytes(), records);
-      return new Response(200, "application/octet-stream", List.of(), Blob.wrap(page.toBytes()));
-    }
+  private Response page(Queue<Read> reads, long nowMillis) {
+    for (Read read : reads)
+      if (read.outcome() instanceof ReadOutcome.Refused refused)
+        return new RefusalResponse(refused.why()).response();
+    List<Siblings> records = reads.stream().map(Read::siblings).toList();
+    String ring = admin.self().ringRoot().orElse("");
+    RecordPage page =
+        new RecordPage(ring, nowMillis, limits.maxValueBytes(), limits.maxMetadataBytes(), records);
+    return new Response(200, "application/octet-stream", List.of(), Blob.wrap(page.toBytes()));
   }
 }

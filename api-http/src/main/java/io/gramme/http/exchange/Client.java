@@ -1,6 +1,9 @@
 package io.gramme.http.exchange;
 
 import io.gramme.api.access.Peer;
+import io.gramme.api.access.Requirement;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.Permission;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +36,16 @@ public interface Client {
    * idle, and gives way to new ones.
    */
   default void rejected() {}
+
+  /** Whether a request with this permission would pass. It only informs the client. */
+  default boolean has(Permission permission, GrantScope on) {
+    return true;
+  }
+
+  /** Checks a requirement that only the body of the request shows. Empty if the client meets it. */
+  default CompletionStage<Optional<Response>> refusalOf(Requirement needs) {
+    return CompletableFuture.completedStage(Optional.empty());
+  }
 
   /**
    * Whether the connection uses https. Behind a proxy that terminates TLS it does not, although the

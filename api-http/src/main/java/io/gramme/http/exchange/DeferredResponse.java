@@ -23,7 +23,12 @@ public sealed interface DeferredResponse {
    * @param then creates the response from the result
    */
   record Later<T>(CompletionStage<T> stage, Function<? super T, Response> then)
-      implements DeferredResponse {}
+      implements DeferredResponse {
+
+    public CompletionStage<Response> response() {
+      return stage.thenApply(then);
+    }
+  }
 
   /** A response whose kind depends on the result of a service. */
   record LaterAny(CompletionStage<DeferredResponse> stage) implements DeferredResponse {}

@@ -62,6 +62,12 @@ public sealed interface Route {
       DATATYPES,
       /** {@code .../records}. */
       RECORDS,
+      /** {@code .../batch}. */
+      BATCH,
+      /** {@code .../indexes}. */
+      INDEXES,
+      /** {@code .../permissions}. */
+      PERMISSIONS,
       /** {@code .../changes}. */
       CHANGES
     }
@@ -146,6 +152,10 @@ public sealed interface Route {
               : new Nothing(true);
       case "props" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.PROPERTIES);
       case "records" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.RECORDS);
+      case "batch" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.BATCH);
+      case "indexes" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.INDEXES);
+      case "permissions" ->
+          hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.PERMISSIONS);
       case "changes" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.CHANGES);
       default -> new Nothing(true);
     };

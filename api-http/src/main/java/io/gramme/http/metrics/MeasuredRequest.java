@@ -42,6 +42,12 @@ public record MeasuredRequest(RequestMetrics metrics, Measurement measurement) {
     return response;
   }
 
+  /** Records a read that has no response of its own. */
+  public void endRead(ReadOutcome read, int status) {
+    metrics.countSiblings(read);
+    measurement.end(outcomeOf(status));
+  }
+
   private <T> DeferredResponse later(DeferredResponse.Later<T> later) {
     return DeferredResponse.later(
         later.stage(),

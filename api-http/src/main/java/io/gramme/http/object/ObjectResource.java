@@ -88,14 +88,22 @@ public final class ObjectResource {
       DeferredResponse deferred, Request request, Trace trace) {
     Explanation explanation = new Explanation(trace);
     if (!(deferred instanceof DeferredResponse.Later<?> later)) return deferred;
-    CompletionStage<Response> response = response(later);
+    CompletionStage<Response> response = later.response();
     return Explanation.isDocumentRequested(request)
         ? DeferredResponse.later(response.thenCompose(explanation::insteadOf), it -> it)
         : DeferredResponse.later(response, explanation::addTo);
   }
 
-  private static <T> CompletionStage<Response> response(DeferredResponse.Later<T> later) {
-    return later.stage().thenApply(later.then());
+  /** The reason why the headers of a write or delete are malformed. An exceeded limit is none. */
+  public Optional<String> mistakeIn(Request request, BucketPath path, Blob name) {
+    Optional<Response> problem = ConsistentConditions.of(request).problem();
+    if (request.method().equals("PUT")
+        && problem.isEmpty()
+        && ParsedWrite.of(request, path, new Key(path.toBucket(), name), limits)
+            instanceof ParsedWrite.Invalid invalid)
+      problem =
+          Optional.of(invalid.response()).filter(it -> it.status() != 413 && it.status() != 431);
+    return problem.map(it -> it.body().text().strip());
   }
 
   /** Stores a value under a new random key. The response contains the path of the key. */

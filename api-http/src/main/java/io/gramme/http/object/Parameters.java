@@ -19,6 +19,7 @@ import io.gramme.request.coordination.WriteOptions.SyncOnWrite;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Reads the options in the query and the headers of one request. It stores the first problem, which
@@ -32,6 +33,9 @@ public final class Parameters {
   private static final String NOT_A_QUORUM =
       " query parameter must be an integer or one of the following words:"
           + " 'one', 'quorum' or 'all'\n";
+
+  private static final Pattern INTEGER = Pattern.compile("-?[0-9]+");
+  private static final Pattern ZERO = Pattern.compile("0+");
 
   private final Request request;
   private final Query query;
@@ -97,6 +101,13 @@ public final class Parameters {
         Lifetime.DEFAULT,
         identity(),
         trace);
+  }
+
+  /** Checks the parameters of reads, writes and deletes, and returns the options of a read. */
+  public ReadOptions ofBatch(boolean isConsistent) {
+    if (isConsistent) writingByVote();
+    else deleting();
+    return isConsistent ? readingByVote() : reading();
   }
 
   /** The options of a read in a consistent type, which ignores quorums. */
@@ -206,11 +217,11 @@ public final class Parameters {
     Optional<String> parameter = query.first("timeout");
     if (parameter.isEmpty()) return limits.defaultTimeout();
     String text = parameter.get();
-    if (!text.matches("-?[0-9]+")) {
+    if (!INTEGER.matcher(text).matches()) {
       malformed(Response.text(400, "Bad timeout value \"" + new Excerpt(text) + "\"\n"));
       return limits.defaultTimeout();
     }
-    if (text.startsWith("-") || text.matches("0+")) {
+    if (text.startsWith("-") || ZERO.matcher(text).matches()) {
       unsatisfiable(new RefusalResponse(new Refusal.TimedOut()).response());
       return limits.defaultTimeout();
     }

@@ -135,7 +135,8 @@ public record SiblingsDocument(
     return c < ' ' && c != '\t' && c != '\n' && c != '\r';
   }
 
-  private static boolean isJson(String contentType) {
+  /** Whether values of a content type are JSON. */
+  public static boolean isJson(String contentType) {
     int end = contentType.indexOf(';');
     String type = (end < 0 ? contentType : contentType.substring(0, end)).strip();
     return type.equalsIgnoreCase(Response.JSON) || type.toLowerCase(Locale.ROOT).endsWith("+json");

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** The header in which a client fixes the identity of a write that it may repeat. */
 public final class WriteHeader {
 
-  static final String NAME = "X-Gramme-Write";
+  public static final String NAME = "X-Gramme-Write";
 
   /** The header of a refusal that names the time for the next attempt. */
   static final String TIME = "X-Gramme-Write-Time";

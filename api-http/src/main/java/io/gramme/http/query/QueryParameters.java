@@ -9,6 +9,8 @@ import io.gramme.http.exchange.Query;
 import io.gramme.http.exchange.Route;
 import io.gramme.http.exchange.Segment;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -36,6 +38,15 @@ record QueryParameters(Query parameters) {
     if (text.equalsIgnoreCase("true")) return true;
     if (text.equalsIgnoreCase("false")) return false;
     throw invalid(name, text, "a boolean");
+  }
+
+  /** Rejects flags that exclude each other. */
+  void requireAtMostOneOf(String... names) throws InvalidQueryException {
+    List<String> set = new ArrayList<>();
+    for (String name : names) if (isSet(name)) set.add(name);
+    if (set.size() > 1)
+      throw new InvalidQueryException(
+          "Invalid query: " + String.join(" and ", set) + " exclude each other");
   }
 
   /** The timeout of the query. */

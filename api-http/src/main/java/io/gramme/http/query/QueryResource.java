@@ -7,30 +7,47 @@ import io.gramme.api.query.InvalidQueryException;
 import io.gramme.api.query.QueryPages;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.quorum.Quorum;
+import io.gramme.http.batch.KeyResults;
+import io.gramme.http.batch.KeyWindows;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Route;
+import io.gramme.http.object.KeyDocument;
 import io.gramme.http.object.Parameters;
 import io.gramme.http.object.RefusalResponse;
+import io.gramme.service.data.KeyValue;
 import io.gramme.service.query.Queries;
+import java.util.function.Function;
 
-/** Index queries: as one document, or as a stream of parts. Thread-safe. */
+/**
+ * Index queries: as one document, as a stream of parts, with values, or as a count. Thread-safe.
+ */
 public final class QueryResource {
 
   private static final String METHODS = "GET, HEAD";
 
   private final Queries queries;
+  private final KeyValue store;
+  private final KeyWindows windows;
   private final Limits limits;
   private final ByteBudget responses;
 
   /**
    * @param responses the memory budget for responses
    */
-  public QueryResource(Queries queries, Limits limits, ByteBudget responses) {
+  public QueryResource(
+      Queries queries, KeyValue store, KeyWindows windows, Limits limits, ByteBudget responses) {
     this.queries = queries;
+    this.store = store;
+    this.windows = windows;
     this.limits = limits;
     this.responses = responses;
+  }
+
+  /** Whether a query asks for values, and so needs the permission to read them. */
+  public static boolean returnsValues(Request head) {
+    return head.query().first("values").filter("true"::equalsIgnoreCase).isPresent();
   }
 
   /** Responds to a request for an index of a bucket whose type exists. */
@@ -40,21 +57,42 @@ public final class QueryResource {
     Quorum readQuorum = ofRead.readQuorum();
     if (ofRead.problem().isPresent()) return DeferredResponse.now(ofRead.problem().get());
     try {
-      return query(request, route, readQuorum);
+      return query(request, route, props, readQuorum);
     } catch (InvalidQueryException e) {
       return DeferredResponse.now(Response.text(400, e.getMessage() + "\n"));
     }
   }
 
-  private DeferredResponse query(Request request, Route.OfIndex route, Quorum readQuorum)
+  private DeferredResponse query(
+      Request request, Route.OfIndex route, BucketProperties props, Quorum readQuorum)
       throws InvalidQueryException {
     QueryParameters parameters = new QueryParameters(request.query());
-    ClientQuery query = parameters.fields(route).in(route.bucket().toBucket());
+    ClientQuery query = parameters.fields(route).in(route.bucket().toBucket(), props.indexes());
     QueryPages pages = new QueryPages(queries, query, readQuorum, parameters.timeout(limits));
     ResultForm form = new ResultForm(query, parameters.isSet("encoded"));
+    parameters.requireAtMostOneOf("stream", "values", "count");
+    if (returnsValues(request)) {
+      var results =
+          new KeyResults(
+              new KeyDocument(route.bucket(), props, form.isEncoded(), store::nowMillis));
+      return afterFirstPage(
+          request,
+          pages,
+          page ->
+              new ValuePage(
+                      store, ValuePage.reading(readQuorum, props, pages.timeLeft()), form, results)
+                  .deferred(
+                      request,
+                      windows,
+                      page.entries(),
+                      !page.isEnd() || pages.continuation().isPresent()));
+    }
     if (parameters.isSet("stream")) return stream(request, pages, new ResultParts(pages, form));
-    return new WholeResult(pages, form, limits.maxListingBytes(), responses)
-        .deferred(request.client().whenDisconnected());
+    WholeResult whole =
+        parameters.isSet("count")
+            ? WholeResult.counting(pages, responses)
+            : WholeResult.listing(pages, form, limits.maxListingBytes(), responses);
+    return whole.deferred(request.client().whenDisconnected());
   }
 
   /**
@@ -63,17 +101,23 @@ public final class QueryResource {
    */
   private static DeferredResponse stream(Request request, QueryPages pages, ResultParts parts) {
     if (request.method().equals("HEAD")) return parts.response();
-    request.client().whenDisconnected().thenRun(pages::end);
-    return new DeferredResponse.LaterAny(pages.next().thenApply(first -> begin(parts, first)));
+    return afterFirstPage(request, pages, parts::beginningWith);
   }
 
-  private static DeferredResponse begin(ResultParts parts, Queries.Outcome first) {
+  private static DeferredResponse afterFirstPage(
+      Request request, QueryPages pages, Function<Queries.Page, DeferredResponse> then) {
+    request.client().whenDisconnected().thenRun(pages::end);
+    return new DeferredResponse.LaterAny(pages.next().thenApply(first -> begin(first, then)));
+  }
+
+  private static DeferredResponse begin(
+      Queries.Outcome first, Function<Queries.Page, DeferredResponse> then) {
     if (first instanceof Queries.Refused refused)
       return DeferredResponse.now(new RefusalResponse(refused.why()).response());
     if (first instanceof Queries.Insufficient insufficient)
       return DeferredResponse.now(Response.overloaded(insufficient.text()));
     if (first instanceof Queries.TooCostly costly)
       return DeferredResponse.now(Response.text(400, costly.text() + "\n"));
-    return parts.beginningWith((Queries.Page) first);
+    return then.apply((Queries.Page) first);
   }
 }

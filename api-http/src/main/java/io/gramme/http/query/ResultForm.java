@@ -29,7 +29,12 @@ record ResultForm(ClientQuery query, boolean isEncoded) {
 
   private Object shown(TermEntry result) {
     String key = text(result.key());
-    return query.hasTerms() ? Map.of(text(query.termOf(result)), key) : key;
+    return query.hasTerms() ? Map.of(termOf(result), key) : key;
+  }
+
+  /** In {@code $key} and {@code $bucket}, the term is the key. */
+  String termOf(TermEntry result) {
+    return text(query.query().range().index().hasEntries() ? query.termOf(result) : result.key());
   }
 
   private String text(Blob bytes) {

@@ -3,34 +3,67 @@ package io.gramme.http.query;
 import io.gramme.api.buckets.WholeList;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.query.QueryPages;
-import io.gramme.core.index.TermEntry;
+import io.gramme.http.exchange.Body;
 import io.gramme.http.exchange.DeferredResponse;
+import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.ListDocument;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.RefusalResponse;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** The results of a query as one JSON document. It serves one request. */
 final class WholeResult {
 
   private final QueryPages pages;
-  private final ResultForm form;
   private final ByteBudget budget;
-  private final ListDocument document;
   private final WholeList list;
 
+  /** Ends the document with the fields that follow the results. */
+  private final Function<Map<String, String>, Body> ending;
+
+  private WholeResult(
+      QueryPages pages,
+      ByteBudget budget,
+      WholeList list,
+      Function<Map<String, String>, Body> ending) {
+    this.pages = pages;
+    this.budget = budget;
+    this.list = list;
+    this.ending = ending;
+  }
+
   /**
+   * The list of the results.
+   *
    * @param maxBytes the maximum size of all results; more are rejected
    * @param budget the memory budget for responses
    */
-  WholeResult(QueryPages pages, ResultForm form, long maxBytes, ByteBudget budget) {
-    this.pages = pages;
-    this.form = form;
-    this.budget = budget;
-    this.document = new ListDocument(Map.of(), form.name());
-    this.list = new WholeList(pages.into(this::add), maxBytes, budget);
+  static WholeResult listing(QueryPages pages, ResultForm form, long maxBytes, ByteBudget budget) {
+    ListDocument document = new ListDocument(Map.of(), form.name());
+    WholeList.Source source =
+        pages.into(
+            results -> {
+              document.add(form.shown(results));
+              return document.size();
+            });
+    return new WholeResult(pages, budget, new WholeList(source, maxBytes, budget), document::end);
+  }
+
+  /** The number of the results. */
+  static WholeResult counting(QueryPages pages, ByteBudget budget) {
+    return new WholeResult(
+        pages,
+        budget,
+        new WholeList(pages.into(results -> 0), Long.MAX_VALUE, budget),
+        after -> {
+          Map<String, Object> document = new LinkedHashMap<>(Map.of("count", pages.count()));
+          document.putAll(after);
+          return new Json(document).body();
+        });
   }
 
   /**
@@ -43,18 +76,13 @@ final class WholeResult {
     return DeferredResponse.later(list.gather(), this::response);
   }
 
-  private long add(List<TermEntry> results) {
-    document.add(form.shown(results));
-    return document.size();
-  }
-
   private Response response(WholeList.Outcome outcome) {
     // The server makes its own reservation for the response.
     list.close();
     if (outcome instanceof WholeList.Complete) {
       Map<String, String> after =
           pages.continuation().map(it -> Map.of(ResultForm.CONTINUATION, it)).orElse(Map.of());
-      return new Response(200, Response.JSON, List.of(), document.end(after));
+      return new Response(200, Response.JSON, List.of(), ending.apply(after));
     }
     if (outcome instanceof WholeList.Refused refused)
       return new RefusalResponse(refused.why()).response();

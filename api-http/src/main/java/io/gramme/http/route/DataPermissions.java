@@ -5,7 +5,11 @@ import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.Permission;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.Request;
+import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Route;
+import io.gramme.http.query.QueryResource;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -16,6 +20,16 @@ final class DataPermissions {
 
   private static final String EXPLAIN = "X-Gramme-Explain";
 
+  private static final List<Permission> OF_BUCKETS =
+      List.of(
+          Permission.GET,
+          Permission.PUT,
+          Permission.DELETE,
+          Permission.INDEX,
+          Permission.LIST_KEYS,
+          Permission.GET_BUCKET,
+          Permission.SET_BUCKET);
+
   private DataPermissions() {}
 
   /** Empty if the path addresses nothing. */
@@ -24,10 +38,25 @@ final class DataPermissions {
     if (route instanceof Route.OfKey key) return Optional.of(ofKey(head, scope(key.bucket())));
     if (route instanceof Route.OfBucket bucket) return Optional.of(ofBucket(head, bucket));
     if (route instanceof Route.OfIndex index)
-      return Optional.of(Requirement.of(scope(index.bucket()), Permission.INDEX));
+      return Optional.of(
+          Requirement.of(scope(index.bucket()), Permission.INDEX)
+              .withReadIf(QueryResource.returnsValues(head)));
     if (route instanceof Route.OfType type) return Optional.of(ofType(head, type));
     if (route instanceof Route.Types) return Optional.of(typeProperties(head, GrantScope.ANY));
     return Optional.empty();
+  }
+
+  /** The permissions that the sender of a request has in a bucket. */
+  static Response shown(Request request, BucketPath path) {
+    if (!request.isRead()) return Response.notAllowed(request, "HEAD, GET");
+    return Response.json(
+        200,
+        Map.of(
+            "permissions",
+            OF_BUCKETS.stream()
+                .filter(it -> request.client().has(it, scope(path)))
+                .map(Permission::text)
+                .toList()));
   }
 
   private static Requirement ofKey(Request head, GrantScope on) {
@@ -39,7 +68,9 @@ final class DataPermissions {
     GrantScope on = scope(route.bucket());
     return switch (route.part()) {
       case ITSELF -> oldBucket(head, on);
-      case PROPERTIES -> properties(head, on);
+      case PROPERTIES, INDEXES -> properties(head, on);
+      // The body of a batch shows what each key needs.
+      case BATCH, PERMISSIONS -> Requirement.ANY_USER;
       case RECORDS -> Requirement.of(on, Permission.GET);
       case CHANGES -> Requirement.of(on, Permission.LIST_KEYS, Permission.GET);
       case KEYS, DATATYPES ->

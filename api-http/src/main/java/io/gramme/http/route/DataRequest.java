@@ -17,6 +17,7 @@ import io.gramme.http.exchange.Segment;
 import io.gramme.http.metrics.MeasuredRequest;
 import io.gramme.http.object.Parameters;
 import io.gramme.http.object.TokenHeaders;
+import io.gramme.http.query.IndexesResource;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.listing.Listing;
 import java.time.Duration;
@@ -131,6 +132,13 @@ record DataRequest(Request request, Resources to, AuditedRequests audited) {
       case ITSELF -> oldBucket(path, props);
       case PROPERTIES -> properties(path, () -> to.properties().deferred(request, path, props));
       case KEYS -> request.method().equals("POST") ? create(path, props) : keys(path, Map.of());
+      case BATCH ->
+          to.batches()
+              .deferred(
+                  request, path, props, single -> new DataRequest(single, to, audited).deferred());
+      case INDEXES ->
+          new IndexesResource(to.services().indexBuilds()).deferred(request, path, props);
+      case PERMISSIONS -> DeferredResponse.now(DataPermissions.shown(request, path));
       case RECORDS -> to.records().deferred(request, path);
       case CHANGES ->
           to.feeds()

@@ -9,6 +9,8 @@ import io.gramme.http.admin.RingResource;
 import io.gramme.http.admin.SecurityCounts;
 import io.gramme.http.admin.SecurityResource;
 import io.gramme.http.admin.UserResource;
+import io.gramme.http.batch.BatchResource;
+import io.gramme.http.batch.KeyWindows;
 import io.gramme.http.bucket.ChangesResource;
 import io.gramme.http.bucket.ListingResource;
 import io.gramme.http.bucket.PropertiesResource;
@@ -35,6 +37,7 @@ public record Resources(
     QueryResource queries,
     ChangesResource feeds,
     RecordsResource records,
+    BatchResource batches,
     PropertiesResource properties,
     TypesResource types,
     SystemResource system,
@@ -63,13 +66,16 @@ public record Resources(
       MemoryBudget memory) {
     PropertiesResource properties = new PropertiesResource(services.buckets(), limits);
     TypesResource types = new TypesResource(services.buckets(), properties);
+    KeyWindows windows = new KeyWindows(memory.responses());
     return new Resources(
         services,
         KeyResources.of(services.store(), services.buckets(), limits),
         new ListingResource(services.listing(), limits, memory.responses()),
-        new QueryResource(services.queries(), limits, memory.responses()),
+        new QueryResource(
+            services.queries(), services.store(), windows, limits, memory.responses()),
         new ChangesResource(services.feeds(), services.store()::nowMillis, limits),
-        new RecordsResource(services.store(), services.admin(), limits, memory.responses()),
+        new RecordsResource(services.store(), services.admin(), limits, windows),
+        new BatchResource(services.store(), windows, services.metrics().requests(), limits),
         properties,
         types,
         new SystemResource(services.admin(), operatorPort, memory, counts),

@@ -9,6 +9,7 @@ import io.gramme.service.data.KeyValue;
 import io.gramme.service.feed.Feeds;
 import io.gramme.service.listing.Listing;
 import io.gramme.service.overview.Overview;
+import io.gramme.service.query.IndexBuilds;
 import io.gramme.service.query.Queries;
 import io.gramme.service.ring.RingAdmin;
 import io.gramme.service.status.Admin;
@@ -19,6 +20,7 @@ import io.gramme.service.status.Admin;
  * @param store single keys
  * @param listing lists of keys and buckets
  * @param queries index queries
+ * @param indexBuilds the builds of declared indexes
  * @param feeds change feeds
  * @param buckets bucket properties
  * @param admin the description of the node
@@ -32,6 +34,7 @@ public record Services(
     KeyValue store,
     Listing listing,
     Queries queries,
+    IndexBuilds indexBuilds,
     Feeds feeds,
     Buckets buckets,
     Admin admin,

@@ -1,21 +1,23 @@
 /** The changes of a bucket as they happen, the latest first. */
-import { link } from './address.js';
+import { Action } from './action.js';
+import { link, open } from './address.js';
 import { Feed, MAX_CHANGES } from './feed.js';
 import { html } from './html.js';
 import { argument, label } from './names.js';
 import { Failed } from './parts.js';
+import { setProperties } from './properties.js';
 import { Component } from './vendor/preact.mjs';
 import { count } from './words.js';
 
 /** @typedef {import('./address.js').Address} Address */
-/** @typedef {{ address: Address, commandLine: string }} Props */
+/** @typedef {{ address: Address, may: import('./action.js').May, commandLine: string }} Props */
 
 /**
  * @param {Address} address
- * @param {Promise<string>} commandLine - the name of the command on this node
+ * @param {import('./action.js').May} may @param {string} commandLine - the name of the command on this node
  */
-export async function changesView(address, commandLine) {
-  return html`<${Changes} address=${address} commandLine=${await commandLine} />`;
+export function changesView(address, may, commandLine) {
+  return html`<${Changes} address=${address} may=${may} commandLine=${commandLine} />`;
 }
 
 /**
@@ -87,7 +89,8 @@ class Changes extends Component {
 }
 
 /** What the user can do about the failure of a feed. @param {Props & { feed: Feed }} props */
-function Advice({ feed, address: { type = '', bucket = '' }, commandLine }) {
+function Advice({ feed, address, may, commandLine }) {
+  const { type = '', bucket = '' } = address;
   if (!feed.hasEnded)
     return html`<p>The page tries again every few seconds${feed.cursor && ', and continues where it stopped'}.</p>`;
   if (feed.failure?.status === 403)
@@ -96,10 +99,12 @@ function Advice({ feed, address: { type = '', bucket = '' }, commandLine }) {
     return html`<p>Choose “Begin again” to see the changes from now on.</p>`;
   const name = argument(bucket);
   const options = `--type ${argument(type)}${name.includes('%') ? ' --encoded' : ''}`;
+  const turnOn = () => setProperties(address, { gramme_changes: true }).then(() => open(address));
   return html`
+    <${Action} title="Turn on the feed" may=${may} needs="set_bucket" run=${turnOn}
+               question="After its first feed, a ring cannot go back to a release without feeds. Turn it on?" />
     <p class="advice">
-      Turn it on, then choose “Begin again”: <code>${commandLine} props ${options} ${name} gramme_changes=true</code>
-      <small>After its first feed, a ring cannot go back to a release without feeds.</small>
+      Or use this command, then choose “Begin again”: <code>${commandLine} props ${options} ${name} gramme_changes=true</code>
     </p>`;
 }
 

@@ -5,7 +5,7 @@ const MAX_BYTES = 2 * 1000 * 1000; // that the page reads of a value
 const MAX_TEXT = 64 * 1000; // characters that it shows
 const MAX_HEX = 512; // bytes that it shows of a binary value
 const HEX_LINE = 8; // bytes; fits on a phone
-const JSON_TYPE = /^(application\/json|[^;]*\+json)\s*(;|$)/i;
+export const JSON_TYPE = /^(application\/json|[^;]*\+json)\s*(;|$)/i;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: a value with such characters is not text.
 const CONTROLS = /[\0-\x08\x0e-\x1f]/;
 

@@ -1,7 +1,10 @@
 /** The part of the page for developers: loads the view that the address after `#` selects. */
+import { readPermissions } from './action.js';
 import { link, open, parse } from './address.js';
 import { changesView } from './changes.js';
+import { Editor } from './editor.js';
 import { html } from './html.js';
+import { Indexes } from './indexes.js';
 import { keysView } from './keys.js';
 import { label } from './names.js';
 import { Failed, Field, listed, submitted } from './parts.js';
@@ -18,16 +21,16 @@ import { valueView } from './value.js';
  * Passes the view of the address to `show`, now and after each change. It is null without an address.
  *
  * @param {(change: { data?: DataView | null, isLoading: boolean }) => void} show
- * @param {Promise<string>} commandLine - the name of the command on this node
+ * @param {() => Promise<Overview | null>} overview - returns the latest one
  */
-export function followAddress(show, commandLine) {
+export function followAddress(show, overview) {
   let latest = 0;
   const load = async () => {
     const number = ++latest;
     cancelRequests();
     if (!location.hash) return show({ data: null, isLoading: false });
     show({ isLoading: true });
-    const data = await viewOf(location.hash, commandLine, number);
+    const data = await viewOf(location.hash, await overview(), number);
     // The responses of two addresses can arrive in another order.
     if (number !== latest) return;
     const focused = document.activeElement;
@@ -45,16 +48,17 @@ function restoreFocus(field) {
 }
 
 /**
- * @param {string} hash @param {Promise<string>} commandLine
+ * @param {string} hash @param {Overview | null} overview
  * @param {number} number - differs for each view, so that no field keeps the text of an earlier one
  * @returns {Promise<DataView>}
  */
-async function viewOf(hash, commandLine, number) {
+async function viewOf(hash, overview, number) {
   const parsed = parse(hash);
   const address = parsed ?? {};
   const { type, bucket, key } = address;
+  const may = bucket ? await readPermissions(address) : () => false;
   const { main, properties } = parsed
-    ? await partsOf(parsed, commandLine).catch((error) =>
+    ? await partsOf(parsed, may, overview).catch((error) =>
         failed(new Failure('The page cannot read the response of the node.', 0, String(error))),
       )
     : failed(new Failure('This is not the address of a type, a bucket or a key.', 404));
@@ -68,7 +72,8 @@ async function viewOf(hash, commandLine, number) {
       </div>
       <div class="view">${bucket && !key && html`<${Tabs} address=${address} />`}${main}</div>
       <aside>
-        ${properties && html`<${PropertyList} title=${bucket ? 'Bucket properties' : 'Type properties'} properties=${properties} />`}
+        ${properties && html`<${PropertyList} title=${bucket ? 'Bucket properties' : 'Type properties'} properties=${properties} members=${overview?.members.length} />`}
+        ${bucket && !key && hasValues(properties) && html`<${Indexes} address=${address} />`}
         <${GoTo} address=${address} />
       </aside>
     </div>`;
@@ -80,18 +85,28 @@ function failed(failure) {
   return { main: html`<${Failed} failure=${failure} />`, properties: undefined };
 }
 
-/** @param {Address} address @param {Promise<string>} commandLine */
-async function partsOf(address, commandLine) {
-  if (!address.type) return { main: await typesView(address), properties: undefined };
+/** @param {import('./properties.js').Properties | Failure} [properties] */
+function hasValues(properties) {
+  return properties instanceof Map && !properties.has('gramme_datatype');
+}
+
+/** @param {Address} address @param {import('./action.js').May} may @param {Overview | null} overview */
+async function partsOf(address, may, overview) {
+  if (!address.type)
+    return { main: await typesView(address, overview?.members.length), properties: undefined };
+  const properties = await readProperties(address);
+  const commandLine = overview?.command_line ?? 'gramme';
+  const create =
+    (properties instanceof Failure || hasValues(properties)) &&
+    html`<${Editor} address=${address} may=${may} />`;
   const view = () => {
-    if (address.key) return valueView(address, commandLine);
-    if (address.tab === 'index') return queryView(address);
-    if (address.tab === 'changes') return changesView(address, commandLine);
-    if (address.bucket) return keysView(address);
+    if (address.key) return valueView(address, may, create);
+    if (address.tab === 'index') return queryView(address, may);
+    if (address.tab === 'changes') return changesView(address, may, commandLine);
+    if (address.bucket) return keysView(address, may).then((keys) => [create, keys]);
     return listed(address, 'buckets').then((list) => html`<h2>Buckets</h2>${list}`);
   };
-  const [main, properties] = await Promise.all([view(), readProperties(address)]);
-  return { main, properties };
+  return { main: await view(), properties };
 }
 
 /** The links to the levels above an address. @param {{ address: Address }} props */

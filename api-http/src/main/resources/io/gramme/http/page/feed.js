@@ -1,7 +1,9 @@
 /** Follows the change feed of a bucket, and keeps its latest changes. */
+
 import { elements, fields } from './json.js';
 import { received } from './parts.js';
 import { attempt, bucketPath, Failure, read } from './requests.js';
+import { shortened } from './words.js';
 
 export const MAX_CHANGES = 100; // that the page keeps, and that it requests at once
 const MAX_SIBLINGS = 3; // of one change
@@ -154,9 +156,7 @@ function remark(text) {
   return { text, isRemark: true };
 }
 
-/** Copies the characters, because a slice would keep the whole response in memory. @param {string} text @returns {Excerpt} */
+/** @param {string} text @returns {Excerpt} */
 function beginning(text) {
-  const characters = [...text.slice(0, 2 * MAX_TEXT + 1)];
-  if (characters.length > MAX_TEXT) characters.splice(MAX_TEXT, characters.length, '…');
-  return { text: characters.join('') };
+  return { text: shortened(text, MAX_TEXT) };
 }

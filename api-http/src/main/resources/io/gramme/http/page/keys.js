@@ -1,8 +1,11 @@
 /** The keys of a bucket in the order of their bytes, with a prefix. */
+
 import { link, open } from './address.js';
 import { html } from './html.js';
+import { KeyCount } from './indexes.js';
 import { bytesOf, isDots, label, nameOf } from './names.js';
-import { Failed, Field, listed, Names, Pages, received, submitted } from './parts.js';
+import { Failed, Field, listed, Pages, received, submitted } from './parts.js';
+import { recordsOf } from './records.js';
 import { attempt, bucketPath, Failure, PAGE, position, read } from './requests.js';
 import { count } from './words.js';
 
@@ -10,8 +13,8 @@ const MAX_KEY = 4096; // bytes
 
 /** @typedef {import('./address.js').Address} Address */
 
-/** @param {Address} address */
-export async function keysView(address) {
+/** @param {Address} address @param {import('./action.js').May} may */
+export async function keysView(address, may) {
   const { type, bucket, options: { prefix = '', order, continuation } = {} } = address;
   if (order === 'none') return unordered(address, 'This list reads one replica of each key.');
   const page = await attempt(readKeys(address, PAGE));
@@ -41,8 +44,13 @@ export async function keysView(address) {
     ${form}
     <p class="note" role="status">
       ${found}${prefix && ` with the prefix “${label(prefix)}”`}${(continuation || page.continuation) && ' on this page'}.
+      ${(prefix || continuation || page.continuation) && html` <${KeyCount} address=${address} />`}
     </p>
-    <${Names} names=${page.keys} addressOf=${(/** @type {string} */ key) => ({ type, bucket, key })} />
+    ${await recordsOf(
+      address,
+      may,
+      page.keys.map((key) => ({ key })),
+    )}
     <${Pages} address=${address} continuation=${page.continuation} />`;
 }
 

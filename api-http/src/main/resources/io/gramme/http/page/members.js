@@ -90,7 +90,7 @@ function Row({ member, now, color, isChosen, choose }) {
           ${member.id}
         </button>
         <small>${isDown ? member.http : html`<a href=${pageOf(member)}>${member.http}</a>`}${member.zone && `, ${member.zone}`}</small>
-        ${member.pb_port !== undefined && html`<small>${protobufPort(member)}</small>`}
+        ${member.pb_port !== undefined && html`<small class="port">${protobufPort(member)}</small>`}
       </th>
       <td class=${`state ${member.state.replace(' ', '-')}`}>${member.state}</td>
       <td data-label="Partitions" class="number">

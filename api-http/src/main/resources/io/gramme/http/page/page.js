@@ -195,7 +195,5 @@ function OldData({ overview, seconds, failure }) {
     </div>`;
 }
 
-followAddress(
-  update,
-  refresh().then(() => state.overview?.command_line ?? 'gramme'),
-);
+const firstRefresh = refresh();
+followAddress(update, () => firstRefresh.then(() => state.overview));

@@ -2,7 +2,7 @@
 import { html } from './html.js';
 import { fields } from './json.js';
 import { Failed } from './parts.js';
-import { attempt, bucketPath, Failure, read } from './requests.js';
+import { attempt, bucketPath, Failure, read, sending } from './requests.js';
 import { duration } from './words.js';
 
 /** @typedef {Map<string, string>} Properties - the JSON of each value */
@@ -17,13 +17,19 @@ export async function readProperties(address) {
   return body instanceof Failure ? body : fields(fields(body).get('props') ?? '{}');
 }
 
+/** Throws a `Failure`. @param {import('./address.js').Address} address @param {object} props */
+export function setProperties(address, props) {
+  return read(`${bucketPath(address)}/props`, 'set_bucket', sending('PUT', { props }));
+}
+
 /** A string without its quotation marks, and other JSON as it is. @param {string} json */
 export function plain(json = '') {
   return /^"./.test(json) && json !== '""' ? String(JSON.parse(json)) : json;
 }
 
-/** The meaning of the main properties, by their titles. @param {Properties} properties */
-export function summary(properties) {
+/** The meaning of the main properties, by their titles. @param {Properties} properties @param {number} [members] - of the ring */
+export function summary(properties, members = Infinity) {
+  const replicas = plain(properties.get('n_val'));
   const dataType = plain(properties.get('datatype'));
   const hasSiblings =
     properties.get('allow_mult') === 'true' && properties.get('last_write_wins') !== 'true';
@@ -33,13 +39,13 @@ export function summary(properties) {
   return {
     Content: dataType || 'values',
     'Concurrent writes': dataType ? 'merged' : ofValues,
-    Replicas: plain(properties.get('n_val')),
+    Replicas: members < Number(replicas) ? `${replicas} (${members} in this ring)` : replicas,
     Expiry: lifetime ? `after ${duration(lifetime)}` : 'never',
   };
 }
 
-/** @param {{ title: string, properties: Properties | Failure }} props */
-export function PropertyList({ title, properties }) {
+/** @param {{ title: string, properties: Properties | Failure, members?: number }} props */
+export function PropertyList({ title, properties, members }) {
   /** @param {[string, string][]} rows */
   const list = (rows) =>
     html`<dl class="facts">${rows.map(([name, text]) => html`<dt>${name}</dt><dd>${text}</dd>`)}</dl>`;
@@ -51,7 +57,7 @@ export function PropertyList({ title, properties }) {
         properties instanceof Failure
           ? html`<${Failed} failure=${properties} />`
           : html`
-          ${list(Object.entries(summary(properties)))}
+          ${list(Object.entries(summary(properties, members)))}
           <details>
             <summary>All ${properties.size} properties</summary>
             ${list([...properties.keys()].sort().map((name) => [name, plain(properties.get(name))]))}

@@ -1,19 +1,21 @@
 /** Index queries: the form, and one page of results. */
+
 import { link, linkWith, open } from './address.js';
 import { html } from './html.js';
 import { readKeys } from './keys.js';
 import { Entries, entriesOf } from './metadata.js';
 import { label } from './names.js';
-import { Failed, Field, Names, Pages, received, submitted } from './parts.js';
+import { Failed, Field, Pages, received, submitted } from './parts.js';
+import { recordsOf } from './records.js';
 import { attempt, bucketPath, Failure, PAGE, position, read, send } from './requests.js';
 import { count } from './words.js';
 
 /** @typedef {import('./address.js').Address} Address */
 
-/** @param {Address} address */
-export async function queryView(address) {
+/** @param {Address} address @param {import('./action.js').May} may */
+export async function queryView(address, may) {
   const { name, term } = address.options ?? {};
-  return html`<${Form} address=${address} />${await (name && term ? results(address) : examples(address))}`;
+  return html`<${Form} address=${address} />${await (name && term ? results(address, may) : examples(address))}`;
 }
 
 /** @param {{ address: Address }} props */
@@ -43,7 +45,7 @@ function Form({ address }) {
     </form>`;
 }
 
-/** No request lists the indexes of a bucket, so the entries of its first key serve as examples. @param {Address} address */
+/** No request lists the indexes that clients send, so the entries of the first key serve as examples. @param {Address} address */
 async function examples({ type, bucket }) {
   const help = html`
     <p class="note">
@@ -65,9 +67,9 @@ async function examples({ type, bucket }) {
     <dl class="facts"><${Entries} address=${{ type, bucket }} entries=${entries} /></dl>`;
 }
 
-/** @param {Address} address */
-async function results(address) {
-  const { type, bucket, options: { r, continuation } = {} } = address;
+/** @param {Address} address @param {import('./action.js').May} may */
+async function results(address, may) {
+  const { r, continuation } = address.options ?? {};
   const body = await attempt(read(pathOf(address), 'index'));
   if (body instanceof Failure) {
     const weaker = linkWith(address, { r: '1' });
@@ -78,16 +80,18 @@ async function results(address) {
   }
   /** @type {ResultPage} */
   const page = JSON.parse(body);
-  const size = (page.results ?? page.keys ?? []).length;
-  /** @param {string} key */
-  const addressOf = (key) => ({ type, bucket, key });
+  const rows =
+    page.keys?.map((key) => ({ key: received(key) })) ??
+    (page.results ?? [])
+      .flatMap(Object.entries)
+      .map(([term, key]) => ({ term, key: received(key) }));
+  const size = rows.length;
   return html`
     <p class="note" role="status">
       ${size ? count(size, 'result') : 'No results'}${(continuation || page.continuation) && ' on this page'}.
       ${r && ` This query has r = ${label(r)}, and can miss results.`}
     </p>
-    ${page.keys && html`<${Names} names=${page.keys.map(received)} addressOf=${addressOf} />`}
-    ${page.results && size > 0 && html`<${Terms} results=${page.results} addressOf=${addressOf} />`}
+    ${await recordsOf(address, may, rows)}
     <${Pages} address=${address} continuation=${page.continuation} />`;
 }
 
@@ -101,26 +105,4 @@ function pathOf(address) {
     r ? `&r=${r}` : '',
     position(address),
   ].join('');
-}
-
-/**
- * One row for each term, with its keys.
- *
- * @param {{ results: Record<string, string>[], addressOf: (key: string) => Address }} props
- */
-function Terms({ results, addressOf }) {
-  /** @type {Map<string, string[]>} */
-  const keys = new Map();
-  for (const [term, key] of results.flatMap((result) => Object.entries(result)))
-    keys.set(term, [...(keys.get(term) ?? []), received(key)]);
-  return html`
-    <table class="results">
-      <thead><tr><th scope="col">Term</th><th scope="col">Keys</th></tr></thead>
-      <tbody>
-        ${[...keys].map(
-          ([term, names]) => html`
-          <tr><th scope="row">${label(term)}</th><td><${Names} names=${names} addressOf=${addressOf} /></td></tr>`,
-        )}
-      </tbody>
-    </table>`;
 }

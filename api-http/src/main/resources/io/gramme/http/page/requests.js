@@ -1,4 +1,4 @@
-/** Reads through the HTTP API, with the grants of the user, and explains failures. */
+/** Sends requests to the HTTP API, with the grants of the user, and explains failures. */
 import { isDots } from './names.js';
 
 export const PAGE = 100; // names in a list
@@ -22,6 +22,9 @@ export class Failure extends Error {
 /** What each permission allows. */
 const ACTIONS = {
   get: 'read this key',
+  put: 'write to this bucket',
+  delete: 'delete keys of this bucket',
+  set_bucket: 'change the properties of this bucket',
   index: 'query this bucket',
   list_keys: 'list the keys of this bucket',
   list_buckets: 'list the buckets of this type',
@@ -85,12 +88,28 @@ export async function read(path, permission, options) {
 
 /** @param {Response} response @param {Permission} permission */
 export async function failureOf(response, permission) {
-  const { status } = response;
   const detail = (await response.text().catch(noResponse)).trim().slice(0, MAX_DETAIL);
-  if (status === 403 && detail.startsWith('Permission denied')) {
-    const sentence = `You need the permission “${permission}” to ${ACTIONS[permission]}.`;
-    return new Failure(sentence, status, detail);
-  }
+  return explained(response.status, detail, permission);
+}
+
+/** @param {Permission} permission */
+export function denial(permission) {
+  return `You need the permission “${permission}” to ${ACTIONS[permission]}.`;
+}
+
+/** The options of a request with a JSON document. @param {string} method @param {object} document */
+export function sending(method, document) {
+  return {
+    method,
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify(document),
+  };
+}
+
+/** @param {number} status @param {string} detail @param {Permission} permission */
+export function explained(status, detail, permission) {
+  if (status === 403 && detail.startsWith('Permission denied'))
+    return new Failure(denial(permission), status, detail);
   const known = SENTENCES.find(([pattern]) => pattern.test(`${status} ${detail}`));
   return new Failure(known?.[1] ?? `The request failed with status ${status}.`, status, detail);
 }

@@ -7,15 +7,15 @@ import { attempt, Failure, PAGE, read } from './requests.js';
 
 const COLUMNS = Object.keys(summary(new Map()));
 
-/** @param {import('./address.js').Address} address */
-export async function typesView(address) {
+/** @param {import('./address.js').Address} address @param {number} [members] - of the ring */
+export async function typesView(address, members) {
   const body = await attempt(read('types', 'get_bucket_type'));
   if (body instanceof Failure)
     return html`<${Failed} failure=${body}><p>To open a bucket or a key, enter its name under “Go to”.</p></${Failed}>`;
   /** @type {string[]} */
   const all = JSON.parse(body).types;
   const rest = all.sort().filter((type) => type > (address.options?.continuation ?? ''));
-  const rows = await Promise.all(rest.slice(0, PAGE).map(row));
+  const rows = await Promise.all(rest.slice(0, PAGE).map((type) => row(type, members)));
   return html`
     <table class="types">
       <thead>
@@ -26,13 +26,13 @@ export async function typesView(address) {
     <${Pages} address=${address} continuation=${rest.length > PAGE ? rest[PAGE - 1] : ''} />`;
 }
 
-/** @param {string} type */
-async function row(type) {
+/** @param {string} type @param {number} [members] */
+async function row(type, members) {
   const properties = await readProperties({ type });
   const cells =
     properties instanceof Failure
       ? html`<td colspan=${COLUMNS.length}>${properties.message}</td>`
-      : Object.entries(summary(properties)).map(
+      : Object.entries(summary(properties, members)).map(
           ([title, text]) => html`<td data-label=${title}>${text}</td>`,
         );
   return html`<tr><th scope="row"><a href=${link({ type })}>${type}</a></th>${cells}</tr>`;

@@ -1,9 +1,11 @@
 /** One key: its value or its siblings side by side, and the responses of its replicas. */
+
 import { contentOf } from './content.js';
 import { DataType } from './datatypes.js';
+import { Delete, Editor, Keep } from './editor.js';
 import { html } from './html.js';
 import { Metadata } from './metadata.js';
-import { argument, nameOf, textOf } from './names.js';
+import { nameOf, textOf } from './names.js';
 import { Failed } from './parts.js';
 import { attempt, bucketPath, Failure, failureOf, send } from './requests.js';
 import { Timeline } from './timeline.js';
@@ -15,25 +17,28 @@ const EXPLAIN = 'X-Gramme-Explain';
 const DELETED = 'X-Riak-Deleted';
 
 /** @typedef {import('./address.js').Address} Address */
+/** @typedef {import('./editor.js').Props} Target */
 /** @typedef {import('./content.js').Content & { path: string, headers: Headers }} Version */
 
 /**
  * @param {Address} address
- * @param {Promise<string>} commandLine - the name of the command on this node
+ * @param {import('./action.js').May} may
+ * @param {unknown} create - the control for a key without a value
  */
-export async function valueView(address, commandLine) {
+export async function valueView(address, may, create) {
   const path = `${bucketPath(address)}/keys/${address.key}`;
   const response = await attempt(send(path, { headers: { [EXPLAIN]: 'true' } }));
   if (response instanceof Failure) return html`<${Failed} failure=${response} />`;
   /** @type {{ events: TraceEvent[] }} */
   const { events } = JSON.parse(response.headers.get(EXPLAIN) ?? '{"events":[]}');
+  const target = { address, may, context: response.headers.get('X-Riak-Vclock') ?? '' };
   const shown = await attempt(
-    response.status === 300
-      ? siblings(address, path, response, commandLine)
-      : single(address, path, response),
+    response.status === 300 ? siblings(target, path, response) : single(target, path, response),
   );
   return html`
     ${shown instanceof Failure ? html`<${Failed} failure=${shown} />` : shown}
+    ${response.status === 404 && create}
+    ${!(shown instanceof Failure) && html`<${Delete} ...${target} />`}
     ${events.length > 0 && html`<${Timeline} events=${events} />`}`;
 }
 
@@ -47,28 +52,27 @@ async function versionOf(path, response) {
   throw new Failure(`This key ${isDeleted ? 'is deleted or has expired' : 'does not exist'}.`, 404);
 }
 
-/** @param {Address} address @param {string} path @param {Response} response */
-async function single(address, path, response) {
+/** @param {Target} target @param {string} path @param {Response} response */
+async function single(target, path, response) {
   const version = await versionOf(path, response);
-  return html`<div class="versions"><${Figure} address=${address} version=${version} /></div>`;
+  return html`<div class="versions"><${Figure} target=${target} version=${version} /></div>`;
 }
 
-/** @param {Address} address @param {string} path @param {Response} list @param {Promise<string>} commandLine */
-async function siblings(address, path, list, commandLine) {
+/** @param {Target} target @param {string} path @param {Response} list */
+async function siblings(target, path, list) {
   const [, ...tags] = (await list.text()).trim().split('\n');
   const paths = tags.slice(0, MAX_SIBLINGS).map((tag) => `${path}?vtag=${tag}`);
   const versions = await Promise.all(paths.map(async (each) => versionOf(each, await send(each))));
   const common = commonLines(versions);
   return html`
     <p>
-      This key has ${tags.length} siblings, because clients wrote it concurrently. Reads return all of them.
+      This key has ${tags.length} siblings, because clients wrote it concurrently. Reads return all of them, until you keep or edit one.
       ${tags.length > MAX_SIBLINGS && ` The page shows the first ${MAX_SIBLINGS}.`}
       ${common && html` Lines that not all of them have are <mark>marked</mark>.`}
     </p>
     <div class="versions">
-      ${versions.map((version) => html`<${Figure} address=${address} version=${version} common=${common} />`)}
-    </div>
-    <${MergeAdvice} address=${address} commandLine=${await commandLine} />`;
+      ${versions.map((version) => html`<${Figure} target=${target} version=${version} common=${common} />`)}
+    </div>`;
 }
 
 /** The comma of a line of JSON depends on the next line. @param {string} line */
@@ -99,8 +103,9 @@ function marked(text, common) {
   return runs.map((run) => (run.isCommon ? run.text : html`<mark>${run.text}</mark>`));
 }
 
-/** @param {{ address: Address, version: Version, common?: Set<string> }} props */
-function Figure({ address, version, common }) {
+/** @param {{ target: Target, version: Version, common?: Set<string> }} props */
+function Figure({ target, version, common }) {
+  const [, tag] = version.path.split('?vtag=');
   const { path, headers, size, isWhole, text, json = '' } = version;
   const time = headers.get('Last-Modified');
   const revision = headers.get('X-Gramme-Revision');
@@ -117,7 +122,14 @@ function Figure({ address, version, common }) {
     <figure>
       <figcaption>${type}, ${!isWhole && 'at least '}${bytes(size)}${written} ${download}</figcaption>
       <pre tabindex="0" role="group" aria-label="Value">${common ? marked(text, common) : text}</pre>
-      <div><small>${remark(version)}</small><${Metadata} address=${address} headers=${headers} /></div>
+      <div>
+        <small>${remark(version)}</small>
+        <${Metadata} address=${target.address} headers=${headers} />
+        <div class="actions">
+          ${!version.isBinary && html`<${Editor} ...${target} tag=${tag} />`}
+          ${tag && html`<${Keep} ...${target} tag=${tag} />`}
+        </div>
+      </div>
     </figure>`;
 }
 
@@ -126,19 +138,7 @@ function remark({ size, isWhole, isCut, isBinary }) {
   if (!size)
     return isWhole ? 'The value is empty.' : 'The browser cannot decode or receive the value.';
   return [
-    isBinary ? 'The value is not text, so these are its bytes. ' : '',
+    isBinary ? 'The value is not text, so these are its bytes. The page cannot edit them. ' : '',
     isCut ? 'This is only the beginning. Download the value to see all of it.' : '',
   ].join('');
-}
-
-/** @param {{ address: Address, commandLine: string }} props */
-function MergeAdvice({ address: { type = '', bucket = '', key = '' }, commandLine }) {
-  const name = `${argument(bucket)}/${argument(key)}`;
-  const options = `--type ${argument(type)} --context context.txt${name.includes('%') ? ' --encoded' : ''}`;
-  return html`
-    <div class="advice">
-      <h3>To merge them</h3>
-      <p>Read them and save their context: <code>${commandLine} get ${options} --siblings ${name}</code></p>
-      <p>Replace them with the merged value in FILE: <code>${commandLine} put ${options} ${name} @FILE</code></p>
-    </div>`;
 }

@@ -37,3 +37,14 @@ export function short(number) {
     ? String(Math.round(number * 10) / 10)
     : Math.round(number).toLocaleString('en');
 }
+
+/**
+ * The beginning of a text. It copies the characters, because a slice would keep the whole response in memory.
+ *
+ * @param {string} text @param {number} limit - characters
+ */
+export function shortened(text, limit) {
+  const characters = [...text.slice(0, 2 * limit + 1)];
+  if (characters.length > limit) characters.splice(limit, characters.length, '…');
+  return characters.join('');
+}

@@ -7,12 +7,12 @@ import io.gramme.api.query.QueryFields;
 import io.gramme.api.query.QueryPages;
 import io.gramme.cluster.access.Permission;
 import io.gramme.core.model.Blob;
-import io.gramme.core.model.Bucket;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.Needs;
 import io.gramme.pb.exchange.Reply;
 import io.gramme.pb.field.Bytes;
+import io.gramme.pb.field.NamedBucket;
 import io.gramme.pb.field.Names;
 import io.gramme.pb.field.RejectedException;
 import io.gramme.pb.wire.IndexRequest;
@@ -33,10 +33,9 @@ public final class QueryRequests {
   /** Runs a query. */
   public static CompletionStage<Reply> query(IndexRequest request, Call call)
       throws RejectedException {
-    Bucket bucket =
+    NamedBucket bucket =
         new Names(call.services().buckets())
-            .bucket(request.hasType(), request.getType(), request.getBucket())
-            .bucket();
+            .bucket(request.hasType(), request.getType(), request.getBucket());
     ClientQuery query = parse(request, bucket);
     QueryPages pages =
         new QueryPages(call.services().queries(), query, Quorum.DEFAULT, timeout(request, call));
@@ -45,7 +44,8 @@ public final class QueryRequests {
     return request.getStream() ? frames.stream() : new WholeResult(frames, call).reply();
   }
 
-  private static ClientQuery parse(IndexRequest request, Bucket bucket) throws RejectedException {
+  private static ClientQuery parse(IndexRequest request, NamedBucket bucket)
+      throws RejectedException {
     QueryFields fields =
         new QueryFields(
             Bytes.blob(request.getIndex()),
@@ -57,7 +57,7 @@ public final class QueryRequests {
                 : QueryFields.UNLIMITED,
             request.getReturnTerms());
     try {
-      return fields.in(bucket);
+      return fields.in(bucket.bucket(), bucket.properties().indexes());
     } catch (InvalidQueryException e) {
       throw new RejectedException(e.getMessage());
     }

@@ -136,6 +136,12 @@ public final class AccessCheck {
             });
   }
 
+  /** Whether a sender has a permission. The audit log receives nothing. */
+  public boolean allows(Caller caller, Permission permission, GrantScope on) {
+    return caller instanceof Caller.Known known
+        && access.catalog().allows(known.user(), permission, on);
+  }
+
   private static boolean mayObserve(AccessCatalog catalog, Caller caller) {
     return caller instanceof Caller.Known known
         && catalog.allows(known.user(), Permission.OBSERVE, GrantScope.ANY);

@@ -61,7 +61,7 @@ public record Requirement(Sender sender, List<Permission> permissions, GrantScop
     return isValid ? GrantScope.of(new Bucket(type, bucket)) : GrantScope.ofType(type);
   }
 
-  /** The requirement of a write. Its response can show the values of other clients. */
+  /** The requirement of a write or a query, whose response can show the values of other clients. */
   public Requirement withReadIf(boolean returnsValue) {
     if (!returnsValue) return this;
     return of(

@@ -178,6 +178,10 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
     Optional<String> excess = excess(before, after);
     if (excess.isPresent())
       return CompletableFuture.completedStage(new NotStored(Reason.TOO_LARGE, excess.get()));
+    if (!before.indexes().fields().entrySet().containsAll(after.indexes().fields().entrySet())) {
+      List<String> others = buckets.membersWithoutFieldIndexes();
+      if (!others.isEmpty()) return lacking("indexes on fields", others);
+    }
     if (after.hasFeed() && !before.hasFeed()) {
       List<String> others = buckets.membersWithoutFeeds();
       if (!others.isEmpty()) return lacking("change feeds", others);

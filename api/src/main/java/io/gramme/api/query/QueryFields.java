@@ -2,6 +2,7 @@ package io.gramme.api.query;
 
 import io.gramme.api.keys.KeyRules;
 import io.gramme.core.index.Continuation;
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.index.Query;
 import io.gramme.core.index.Term;
@@ -38,13 +39,14 @@ public record QueryFields(
     if (terms.size() > 2) throw new IllegalArgumentException(terms.size() + " terms");
   }
 
-  /** The query of these fields in a bucket. */
-  public ClientQuery in(Bucket bucket) throws InvalidQueryException {
+  /** The query of these fields in a bucket with these declarations. */
+  public ClientQuery in(Bucket bucket, FieldIndexes declared) throws InvalidQueryException {
     if (maxResults < 1) throw new InvalidQueryException("max_results must be 1 or more");
     IndexName name =
         IndexName.parse(index).orElseThrow(() -> invalid(KeyRules.unknownIndexType(index.text())));
     boolean hasTerms = asksForTerms && terms.size() == 2 && name.hasEntries();
-    return new ClientQuery(query(bucket, range(name)), after(), maxResults, hasTerms);
+    return new ClientQuery(
+        query(bucket, range(name)).declaring(declared), after(), maxResults, hasTerms);
   }
 
   private TermRange range(IndexName name) throws InvalidQueryException {

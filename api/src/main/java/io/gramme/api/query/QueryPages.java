@@ -70,6 +70,16 @@ public final class QueryPages {
     return isFull() ? Optional.of(new Continuation(after).text()) : Optional.empty();
   }
 
+  /** The number of results so far. */
+  public long count() {
+    return count;
+  }
+
+  /** The rest of the time for a response in one piece; negative after it. */
+  public Duration timeLeft() {
+    return timeout.minusNanos(System.nanoTime() - startNanos);
+  }
+
   /** The sentence for results that do not fit into one response. */
   public static String tooLong(WholeList.TooLong outcome) {
     return "the results in one response have at most "
@@ -79,7 +89,7 @@ public final class QueryPages {
 
   private CompletionStage<Outcome> readBeforeDeadline() {
     if (count == 0) return read(timeout);
-    Duration left = timeout.minusNanos(System.nanoTime() - startNanos);
+    Duration left = timeLeft();
     return left.toMillis() > 0 ? read(left) : CompletableFuture.completedStage(TIMED_OUT);
   }
 

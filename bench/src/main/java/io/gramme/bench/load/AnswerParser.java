@@ -15,6 +15,7 @@ final class AnswerParser {
   private static final byte[] CODING = bytes("transfer-encoding:");
   private static final byte[] CLOSE = bytes("connection: close");
   private static final byte[] VERSION = bytes("http/1.1 ");
+  private static final byte[] NO_MARK = {};
   private static final int MAX_HEAD_BYTES = 1 << 20;
 
   private final byte[] line = new byte[64];
@@ -25,8 +26,9 @@ final class AnswerParser {
   private long length;
   private long missing;
   private boolean closes;
-  private boolean isCountingTexts;
-  private int quotes;
+  private byte[] mark = NO_MARK;
+  private int matched;
+  private int marks;
 
   /** Resets the parser for the next response. */
   void next() {
@@ -36,18 +38,19 @@ final class AnswerParser {
     status = 0;
     length = 0;
     closes = false;
-    isCountingTexts = false;
-    quotes = 0;
+    mark = NO_MARK;
+    matched = 0;
+    marks = 0;
   }
 
-  /** Counts the texts in the body of this response, which is JSON without escaped quotes. */
-  void countTexts() {
-    isCountingTexts = true;
+  /** Counts a text in the body of this response. */
+  void count(String text) {
+    mark = bytes(text);
   }
 
-  /** The number of texts in the body, with the names of fields, after {@link #countTexts}. */
-  int texts() {
-    return quotes / 2;
+  /** How often the body has the text of {@link #count}. */
+  int marks() {
+    return marks;
   }
 
   /** The status of the response; 0 before its first line was parsed. */
@@ -79,11 +82,18 @@ final class AnswerParser {
       }
     }
     int taken = (int) Math.min(missing, piece.remaining());
-    if (isCountingTexts)
-      for (int i = 0; i < taken; i++) if (piece.get(piece.position() + i) == '"') quotes++;
+    if (mark.length > 0) for (int i = 0; i < taken; i++) match(piece.get(piece.position() + i));
     piece.position(piece.position() + taken);
     missing -= taken;
     return missing == 0 ? Progress.WHOLE : Progress.MORE;
+  }
+
+  private void match(byte one) {
+    if (one != mark[matched]) matched = 0;
+    if (one == mark[matched] && ++matched == mark.length) {
+      marks++;
+      matched = 0;
+    }
   }
 
   /** Parses a line of the head. Returns false if it is invalid. */

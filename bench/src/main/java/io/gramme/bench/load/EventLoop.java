@@ -70,7 +70,10 @@ final class EventLoop implements AutoCloseable {
       LoadedNode node = nodes.get(i % nodes.size());
       Conversation conversation =
           switch (scenario.protocol()) {
-            case HTTP -> new HttpConversation(scenario, bodies, node.access());
+            case HTTP ->
+                scenario.records().isJson()
+                    ? new RecordConversation(scenario, node.access())
+                    : new HttpConversation(scenario, bodies, node.access());
             case PB -> new FrameConversation(scenario, bodies);
           };
       var connection =

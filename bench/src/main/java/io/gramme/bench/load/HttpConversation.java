@@ -25,7 +25,7 @@ final class HttpConversation implements Conversation {
   public ByteBuffer[] begin(Request request) {
     kind = request.kind();
     parser.next();
-    if (kind == Request.Kind.QUERY) parser.countTexts();
+    if (kind == Request.Kind.QUERY) parser.count("\"");
     writer.write(request, head.clear());
     head.flip();
     parts[1] = kind.reads() ? Bodies.NONE : bodies.next();
@@ -59,7 +59,7 @@ final class HttpConversation implements Conversation {
 
   /** The first text is the name of the list. */
   private boolean hasWrongResults() {
-    return kind == Request.Kind.QUERY && parser.texts() - 1 != scenario.indexes().results();
+    return kind == Request.Kind.QUERY && parser.marks() / 2 - 1 != scenario.indexes().results();
   }
 
   /** The length of a set depends on its context. */

@@ -53,7 +53,8 @@ final class Preparation {
     if (missing(scenario) == 0) return;
     int from = scenario.keys() - missing(scenario);
     if (scenario.type().isPresent()) createType(scenario);
-    if (from == 0 && !scenario.properties().isEmpty()) setProperties(scenario);
+    if (from == 0 && (!scenario.properties().isEmpty() || scenario.records().isDeclared()))
+      setProperties(scenario);
     RequestSequence.Preload preload = new RequestSequence.Preload(from, scenario.keys());
     Outcomes outcomes = new Outcomes();
     int connections = Math.min(CONNECTIONS, MAX_BYTES_IN_FLIGHT / scenario.valueBytes());
@@ -93,6 +94,8 @@ final class Preparation {
     for (Map.Entry<String, String> property : scenario.properties().entrySet()) {
       properties.set(property.getKey(), value(property.getValue()));
     }
+    for (int i = 0; scenario.records().isDeclared() && i < scenario.indexes().entries(); i++)
+      properties.withObjectProperty("gramme_indexes").put(IndexUse.name(i), "/" + IndexUse.name(i));
     HttpURLConnection http = targets.get(0).open("/buckets/" + scenario.bucket() + "/props");
     http.setRequestMethod("PUT");
     http.setDoOutput(true);

@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
  * @param reads the share of reads, 0 to 1
  * @param absent the share of reads whose key does not exist, 0 to 1
  * @param indexes the entries of writes, and the queries
+ * @param records the use of JSON values
  * @param readQuery the URL query of reads, for example {@code r=1}
  * @param writeQuery the URL query of writes, for example {@code dw=1}
  * @param properties of the bucket; scenarios with other properties use other buckets
@@ -51,6 +52,7 @@ record Scenario(
     double reads,
     double absent,
     IndexUse indexes,
+    RecordUse records,
     String readQuery,
     String writeQuery,
     SortedMap<String, String> properties) {
@@ -75,6 +77,16 @@ record Scenario(
     require(absent >= 0 && absent <= 1, "absent", absent);
     if (indexes.entries() > 0 && (protocol != Protocol.HTTP || elements > 0))
       throw new IllegalArgumentException("entries needs the protocol http, and no elements");
+    if (records.isJson()
+        && (protocol != Protocol.HTTP
+            || elements > 0
+            || absent > 0
+            || isConsistent
+            || records.batch() > keys))
+      throw new IllegalArgumentException(
+          "json needs the protocol http, ordinary keys that exist, and enough of them for a batch");
+    if (records.batch() > 0 && reads < 1 && indexes.entries() > 0 && !records.isDeclared())
+      throw new IllegalArgumentException("the entries of a batch need declared");
     if (isConsistent && (elements > 0 || !properties.isEmpty()))
       throw new IllegalArgumentException("consistent needs no elements and no properties");
     if (indexes.results() > 0 && keys % indexes.results() != 0)
@@ -114,6 +126,7 @@ record Scenario(
         0,
         0,
         indexes,
+        records.loading(),
         "",
         "",
         properties);
@@ -138,6 +151,7 @@ record Scenario(
         reads,
         absent,
         indexes,
+        records,
         readQuery,
         writeQuery,
         properties);
@@ -166,6 +180,7 @@ record Scenario(
   String bucket() {
     StringBuilder bucket =
         new StringBuilder(hasSets() ? "bench-set-" + elements : "bench-" + valueBytes);
+    if (records.isJson()) bucket.append(records.isDeclared() ? "-declared" : "-json");
     if (indexes.entries() > 0) bucket.append("-entries-").append(indexes.entries());
     if (indexes.results() > 0)
       bucket.append("-results-").append(indexes.results()).append("-of-").append(keys);

@@ -121,6 +121,11 @@ final class Scenarios {
         all.getDouble("reads"),
         all.getDouble("absent"),
         new IndexUse(all.getInt("entries"), all.getInt("results"), all.getDouble("queries")),
+        new RecordUse(
+            all.getBoolean("json"),
+            all.getBoolean("declared"),
+            all.getInt("batch"),
+            all.getBoolean("values")),
         all.getString("read-query"),
         all.getString("write-query"),
         strings(all.getConfig("properties")));

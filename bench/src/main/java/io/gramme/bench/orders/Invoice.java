@@ -90,7 +90,7 @@ public record Invoice(String number, String date, String customer, String countr
   /** The JSON of the invoice. Equal invoices have equal text. */
   public String json() {
     ObjectNode object = JsonText.newObject();
-    object.put("invoice", number).put("date", date);
+    object.put("invoice", number).put("date", date).put("day", day().toString());
     buyer().ifPresent(buyer -> object.put("customer", buyer));
     object.put("country", country).put("quantity", line.quantity()).put("price", line.price());
     return JsonText.of(object).text();

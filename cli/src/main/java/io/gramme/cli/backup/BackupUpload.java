@@ -1,7 +1,7 @@
 package io.gramme.cli.backup;
 
 import io.gramme.cli.records.RecordSender;
-import io.gramme.cli.records.StoppedException;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Siblings;

@@ -1,8 +1,8 @@
 package io.gramme.cli.backup;
 
 import io.gramme.cli.records.RingProperties;
-import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;

@@ -1,9 +1,9 @@
 package io.gramme.cli.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.PrintableText;
 import io.gramme.service.backup.files.BackupCoverage;

@@ -1,7 +1,7 @@
 package io.gramme.cli.feed;
 
-import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.config.TextFile;
 import io.gramme.storage.files.DurableFile;
 import java.io.IOException;

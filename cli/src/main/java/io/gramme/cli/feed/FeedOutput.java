@@ -1,15 +1,15 @@
 package io.gramme.cli.feed;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.RawPage;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.StandardOutput;
-import io.gramme.core.codec.PercentCode;
-import io.gramme.core.model.Blob;
 import java.io.IOException;
+import java.util.List;
 
 /** The JSON Lines of a feed. A method throws a {@link StoppedException} if the output is closed. */
 final class FeedOutput {
@@ -39,11 +39,15 @@ final class FeedOutput {
     print(NodeSession.document().put("listed", true).put("keys", lines - linesBeforeList));
   }
 
+  /** Prints the result of a query as a change, so that a reader needs only one form of lines. */
+  void listed(ObjectNode result) {
+    ObjectNode change = NodeSession.document("key", "").put("deleted", false);
+    change(change.setAll(result.remove(List.of("term", "status"))));
+  }
+
   /** Prints a change, whose key is percent-encoded. */
   void change(ObjectNode change) {
-    Blob key = PercentCode.decode(change.path("key").asText());
-    boolean isText = !isEncoded && Blob.utf8(key.text()).equals(key);
-    print(isText ? change.put("key", key.text()) : change.put("encoded", true));
+    print(RawPage.shown(change, isEncoded));
   }
 
   private void print(ObjectNode line) {

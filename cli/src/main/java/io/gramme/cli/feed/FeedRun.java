@@ -1,7 +1,10 @@
 package io.gramme.cli.feed;
 
-import io.gramme.cli.records.StoppedException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.keys.QueryResults;
 import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.StoppedException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -61,11 +64,13 @@ record FeedRun(FeedReads reads, FeedOutput output, Optional<CursorFile> file, Mo
   /** The cursor is older than the list, so the feed has each write that the list misses. */
   private String list() {
     String now = reads.now();
-    FeedReads.Keys first = reads.keys("");
+    QueryResults keys = reads.keys();
+    List<ObjectNode> first = keys.nextValues(Long.MAX_VALUE);
     // The reader discards its mirror at the next line, and the old cursor may become valid again.
     file.ifPresent(CursorFile::storeListing);
     output.begin();
-    reads.forEachKey(first, output::change);
+    first.forEach(output::listed);
+    while (keys.hasNext()) keys.nextValues(Long.MAX_VALUE).forEach(output::listed);
     output.listed();
     return store(now);
   }

@@ -1,7 +1,7 @@
 package io.gramme.cli.files;
 
-import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
 import io.gramme.config.TextFile;
 import io.gramme.core.codec.PercentCode;

@@ -30,6 +30,11 @@ public final class FileCommands {
           "COLUMN[:KIND]",
           "Index the rows by this column. KIND is bin (default), int, or the name of the"
               + " index, such as age_int.");
+  static final Option DECLARE =
+      Option.repeated(
+          "--declare",
+          "COLUMN[:KIND]",
+          "Like --index, but the bucket declares the index, so later writes need no entries.");
   static final Option FORMAT = new Option("--format", "csv|json", "Default: by name and content.");
   static final Option ENCODING =
       new Option("--encoding", "NAME", "For example windows-1252 (default: UTF-8 or UTF-16).");
@@ -105,13 +110,13 @@ public final class FileCommands {
             "import",
             "Stores the rows of a CSV or JSON file, an export, or the keys of a running"
                 + " Riak. After an interruption, the same command continues.",
-            "import orders.csv --bucket orders --key id --index customer:int",
+            "import orders.csv --bucket orders --key id --declare customer:int",
             List.of(
                 Argument.optional("FILE", "Plain or packed with gzip; - for the standard input.")),
             (session, parsed) -> new ImportCommand(session, parsed).run())
         .withExample("import all.jsonl.gz --verify")
         .withExample("import --from-riak riak1:8087 --type carts")
-        .with(BUCKETS, TYPES, KEY, NUMBER_ROWS, INDEX, INTO)
+        .with(BUCKETS, TYPES, KEY, NUMBER_ROWS, DECLARE, INDEX, INTO)
         .with(DRY_RUN, ADD_MISSING, OVERWRITE, VERIFY, STATE, RATE)
         .with(FORMAT, ENCODING, SEPARATOR, HEADER_LINE, COLUMNS, RAGGED)
         .with(QUOTES, ESCAPE, SPACES, NULL, ROWS, UNWRAP)

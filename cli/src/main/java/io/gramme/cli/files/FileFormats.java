@@ -2,6 +2,7 @@ package io.gramme.cli.files;
 
 import static io.gramme.cli.files.FileCommands.BUCKETS;
 import static io.gramme.cli.files.FileCommands.COLUMNS;
+import static io.gramme.cli.files.FileCommands.DECLARE;
 import static io.gramme.cli.files.FileCommands.ENCODING;
 import static io.gramme.cli.files.FileCommands.ESCAPE;
 import static io.gramme.cli.files.FileCommands.FORMAT;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -67,7 +69,8 @@ record FileFormats(GivenOptions given, Console console) {
           ROWS,
           UNWRAP,
           NUMBER_ROWS,
-          INTO);
+          INTO,
+          DECLARE);
 
   private static final int HEAD_CHARACTERS = 4_096;
   private static final int ROWS_PER_REPORT = 1_000;
@@ -90,7 +93,7 @@ record FileFormats(GivenOptions given, Console console) {
     if (!isJson(file)) return csvItems(file);
     given.reject("JSON", SEPARATOR, HEADER_LINE, COLUMNS, RAGGED, QUOTES, ESCAPE, SPACES, NULL);
     if (Stream.of(KEY, NUMBER_ROWS, ROWS).noneMatch(given::has) && ExportReader.isExport(file)) {
-      given.reject("an export", INDEX, UNWRAP);
+      given.reject("an export", INDEX, DECLARE, UNWRAP);
       Selection selection = new Selection(given.all(TYPES), given.all(BUCKETS));
       if (given.all(INTO).contains("")) throw given.invalid(INTO, "the name of a bucket");
       return checked(
@@ -106,7 +109,7 @@ record FileFormats(GivenOptions given, Console console) {
                 .choice(UNWRAP, "dynamodb", "mongodb")
                 .map(isFirst -> isFirst ? TypedJson.DYNAMODB : TypedJson.MONGODB));
     Findings findings = checked(file, new JsonRows(file, options, mapping.columns())::check);
-    return items(new JsonRows(file, options, mapping.columns()), mapping, findings);
+    return items(() -> new JsonRows(file, options, mapping.columns()), mapping, findings);
   }
 
   private FileSource.Items csvItems(InputFile file) {
@@ -116,7 +119,7 @@ record FileFormats(GivenOptions given, Console console) {
     Findings findings = checked(file, onProgress -> table.check(mapping.keyColumns(), onProgress));
     table.skippedTitle().ifPresent(console::errorLine);
 
-    return items(table.rows(mapping.keyColumns()), mapping, findings);
+    return items(() -> table.rows(mapping.keyColumns()), mapping, findings);
   }
 
   /** Runs a check of the rows, and shows its progress. */
@@ -135,11 +138,12 @@ record FileFormats(GivenOptions given, Console console) {
     }
   }
 
-  private FileSource.Items items(Row.Reader rows, RowMapping mapping, Findings findings) {
+  private FileSource.Items items(Supplier<Row.Reader> rows, RowMapping mapping, Findings findings) {
     findings.warnings().forEach(console::errorLine);
     for (IndexColumn index : mapping.indexes())
       console.errorLine("The index %s has the column %s.".formatted(index.name(), index.column()));
-    return new RowItems(rows, mapping, findings);
+    DeclaredColumns declared = new DeclaredColumns(mapping, rows);
+    return new RowItems(rows.get(), mapping, findings, declared);
   }
 
   private boolean isJson(InputFile file) {
@@ -170,8 +174,13 @@ record FileFormats(GivenOptions given, Console console) {
             given.text(TYPES).orElse(Bucket.DEFAULT_TYPE),
             Blob.utf8(given.text(BUCKETS).orElseThrow())),
         given.all(KEY),
-        given.all(INDEX).stream().map(IndexColumn::parse).toList(),
+        columns(INDEX),
+        columns(DECLARE),
         isCsv && !given.has(NULL));
+  }
+
+  private List<IndexColumn> columns(Option option) {
+    return given.all(option).stream().map(it -> IndexColumn.parse(option.name(), it)).toList();
   }
 
   private CsvOptions csvOptions() {

@@ -4,12 +4,14 @@ import io.gramme.cli.importing.Item;
 import io.gramme.cli.importing.Source;
 import io.gramme.cli.input.InputFile;
 import io.gramme.cli.input.InvalidFileException;
-import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.ProgressBar;
 import io.gramme.cli.terminal.ProgressMeter;
+import io.gramme.core.model.Bucket;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -33,6 +35,11 @@ final class FileSource implements Source {
     /** The end of the fingerprint; empty if all versions read the same items from the file. */
     default String reading() {
       return "";
+    }
+
+    /** See {@link Source#declaredIndexes}. */
+    default Map<Bucket, Map<String, String>> declaredIndexes() {
+      return Map.of();
     }
 
     /** See {@link Source#notes}. */
@@ -102,6 +109,11 @@ final class FileSource implements Source {
     } catch (InvalidFileException e) {
       throw new StoppedException(Exit.REFUSED, e.getMessage());
     }
+  }
+
+  @Override
+  public Map<Bucket, Map<String, String>> declaredIndexes() {
+    return items.declaredIndexes();
   }
 
   @Override

@@ -22,7 +22,7 @@ record IndexColumn(String column, String name) {
       Pattern.compile("-?[0-9]\\.[0-9]{1,40}[eE]\\+?[0-9]{1,2}");
 
   /** Parses {@code COLUMN}, {@code COLUMN:bin}, {@code COLUMN:int} or {@code COLUMN:NAME_int}. */
-  static IndexColumn parse(String text) {
+  static IndexColumn parse(String option, String text) {
     int colon = text.lastIndexOf(':');
     String column = colon < 0 ? text : text.substring(0, colon);
     String kind = colon < 0 ? "bin" : Ascii.toLowerCase(text.substring(colon + 1));
@@ -30,13 +30,13 @@ record IndexColumn(String column, String name) {
     String name = isNamed ? kind : Ascii.toLowerCase(column.strip()).replace(' ', '_') + "_" + kind;
     if (column.isBlank() || !Attributes.isIndexName(name))
       throw new IllegalArgumentException(
-          ("--index needs COLUMN, COLUMN:bin, COLUMN:int, COLUMN:NAME_bin or"
+          ("%s needs COLUMN, COLUMN:bin, COLUMN:int, COLUMN:NAME_bin or"
                   + " COLUMN:NAME_int, not '%s'")
-              .formatted(new Excerpt(text)));
+              .formatted(option, new Excerpt(text)));
     if (!name.matches("[a-z0-9_.-]+"))
       throw new IllegalArgumentException(
-          "the name of an index has only a-z, 0-9, _, - and dots. Choose one: --index '%s:NAME%s'"
-              .formatted(new Excerpt(column), name.substring(name.lastIndexOf('_'))));
+          "the name of an index has only a-z, 0-9, _, - and dots. Choose one: %s '%s:NAME%s'"
+              .formatted(option, new Excerpt(column), name.substring(name.lastIndexOf('_'))));
     return new IndexColumn(column, name);
   }
 

@@ -1,6 +1,6 @@
 package io.gramme.cli.files;
 
-import io.gramme.cli.records.StoppedException;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import java.util.List;

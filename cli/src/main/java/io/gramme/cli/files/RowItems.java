@@ -3,9 +3,11 @@ package io.gramme.cli.files;
 import io.gramme.cli.importing.Item;
 import io.gramme.cli.input.Findings;
 import io.gramme.cli.input.Row;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** One pass over rows as items. It counts the rows that an index cannot find. */
@@ -15,9 +17,11 @@ final class RowItems implements FileSource.Items {
   private final RowMapping mapping;
   private final long[] withoutTerm;
   private final Findings findings;
+  private final DeclaredColumns declared;
   private long number;
 
-  RowItems(Row.Reader rows, RowMapping mapping, Findings findings) {
+  RowItems(Row.Reader rows, RowMapping mapping, Findings findings, DeclaredColumns declared) {
+    this.declared = declared;
     this.findings = findings;
     this.rows = rows;
     this.mapping = mapping;
@@ -41,15 +45,18 @@ final class RowItems implements FileSource.Items {
 
   private Item item(Row row) {
     Item item = mapping.item(row, ++number);
-    if (item instanceof Item.Entry && row instanceof Row.Valid valid)
+    if (item instanceof Item.Entry && row instanceof Row.Valid valid) {
+      declared.add(valid);
       for (int i = 0; i < withoutTerm.length; i++)
         if (valid.textsOf(mapping.indexes().get(i).column()).isEmpty()) withoutTerm[i]++;
+    }
     return item;
   }
 
   @Override
   public List<String> notes() {
     List<String> notes = new ArrayList<>(rows.notes());
+    notes.addAll(declared.notes());
     for (int i = 0; i < withoutTerm.length; i++) {
       if (withoutTerm[i] == 0) continue;
       IndexColumn index = mapping.indexes().get(i);
@@ -62,5 +69,10 @@ final class RowItems implements FileSource.Items {
                   index.name()));
     }
     return notes;
+  }
+
+  @Override
+  public Map<Bucket, Map<String, String>> declaredIndexes() {
+    return declared.declarations();
   }
 }

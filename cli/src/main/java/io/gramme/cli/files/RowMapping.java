@@ -20,10 +20,15 @@ import java.util.stream.Stream;
  * The rule that turns a row into a key with a JSON value and index entries.
  *
  * @param keyColumns the columns whose cells form the key; none to take the number of the row
+ * @param declared the columns whose terms the replicas derive
  * @param canNameMissing whether {@code --null} can still name the text of a missing value
  */
 record RowMapping(
-    Bucket bucket, List<String> keyColumns, List<IndexColumn> indexes, boolean canNameMissing) {
+    Bucket bucket,
+    List<String> keyColumns,
+    List<IndexColumn> indexes,
+    List<IndexColumn> declared,
+    boolean canNameMissing) {
 
   private static final String KEY_SEPARATOR = ":";
   private static final ContentType JSON =
@@ -31,7 +36,9 @@ record RowMapping(
 
   /** All columns that the rule reads. */
   List<String> columns() {
-    return Stream.concat(keyColumns.stream(), indexes.stream().map(IndexColumn::column))
+    return Stream.concat(
+            keyColumns.stream(),
+            Stream.concat(indexes.stream(), declared.stream()).map(IndexColumn::column))
         .distinct()
         .toList();
   }

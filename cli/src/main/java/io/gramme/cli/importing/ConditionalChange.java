@@ -2,7 +2,7 @@ package io.gramme.cli.importing;
 
 import io.gramme.cli.importing.Outcome.Kind;
 import io.gramme.cli.records.Content;
-import io.gramme.cli.records.StoppedException;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;

@@ -1,18 +1,24 @@
 package io.gramme.cli.importing;
 
+import io.gramme.cli.keys.BucketIndexes;
 import io.gramme.cli.records.InterruptNotice;
 import io.gramme.cli.records.RecordSender;
+import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.records.RingRecords;
 import io.gramme.cli.records.RingRetries;
-import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.ProgressMeter;
+import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.core.model.Bucket;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -89,6 +95,7 @@ public final class Import {
           new Copy(
               source, session, records, sender, state, checkpoints, report, options.existing()),
           state.path());
+      source.declaredIndexes().forEach(this::declare);
       checkpoints.complete();
     }
     if (!sender.pendingRepair().isEmpty())
@@ -96,6 +103,17 @@ public final class Import {
           "A quorum has each key. Repairs bring them to "
               + String.join(", ", sender.pendingRepair())
               + ".");
+  }
+
+  /** It follows the keys, so that an import that is rejected changes no property. */
+  private void declare(Bucket bucket, Map<String, String> fields) {
+    try {
+      new BucketIndexes(session, RingProperties.path(Scope.of(bucket)))
+          .add(fields)
+          .forEach(report::note);
+    } catch (NodeUnreachableException e) {
+      throw new StoppedException(Exit.UNREACHABLE, e.getMessage());
+    }
   }
 
   private void verify() throws IOException {

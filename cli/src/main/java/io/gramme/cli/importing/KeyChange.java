@@ -2,8 +2,8 @@ package io.gramme.cli.importing;
 
 import io.gramme.cli.importing.Outcome.Kind;
 import io.gramme.cli.records.Content;
-import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.core.causality.ImportWriter;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.VersionVector;

@@ -2,9 +2,9 @@ package io.gramme.cli.importing;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.ProgressMeter;
 import java.util.ArrayList;

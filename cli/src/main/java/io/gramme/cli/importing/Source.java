@@ -1,7 +1,9 @@
 package io.gramme.cli.importing;
 
 import io.gramme.cli.terminal.ProgressBar;
+import io.gramme.core.model.Bucket;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -37,7 +39,7 @@ public interface Source extends AutoCloseable {
   /**
    * Returns the next item; empty at the end.
    *
-   * @throws io.gramme.cli.records.StoppedException if the rest cannot be read
+   * @throws io.gramme.cli.session.StoppedException if the rest cannot be read
    */
   Optional<Item> next();
 
@@ -51,4 +53,9 @@ public interface Source extends AutoCloseable {
 
   @Override
   void close();
+
+  /** The indexes that buckets declare after the import, each with its JSON Pointer. */
+  default Map<Bucket, Map<String, String>> declaredIndexes() {
+    return Map.of();
+  }
 }

@@ -1,8 +1,8 @@
 package io.gramme.cli.importing;
 
 import io.gramme.cli.records.RingProperties;
-import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.buckets.IneffectiveProperty;

@@ -51,7 +51,7 @@ public record ColumnNames(List<String> names) {
   /**
    * The column with this name, or else the only one that differs in case, gaps or accents' form.
    */
-  OptionalInt find(String name) {
+  public OptionalInt find(String name) {
     OptionalInt exact = columns().filter(column -> nameOf(column).equals(name)).findFirst();
     if (exact.isPresent()) return exact;
     int[] similar = columns().filter(it -> folded(nameOf(it)).equals(folded(name))).toArray();

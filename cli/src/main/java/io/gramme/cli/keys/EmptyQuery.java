@@ -33,7 +33,7 @@ record EmptyQuery(AdvisoryReads reads, ObjectPath bucket, String index, String p
               .formatted(bucket, bucket.type()));
     if (!hasEntries) return Optional.empty();
     return Optional.of(
-        "The bucket %s has no entries in an index %s. get --siblings shows the entries of a key."
+        "The bucket %s has no entries in an index %s. get --siblings shows the entries of a key, and index add declares an index on a field."
             .formatted(bucket, index));
   }
 

@@ -75,13 +75,14 @@ public final class KeyCommands {
     return Action.of(
             "get",
             "Reads a key. If concurrent writes left siblings, it fails with exit code 1; --siblings"
-                + " shows them.",
+                + " shows them. Several keys are printed as JSON Lines.",
             "get tour/greeting",
-            List.of(KEY),
+            List.of(Argument.many(KEY.label(), KEY.summary())),
             KeyCommands::read,
             new ValueFormatter())
         .withExample("get --type siblings --siblings --context seen carts/ann")
         .withExample("get --type names --revision -o value.txt users/ann")
+        .withExample("get people/ann people/bob")
         .withExample("get --watch config/limits")
         .with(
             TYPE,
@@ -137,6 +138,12 @@ public final class KeyCommands {
 
   private static NodeResponse read(NodeSession session, ParsedArguments parsed)
       throws NodeUnreachableException {
+    if (parsed.arguments().size() > 1) {
+      for (String option :
+          List.of(WATCH.name(), TAG.name(), CONTEXT, Revisions.PRINT.name(), EXPLAIN.name()))
+        if (parsed.has(option)) throw new IllegalArgumentException(option + " needs a single key");
+      return new SeveralKeys(session, parsed).print();
+    }
     ObjectPath objectPath = objectPath(parsed);
     String tag = parsed.option(TAG.name()).map(each -> "vtag=" + each).orElse("");
     ObjectRequest request =
@@ -322,6 +329,15 @@ public final class KeyCommands {
 
   private static ObjectPath objectPath(ParsedArguments parsed) {
     return ObjectPath.ofKey(parsed.first(), typeOf(parsed), parsed.has(ENCODED.name()));
+  }
+
+  /** Returns the bucket in the first argument of a command. */
+  static ObjectPath bucketOf(String command, ParsedArguments parsed) {
+    ObjectPath bucket =
+        ObjectPath.parse(parsed.first(), typeOf(parsed), parsed.has(ENCODED.name()));
+    if (bucket.bucket().isEmpty() || !bucket.key().isEmpty())
+      throw new IllegalArgumentException(command + " needs BUCKET, not '" + parsed.first() + "'");
+    return bucket;
   }
 
   public static String typeOf(ParsedArguments parsed) {

@@ -62,6 +62,21 @@ public record ObjectPath(String type, String bucket, String key) {
     return bucketsPath() + "/" + bucket + "/index";
   }
 
+  /** Returns the path of the query for all keys. */
+  public String allKeysPath() {
+    return indexesPath() + "/%24bucket/_";
+  }
+
+  /** Returns the path of the bucket's declared indexes. */
+  String declarationsPath() {
+    return bucketsPath() + "/" + bucket + "/indexes";
+  }
+
+  /** Returns the path of batches. */
+  String batchPath() {
+    return bucketsPath() + "/" + bucket + "/batch";
+  }
+
   /** Returns the path of the bucket's change feed. */
   public String changesPath() {
     return bucketsPath() + "/" + bucket + "/changes";

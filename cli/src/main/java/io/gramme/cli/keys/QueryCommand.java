@@ -4,6 +4,7 @@ import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Argument;
 import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.session.Action.ParsedArguments;
+import io.gramme.cli.session.FailoverSession;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
@@ -22,10 +23,14 @@ public final class QueryCommand {
       new Option("--regex", "EXPRESSION", "Keep only the terms that contain a match.");
   private static final Option LIMIT = new Option("--limit", "N", "Print only the first N results.");
 
+  private static final Option VALUES =
+      Option.flag("--values", "Print each result with its values, as JSON Lines.");
+  private static final Option COUNT = Option.flag("--count", "Print only the number of results.");
+
   private QueryCommand() {}
 
   public static Action action() {
-    return Action.printing(
+    return Action.of(
             "query",
             "Finds the keys with a term, or with terms in a range, ordered by term and key. It"
                 + " fails if it cannot return all of them.",
@@ -35,14 +40,18 @@ public final class QueryCommand {
                 Argument.one("INDEX", "NAME_bin, NAME_int, '$key', or '$bucket' for all keys."),
                 Argument.optional("TERM", "The term, or the first one of a range."),
                 Argument.optional("TO", "The last term of the range.")),
-            QueryCommand::query)
+            QueryCommand::query,
+            BucketCommands::countLine)
+        .withExample("query orders customer_bin 13047 --values")
         .withExample("query orders date_bin 2011-03-01 2011-03-31 --terms --limit 20")
-        .with(KeyCommands.TYPE, TERMS, REGEX, LIMIT, Listing.OUTPUT_FILE)
+        .with(KeyCommands.TYPE, VALUES, COUNT, TERMS, REGEX, LIMIT, Listing.OUTPUT_FILE)
         .with(KeyCommands.READ_QUORUM, KeyCommands.TIMEOUT, KeyCommands.ENCODED);
   }
 
   private static NodeResponse query(NodeSession session, ParsedArguments parsed)
       throws NodeUnreachableException {
+    if (parsed.has(COUNT.name())) return count(session, parsed);
+    if (parsed.has(VALUES.name())) return values(session, parsed);
     Listing listing = new Listing(session, parsed, source(parsed));
     NodeResponse response = listing.print();
     if (response.isDone() && listing.isEmpty()) explainEmptyResult(session, parsed);
@@ -59,6 +68,31 @@ public final class QueryCommand {
     return new NodeResponse(response.status(), response.tree(), reason);
   }
 
+  private static NodeResponse count(NodeSession session, ParsedArguments parsed) {
+    for (Option other : List.of(VALUES, TERMS, Listing.OUTPUT_FILE))
+      if (parsed.has(other.name()))
+        throw new IllegalArgumentException("--count and " + other.name() + " exclude each other");
+    long count = results(session, parsed).count(limit(parsed), session.console().meter());
+    if (count == 0) explainEmptyResult(session, parsed);
+    return NodeResponse.of(NodeSession.document().put("count", count));
+  }
+
+  private static NodeResponse values(NodeSession session, ParsedArguments parsed) {
+    QueryResults results = results(session, parsed);
+    long limit = limit(parsed);
+    try (ResultLines lines = new ResultLines(session.console(), parsed)) {
+      while (results.hasNext() && lines.count() < limit)
+        lines.print(results.nextValues(limit - lines.count()));
+      if (lines.count() == 0) explainEmptyResult(session, parsed);
+    }
+    return NodeResponse.printed();
+  }
+
+  private static QueryResults results(NodeSession session, ParsedArguments parsed) {
+    return new QueryResults(
+        new FailoverSession(session, false), source(parsed).path(), "The query has failed");
+  }
+
   private static void explainEmptyResult(NodeSession session, ParsedArguments parsed) {
     boolean isEncoded = parsed.has(KeyCommands.ENCODED.name());
     new EmptyQuery(
@@ -72,7 +106,8 @@ public final class QueryCommand {
 
   private static Listing.Source source(ParsedArguments parsed) {
     // In $key and $bucket, the term is the key.
-    boolean hasTerms = parsed.has(TERMS.name()) && !parsed.second().startsWith("$");
+    boolean hasTerms =
+        parsed.has(TERMS.name()) && !parsed.has(VALUES.name()) && !parsed.second().startsWith("$");
     String regex =
         parsed
             .option(REGEX.name())
@@ -87,9 +122,7 @@ public final class QueryCommand {
 
   private static String path(ParsedArguments parsed, boolean hasTerms) {
     boolean isEncoded = parsed.has(KeyCommands.ENCODED.name());
-    ObjectPath bucket = ObjectPath.parse(parsed.first(), KeyCommands.typeOf(parsed), isEncoded);
-    if (bucket.bucket().isEmpty() || !bucket.key().isEmpty())
-      throw new IllegalArgumentException("query needs BUCKET, not '" + parsed.first() + "'");
+    ObjectPath bucket = KeyCommands.bucketOf("query", parsed);
     StringBuilder path = new StringBuilder(bucket.indexesPath());
     for (String part : indexAndTerms(parsed.arguments(), hasTerms)) {
       if (part.isEmpty()) throw new IllegalArgumentException("an index or a term is empty");

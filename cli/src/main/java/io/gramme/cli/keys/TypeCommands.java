@@ -197,7 +197,7 @@ public final class TypeCommands {
 
   /**
    * Converts {@code n_val=3} to a number, {@code allow_mult=true} to a boolean, {@code
-   * precommit=[]} to an empty list, the rest to texts.
+   * precommit=[]} to an empty list, {@code gramme_indexes} to an object, the rest to texts.
    */
   private static ObjectNode properties(List<String> changes) {
     ObjectNode properties = NodeSession.document();
@@ -206,13 +206,14 @@ public final class TypeCommands {
       if (equals < 1) throw new IllegalArgumentException("NAME=VALUE, not " + each);
       String name = each.substring(0, equals);
       if (properties.has(name)) throw new IllegalArgumentException(name + " stands more than once");
-      properties.set(name, value(each.substring(equals + 1)));
+      properties.set(name, value(name, each.substring(equals + 1)));
     }
     return properties;
   }
 
-  private static JsonNode value(String text) {
-    if (!text.matches("-?[0-9.]+|true|false|null|\\[]")) return TextNode.valueOf(text);
+  private static JsonNode value(String name, String text) {
+    if (!name.equals(BucketProperties.INDEXES) && !text.matches("-?[0-9.]+|true|false|null|\\[]"))
+      return TextNode.valueOf(text);
     try {
       return JSON.readTree(text);
     } catch (JsonProcessingException e) {

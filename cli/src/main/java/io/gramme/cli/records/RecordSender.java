@@ -4,6 +4,7 @@ import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.documents.Documents;
 import io.gramme.documents.ImportedRecords;
 import io.gramme.service.backup.RecordBatch;

@@ -7,6 +7,7 @@ import io.gramme.cli.keys.ObjectPath;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.codec.PercentCode;

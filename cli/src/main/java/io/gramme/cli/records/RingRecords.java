@@ -8,6 +8,7 @@ import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.codec.MalformedBytesException;

@@ -4,6 +4,6 @@
  * <p>Main types: {@link io.gramme.cli.records.RecordSender} (writes), {@link
  * io.gramme.cli.records.RingRecords} (reads), {@link io.gramme.cli.records.Content} (a key without
  * its clocks). The rule of the package: a result is complete, or a {@link
- * io.gramme.cli.records.StoppedException} says why.
+ * io.gramme.cli.session.StoppedException} says why.
  */
 package io.gramme.cli.records;

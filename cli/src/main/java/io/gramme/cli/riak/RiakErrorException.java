@@ -1,7 +1,7 @@
 package io.gramme.cli.riak;
 
-import io.gramme.cli.records.StoppedException;
 import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.StoppedException;
 import java.util.List;
 
 /** Riak has answered a request with an error. The message is its text. */

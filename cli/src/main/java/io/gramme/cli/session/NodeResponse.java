@@ -98,6 +98,8 @@ public record NodeResponse(int status, JsonNode tree, String text) {
    * @throws IllegalStateException for every other exception
    */
   public static NodeResponse failed(Exception e) {
+    if (e instanceof StoppedException stopped)
+      return text(printed(stopped.exit()).status(), e.getMessage());
     if (e instanceof NodeUnreachableException)
       return text(HttpStatus.SC_SERVICE_UNAVAILABLE, e.getMessage());
     if (e instanceof InvalidDocumentException)

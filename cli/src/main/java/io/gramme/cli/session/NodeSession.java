@@ -51,7 +51,7 @@ public record NodeSession(NodeClient client, String node, Console console) {
     return client.send(node, "POST", path, body);
   }
 
-  NodeResponse put(String path, ObjectNode body) throws NodeUnreachableException {
+  public NodeResponse put(String path, ObjectNode body) throws NodeUnreachableException {
     return client.send(node, "PUT", path, body);
   }
 

@@ -1,8 +1,10 @@
 package io.gramme.cli.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -113,6 +115,20 @@ public record Console(
     if (bytes.length == maxBytes && in.read() >= 0)
       throw new IllegalArgumentException("the input has more than " + maxBytes + " bytes");
     return bytes;
+  }
+
+  /** Asks a question. The end of the input means no. */
+  public boolean confirms(String question) {
+    err.print(question + " (yes/no) ");
+    err.flush();
+    try {
+      String answer =
+          new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).readLine();
+      if (answer == null || !screen.ofErr()) err.println();
+      return answer != null && answer.strip().matches("(?i)y|yes");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Waits for this time, or until the thread is interrupted. */

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 class FeedCommandTest {
 
   private static final ObjectResponse GONE = response(410, "the cursor is too old");
-  private static final ObjectResponse ONE_KEY = response(200, "{\"keys\":[\"a\"]}");
+  private static final ObjectResponse ONE_KEY =
+      response(
+          200, "{\"results\":[{\"key\":\"a\",\"status\":200,\"siblings\":[{\"value\":\"tea\"}]}]}");
   private static final String DELETED = "{\"key\":\"a\",\"deleted\":true,\"siblings\":[]}";
 
   @TempDir private Path folder;
@@ -113,20 +115,20 @@ class FeedCommandTest {
 
   @Test
   void beginsAgainAlsoAfterListHasEndedEarly() {
-    nodes.respond(GONE, page("now", true), ONE_KEY);
+    nodes.respond(
+        GONE, page("now", true), response(200, "{\"results\":[],\"continuation\":\"c\"}"));
     assertThat(feed("--all")).isEqualTo(1);
     assertThat(nodes.out().lines()).containsExactly("{\"begin\":true}");
     assertThat(file).hasContent("listing");
 
-    nodes.respond(page("new", true), ONE_KEY, response(200, "tea"), page("end", true, DELETED));
+    nodes.respond(page("new", true), ONE_KEY, page("end", true, DELETED));
     assertThat(feed()).isZero();
     List<String> lines = nodes.out().lines().toList();
     assertThat(lines).startsWith("{\"begin\":true}").hasSize(4);
     assertThat(lines.get(1)).startsWith("{\"key\":\"a\",\"deleted\":false,").contains("\"tea\"");
     assertThat(lines).endsWith("{\"listed\":true,\"keys\":1}", DELETED);
-    assertThat(nodes.requests.get(5)).contains("/index/%24bucket/", "r=quorum");
-    assertThat(nodes.requests.get(6)).contains("/keys/a?", "pr=quorum");
-    assertThat(nodes.requests.get(7)).endsWith("cursor=new");
+    assertThat(nodes.requests.get(5)).contains("/index/%24bucket/", "r=quorum", "values=true");
+    assertThat(nodes.requests.get(6)).endsWith("cursor=new");
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.cli.importing.Outcome.Kind;
 import io.gramme.cli.records.Content;
-import io.gramme.cli.records.StoppedException;
+import io.gramme.cli.session.StoppedException;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.ImportWriter;
 import io.gramme.core.causality.LocalRecord;

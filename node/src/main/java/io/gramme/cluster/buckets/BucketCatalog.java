@@ -5,6 +5,8 @@ import com.google.common.hash.Hashing;
 import io.gramme.cluster.catalog.Catalog;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.index.Declarations;
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import java.util.ArrayList;
@@ -196,6 +198,19 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     return entries.keySet().stream()
         .filter(scope -> feeds.idOf(scope).isPresent())
         .collect(Collectors.toMap(scope -> scope, this::replicas));
+  }
+
+  /** The indexes on fields of all types and buckets. */
+  public Declarations declarations() {
+    Map<Declarations.Owner, FieldIndexes> all = new HashMap<>();
+    entries.forEach(
+        (scope, entry) -> {
+          Object property = entry.values().get(BucketProperties.INDEXES);
+          if (property != null)
+            all.put(
+                new Declarations.Owner(scope.type(), scope.bucket()), FieldIndexes.of(property));
+        });
+    return new Declarations(all);
   }
 
   /** The number of replicas of a bucket's keys, or 1 if its type does not exist. */

@@ -1,6 +1,7 @@
 package io.gramme.cluster.buckets;
 
 import io.gramme.core.datatypes.HyperLogLog;
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Lifetime;
@@ -38,6 +39,9 @@ public final class BucketProperties {
    */
   public static final String CHANGES = "gramme_changes";
 
+  /** The indexes on fields of JSON values. Like {@link #CHANGES}, it has no default. */
+  public static final String INDEXES = "gramme_indexes";
+
   /** The convergent data type that a client requests for a new type, as in Riak. */
   public static final String DATA_TYPE = "datatype";
 
@@ -74,7 +78,7 @@ public final class BucketProperties {
   static final int DEFAULT_PRECISION = 14;
 
   static final List<String> OWN =
-      List.of(CHANGES, CONSISTENT, DURABILITY, EXPIRES_IN, STRICT_QUORUM);
+      List.of(CHANGES, CONSISTENT, DURABILITY, EXPIRES_IN, INDEXES, STRICT_QUORUM);
 
   static final List<String> QUORUMS = List.of("r", "w", "rw", "dw", "pr", "pw", "node_confirms");
   static final List<String> FLAGS =
@@ -164,6 +168,7 @@ public final class BucketProperties {
   private final Lifetime lifetime;
   private final Optional<DataType> dataType;
   private final boolean isConsistent;
+  private final FieldIndexes indexes;
 
   private BucketProperties(SortedMap<String, Object> values) {
     this.values = values;
@@ -175,6 +180,7 @@ public final class BucketProperties {
         isConsistent ? Durability.SYNC : durability(values.get(DURABILITY)).orElse(Durability.OS);
     lifetime = lifetime(values.get(EXPIRES_IN)).orElse(Lifetime.ENDLESS);
     dataType = dataType(values.get(EFFECTIVE_DATA_TYPE));
+    indexes = FieldIndexes.of(values.getOrDefault(INDEXES, Map.of()));
   }
 
   /** The value of a property that consistent types ignore, also in their queries. */
@@ -242,6 +248,11 @@ public final class BucketProperties {
   /** Whether a put over Protocol Buffers without a context only creates a key, as in Riak. */
   public boolean putsOnce() {
     return isConsistent && Boolean.TRUE.equals(values.get(PUT_ONCE));
+  }
+
+  /** The declared indexes. */
+  public FieldIndexes indexes() {
+    return indexes;
   }
 
   /** Whether consumers can follow the changes of the keys. */

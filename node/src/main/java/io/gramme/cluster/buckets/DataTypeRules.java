@@ -10,12 +10,20 @@ import java.util.stream.Collectors;
 
 /**
  * The additional rules for buckets with a convergent data type: their siblings merge, and their
- * values do not expire.
+ * values neither expire nor have fields for indexes.
  */
 final class DataTypeRules {
 
   private static final Map<String, Object> FIXED =
-      Map.of("allow_mult", true, "last_write_wins", false, BucketProperties.EXPIRES_IN, 0);
+      Map.of(
+          "allow_mult",
+          true,
+          "last_write_wins",
+          false,
+          BucketProperties.EXPIRES_IN,
+          0,
+          BucketProperties.INDEXES,
+          Map.of());
 
   private static final String NAMES =
       Arrays.stream(DataType.values())
@@ -35,6 +43,7 @@ final class DataTypeRules {
   /** The problem of a new value that differs from the current one. */
   static Optional<Problem> problem(String name, Object value, Map<String, Object> before) {
     if (name.equals(BucketProperties.DATA_TYPE)) return Optional.of(dataTypeProblem(value));
+    if (value.equals(FIXED.get(name))) return Optional.empty();
     if (!name.equals(BucketProperties.PRECISION))
       return Optional.of(
           new Problem(name, "fixed_by_datatype", FIXED.get(name) + " for this datatype"));

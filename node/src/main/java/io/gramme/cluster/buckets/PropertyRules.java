@@ -1,6 +1,7 @@
 package io.gramme.cluster.buckets;
 
 import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.quorum.Quorum;
 import java.util.ArrayList;
@@ -88,6 +89,9 @@ public final class PropertyRules {
               name,
               "not_valid_sync_on_write",
               String.join(", ", SYNC_ON_WRITE));
+      case BucketProperties.INDEXES ->
+          FieldIndexes.problemIn(value)
+              .map(permitted -> new Problem(name, "not_valid_indexes", permitted));
       case BucketProperties.DURABILITY ->
           unless(
               BucketProperties.durability(value).isPresent(),

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Finds the terms in the attributes of stored values. It skips invalid names and terms, so that a
- * replica can store any record that a peer sends.
+ * Finds the terms of stored values, in their attributes and their declared fields. It skips invalid
+ * names and terms, so that a replica can store any record that a peer sends.
  */
 public final class RecordTerms {
 
@@ -34,7 +34,7 @@ public final class RecordTerms {
 
   private RecordTerms() {}
 
-  /** The terms of a value, each once. */
+  /** The terms in the attributes of a value, each once. */
   public static SortedSet<IndexTerm> of(Value value) {
     SortedSet<IndexTerm> terms = new TreeSet<>();
     forEach(value, terms::add);
@@ -45,14 +45,29 @@ public final class RecordTerms {
    * The terms of all values that a client receives, each with the latest expiry of its values: in
    * milliseconds since 1970, or {@link #NEVER}. The state of a data type hides all values.
    */
-  public static SortedMap<IndexTerm, Long> of(Siblings siblings) {
-    if (!hasTerms(siblings) || siblings.dataType().isPresent()) return Collections.emptySortedMap();
+  public static SortedMap<IndexTerm, Long> of(Key key, Siblings siblings, FieldIndexes declared) {
+    return of(key, siblings, declared, () -> {});
+  }
+
+  /**
+   * The same terms.
+   *
+   * @param onMiss runs if a declared index may lack terms: a value is no JSON, or exceeds a limit
+   */
+  public static SortedMap<IndexTerm, Long> of(
+      Key key, Siblings siblings, FieldIndexes declared, Runnable onMiss) {
+    if ((declared.isEmpty() && !hasTerms(siblings)) || siblings.dataType().isPresent())
+      return Collections.emptySortedMap();
     SortedMap<IndexTerm, Long> terms = new TreeMap<>();
+    FieldTerms fields = new FieldTerms(key, declared);
     for (Version version : siblings.distinct().versions()) {
       Long expiry = version.expiresMillis().orElse(NEVER);
-      if (version.payload() instanceof Value value)
-        forEach(value, term -> terms.merge(term, expiry, RecordTerms::later));
+      if (!(version.payload() instanceof Value value)) continue;
+      Consumer<IndexTerm> add = term -> terms.merge(term, expiry, RecordTerms::later);
+      forEach(value, add);
+      fields.forEach(value, add);
     }
+    if (!fields.isWhole()) onMiss.run();
     return terms;
   }
 

@@ -5,6 +5,7 @@ import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
 import java.util.List;
 
 /**
@@ -37,15 +38,16 @@ public record TermRange(IndexName index, Term from, Term to) {
    *
    * @param nowMillis the time for the expiry of values, in milliseconds since 1970
    */
-  public List<TermEntry> entriesOf(Blob key, Siblings siblings, long nowMillis) {
+  public List<TermEntry> entriesOf(
+      Key key, Siblings siblings, FieldIndexes declared, long nowMillis) {
     Siblings current = siblings.asOf(nowMillis);
     if (index.hasEntries())
-      return RecordTerms.of(current).keySet().stream()
+      return RecordTerms.of(key, current, declared).keySet().stream()
           .filter(each -> each.index().equals(index))
-          .map(each -> new TermEntry(each.term(), key))
+          .map(each -> new TermEntry(each.term(), key.name()))
           .filter(this::contains)
           .toList();
-    TermEntry entry = TermEntry.ofKey(key);
+    TermEntry entry = TermEntry.ofKey(key.name());
     boolean exists = !current.isEmpty() && !current.isDeleted();
     return exists && contains(entry) ? List.of(entry) : List.of();
   }

@@ -12,6 +12,8 @@ public enum Feature {
   WRITE_IDENTITIES("identities", 1, "writes that take effect once"),
   INDEXES("indexes", 1, "queries by index"),
   SHARED_SCANS("shared_scans", 1, "one scan of an index for all partitions of a node"),
+  /** The entries follow from the records, so the format stays. Earlier versions do not count. */
+  FIELD_INDEXES("field_indexes", 1, "indexes on fields"),
   DATA_TYPES("datatypes", 2, "bucket types with a datatype"),
   /**
    * Versions with data types store and repair old counters, so the format stays. Their increment

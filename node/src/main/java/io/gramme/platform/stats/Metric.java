@@ -89,6 +89,8 @@ public enum Metric {
   PARTITIONS_UNVERIFIED(Kind.GAUGE, "Unverified partitions of this node."),
   PARTITIONS_WITHOUT_VOTE(Kind.GAUGE, "Partitions in which this node does not vote yet."),
   FULL_REPAIRS_PENDING(Kind.GAUGE, "Starts of this node that require a full repair."),
+  INDEX_FIELD_MISSES(
+      Kind.TOTAL, "Stored records that are no JSON, or exceed a limit of a declared index."),
   INDEX_PARTITIONS_INCOMPLETE(Kind.GAUGE, "Partitions whose secondary indexes need a build."),
   TOMBSTONES(Kind.GAUGE, "Tombstones in the partitions of this node."),
   TOMBSTONE_OLDEST_SECONDS(Kind.GAUGE, "Age of the oldest tombstone."),

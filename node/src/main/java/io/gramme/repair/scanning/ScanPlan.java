@@ -40,6 +40,9 @@ public interface ScanPlan {
    */
   record BuildEntries(int partition, int limit) implements Next {}
 
+  /** Continue the builds of declared indexes, like {@link BuildEntries}. */
+  record BuildDeclared(int partition, int partitions, int limit) implements Next {}
+
   /** The kind of work for which the scanner requests slices. */
   WorkKind work();
 

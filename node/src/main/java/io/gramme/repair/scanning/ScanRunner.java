@@ -79,6 +79,9 @@ public final class ScanRunner {
     if (next instanceof BuildEntries build)
       return new MaintenanceProtocol.BuildIndexes(
           step, build.partition(), build.limit(), deadline, replies);
+    if (next instanceof ScanPlan.BuildDeclared build)
+      return new MaintenanceProtocol.BuildFields(
+          step, build.partition(), build.partitions(), build.limit(), deadline, replies);
     CheckRecords check = (CheckRecords) next;
     return new MaintenanceProtocol.ScrubEntries(
         step, check.partition(), check.after(), check.limit(), deadline, replies);

@@ -5,6 +5,7 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.Query;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.index.TermExpression;
@@ -171,7 +172,7 @@ final class CommandFormats {
 
   /**
    * A search has several partitions, so it lacks the fields of the commands. Version 0.2 neither
-   * sends nor reads the last field.
+   * sends nor reads the last two fields.
    */
   Format<String, SearchPartitions> search() {
     return Format.format(
@@ -186,7 +187,9 @@ final class CommandFormats {
                       .writeVarLong(each.partition())
                       .writeLong(each.stamp()));
           refs.write(it.replyTo(), out.writeLong(it.deadlineMillis()));
-          if (it.isShared()) out.writeBoolean(true);
+          FieldIndexes declared = it.search().query().declared();
+          if (it.isShared() || !declared.isEmpty()) out.writeBoolean(it.isShared());
+          if (!declared.isEmpty()) declared.writeTo(out);
         },
         in -> {
           TermSearch search = readSearch(in);
@@ -195,6 +198,7 @@ final class CommandFormats {
           long deadlineMillis = in.readLong();
           ActorRef<Reply> replyTo = refs.read(in);
           boolean isShared = !in.isAtEnd() && in.readBoolean();
+          if (!in.isAtEnd()) search = search.declaring(FieldIndexes.readFrom(in));
           return new SearchPartitions(search, targets, isShared, deadlineMillis, replyTo);
         });
   }

@@ -1,6 +1,7 @@
 package io.gramme.replica.vnode;
 
 import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.index.IndexPage;
 import io.gramme.core.index.IndexScan;
@@ -91,7 +92,8 @@ final class IndexPageReader {
     TermEntry entry = TermEntry.ofKey(key.name());
     // A position with a term is after all keys.
     if (!scan.range().contains(entry) || entry.compareTo(scan.after()) <= 0) return false;
-    boolean exists = !scan.range().entriesOf(key.name(), record.siblings(), nowMillis).isEmpty();
+    boolean exists =
+        !scan.range().entriesOf(key, record.siblings(), FieldIndexes.NONE, nowMillis).isEmpty();
     return add(entry, exists, record.siblings().maxEncodedBytes());
   }
 

@@ -109,6 +109,22 @@ public interface MaintenanceProtocol {
       long request, int partition, int limit, long deadlineMillis, ActorRef<Reply> replyTo)
       implements Command {}
 
+  /**
+   * Continues the builds of declared indexes. Only this node sends it. The response is {@link
+   * IndexesBuilt}.
+   *
+   * @param partitions number of partitions in the ring
+   * @param limit maximum number of entries and records
+   */
+  record BuildFields(
+      long request,
+      int partition,
+      int partitions,
+      int limit,
+      long deadlineMillis,
+      ActorRef<Reply> replyTo)
+      implements Command {}
+
   /** The entries that match the replica's records exactly and are synced to disk. */
   record MatchingSynced(long request, NodeId from, List<LeafEntry> entries) implements Reply {
 

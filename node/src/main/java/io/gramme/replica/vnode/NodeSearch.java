@@ -46,13 +46,18 @@ public final class NodeSearch {
 
   private final SearchPartitions search;
   private final ThisNode node;
+  private final NodeTerms terms;
+  private final long changesBefore;
   private final CommandGuard guard;
   private final VerifiedReplicas verified;
   private final List<Admitted> admitted = new ArrayList<>();
   private final Set<Long> refused = new HashSet<>();
   private final List<Reply> replies = new ArrayList<>();
 
-  private NodeSearch(SearchPartitions search, CommandGuard guard, VerifiedReplicas verified) {
+  private NodeSearch(
+      SearchPartitions search, NodeTerms terms, CommandGuard guard, VerifiedReplicas verified) {
+    this.terms = terms;
+    this.changesBefore = terms.declared().changes();
     this.search = search;
     this.node = guard.node();
     this.guard = guard;
@@ -69,12 +74,14 @@ public final class NodeSearch {
       IntFunction<Store> stores,
       CommandGuard guard,
       VerifiedReplicas verified) {
-    NodeSearch begun = new NodeSearch(search, guard, verified);
+    NodeSearch begun = new NodeSearch(search, stores.apply(0).terms(), guard, verified);
+    boolean isBuilt = begun.hasDeclaration();
     boolean isLate = guard.node().isPast(search.deadlineMillis());
     if (isLate) guard.node().stats().count(Metric.EXPIRED_REQUESTS_DROPPED);
     for (Target target : search.targets()) {
       int partition = target.partition();
       if (isLate) begun.refuse(target, Reason.DEADLINE_PASSED);
+      else if (!isBuilt) begun.refuse(target, Reason.INDEXES_INCOMPLETE);
       else if (partition < 0 || partition >= Partitions.MAX_COUNT)
         begun.refuse(target, Reason.NO_SUCH_PARTITION);
       else
@@ -107,10 +114,10 @@ public final class NodeSearch {
     for (Admitted it : admitted) asked.put(it.target().partition(), it.target());
     TermSearch limits =
         search.isShared() ? search.search() : search.search().times(admitted.size());
-    NodeTerms terms = admitted.get(0).store().terms();
     IndexPageReader.NodePage found =
         IndexPageReader.readTerms(terms, asked::containsKey, limits.scan(), node.nowMillis());
-    if (limits.isAdvancedBy(found.page())) respond(found, asked);
+    if (!hasDeclaration()) refuseAll(Reason.INDEXES_INCOMPLETE);
+    else if (limits.isAdvancedBy(found.page())) respond(found, asked);
     else refuseAll(Reason.ANSWER_TOO_LARGE);
   }
 
@@ -131,6 +138,12 @@ public final class NodeSearch {
     var all = new TermsOfNode(node.id(), parts, last, found.page().isEnd());
     if (search.isShared()) replies.add(all);
     else replies.addAll(all.split());
+  }
+
+  /** Whether the entries have followed the declaration of the query since the search began. */
+  private boolean hasDeclaration() {
+    return terms.declared().serve(search.search().query())
+        && terms.declared().changes() <= changesBefore + 1;
   }
 
   /** Whether a target counts now. Otherwise it receives its refusal. */

@@ -1,5 +1,6 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.IndexPage;
 import io.gramme.core.index.IndexScan;
 import io.gramme.core.index.Query;
@@ -33,6 +34,11 @@ public interface QueryProtocol {
       if (limit < 1 || limit > IndexScan.MAX_ENTRIES)
         throw new IllegalArgumentException("limit " + limit);
       if (maxBytes < 1) throw new IllegalArgumentException("maxBytes " + maxBytes);
+    }
+
+    /** This search for an index with another declaration. */
+    public TermSearch declaring(FieldIndexes declared) {
+      return new TermSearch(query.declaring(declared), after, limit, maxBytes);
     }
 
     /** The search whose limits are the sum of those of several partitions. */

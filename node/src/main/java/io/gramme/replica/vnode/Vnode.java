@@ -8,6 +8,7 @@ import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
 import io.gramme.platform.stats.Metric;
 import io.gramme.platform.stats.Wait;
+import io.gramme.replica.vnode.MaintenanceProtocol.BuildFields;
 import io.gramme.reactor.VnodeExecutor;
 import io.gramme.replica.vnode.MaintenanceProtocol.BuildIndexes;
 import io.gramme.replica.vnode.MaintenanceProtocol.EntriesScrubbed;
@@ -53,6 +54,7 @@ import io.gramme.storage.commit.WriteListener;
 import io.gramme.storage.engine.StorageClosedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.files.StorageFailedException;
+import io.gramme.storage.records.DeclaredIndexes;
 import io.gramme.storage.records.ScrubResult;
 import io.gramme.storage.records.Store;
 import java.util.List;
@@ -164,6 +166,7 @@ public final class Vnode extends AbstractBehavior<Command> {
         .onMessage(Expire.class, this::onExpire)
         .onMessage(ScrubEntries.class, this::onScrubEntries)
         .onMessage(BuildIndexes.class, this::onBuildIndexes)
+        .onMessage(BuildFields.class, this::onBuildFields)
         .onMessage(Fence.class, this::onFence)
         .onMessage(FetchRecords.class, fetch -> reply(fetch, () -> reader.page(fetch)))
         .onMessage(FindMatching.class, this::onFindMatching)
@@ -372,6 +375,13 @@ public final class Vnode extends AbstractBehavior<Command> {
     return reply(
         build,
         () -> new IndexesBuilt(build.request(), node.id(), store.buildIndexes(build.limit())));
+  }
+
+  private Behavior<Command> onBuildFields(BuildFields build) {
+    var slice = new DeclaredIndexes.Slice(build.partition(), build.partitions(), build.limit());
+    return reply(
+        build,
+        () -> new IndexesBuilt(build.request(), node.id(), store.terms().declared().build(slice)));
   }
 
   /** Earlier requests are already in the store, and later ones meet the fence. */

@@ -51,6 +51,7 @@ public interface VnodeProtocol {
           MaintenanceProtocol.Expire,
           MaintenanceProtocol.ScrubEntries,
           MaintenanceProtocol.BuildIndexes,
+          MaintenanceProtocol.BuildFields,
           TransferProtocol.Fence,
           TransferProtocol.FetchRecords,
           TransferProtocol.FindMatching,

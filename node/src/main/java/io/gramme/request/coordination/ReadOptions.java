@@ -85,4 +85,9 @@ public record ReadOptions(
     return new ReadOptions(
         Quorum.DEFAULT, Quorum.DEFAULT, Quorum.DEFAULT, Flag.DEFAULT, Flag.DEFAULT, timeout);
   }
+
+  /** The same options with another timeout. */
+  public ReadOptions within(Duration other) {
+    return new ReadOptions(r, pr, nodeConfirms, basicQuorum, notfoundOk, other, trace);
+  }
 }

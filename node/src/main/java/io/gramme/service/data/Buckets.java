@@ -85,6 +85,9 @@ public interface Buckets {
   /** The other members that prevent a new change feed. */
   List<String> membersWithoutFeeds();
 
+  /** The other members that prevent the declaration of an index. */
+  List<String> membersWithoutFieldIndexes();
+
   /** The members that are not known to follow {@link BucketProperties#putsOnce}. */
   List<String> membersWithoutPutOnce();
 

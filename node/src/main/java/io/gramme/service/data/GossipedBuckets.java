@@ -105,6 +105,11 @@ public final class GossipedBuckets implements Buckets {
   }
 
   @Override
+  public List<String> membersWithoutFieldIndexes() {
+    return membersLacking(Feature.FIELD_INDEXES, false);
+  }
+
+  @Override
   public int members() {
     return view.ring().orElseThrow().version().members().size();
   }

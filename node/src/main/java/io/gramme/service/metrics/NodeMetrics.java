@@ -94,6 +94,7 @@ public final class NodeMetrics implements MetricSource {
     all.add(
         MetricSample.of(
             Metric.INDEX_PARTITIONS_INCOMPLETE, records.partitionsWithIncompleteIndexes()));
+    all.add(MetricSample.of(Metric.INDEX_FIELD_MISSES, records.declaredIndexes().misses()));
     all.addAll(background.transfers());
     all.addAll(ring());
     all.addAll(failingPartitions());

@@ -5,6 +5,7 @@ import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.buckets.FilledReplicas;
 import io.gramme.cluster.buckets.RaisedReplicas;
 import io.gramme.cluster.liveness.Peers;
+import io.gramme.core.index.Query;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
@@ -65,7 +66,7 @@ public final class CoordinatedQueries implements Queries {
 
   @Override
   public CompletionStage<Outcome> page(PageRequest request) {
-    Caller caller = new Caller(request.query().bucket(), new CompletableFuture<>());
+    Caller caller = new Caller(new CompletableFuture<>());
     if (request.turn() == Turn.FIRST) start(request, caller);
     else startWithSlice(request, caller);
     return caller.page;
@@ -90,7 +91,7 @@ public final class CoordinatedQueries implements Queries {
 
   private void start(PageRequest request, Caller caller) {
     if (caller.page.isCancelled()) return;
-    Optional<QueryPlan> plan = plan(caller.bucket);
+    Optional<QueryPlan> plan = plan(request.query());
     if (plan.isEmpty()) caller.refuse(new Refusal.NotReady(view.whyNotReady()));
     else if (room.tryAcquire()) run(request, plan.get(), caller);
     else caller.refuse(new Refusal.Overloaded("queries in progress"));
@@ -102,7 +103,7 @@ public final class CoordinatedQueries implements Queries {
         AskPattern.<QueryCoordinator.Command, Outcome>ask(
                 coordinator,
                 replyTo ->
-                    new CreatePage(number, request, plan, () -> plan(caller.bucket), replyTo),
+                    new CreatePage(number, request, plan, () -> plan(request.query()), replyTo),
                 request.timeout().plus(GRACE),
                 scheduler)
             .exceptionally(lost -> new Refused(new Refusal.TimedOut()))
@@ -115,7 +116,9 @@ public final class CoordinatedQueries implements Queries {
         });
   }
 
-  private Optional<QueryPlan> plan(Bucket bucket) {
+  private Optional<QueryPlan> plan(Query query) {
+    Bucket bucket = query.bucket();
+    Feature needed = query.declared().isEmpty() ? Feature.INDEXES : Feature.FIELD_INDEXES;
     Optional<Ring> ring = view.ring().filter(known -> view.membershipStatus().mayServe());
     Optional<BucketCatalog> catalog = view.catalog();
     Optional<BucketProperties> properties = catalog.flatMap(all -> all.of(bucket));
@@ -127,7 +130,7 @@ public final class CoordinatedQueries implements Queries {
             ring.get(),
             properties.get(),
             self,
-            node -> node.equals(self) ? Standing.REACHABLE : standing(node, peers),
+            node -> node.equals(self) ? Standing.REACHABLE : standing(node, peers, needed),
             catalog.get().mayHaveNewReplicas(bucket, view.nowMillis()),
             FilledReplicas.count(BucketCatalog.Scope.of(bucket), catalog.get(), raised),
             peers.byId().values().stream().noneMatch(CoordinatedQueries::scansEachPartition)));
@@ -139,21 +142,19 @@ public final class CoordinatedQueries implements Queries {
         && !peer.supports(Feature.SHARED_SCANS);
   }
 
-  private static Standing standing(NodeId node, Peers peers) {
+  private static Standing standing(NodeId node, Peers peers, Feature needed) {
     Peers.Peer peer = peers.byId().get(node);
     if (peer == null || !(peer.isReachable() || peer.isSuspected())) return Standing.UNREACHABLE;
-    if (!peer.supports(Feature.INDEXES)) return Standing.WITHOUT_INDEXES;
+    if (!peer.supports(needed)) return Standing.WITHOUT_INDEXES;
     return peer.isReachable() ? Standing.REACHABLE : Standing.SUSPECTED;
   }
 
   /** The recipient of a page. It can cancel the future, which counts as no failure. */
   private final class Caller {
 
-    private final Bucket bucket;
     private final CompletableFuture<Outcome> page;
 
-    Caller(Bucket bucket, CompletableFuture<Outcome> page) {
-      this.bucket = bucket;
+    Caller(CompletableFuture<Outcome> page) {
       this.page = page;
     }
 

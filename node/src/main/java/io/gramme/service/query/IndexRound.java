@@ -113,8 +113,7 @@ public final class IndexRound {
     if (outcome instanceof ReadOutcome.Refused refused)
       pausedBy = Optional.of(new Refused(refused.why()));
     else if (outcome instanceof ReadOutcome.Found found)
-      entries.onRead(
-          key, Set.copyOf(request.query().range().entriesOf(key, found.siblings(), nowMillis)));
+      entries.onRead(key, Set.copyOf(request.query().entriesOf(key, found.siblings(), nowMillis)));
     else entries.onRead(key, Set.of());
     return advance(nowMillis);
   }

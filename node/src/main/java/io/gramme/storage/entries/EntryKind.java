@@ -22,6 +22,7 @@ import io.gramme.storage.records.StoredKey;
  *   stop                partition, the letter before a kind, nothing or 0      nothing
  *   change              NODE 'C' id start counter                              millis name
  *   end of a log        NODE 'C' id 255, nothing or 0                          nothing
+ *   declared            NODE 'F' type bucket                                   fields unbuilt
  *   log head            NODE 'H' type bucket                                   id permit trimmed refill
  *   log label           NODE 'L' id                                            type bucket
  *   log starts          NODE 'S'                                               positions
@@ -63,6 +64,9 @@ public enum EntryKind {
   FORMER_TERM('x'),
   /** The start in which the terms of the partition became complete. */
   BUILT('z'),
+  /** The indexes on fields that the terms of a type or bucket follow. */
+  DECLARED('F'),
+
   /** An entry of a change log: the record of a key has changed. */
   CHANGE('C'),
   /** The current change log of a bucket. */

@@ -3,6 +3,7 @@ package io.gramme.storage.records;
 import io.gramme.core.model.Blob;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.entries.EntryKind;
+import io.gramme.storage.entries.KeyRange;
 import io.gramme.storage.files.StorageFailedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,11 +47,11 @@ final class IndexBuildSlice {
   /**
    * @param limit the maximum number of entries and records; 0 only finds out whether there are any
    */
-  IndexBuildSlice(PartitionEntries entries, int limit) {
+  IndexBuildSlice(PartitionEntries entries, NodeTerms terms, int limit) {
     this.entries = entries;
     this.writes = new IndexWrites(entries.writer());
     this.limit = limit;
-    this.check = new TermCheck(entries, this::correct);
+    this.check = new TermCheck(entries, terms, this::correct);
   }
 
   /**
@@ -75,13 +76,28 @@ final class IndexBuildSlice {
     return next;
   }
 
+  /**
+   * Runs a slice that only adds the missing entries of some records. Throws like {@link #run}.
+   *
+   * @return the key of the first record that is not checked; empty at the end of the range
+   */
+  Optional<Blob> addTerms(KeyRange records) {
+    scan(new Position(EntryKind.RECORD, records.from()), records.to().bytes(), this::checkRecord);
+    flush();
+    return next.map(Position::from);
+  }
+
   private void scan(Position position, BiConsumer<byte[], byte[]> visitor) {
+    scan(position, position.kind().endOf(entries.partition()), visitor);
+  }
+
+  private void scan(Position position, byte[] end, BiConsumer<byte[], byte[]> visitor) {
     EntryKind kind = position.kind();
     entries
         .writer()
         .scan(
             position.from().bytes(),
-            kind.endOf(entries.partition()),
+            end,
             (key, value) -> {
               if (isFull()) {
                 next = Optional.of(new Position(kind, Blob.wrap(key)));

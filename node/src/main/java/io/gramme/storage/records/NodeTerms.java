@@ -1,15 +1,22 @@
 package io.gramme.storage.records;
 
+import io.gramme.core.causality.Siblings;
 import io.gramme.core.codec.ByteReader;
+import io.gramme.core.index.IndexTerm;
+import io.gramme.core.index.RecordTerms;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.entries.ChecksummedValue;
+import io.gramme.storage.entries.EntryKind;
+import io.gramme.storage.entries.KeyRange;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
@@ -38,6 +45,8 @@ public final class NodeTerms {
   private final AtomicLong damages = new AtomicLong();
   private final TermPurge buildPurge;
   private final TermPurge scrubPurge;
+  private final IntFunction<Store> stores;
+  private final DeclaredIndexes declared;
 
   /**
    * @param stores returns the store of a partition
@@ -47,8 +56,24 @@ public final class NodeTerms {
     this.writer = writer;
     this.damage = damage;
     this.series = series;
-    buildPurge = new TermPurge(this, writer, stores, store -> !store.hasCompleteIndexes());
-    scrubPurge = new TermPurge(this, writer, stores, Store::hasCompleteIndexes);
+    this.stores = stores;
+    declared = new DeclaredIndexes(this);
+    KeyRange all =
+        new KeyRange(
+            Blob.wrap(EntryKind.TERM.firstOf(EntryKind.NODE)),
+            Blob.wrap(EntryKind.TERM.endOf(EntryKind.NODE)));
+    buildPurge = new TermPurge(this, all, it -> !store(it.partition()).hasCompleteIndexes());
+    scrubPurge =
+        new TermPurge(
+            this,
+            all,
+            it ->
+                store(it.partition()).hasCompleteIndexes()
+                    && !declared.isBuilding(it.key().bucket()));
+  }
+
+  public DeclaredIndexes declared() {
+    return declared;
   }
 
   /**
@@ -88,6 +113,19 @@ public final class NodeTerms {
   /** The number of failed batches and damaged entries. After each, any entry may be wrong. */
   long faults() {
     return writer.failures() + damages.get();
+  }
+
+  /** The terms that a record must have. The caller holds the lock of its store. */
+  SortedMap<IndexTerm, Long> of(Key key, Siblings siblings) {
+    return RecordTerms.of(key, siblings, declared.of(key.bucket()));
+  }
+
+  Store store(int partition) {
+    return stores.apply(partition);
+  }
+
+  GroupCommit writer() {
+    return writer;
   }
 
   IndexSeries series() {

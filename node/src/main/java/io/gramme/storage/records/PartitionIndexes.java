@@ -3,7 +3,7 @@ package io.gramme.storage.records;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.index.IndexTerm;
-import io.gramme.core.index.RecordTerms;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StoreDamagedException;
@@ -13,6 +13,7 @@ import io.gramme.storage.records.IndexBuildSlice.Position;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The secondary indexes of one partition: their entries, their mark and their build.
@@ -65,6 +66,15 @@ final class PartitionIndexes {
     return state() == IndexState.COMPLETE;
   }
 
+  /** Whether the entries of a bucket match its records, with those of declared indexes. */
+  boolean areComplete(Bucket bucket) {
+    return areComplete() && !terms.declared().isBuilding(bucket);
+  }
+
+  TermCheck check(Consumer<EntryChange> corrections) {
+    return new TermCheck(entries, terms, corrections);
+  }
+
   private boolean hasValidMark() {
     try {
       return series.contains(entries.longAt(markKey()));
@@ -97,8 +107,9 @@ final class PartitionIndexes {
   boolean isUndone(Key key, LocalRecord before) {
     if (faultsAtLastSlice == terms.faults()) return false;
     try {
-      return !RecordTerms.of(entries.record(key).siblings())
-          .equals(RecordTerms.of(before.siblings()));
+      return !terms
+          .of(key, entries.record(key).siblings())
+          .equals(terms.of(key, before.siblings()));
     } catch (StoreDamagedException damaged) {
       return true;
     }
@@ -120,7 +131,7 @@ final class PartitionIndexes {
     faultsAtLastSlice = known.faults();
     if (awaitsPurge()) return false;
     Optional<Position> next =
-        new IndexBuildSlice(entries, limit).run(position, mark(series.start()));
+        new IndexBuildSlice(entries, terms, limit).run(position, mark(series.start()));
     if (next.isPresent()) {
       position = next.get();
       return false;
@@ -136,7 +147,7 @@ final class PartitionIndexes {
   Purged purge(Key key, List<IndexTerm> stored) {
     Optional<Siblings> siblings = entries.readable(key).map(LocalRecord::siblings);
     if (siblings.isEmpty()) return new Purged(0, 0);
-    Set<IndexTerm> correct = RecordTerms.of(siblings.get()).keySet();
+    Set<IndexTerm> correct = terms.of(key, siblings.get()).keySet();
     List<EntryChange> deletes =
         stored.stream()
             .filter(term -> !correct.contains(term))

@@ -16,20 +16,16 @@ import java.util.Optional;
 /**
  * The changes that replace one record of a key by another. They are written in one batch.
  *
- * @param changes the record, its index entry, its entries by time and its terms, as far as they
- *     differ
+ * @param changes the record, its index entry and its entries by time, as far as they differ
  * @param leafChanges the changed leaves of the hash trees
  * @param timeEntries the entries by time that the new record has
  * @param tombstones the change in the number of records that contain only tombstones: 1, 0 or -1
- * @param lacksTerms whether the terms are {@linkplain TermUpdate#isTooLarge too large} for the
- *     batch
  */
 record RecordUpdate(
     List<EntryChange> changes,
     List<LeafChange> leafChanges,
     List<TimeIndexKey> timeEntries,
-    int tombstones,
-    boolean lacksTerms) {
+    int tombstones) {
 
   /** An overwrite that frees less takes about as much for its own entries. */
   private static final int MIN_FREED_BYTES = 512;
@@ -80,9 +76,7 @@ record RecordUpdate(
     expiry.ifPresent(timeEntries::add);
     tombstone.ifPresent(timeEntries::add);
     int tombstones = (tombstone.isPresent() ? 1 : 0) - (oldTombstone.isPresent() ? 1 : 0);
-    TermUpdate terms = TermUpdate.of(partition, key, before.siblings(), after.siblings());
-    changes.addAll(terms.changes());
-    return new RecordUpdate(changes, leafChanges, timeEntries, tombstones, terms.isTooLarge());
+    return new RecordUpdate(changes, leafChanges, timeEntries, tombstones);
   }
 
   /**

@@ -55,7 +55,7 @@ final class ScrubPass {
     this.trees = trees;
     this.indexes = indexes;
     this.damage = damage;
-    this.terms = new TermCheck(entries, this::repair);
+    this.terms = indexes.check(this::repair);
   }
 
   /**
@@ -182,7 +182,7 @@ final class ScrubPass {
     if (found != digest.digest()) repairIndex(at, found, digest.digest());
     repairMissing(TimeIndexKey.ofTombstone(entries.partition(), name, record));
     repairMissing(TimeIndexKey.ofExpiry(entries.partition(), name, record));
-    if (indexes.areComplete()) terms.checkRecord(name, record);
+    if (indexes.areComplete(name.bucket())) terms.checkRecord(name, record);
   }
 
   private void repairMissing(Optional<TimeIndexKey> required) {

@@ -18,6 +18,7 @@ import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StorageClosedException;
 import io.gramme.storage.engine.StoreDamagedException;
 import io.gramme.storage.entries.EntryKind;
+import io.gramme.storage.entries.KeyRange;
 import io.gramme.storage.files.StorageFailedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,8 +145,11 @@ public final class Store {
     }
     RecordUpdate update = RecordUpdate.of(partition, key, before, after);
     List<EntryChange> changes = new ArrayList<>(update.changes());
+    TermUpdate ofTerms =
+        TermUpdate.of(partition, key, before.siblings(), after.siblings(), terms.declared());
+    changes.addAll(ofTerms.changes());
     if (areTreesValid) changes.addAll(trees.changes(update.leafChanges()));
-    if (update.lacksTerms() || isUndone) changes.add(indexes.revoke());
+    if (ofTerms.isTooLarge() || isUndone) changes.add(indexes.revoke());
     BooleanSupplier submit =
         () ->
             RecordUpdate.isShrinking(before, after)
@@ -368,6 +372,16 @@ public final class Store {
 
   private synchronized boolean awaitsPurge() {
     return indexes.awaitsPurge();
+  }
+
+  /** See {@link IndexBuildSlice#addTerms}. Any thread can call it. */
+  synchronized Optional<Blob> addTerms(KeyRange records, int limit) {
+    return reading(() -> new IndexBuildSlice(entries, terms, limit).addTerms(records));
+  }
+
+  /** Returns when the writer has the write that is in progress. */
+  synchronized void awaitWrite() {
+    // Each write holds this lock.
   }
 
   /** See {@link PartitionIndexes#purge}. Any thread can call it. */

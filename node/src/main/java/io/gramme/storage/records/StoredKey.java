@@ -69,11 +69,9 @@ public record StoredKey(int partition, Key key) {
 
   /** The lower bound of the records of a bucket type, inclusive. */
   static byte[] firstOf(int partition, String type) {
-    return EntryKind.RECORD
-        .begin(partition)
-        .writeRaw(type.getBytes(StandardCharsets.US_ASCII))
-        .writeByte(ZERO)
-        .toByteArray();
+    ByteWriter out = EntryKind.RECORD.begin(partition);
+    writeType(out, type);
+    return out.toByteArray();
   }
 
   /**
@@ -124,8 +122,12 @@ public record StoredKey(int partition, Key key) {
   }
 
   static void writeBucket(ByteWriter out, Bucket bucket) {
-    out.writeRaw(bucket.type().getBytes(StandardCharsets.US_ASCII)).writeByte(ZERO);
+    writeType(out, bucket.type());
     writeName(out, bucket.name());
+  }
+
+  static void writeType(ByteWriter out, String type) {
+    out.writeRaw(type.getBytes(StandardCharsets.US_ASCII)).writeByte(ZERO);
   }
 
   /**

@@ -20,11 +20,13 @@ final class TermCheck {
   private static final long MAX_WORK_BYTES = 4 << 20;
 
   private final PartitionEntries entries;
+  private final NodeTerms node;
   private final Consumer<EntryChange> corrections;
   private long workBytes;
 
-  TermCheck(PartitionEntries entries, Consumer<EntryChange> corrections) {
+  TermCheck(PartitionEntries entries, NodeTerms node, Consumer<EntryChange> corrections) {
     this.entries = entries;
+    this.node = node;
     this.corrections = corrections;
   }
 
@@ -35,7 +37,7 @@ final class TermCheck {
 
   /** Adds the missing entries of a record, and corrects their values. */
   void checkRecord(Key key, LocalRecord record) {
-    SortedMap<IndexTerm, Long> terms = RecordTerms.of(record.siblings());
+    SortedMap<IndexTerm, Long> terms = node.of(key, record.siblings());
     if (!terms.isEmpty()) workBytes += record.siblings().memoryBytes();
     terms.forEach(
         (term, expiresMillis) -> {

@@ -4,13 +4,12 @@ import io.gramme.core.index.IndexTerm;
 import io.gramme.storage.commit.GroupCommit;
 import io.gramme.storage.engine.EntryChange;
 import io.gramme.storage.engine.StoreDamagedException;
-import io.gramme.storage.entries.EntryKind;
+import io.gramme.storage.entries.KeyRange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
@@ -42,8 +41,8 @@ final class TermPurge {
 
   private final NodeTerms terms;
   private final GroupCommit writer;
-  private final IntFunction<Store> stores;
-  private final Predicate<Store> isSelected;
+  private final KeyRange range;
+  private final Predicate<TermKey> isSelected;
 
   /** The entries of one scan that are not checked yet. Those of a record share its read. */
   private final Map<StoredKey, List<IndexTerm>> unchecked = new LinkedHashMap<>();
@@ -55,13 +54,12 @@ final class TermPurge {
   private Optional<byte[]> next = Optional.empty();
 
   /**
-   * @param isSelected whether the entries of a store are checked
+   * @param isSelected whether an entry of the range is checked
    */
-  TermPurge(
-      NodeTerms terms, GroupCommit writer, IntFunction<Store> stores, Predicate<Store> isSelected) {
+  TermPurge(NodeTerms terms, KeyRange range, Predicate<TermKey> isSelected) {
     this.terms = terms;
-    this.writer = writer;
-    this.stores = stores;
+    this.writer = terms.writer();
+    this.range = range;
     this.isSelected = isSelected;
   }
 
@@ -93,7 +91,7 @@ final class TermPurge {
       var record = records.next();
       StoredKey at = record.getKey();
       PartitionIndexes.Purged purged =
-          stores.apply(at.partition()).purge(at.key(), record.getValue());
+          terms.store(at.partition()).purge(at.key(), record.getValue());
       checked += record.getValue().size();
       deleted += purged.entries();
       bytes += purged.recordBytes();
@@ -107,7 +105,7 @@ final class TermPurge {
   private void begin() {
     begun = new Pass(nextPass(), terms.faults());
     unchecked.clear();
-    next = Optional.of(EntryKind.TERM.firstOf(EntryKind.NODE));
+    next = Optional.of(range.from().bytes());
   }
 
   /** Reads the next entries. It asks no store while it holds an iterator of the engine. */
@@ -124,15 +122,15 @@ final class TermPurge {
     }
 
     void run(byte[] from) {
-      writer.scan(from, EntryKind.TERM.endOf(EntryKind.NODE), this::visit);
+      writer.scan(from, range.to().bytes(), this::visit);
       if (!damaged.isEmpty()) {
         terms.onDamage(
             new StoreDamagedException(damaged.size() + " entries have a wrong checksum"));
         new IndexWrites(writer).submitShrinking(damaged);
       }
       for (byte[] key : keys) {
-        if (!isSelected.test(stores.apply(TermKey.partitionOf(key)))) continue;
         TermKey at = TermKey.fromBytes(key);
+        if (!isSelected.test(at)) continue;
         unchecked
             .computeIfAbsent(new StoredKey(at.partition(), at.key()), first -> new ArrayList<>())
             .add(at.term());

@@ -1,6 +1,7 @@
 package io.gramme.storage.records;
 
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.IndexTerm;
 import io.gramme.core.index.RecordTerms;
 import io.gramme.core.model.Key;
@@ -27,9 +28,11 @@ record TermUpdate(List<EntryChange> changes, boolean isTooLarge) {
   private static final TermUpdate NONE = new TermUpdate(List.of(), false);
   private static final TermUpdate TOO_LARGE = new TermUpdate(List.of(), true);
 
-  static TermUpdate of(int partition, Key key, Siblings before, Siblings after) {
-    SortedMap<IndexTerm, Long> from = RecordTerms.of(before);
-    SortedMap<IndexTerm, Long> to = RecordTerms.of(after);
+  static TermUpdate of(
+      int partition, Key key, Siblings before, Siblings after, DeclaredIndexes declared) {
+    FieldIndexes fields = declared.of(key.bucket());
+    SortedMap<IndexTerm, Long> from = RecordTerms.of(key, before, fields);
+    SortedMap<IndexTerm, Long> to = RecordTerms.of(key, after, fields, declared::onMiss);
     if (from.isEmpty() && to.isEmpty()) return NONE;
     List<EntryChange> changes = new ArrayList<>();
     long bytes = 0;

@@ -21,6 +21,7 @@ import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.core.model.Value.Attribute;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RecordTermsTest {
@@ -66,7 +67,7 @@ class RecordTermsTest {
             .merge(sibling(2, tagged("t_bin", "b, d").expiring(new Expiry.At(10))))
             .merge(sibling(3, tagged("t_bin", "c")))
             .merge(sibling(4, new Tombstone()));
-    assertThat(RecordTerms.of(siblings))
+    assertThat(termsOf(siblings))
         .containsExactly(
             entry(term("t_bin", "a"), 20L),
             entry(term("t_bin", "b"), 20L),
@@ -77,7 +78,7 @@ class RecordTermsTest {
   @Test
   void hasNoTermsOfValueBesideState() {
     DataTypeState state = new DataTypeState(DataType.COUNTER, true, Blob.EMPTY);
-    assertThat(RecordTerms.of(sibling(1, tagged("t_bin", "a")).merge(sibling(2, state)))).isEmpty();
+    assertThat(termsOf(sibling(1, tagged("t_bin", "a")).merge(sibling(2, state)))).isEmpty();
   }
 
   @Test
@@ -89,7 +90,7 @@ class RecordTermsTest {
         write(first, 1, WriteIdentity.first(HybridTime.ofMillis(2_000), 2), "new");
     Siblings stored = replaced.siblings().merge(twin.siblings());
     assertThat(stored.size()).isEqualTo(2);
-    assertThat(RecordTerms.of(stored)).containsOnlyKeys(term("t_bin", "new"));
+    assertThat(termsOf(stored)).containsOnlyKeys(term("t_bin", "new"));
   }
 
   @Test
@@ -116,5 +117,9 @@ class RecordTermsTest {
   private static IndexTerm term(String name, String text) {
     IndexName index = IndexName.of(name);
     return new IndexTerm(index, index.term(Blob.utf8(text)).orElseThrow());
+  }
+
+  private static Map<IndexTerm, Long> termsOf(Siblings siblings) {
+    return RecordTerms.of(Key.of("b", "k"), siblings, FieldIndexes.NONE);
   }
 }

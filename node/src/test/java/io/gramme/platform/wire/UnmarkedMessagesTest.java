@@ -39,7 +39,7 @@ class UnmarkedMessagesTest {
       HintBuffers: Asked DamageFound PeersChanged PendingRepairFound RingChanged TargetChanged
       HintBuffers: TargetCounted TickDue
       HintProtocol: CreateHintedVersion RequireRepair
-      MaintenanceProtocol: BuildIndexes Expire FindTombstones ScrubEntries
+      MaintenanceProtocol: BuildFields BuildIndexes Expire FindTombstones ScrubEntries
       QueryCoordinator: CancelPage CreatePage
       QueryProtocol: FindKeys
       RingGossip: Broadcast PeersAnswered PeersChanged RingHostsFound RingStateChanged

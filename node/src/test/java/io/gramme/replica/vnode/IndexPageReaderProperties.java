@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.codec.PercentCode;
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.index.IndexPage;
 import io.gramme.core.index.IndexScan;
@@ -142,7 +143,8 @@ class IndexPageReaderProperties {
   private static List<TermEntry> filtered(Map<Key, Siblings> records, IndexScan scan) {
     return records.keySet().stream()
         .filter(key -> key.bucket().equals(scan.bucket()))
-        .flatMap(key -> scan.range().entriesOf(key.name(), records.get(key), NOW).stream())
+        .flatMap(
+            key -> scan.range().entriesOf(key, records.get(key), FieldIndexes.NONE, NOW).stream())
         .filter(entry -> entry.compareTo(scan.after()) > 0)
         .filter(entry -> scan.filter().test(scan.range().subject(entry)))
         .sorted()

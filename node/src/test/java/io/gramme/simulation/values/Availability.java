@@ -1,5 +1,6 @@
 package io.gramme.simulation.values;
 
+import io.gramme.core.index.Declarations;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
 import io.gramme.request.coordination.Refusal;
@@ -31,6 +32,7 @@ final class Availability {
   private final Cluster cluster;
   private final World world;
   private final Disturbances disturbances;
+  private long lastDeclarationMillis = -1;
 
   Availability(Cluster cluster) {
     this.cluster = cluster;
@@ -114,7 +116,7 @@ final class Availability {
 
   /** Whether a query that arrives now must succeed if no fault follows: every replica counts. */
   boolean mustQuery(Item item) {
-    if (!respondsPromptly()) return false;
+    if (!respondsPromptly() || !hasBuiltDeclarations()) return false;
     Ring ring = world.members.latestRing();
     for (int partition = 0; partition < ring.partitions(); partition++) {
       for (List<NodeId> group : ring.groups(partition, item.settings().replicas()))
@@ -122,6 +124,22 @@ final class Availability {
           if (!answersQueries(machine, partition)) return false;
     }
     return true;
+  }
+
+  void onDeclaration() {
+    lastDeclarationMillis = world.now();
+  }
+
+  /** Whether all nodes have built the latest declarations. */
+  boolean hasBuiltDeclarations() {
+    Declarations latest = world.members.latestCatalog().declarations();
+    return world.members.inService().stream()
+        .allMatch(
+            it ->
+                it.catalog().declarations().equals(latest)
+                    && it.process()
+                        .filter(process -> process.replica.declared.nextPartition().isEmpty())
+                        .isPresent());
   }
 
   private static boolean answersQueries(Machine machine, int partition) {
@@ -132,7 +150,7 @@ final class Availability {
 
   /** A query has failed. The parameters are those of {@link #onRefused}. */
   void onQueryRefused(Item item, boolean wasRequired, long sinceMillis, String why) {
-    if (wasRequired && isUnharmedSince(sinceMillis))
+    if (wasRequired && isUnharmedSince(sinceMillis) && lastDeclarationMillis < sinceMillis)
       throw new ViolationException(
           item.key(), "I9: a query fails although all replicas respond: " + why);
   }

@@ -1,5 +1,6 @@
 package io.gramme.simulation.values;
 
+import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Events;
 import io.gramme.core.causality.Siblings;
@@ -88,7 +89,9 @@ final class Client {
     if (random.chance(400)) lastItem = random.any(cluster.scenario.items());
     Item item = lastItem;
     int chance = random.below(100);
-    if (chance < cluster.scenario.queryPercent() && item.type().isEmpty()) query(item);
+    if (cluster.scenario.hasRecords() && item.type().isEmpty() && random.chance(40)) declare(item);
+    else if (cluster.scenario.hasRecords() && random.chance(60)) batch(item);
+    else if (chance < cluster.scenario.queryPercent() && item.type().isEmpty()) query(item);
     else if (chance < 40 && cluster.scenario.hasTokens() && random.chance(700))
       readWithToken(item, MAX_TRIES);
     else if (chance < 40) read(item, MAX_TRIES);
@@ -104,7 +107,9 @@ final class Client {
   /** A value, or a text of a register, that no other request has. */
   private Content value(Item item) {
     String text = "client " + number + ", write " + workload.nextTag();
-    if (item.type().isEmpty()) return Content.of(tagged(Value.text(text)));
+    if (item.type().isEmpty())
+      return Content.of(
+          tagged(cluster.scenario.hasRecords() ? Tags.record(text, random) : Value.text(text)));
     return update(
         item.type().get(),
         item.type().get() == DataType.SET
@@ -190,7 +195,7 @@ final class Client {
         () -> {
           if (current == attempt) next();
         };
-    machine.deliver(process -> new ClientQuery(this, item, onEnd).begin(process));
+    machine.deliver(process -> new ClientQuery(this, item, machine, onEnd).begin(process));
   }
 
   private void check(Item item, ReadOutcome outcome, Events earlier, ReplicaHealth health) {
@@ -217,7 +222,54 @@ final class Client {
   }
 
   private void write(Item item, Supplier<Content> contents, Known with) {
-    new ClientWrite(this, item, contents, with).begin();
+    new ClientWrite(this, item, contents, with, this::next).begin(this::anyMachine);
+  }
+
+  private void declare(Item item) {
+    Machine machine = anyMachine();
+    if (machine.isAwake()) {
+      availability.onDeclaration();
+      cluster.world.operator.set(
+          machine, item.key().bucket(), BucketProperties.INDEXES, Tags.anyDeclaration(random));
+    }
+    next();
+  }
+
+  /**
+   * Reads or writes all keys of a bucket. A write that fails continues alone, as in the Java
+   * client.
+   */
+  private void batch(Item any) {
+    Machine machine = anyMachine();
+    ClientBatch batch = new ClientBatch(cluster, any.key().bucket());
+    if (random.chance(500)) {
+      batch.run(
+          (item, onEnd) ->
+              new ClientWrite(this, item, () -> value(item), knownOf(item), onEnd)
+                  .begin(() -> machine),
+          this::next);
+      return;
+    }
+    long current = startTimeout(this::next);
+    machine.deliver(
+        process ->
+            batch.run(
+                (item, onEnd) -> {
+                  Events earlier = cluster.oracle.of(item).inQuorum();
+                  ReplicaHealth health = cluster.healthOf(item);
+                  new KeyValue(process)
+                      .get(
+                          item.key(),
+                          cluster.reading(item, machine),
+                          outcome -> {
+                            if (current == attempt && !(outcome instanceof ReadOutcome.Refused))
+                              check(item, outcome, earlier, health);
+                            onEnd.run();
+                          });
+                },
+                () -> {
+                  if (current == attempt) next();
+                }));
   }
 
   Cluster cluster() {

@@ -4,6 +4,7 @@ import io.gramme.core.index.Query;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.service.query.Queries;
+import io.gramme.simulation.Machine;
 import io.gramme.simulation.NodeProcess;
 import io.gramme.simulation.PagedQuery;
 import io.gramme.simulation.PlantedFault;
@@ -30,7 +31,7 @@ final class ClientQuery implements PagedQuery.Listener {
   private final boolean hasSlowScans;
   private final boolean isRequired;
 
-  ClientQuery(Client client, Item item, Runnable onEnd) {
+  ClientQuery(Client client, Item item, Machine at, Runnable onEnd) {
     this.client = client;
     this.cluster = client.cluster();
     this.world = cluster.world;
@@ -39,7 +40,11 @@ final class ClientQuery implements PagedQuery.Listener {
     for (Item each : cluster.scenario.items())
       if (each.key().bucket().equals(item.key().bucket()))
         keys.put(each, cluster.oracle.promise(each).now());
-    question = world.random.chance(200) ? Question.ALL_KEYS : Question.anyRange(world.random);
+    question =
+        world.random.chance(200)
+            ? Question.ALL_KEYS
+            : Question.anyRange(
+                world.random, at.catalog().of(item.key().bucket()).orElseThrow().indexes());
     beginMillis = world.now();
     hasSlowScans = !world.members.latestRing().isSettled() && world.random.chance(150);
     isRequired = !hasSlowScans && cluster.availability.mustQuery(item);
@@ -50,7 +55,7 @@ final class ClientQuery implements PagedQuery.Listener {
     int replicas = world.has(PlantedFault.QUERY_ASKS_ONE_REPLICA) ? 1 : item.settings().read();
     var request =
         new PagedQuery.Request(
-            new Query(item.key().bucket(), question.range()),
+            new Query(item.key().bucket(), question.range()).declaring(question.declared()),
             world.random.any(PAGE_ENTRIES),
             Quorum.of(replicas),
             Client.TIMEOUT);
@@ -83,6 +88,7 @@ final class ClientQuery implements PagedQuery.Listener {
       client.note(each, "finds the terms", terms);
       int promised = cluster.oracle.promise(each).check(key.getValue(), question, terms);
       cluster.count(each, promised, ValueEvent.PROMISED_RESULTS, ValueEvent.RESULTS_DURING_MOVES);
+      if (!question.declared().isEmpty()) world.count(ValueEvent.RESULTS_OF_FIELDS, promised);
       explained += terms.size();
     }
     if (explained < results.size()) throw broken("returns a key of another bucket");

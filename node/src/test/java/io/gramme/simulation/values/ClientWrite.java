@@ -24,6 +24,7 @@ final class ClientWrite {
   private final Item item;
   private final Supplier<Content> contents;
   private final Client.Known known;
+  private final Runnable onEnd;
   private final RequestHistory requests;
   private final Optional<ClientClock> clock;
   private Content content;
@@ -46,7 +47,9 @@ final class ClientWrite {
       long sentMillis,
       boolean isRequired) {}
 
-  ClientWrite(Client client, Item item, Supplier<Content> contents, Client.Known known) {
+  ClientWrite(
+      Client client, Item item, Supplier<Content> contents, Client.Known known, Runnable onEnd) {
+    this.onEnd = onEnd;
     this.client = client;
     this.cluster = client.cluster();
     this.item = item;
@@ -57,9 +60,9 @@ final class ClientWrite {
     this.content = contents.get();
   }
 
-  void begin() {
+  void begin(Supplier<Machine> first) {
     clock.ifPresent(it -> record(content, it, it.millis()));
-    attempt();
+    attempt(first);
   }
 
   private void record(Content sent, Object origin, long clockMillis) {
@@ -68,11 +71,11 @@ final class ClientWrite {
     client.note(item, "begins", request, "having seen", known.seen(), sent);
   }
 
-  private void attempt() {
+  private void attempt(Supplier<Machine> at) {
     if (isIdentityFinal) identity = identity.repeated();
     else if (clock.isPresent())
       identity = WriteIdentity.first(clock.get().next(), cluster.world.random.bits()).relayed();
-    Machine machine = client.anyMachine();
+    Machine machine = at.get();
     if (machine.process().isPresent()) send(machine);
     else retry();
   }
@@ -159,7 +162,8 @@ final class ClientWrite {
     }
     if (clock.isEmpty()) content = contents.get();
     else isIdentityFinal |= cluster.world.random.chance(500);
-    cluster.world.timeline.after(cluster.world.random.between(1, 50), this::attempt);
+    cluster.world.timeline.after(
+        cluster.world.random.between(1, 50), () -> attempt(client::anyMachine));
   }
 
   /**
@@ -170,7 +174,7 @@ final class ClientWrite {
     boolean hasOwnTime =
         !identity.isRepeat() || identity.time().compareTo(known.context().seen().latestTime()) > 0;
     clock.ifPresent(it -> answered(content, hasOwnTime ? it : this));
-    client.next();
+    onEnd.run();
   }
 
   private void answered(Content sent, Object origin) {

@@ -26,6 +26,7 @@ import io.gramme.simulation.Observer;
 import io.gramme.simulation.PlantedFault;
 import io.gramme.simulation.Replica;
 import io.gramme.simulation.World;
+import io.gramme.storage.records.FieldEntries;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,12 +51,23 @@ final class FaultyReplicas implements Observer {
 
   @Override
   public void serve(NodeProcess at, Command command, Consumer<Command> vnode) {
-    if (command instanceof Merge it) merge(at, it, vnode);
+    if (world.has(PlantedFault.WRITE_MISSES_DECLARATION)) missDeclaration(at, command, vnode);
+    else if (command instanceof Merge it) merge(at, it, vnode);
     else if (command instanceof CreateVersion it) create(at, it, vnode);
     else if (command instanceof FindKeys it) search(at, it, vnode);
     else if (command instanceof SyncMatching it && world.has(PlantedFault.REAP_UNCONFIRMED))
       it.replyTo().tell(new MatchingSynced(it.request(), at.id(), it.entries()));
     else vnode.accept(command);
+  }
+
+  /** Deletes the entries of fields after a write, while the node builds an index. */
+  private static void missDeclaration(NodeProcess at, Command command, Consumer<Command> vnode) {
+    vnode.accept(command);
+    if (at.replica.declared.nextPartition().isEmpty()) return;
+    if (command instanceof Merge it)
+      FieldEntries.delete(at.replica.store(it.partition()), it.partition(), it.key());
+    if (command instanceof CreateVersion it)
+      FieldEntries.delete(at.replica.store(it.partition()), it.partition(), it.key());
   }
 
   private void merge(NodeProcess at, Merge merge, Consumer<Command> vnode) {

@@ -1,5 +1,6 @@
 package io.gramme.simulation.values;
 
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Value;
@@ -11,10 +12,11 @@ import java.util.stream.Stream;
  * What a query asks: the terms of {@link Tags} between two ends, or all keys.
  *
  * @param isOfKeys whether it asks {@code $bucket}, in which the checks give each value the term 0
+ * @param declared the declaration that the coordinator knows
  */
-record Question(boolean isOfKeys, int from, int to) {
+record Question(boolean isOfKeys, int from, int to, FieldIndexes declared) {
 
-  static final Question ALL_KEYS = new Question(true, 0, 0);
+  static final Question ALL_KEYS = new Question(true, 0, 0, FieldIndexes.NONE);
 
   /** So few terms that siblings and keys share some. */
   private static final int MAX_TERM = 20;
@@ -28,10 +30,10 @@ record Question(boolean isOfKeys, int from, int to) {
         .toList();
   }
 
-  static Question anyRange(RandomSource random) {
-    if (random.chance(600)) return new Question(false, -MAX_TERM, MAX_TERM);
+  static Question anyRange(RandomSource random, FieldIndexes declared) {
+    if (random.chance(600)) return new Question(false, -MAX_TERM, MAX_TERM, declared);
     int from = anyTerm(random);
-    return new Question(false, from, random.between(from, MAX_TERM));
+    return new Question(false, from, random.between(from, MAX_TERM), declared);
   }
 
   private static int anyTerm(RandomSource random) {
@@ -45,7 +47,7 @@ record Question(boolean isOfKeys, int from, int to) {
   /** The terms that a value adds to the results. */
   List<Integer> termsOf(Value value) {
     if (isOfKeys) return List.of(0);
-    return Tags.of(value).stream().filter(term -> from <= term && term <= to).toList();
+    return Tags.of(value, declared).stream().filter(term -> from <= term && term <= to).toList();
   }
 
   int termOf(TermEntry result) {
@@ -54,6 +56,12 @@ record Question(boolean isOfKeys, int from, int to) {
 
   @Override
   public String toString() {
-    return isOfKeys ? "all keys" : "the terms from " + from + " to " + to;
+    return isOfKeys
+        ? "all keys"
+        : "the terms from "
+            + from
+            + " to "
+            + to
+            + (declared.isEmpty() ? "" : " of " + declared.fields().values());
   }
 }

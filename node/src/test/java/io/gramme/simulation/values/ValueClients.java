@@ -115,6 +115,11 @@ public final class ValueClients implements Clients {
         () -> clients.stream().allMatch(Client::hasEnded));
     world.runUntil(MAX_REPAIR_MILLIS, cluster.oracle::isConverged);
     cluster.oracle.checkEnd();
+    if (scenario.hasRecords())
+      world.await(
+          MAX_REPAIR_MILLIS,
+          "I9: a declared index is never built",
+          cluster.availability::hasBuiltDeclarations);
     if (scenario.hasTokens()) readWithAllTokens();
   }
 

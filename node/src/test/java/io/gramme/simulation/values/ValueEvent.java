@@ -16,6 +16,8 @@ public enum ValueEvent {
   CHECKED_REAPS,
   /** Results that queries had to return, by I9. */
   PROMISED_RESULTS,
+  RESULTS_OF_FIELDS,
+  BATCHED_KEYS,
   /** Reads of queries whose replicas differed. */
   DISPUTED_ENTRIES,
   /** Reads whose token required something, by I10. */

@@ -70,6 +70,8 @@ public record ValueFault(String pattern, List<Fault> faults) {
         Fault.STOP,
         Fault.KILL);
     add(PlantedFault.WRITE_KEEPS_FORMER_ENTRIES, "I9: a query returns .* has removed");
+    add(PlantedFault.UNBUILT_INDEX_ANSWERS, "I9: a query misses .*", Fault.DELAY_GOSSIP);
+    add(PlantedFault.WRITE_MISSES_DECLARATION, "I9: a query misses .*", Fault.STALL);
     add(PlantedFault.READ_IGNORES_TOKEN, "I10: a read misses .*");
     add(
         PlantedFault.TOKEN_OMITS_EARLIER_WRITES,

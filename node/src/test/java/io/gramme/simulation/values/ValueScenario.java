@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param queryPercent share of the queries; 0 if {@code n_val} changes. Values then have no entries
  * @param deletePercent share of the deletes among the writes
  * @param hasTokens whether clients keep tokens, and read with them
+ * @param hasRecords whether clients send batches, and declare indexes on the fields of values
  */
 public record ValueScenario(
     List<Item> items,
@@ -34,7 +35,8 @@ public record ValueScenario(
     boolean changesReplicas,
     int queryPercent,
     int deletePercent,
-    boolean hasTokens) {
+    boolean hasTokens,
+    boolean hasRecords) {
 
   /**
    * The pauses of the clients, which are long enough for tombstones to be reaped.
@@ -81,13 +83,20 @@ public record ValueScenario(
         changesReplicas,
         hasQueries ? queryPercent : 0,
         fault == PlantedFault.CHECK_DELETED_SIBLINGS_SEPARATELY ? 70 : 25,
-        hasTokens);
+        hasTokens,
+        hasQueries && (isOpen ? scenario.seed % 3 > 0 : isOfDeclarations(fault)));
+  }
+
+  private static boolean isOfDeclarations(PlantedFault fault) {
+    return fault == PlantedFault.UNBUILT_INDEX_ANSWERS
+        || fault == PlantedFault.WRITE_MISSES_DECLARATION;
   }
 
   private static void adapt(Scenario scenario) {
     PlantedFault fault = scenario.planted;
     List<Fault> revealing = ValueFault.of(fault).faults();
     if (!revealing.isEmpty()) scenario.faults(revealing);
+    if (isOfDeclarations(fault)) scenario.maxSliceMillis = 1_000;
     if (fault == PlantedFault.REAP_WITH_HINTS_OUTSTANDING) scenario.isBusy = true;
     // A leaving node that still takes part would send the missed writes in its cleanup.
     if (fault == PlantedFault.NO_COMPARISON) scenario.partitions = 1;
@@ -182,6 +191,7 @@ public record ValueScenario(
         + " clients"
         + (changesReplicas ? ", n_val changes" : "")
         + (hasQueries() ? ", queries" : "")
+        + (hasRecords ? ", batches, declared indexes" : "")
         + (hasTokens ? ", tokens" : "");
   }
 }

@@ -3,6 +3,7 @@ package io.gramme.storage.records;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.RecordTerms;
 import io.gramme.core.merkle.EntryDigest;
 import io.gramme.core.merkle.HashTree;
@@ -56,14 +57,14 @@ public final class Audit {
         .store(partition)
         .forEach(
             (key, record) -> {
-              audit.add(key, record);
+              audit.add(key, record, directory.declaredIndexes().of(key.bucket()));
               return true;
             });
     audit.trees.forEach(audit::addLeaves);
     return audit;
   }
 
-  private void add(Key key, LocalRecord record) {
+  private void add(Key key, LocalRecord record, FieldIndexes declared) {
     assertThat(record.siblings().isEmpty()).isFalse();
     EntryDigest digest = EntryDigest.of(key, record.siblings());
     int replicas = record.policy().replicas();
@@ -79,7 +80,7 @@ public final class Audit {
         new IndexKey(partition, replicas, digest.keyHash(), key).toBytes(),
         longOf(digest.digest()));
     addTimeIndex(key, record);
-    RecordTerms.of(record.siblings())
+    RecordTerms.of(key, record.siblings(), declared)
         .forEach(
             (term, expiry) -> put(new TermKey(partition, key, term).toBytes(), longOf(expiry)));
   }

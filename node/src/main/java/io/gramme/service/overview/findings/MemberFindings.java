@@ -86,9 +86,9 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
         member.sinceMillis(),
         member.id() + " is unreachable.",
         effectOfLoss() + " If " + member.id() + " still runs, its own clients can fail." + waiting,
-        "If it is lost for good, use the command "
+        "Start it, or resume or reconnect it. Only if it is lost for good, use the command "
             + (member.isLeaving() ? "" : "replace or ")
-            + "force-remove. If it is paused or cut off, resume or reconnect it. If it has stopped, start it on "
+            + "force-remove. To start it on "
             + member.host()
             + ":",
         member.installation().start());

@@ -76,8 +76,7 @@ class FindingsTest {
         "Clients are not affected: the other replicas have a quorum for every key."
             + " If cat still runs, its own clients can fail."
             + " 1,579 hints are waiting: cat receives these writes when it is back.",
-        "If it is lost for good, use the command replace or force-remove. If it is paused or cut"
-            + " off, resume or reconnect it. If it has stopped, start it on cat.example:",
+        "Start it, or resume or reconnect it. Only if it is lost for good, use the command replace or force-remove. To start it on cat.example:",
         "scripts/gramme start");
     assertThat(problem.members()).containsExactly("cat");
     assertThat(problem.sinceMillis()).isEqualTo(NOW - 5_000);

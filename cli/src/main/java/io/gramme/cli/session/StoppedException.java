@@ -1,10 +1,8 @@
-package io.gramme.cli.records;
-
-import io.gramme.cli.session.NodeResponse;
+package io.gramme.cli.session;
 
 /**
- * A restore, an import or an export cannot continue. The message is for the operator. The exception
- * is unchecked, because it ends the scan of backups, files or keys.
+ * A command with many requests cannot continue. The message is for the operator. The exception is
+ * unchecked, because it ends the scan of backups, files or keys.
  */
 public final class StoppedException extends RuntimeException {
 

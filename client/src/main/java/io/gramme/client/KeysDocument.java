@@ -18,10 +18,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The JSON of a page of changes. A stored JSON value is a part of it. Codecs receive the stored
- * text of that part, because a parsed tree would round its numbers.
+ * The JSON of a page of changes, or of the results of a batch or a query with values. A stored JSON
+ * value is a part of it. Codecs receive the stored text of that part, because a parsed tree would
+ * round its numbers.
  */
-final class ChangesDocument {
+final class KeysDocument {
 
   /** The names in a stored value must not stop the feed, even if their hashes collide. */
   private static final ObjectMapper JSON =
@@ -29,10 +30,11 @@ final class ChangesDocument {
           JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build());
 
   private static final String VALUE = "value";
+  private static final Set<String> LISTS = Set.of("changes", "results", "siblings");
 
   private final char[] text;
 
-  ChangesDocument(byte[] body) {
+  KeysDocument(byte[] body) {
     text = new String(body, StandardCharsets.UTF_8).toCharArray();
   }
 
@@ -56,7 +58,34 @@ final class ChangesDocument {
     }
   }
 
-  /** Reads a page, a change or a sibling. Its field {@code value} becomes the text of that JSON. */
+  /**
+   * Parses a document with results.
+   *
+   * @throws MalformedAnswerException if it is no JSON object
+   */
+  JsonNode results() {
+    try (JsonParser parser = JSON.createParser(text)) {
+      parser.nextToken();
+      return object(parser);
+    } catch (IOException e) {
+      throw new MalformedAnswerException("invalid list of results: " + e.getMessage());
+    }
+  }
+
+  /** Decodes the result of a read that has succeeded. */
+  static <T> Found<T> found(JsonNode result, BucketOperations<T> bucket) {
+    try {
+      return bucket.found(stored(result), result.path("revision").asLong());
+    } catch (IOException | IllegalArgumentException e) {
+      throw new MalformedAnswerException("invalid result: " + e.getMessage());
+    }
+  }
+
+  private static EncodedValues stored(JsonNode key) throws IOException {
+    return key.has("type") ? dataType(key) : siblings(key);
+  }
+
+  /** Reads a page, a key or a sibling. Its field {@code value} becomes the text of that JSON. */
   private ObjectNode object(JsonParser parser) throws IOException {
     if (!parser.isExpectedStartObjectToken()) throw new IOException("an object is missing");
     ObjectNode object = JSON.createObjectNode();
@@ -65,7 +94,7 @@ final class ChangesDocument {
       boolean isArray = parser.nextToken() == JsonToken.START_ARRAY;
       if (name.equals(VALUE)) {
         object.put(name, source(parser));
-      } else if (isArray && (name.equals("changes") || name.equals("siblings"))) {
+      } else if (isArray && LISTS.contains(name)) {
         ArrayNode list = object.putArray(name);
         while (parser.nextToken() != JsonToken.END_ARRAY) list.add(object(parser));
       } else {
@@ -88,7 +117,7 @@ final class ChangesDocument {
   private static <T> Change<T> change(JsonNode change, BucketOperations<T> bucket)
       throws IOException {
     Name key = Name.decode(change.path("key").asText());
-    EncodedValues stored = change.has("type") ? dataType(change) : siblings(change);
+    EncodedValues stored = stored(change);
     if (stored.values().isEmpty() != change.path("deleted").asBoolean())
       throw new IOException("the values of " + key + " contradict the field deleted");
     long revision = change.path("revision").asLong();

@@ -1,0 +1,128 @@
+package io.gramme.http.batch;
+
+import io.gramme.api.access.Requirement;
+import io.gramme.api.keys.KeyRules;
+import io.gramme.api.metrics.Operation;
+import io.gramme.cluster.access.GrantScope;
+import io.gramme.cluster.access.Permission;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
+import io.gramme.http.exchange.Body;
+import io.gramme.http.exchange.BucketPath;
+import io.gramme.http.exchange.DeferredResponse;
+import io.gramme.http.exchange.Request;
+import io.gramme.http.exchange.Response;
+import io.gramme.http.metrics.MeasuredRequest;
+import io.gramme.http.object.KeyDocument;
+import io.gramme.http.object.ObjectResource;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.service.data.KeyWindow;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** One batch in progress. */
+final class Batch {
+
+  private static final long MAX_RESULT_BYTES = 16 << 20;
+
+  private record Result(Body json, long bytes) implements KeyWindow.Result {}
+
+  private final BatchResource node;
+  private final Request request;
+  private final BucketPath path;
+  private final KeyResults results;
+  private final ReadOptions reading;
+  private final Function<Request, DeferredResponse> single;
+  private final BatchBody body;
+  private final Map<Permission, Response> denied = new ConcurrentHashMap<>();
+
+  /**
+   * @throws InvalidBatchException if the body is invalid
+   */
+  Batch(
+      BatchResource node,
+      Request request,
+      KeyDocument keys,
+      ReadOptions reading,
+      Function<Request, DeferredResponse> single) {
+    this.node = node;
+    this.request = request;
+    this.path = keys.path();
+    this.results = new KeyResults(keys);
+    this.reading = reading;
+    this.single = single;
+    this.body = new BatchBody(request.body(), keys.isEncoded(), this::mistakeIn);
+  }
+
+  private Optional<String> mistakeIn(BatchWrite write) {
+    return new ObjectResource(node.store(), node.limits())
+        .mistakeIn(write.in(request, path, reading.timeout()), path, write.key());
+  }
+
+  /** Checks each permission once, so that a batch has at most two entries in the audit log. */
+  DeferredResponse deferred() {
+    GrantScope scope = GrantScope.of(path.toBucket());
+    CompletionStage<?> checked = CompletableFuture.completedStage(true);
+    for (Permission each : body.permissions())
+      checked =
+          checked
+              .thenCompose(before -> request.client().refusalOf(Requirement.of(scope, each)))
+              .thenAccept(refusal -> refusal.ifPresent(it -> denied.put(each, it)));
+    var bounds = new KeyWindow.Bounds(body.keys().size(), MAX_RESULT_BYTES, reading.timeout());
+    KeyWindow.Request<Result> each = body.isRead() ? this::read : this::write;
+    return new DeferredResponse.LaterAny(
+        checked.thenApply(all -> node.windows().run(request, bounds, each, this::response)));
+  }
+
+  private CompletionStage<Result> read(int place, Duration timeout) {
+    Blob name = body.keys().get(place);
+    if (denied.containsKey(Permission.GET))
+      return CompletableFuture.completedStage(
+          new Result(results.of(name, denied.get(Permission.GET)), 0));
+    MeasuredRequest measured = MeasuredRequest.begin(node.metrics(), Operation.GET, path.type());
+    return node.store()
+        .get(new Key(path.toBucket(), name), reading.within(timeout))
+        .thenApply(
+            outcome -> {
+              measured.endRead(outcome, results.statusOf(outcome));
+              Body json = results.ofRead(results.keys().begin(name), outcome);
+              return new Result(json, json.size());
+            });
+  }
+
+  private CompletionStage<Result> write(int place, Duration timeout) {
+    BatchWrite write = body.write(place);
+    Blob name = write.key();
+    DeferredResponse deferred =
+        refusalOf(write)
+            .map(DeferredResponse::now)
+            .orElseGet(() -> single.apply(write.in(request, path, timeout)));
+    CompletionStage<Response> response =
+        deferred instanceof DeferredResponse.Later<?> later
+            ? later.response()
+            : CompletableFuture.completedStage(((DeferredResponse.Now) deferred).response());
+    return response.thenApply(it -> new Result(results.of(name, it), 0));
+  }
+
+  /** What the server checks before it passes on a single request. */
+  private Optional<Response> refusalOf(BatchWrite write) {
+    if (denied.containsKey(write.permission())) return Optional.of(denied.get(write.permission()));
+    return write
+        .value()
+        .filter(value -> value.size() > node.limits().maxValueBytes())
+        .map(value -> Response.text(413, KeyRules.valueTooLarge(node.limits())));
+  }
+
+  private Response response(Queue<Result> first) {
+    ResultList list = new ResultList();
+    for (Blob key : body.keys())
+      list.add(first.isEmpty() ? results.notBegun(key) : first.remove().json());
+    return list.end(Optional.empty());
+  }
+}

@@ -1,0 +1,52 @@
+package io.gramme.http.batch;
+
+import io.gramme.api.limits.ByteBudget;
+import io.gramme.http.exchange.DeferredResponse;
+import io.gramme.http.exchange.Request;
+import io.gramme.http.exchange.Response;
+import io.gramme.service.data.KeyWindow;
+import java.util.Queue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+
+/** Runs the {@link KeyWindow}s of a node, within the memory for responses. Thread-safe. */
+public final class KeyWindows {
+
+  /** Many batches together leave the limit of requests in flight to other clients. */
+  private static final int SHARED_PLACES = 64;
+
+  private final Semaphore places = new Semaphore(SHARED_PLACES);
+  private final ByteBudget responses;
+
+  public KeyWindows(ByteBudget responses) {
+    this.responses = responses;
+  }
+
+  /**
+   * Runs the keys of a request, until its client disconnects.
+   *
+   * @param respond receives the results of the first keys; at least one, if there is a key
+   */
+  public <T extends KeyWindow.Result> DeferredResponse run(
+      Request request,
+      KeyWindow.Bounds bounds,
+      KeyWindow.Request<T> each,
+      Function<Queue<T>, Response> respond) {
+    ByteBudget.Reservation memory = responses.take(0).orElseThrow();
+    var window =
+        new KeyWindow<>(bounds, new KeyWindow.Room(places, memory::resize, System::nanoTime), each);
+    CompletionStage<Response> response =
+        window
+            .run()
+            .thenApply(
+                results ->
+                    results.isEmpty() && bounds.keys() > 0
+                        ? Response.overloaded(responses.refusal())
+                        : respond.apply(results))
+            // The server makes its own reservation for the response.
+            .whenComplete((done, failure) -> memory.release());
+    request.client().whenDisconnected().thenRun(window::stop);
+    return DeferredResponse.later(response, it -> it);
+  }
+}

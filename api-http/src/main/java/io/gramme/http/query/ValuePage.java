@@ -1,0 +1,113 @@
+package io.gramme.http.query;
+
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.index.Continuation;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.model.Key;
+import io.gramme.core.quorum.Quorum;
+import io.gramme.http.batch.KeyResults;
+import io.gramme.http.batch.KeyWindows;
+import io.gramme.http.batch.ResultList;
+import io.gramme.http.exchange.Body;
+import io.gramme.http.exchange.DeferredResponse;
+import io.gramme.http.exchange.Request;
+import io.gramme.http.exchange.Response;
+import io.gramme.http.object.RefusalResponse;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.service.data.KeyValue;
+import io.gramme.service.data.KeyWindow;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * One page of a query with the value of each result. It fails as a whole if a key is unreadable.
+ *
+ * @param reading requires as many primaries as the query, because the "not found" of a fallback
+ *     would hide a result
+ */
+record ValuePage(KeyValue store, ReadOptions reading, ResultForm form, KeyResults results) {
+
+  private static final long MAX_BYTES = 4 << 20;
+
+  /**
+   * @param json empty if the value no longer has the term, or the read has failed
+   */
+  private record Result(Body json, Optional<Refusal> failure) implements KeyWindow.Result {
+    @Override
+    public long bytes() {
+      return json.size();
+    }
+
+    @Override
+    public boolean isLast() {
+      return failure.isPresent();
+    }
+  }
+
+  /** The options of the reads for a query with this R. */
+  static ReadOptions reading(Quorum r, BucketProperties bucket, Duration timeout) {
+    Quorum primaries =
+        Collections.max(
+            List.of(r.or(bucket.quorum("r")), bucket.quorum("pr"), Quorum.ONE),
+            Comparator.comparingInt(it -> it.among(bucket.replicas())));
+    return new ReadOptions(
+        primaries, primaries, Quorum.of(0), ReadOptions.Flag.FALSE, ReadOptions.Flag.TRUE, timeout);
+  }
+
+  /**
+   * @param mayContinue whether entries can follow these
+   */
+  DeferredResponse deferred(
+      Request request, KeyWindows windows, List<TermEntry> entries, boolean mayContinue) {
+    return windows.run(
+        request,
+        new KeyWindow.Bounds(entries.size(), MAX_BYTES, reading.timeout()),
+        (place, timeout) -> read(entries.get(place), timeout),
+        first ->
+            response(
+                first,
+                mayContinue || first.size() < entries.size()
+                    ? Optional.of(entries.get(first.size() - 1))
+                    : Optional.empty()));
+  }
+
+  private CompletionStage<Result> read(TermEntry entry, Duration timeout) {
+    return store
+        .get(new Key(form.query().query().bucket(), entry.key()), reading.within(timeout))
+        .thenApply(read -> result(entry, read));
+  }
+
+  private Result result(TermEntry entry, ReadOutcome read) {
+    if (read instanceof ReadOutcome.Refused refused)
+      return new Result(Body.EMPTY, Optional.of(refused.why()));
+    boolean hasTerm =
+        read instanceof ReadOutcome.Found found
+            && form.query()
+                .query()
+                .entriesOf(entry.key(), found.siblings(), store.nowMillis())
+                .contains(entry);
+    if (!hasTerm) return new Result(Body.EMPTY, Optional.empty());
+    Map<String, Object> result = results.keys().begin(entry.key());
+    result.put("term", form.termOf(entry));
+    return new Result(results.ofRead(result, read), Optional.empty());
+  }
+
+  private static Response response(Queue<Result> first, Optional<TermEntry> last) {
+    ResultList list = new ResultList();
+    while (!first.isEmpty()) {
+      Result result = first.remove();
+      if (result.failure().isPresent())
+        return new RefusalResponse(result.failure().get()).responseToRead();
+      if (result.bytes() > 0) list.add(result.json());
+    }
+    return list.end(last.map(it -> new Continuation(it).text()));
+  }
+}

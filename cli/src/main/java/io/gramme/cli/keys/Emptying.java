@@ -1,0 +1,93 @@
+package io.gramme.cli.keys;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.StoppedException;
+import io.gramme.cli.terminal.Console;
+import io.gramme.cli.terminal.ProgressMeter;
+import io.gramme.core.model.Excerpt;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.hc.core5.http.HttpStatus;
+
+/**
+ * Deletes the results of a query, each with the context of its read. It holds one page. Used once.
+ */
+final class Emptying {
+
+  /** The pauses last 19 seconds in all, in which a ring notices that a member has failed. */
+  private static final int ATTEMPTS = 20;
+
+  private static final Duration PAUSE_STEP = Duration.ofMillis(100);
+
+  private final BatchRequests batches;
+  private final Console console;
+  private long deleted;
+  private long changed;
+
+  Emptying(BatchRequests batches, Console console) {
+    this.batches = batches;
+    this.console = console;
+  }
+
+  /**
+   * Returns the number of deleted keys.
+   *
+   * @param total the expected number, for the progress
+   * @throws StoppedException unless every listed key is deleted
+   */
+  long run(QueryResults keys, long total) {
+    ProgressMeter meter = console.meter();
+    try {
+      while (keys.hasNext()) {
+        meter.show("deleting", deleted, total, "keys");
+        delete(
+            keys.nextValues(Long.MAX_VALUE).stream()
+                .map(it -> it.retain("key", "context").put("delete", true))
+                .toList());
+      }
+      if (changed > 0)
+        throw new StoppedException(
+            Exit.REFUSED,
+            "The deletes of "
+                + BucketCommands.keysText(changed)
+                + " have found another version than the list.");
+      return deleted;
+    } catch (StoppedException e) {
+      throw new StoppedException(
+          e.exit(),
+          "%s%nDeleted %s so far. The same command continues."
+              .formatted(e.getMessage(), BucketCommands.keysText(deleted)));
+    } finally {
+      meter.end();
+    }
+  }
+
+  private void delete(List<ObjectNode> page) {
+    List<ObjectNode> left = page;
+    for (int failures = 0; !left.isEmpty(); ) {
+      List<ObjectNode> results = batches.send("write", left);
+      List<ObjectNode> again = new ArrayList<>();
+      for (int i = 0; i < results.size(); i++)
+        if (!hasEnded(results.get(i), failures + 1 < ATTEMPTS)) again.add(left.get(i));
+      if (!again.isEmpty()) console.pause(PAUSE_STEP.multipliedBy(++failures));
+      again.addAll(left.subList(results.size(), left.size()));
+      left = again;
+    }
+  }
+
+  /** Only a consistent type reports that a key has changed. */
+  private boolean hasEnded(ObjectNode result, boolean mayRepeat) {
+    int status = result.path("status").asInt();
+    if (status == HttpStatus.SC_SERVICE_UNAVAILABLE && mayRepeat) return false;
+    if (status == HttpStatus.SC_NO_CONTENT || status == HttpStatus.SC_NOT_FOUND) deleted++;
+    else if (status == HttpStatus.SC_PRECONDITION_FAILED) changed++;
+    else
+      throw StoppedException.of(
+          "The key " + new Excerpt(result.path("key").asText()) + " cannot be deleted",
+          new NodeResponse(status, result, ""));
+    return true;
+  }
+}

@@ -1,0 +1,59 @@
+package io.gramme.core.index;
+
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Collects the terms that the siblings of one key have in declared indexes. No write is rejected
+ * for them, so limits for each index bound the batch of the record.
+ */
+final class FieldTerms {
+
+  static final int MAX_TERMS = 4 * FieldReader.MAX_TERMS;
+  static final int MAX_BYTES = 512 << 10;
+
+  private static final class Entries {
+    private final Set<Term> terms = new HashSet<>();
+    private long bytes;
+  }
+
+  private final Key key;
+  private final FieldIndexes declared;
+  private final Map<IndexName, Entries> byIndex = new HashMap<>();
+  private boolean isWhole = true;
+
+  FieldTerms(Key key, FieldIndexes declared) {
+    this.key = key;
+    this.declared = declared;
+  }
+
+  /** Passes on the terms of the next sibling. */
+  void forEach(Value value, Consumer<IndexTerm> action) {
+    if (declared.isEmpty()) return;
+    FieldReader.Found found = FieldReader.read(value.data(), declared);
+    isWhole &= found.isWhole();
+    for (IndexTerm term : found.terms()) {
+      if (admits(term)) action.accept(term);
+      else isWhole = false;
+    }
+  }
+
+  /** Whether all siblings so far are JSON, and within the limits. */
+  boolean isWhole() {
+    return isWhole;
+  }
+
+  private boolean admits(IndexTerm term) {
+    Entries own = byIndex.computeIfAbsent(term.index(), first -> new Entries());
+    if (own.terms.contains(term.term())) return true;
+    long bytes = own.bytes + RecordTerms.storedBytes(key, term);
+    if (own.terms.size() == MAX_TERMS || bytes > MAX_BYTES) return false;
+    own.bytes = bytes;
+    return own.terms.add(term.term());
+  }
+}
