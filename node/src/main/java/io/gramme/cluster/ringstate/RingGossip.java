@@ -14,7 +14,9 @@ import io.gramme.core.ring.plan.PlanInputs;
 import io.gramme.platform.wire.ControlMessage;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -137,6 +139,11 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
   }
 
   private static final Duration GOSSIP_EVERY = Duration.ofSeconds(1);
+
+  private static final int MAX_LOGGED = 256;
+
+  /** A node without a ring has one status for each seed in turn, and logs each once. */
+  private final Set<MembershipStatus> logged = new HashSet<>();
 
   private final Dependencies dependencies;
   private final RingRules rules;
@@ -326,7 +333,9 @@ public final class RingGossip extends AbstractBehavior<RingGossip.Command>
             ? rules.membershipStatus(state, gossipSender.acceptance(), waiting)
             : MembershipStatus.UNKNOWN;
     if (!status.equals(membershipStatus)) {
-      getContext().getLog().info("Membership status: {} {}", status.kind(), status.message());
+      if (status.kind() != membershipStatus.kind() || logged.size() == MAX_LOGGED) logged.clear();
+      if (logged.add(status))
+        getContext().getLog().info("Membership status: {} {}", status.kind(), status.message());
       dependencies.membershipStatus().accept(status);
     }
     membershipStatus = status;
