@@ -5,6 +5,8 @@ import io.gramme.documents.Documents;
 import io.gramme.documents.overview.ClusterOverview;
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.service.overview.Overview;
+import io.gramme.service.status.Admin;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,5 +23,10 @@ final class FixedOverview implements Overview {
   public CompletionStage<ClusterOverview> cluster() {
     JsonNode fields = Documents.tree(Map.of("headline", "The only member is up."));
     return CompletableFuture.completedStage(Documents.read(fields, ClusterOverview.class));
+  }
+
+  @Override
+  public CompletionStage<Admin.Readiness> settled() {
+    return CompletableFuture.completedStage(new Admin.Readiness(List.of(), List.of()));
   }
 }

@@ -22,6 +22,7 @@ class OperatorPortTest {
           "/openapi.json",
           "/health/live",
           "/health/ready",
+          "/health/settled",
           "/buckets?buckets=true",
           "/buckets/b/props",
           "/buckets/b/keys/k",

@@ -54,6 +54,7 @@ class PermissionsOfRoutesTest {
           Map.entry("/ping", OPEN),
           Map.entry("/health/live", OPEN),
           Map.entry("/health/ready", OPEN),
+          Map.entry("/health/settled", OPEN),
           Map.entry("/stats", USER),
           Map.entry("/metrics", "observe"),
           Map.entry("/ui", USER),

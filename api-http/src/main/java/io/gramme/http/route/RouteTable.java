@@ -61,6 +61,9 @@ public final class RouteTable {
         forClients("/ping").get(NOTHING, to -> to.system()::ping).as(Trait.HEALTH_CHECK),
         forClients("/health/live").get(NOTHING, to -> to.system()::live).as(Trait.HEALTH_CHECK),
         forClients("/health/ready").get(NOTHING, to -> to.system()::ready).as(Trait.HEALTH_CHECK),
+        forClients("/health/settled")
+            .get(NOTHING, to -> to.overview()::settled)
+            .as(Trait.HEALTH_CHECK),
         // Without the permission observe, the response has only the versions.
         forOperators("/stats").get(ANY_USER, to -> to.system()::stats),
         forOperators("/metrics").get(OBSERVE, to -> to.metrics()::show),

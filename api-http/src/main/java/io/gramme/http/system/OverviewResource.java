@@ -44,6 +44,13 @@ public final class OverviewResource {
     return DeferredResponse.later(overview.cluster(), current -> response(request, current));
   }
 
+  /**
+   * {@code /health/settled}: as {@code /health/ready}, once the node has caught up after its start.
+   */
+  public DeferredResponse settled(Request request) {
+    return DeferredResponse.later(overview.settled(), SystemResource::responseTo);
+  }
+
   /** Compression needs most of the time of a response. */
   private Response response(Request request, ClusterOverview current) {
     Optional<Shared> known = last.filter(it -> it.source() == current);

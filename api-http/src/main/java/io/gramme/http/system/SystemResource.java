@@ -115,15 +115,17 @@ public final class SystemResource {
    * quorum is ready, so that a load balancer does not remove all nodes.
    */
   public DeferredResponse ready(Request request) {
-    Readiness readiness = admin.readiness();
+    return DeferredResponse.now(responseTo(admin.readiness()));
+  }
+
+  static Response responseTo(Readiness readiness) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("status", readiness.isReady() ? "ready" : "not ready");
     if (!readiness.isReady()) document.put("reasons", readiness.reasons());
     if (!readiness.warnings().isEmpty()) document.put("warnings", readiness.warnings());
-    return DeferredResponse.now(
-        readiness.isReady()
-            ? Response.json(200, document)
-            : Response.json(503, document).with("Retry-After", "1"));
+    return readiness.isReady()
+        ? Response.json(200, document)
+        : Response.json(503, document).with("Retry-After", "1");
   }
 
   /** The response to a request for what this node cannot know yet. */

@@ -156,6 +156,7 @@ final class RequestCorpus {
             "/ui",
             "/ui/page.js",
             "/health/ready",
+            "/health/settled",
             "/admin/ring",
             "/admin/members",
             "/admin/plan",

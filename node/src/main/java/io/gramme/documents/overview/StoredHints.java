@@ -1,5 +1,8 @@
 package io.gramme.documents.overview;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -8,9 +11,15 @@ import java.util.Map;
  * @param bytesLimit 0 if it is unknown
  * @param targets by the id of the target
  * @param pendingRanges the number of partitions that need a range repair
+ * @param repairTargets the ids of the members that need these repairs; empty from version 0.2.0 and
+ *     earlier
  */
 public record StoredHints(
-    long bytes, long bytesLimit, Map<String, Target> targets, long pendingRanges) {
+    long bytes,
+    long bytesLimit,
+    Map<String, Target> targets,
+    long pendingRanges,
+    @JsonInclude(Include.NON_EMPTY) List<String> repairTargets) {
 
   private static final int PERCENT = 100;
   private static final int NEAR_LIMIT_PERCENT = 80;
@@ -20,6 +29,14 @@ public record StoredHints(
 
   public StoredHints {
     targets = Map.copyOf(targets);
+    repairTargets = List.copyOf(repairTargets);
+  }
+
+  /** Whether hints or range repairs may wait for a member. */
+  public boolean waitFor(String id) {
+    return target(id).hints() > 0
+        || repairTargets.contains(id)
+        || pendingRanges > 0 && repairTargets.isEmpty();
   }
 
   /** The hints for a member. */

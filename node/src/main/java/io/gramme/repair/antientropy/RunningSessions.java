@@ -109,7 +109,8 @@ public final class RunningSessions<S> {
     scheduler
         .onRing(ring, now(), dependencies.random())
         .forEach(dependencies.verified()::markUnverified);
-    hasChanged |= verification.checkAll();
+    verification.checkAll();
+    hasChanged = true;
     comparisons.replyToEnded();
     beginDue();
   }

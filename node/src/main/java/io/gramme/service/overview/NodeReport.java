@@ -310,7 +310,13 @@ public final class NodeReport {
         .forEach(
             (node, it) ->
                 targets.put(node.value(), new StoredHints.Target(it.hints(), it.bytes())));
-    return new StoredHints(now.bytes(), now.bytesLimit(), targets, now.pendingRanges());
+    List<String> repairTargets =
+        now.pendingRepairs().entrySet().stream()
+            .filter(it -> !it.getValue().isEmpty())
+            .map(it -> it.getKey().value())
+            .toList();
+    return new StoredHints(
+        now.bytes(), now.bytesLimit(), targets, now.pendingRanges(), repairTargets);
   }
 
   private IncomingMoves transfers(TransfersView now) {

@@ -2,6 +2,7 @@ package io.gramme.service.overview;
 
 import io.gramme.documents.overview.ClusterOverview;
 import io.gramme.documents.overview.MemberReport;
+import io.gramme.service.status.Admin;
 import java.util.concurrent.CompletionStage;
 
 /** The state of all members for operators. Thread-safe. */
@@ -16,4 +17,10 @@ public interface Overview {
    * share one round of requests, and its result serves for another second.
    */
   CompletionStage<ClusterOverview> cluster();
+
+  /**
+   * The readiness of this node, with the reasons why it has not caught up since its start. Once it
+   * has, it has no such reasons again. The stage completes as that of {@link #cluster} does.
+   */
+  CompletionStage<Admin.Readiness> settled();
 }

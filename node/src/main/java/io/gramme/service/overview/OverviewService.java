@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Asks all members for their reports at the same time. */
 public final class OverviewService implements Overview {
@@ -44,7 +45,10 @@ public final class OverviewService implements Overview {
   private final CommandLine commandLine;
   private final SharedResult<ClusterOverview> shared =
       new SharedResult<>(this::ask, LIFETIME, System::nanoTime);
+  private final SharedResult<List<String>> unsettled =
+      new SharedResult<>(this::checkSettled, LIFETIME, System::nanoTime);
   private final MemberReports reports;
+  private volatile boolean hasSettled;
   private volatile Optional<RingSummary> lastSummary = Optional.empty();
 
   /**
@@ -76,6 +80,40 @@ public final class OverviewService implements Overview {
   @Override
   public CompletionStage<ClusterOverview> cluster() {
     return shared.get();
+  }
+
+  @Override
+  public CompletionStage<Admin.Readiness> settled() {
+    Admin.Readiness readiness = admin.readiness();
+    return hasSettled || !readiness.isReady()
+        ? CompletableFuture.completedStage(readiness)
+        : unsettled.get().thenApply(reasons -> new Admin.Readiness(reasons, readiness.warnings()));
+  }
+
+  private CompletionStage<List<String>> checkSettled() {
+    Optional<Ring> ring = view.ring();
+    return replies(member -> member.isSelf() ? report(member) : request(member))
+        .thenApply(
+            replies -> {
+              List<String> reasons =
+                  ring.map(it -> reasonsToWait(it, replies))
+                      .orElse(List.of("this node has no ring"));
+              if (reasons.isEmpty()) hasSettled = true;
+              return reasons;
+            });
+  }
+
+  private List<String> reasonsToWait(Ring ring, List<MemberReply> replies) {
+    BucketCatalog catalog = view.catalog().orElse(BucketCatalog.EMPTY);
+    int maxReplicas = Math.max(ring.version().replicas(), catalog.maxReplicas());
+    // Anti-entropy has no pairs until it has received the ring.
+    Optional<Set<Integer>> unverified =
+        Optional.of(view.antiEntropy())
+            .filter(it -> !it.pairs().isEmpty())
+            .map(it -> it.unverified());
+    return new SettledCheck(self, ring, maxReplicas, replies)
+        .reasons(
+            unverified, catalog.hasConsistentTypes() ? view.withoutVote() : Optional.of(Set.of()));
   }
 
   /**
@@ -131,14 +169,21 @@ public final class OverviewService implements Overview {
   private CompletionStage<ClusterOverview> ask() {
     long startNanos = System.nanoTime();
     Optional<Ring> ring = view.ring();
-    List<MemberStatus> members = members();
-    List<CompletableFuture<Optional<MemberReport>>> requests = new ArrayList<>();
-    for (MemberStatus member : members) requests.add(report(member));
-    return CompletableFuture.allOf(requests.toArray(CompletableFuture[]::new))
-        .thenApplyAsync(
-            all ->
-                summary(ring, members, requests.stream().map(CompletableFuture::join).toList())
+    return replies(this::report)
+        .thenApply(
+            replies ->
+                summaryOf(ring, replies)
                     .overview(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)));
+  }
+
+  private CompletionStage<List<MemberReply>> replies(
+      Function<MemberStatus, CompletableFuture<Optional<MemberReport>>> ask) {
+    List<CompletableFuture<MemberReply>> requests =
+        members().stream()
+            .map(member -> ask.apply(member).thenApply(it -> reply(member, it)))
+            .toList();
+    return CompletableFuture.allOf(requests.toArray(CompletableFuture[]::new))
+        .thenApplyAsync(all -> requests.stream().map(CompletableFuture::join).toList());
   }
 
   /** The members of the ring; without a ring, this node. */
@@ -170,11 +215,8 @@ public final class OverviewService implements Overview {
         : CompletableFuture.completedFuture(Optional.empty());
   }
 
-  private ClusterSummary summary(
-      Optional<Ring> ring, List<MemberStatus> members, List<Optional<MemberReport>> received) {
+  private ClusterSummary summaryOf(Optional<Ring> ring, List<MemberReply> replies) {
     long now = view.nowMillis();
-    List<MemberReply> replies = new ArrayList<>();
-    for (int i = 0; i < members.size(); i++) replies.add(reply(members.get(i), received.get(i)));
     List<RaisedBucket> raised =
         RaisedBucket.in(replies.stream().map(MemberReply::reported).toList());
     Optional<RingSummary> summary = ring.map(known -> summary(known, raised));
