@@ -28,11 +28,14 @@ class OutcomesTest {
 
   @TempDir private Path folder;
 
-  /** Returns the first example of each command that sends requests. */
+  /**
+   * Returns the first example of each command that sends requests, and does not wait for its nodes.
+   */
   static Stream<String> commands() {
     return new Gramme(new RecordedNodes(), "h1:8098")
         .commandLine().getSubcommands().entrySet().stream()
             .filter(each -> !WITHOUT_NODE.contains(each.getKey()))
+            .filter(each -> !each.getKey().equals("resize"))
             .map(each -> each.getValue().getCommandSpec().usageMessage().footer()[1])
             .map(footer -> footer.substring(START.length()));
   }
@@ -79,6 +82,14 @@ class OutcomesTest {
   @MethodSource("commands")
   void returnsTwoWhenOptionIsUnknown(String command) throws IOException {
     assertOutcome(command + " --dance", 2, "--dance");
+  }
+
+  @Test
+  void resizeWaitsForNodesButNotForPermission() throws IOException {
+    assertOutcome("resize h1:8098 --timeout 0", 1, "does not answer");
+    runner.bytes.reset();
+    runner.nodes.rejectAll(403, "no grant");
+    assertOutcome("resize h1:8098 --timeout 5", 1, "Cannot resize the ring: no grant");
   }
 
   @Test

@@ -23,8 +23,8 @@ public final class RingCommands {
   private static final String FOUND = "/admin/ring/found";
 
   private static final String JOIN = "/admin/ring/join";
-  private static final String STAGED = "/admin/ring/changes";
-  private static final String PLAN = "/admin/plan";
+  static final String STAGED = "/admin/ring/changes";
+  static final String PLAN = "/admin/plan";
   private static final String COMMIT = "/admin/ring/commit";
 
   private static final Argument NODE = Argument.one("NODE", "Id of a member, for example n2.");
@@ -36,6 +36,7 @@ public final class RingCommands {
   public static List<Action> all() {
     return List.of(
         create(),
+        Resize.action(),
         join(),
         leave(),
         replace(),
@@ -55,20 +56,23 @@ public final class RingCommands {
         "create h1:8098 h2:8098 h3:8098",
         List.of(new Argument("HOST:PORT", "HTTP address of each node.", 1, Integer.MAX_VALUE)),
         (session, parsed) -> {
-          ObjectNode document = NodeSession.document();
-          parsed.arguments().forEach(document.putArray("members")::add);
           // Only a node of the new ring can create it, so --node is not necessary.
           boolean isMember = parsed.arguments().contains(session.node());
           NodeSession first =
               isMember
                   ? session
                   : new NodeSession(session.client(), parsed.first(), session.console());
-          NodeResponse response = first.post(CREATE, document);
-          return response.status() == HttpStatus.SC_NOT_FOUND
-              ? first.post(FOUND, document)
-              : response;
+          return create(first, parsed.arguments());
         },
         Action::confirmation);
+  }
+
+  static NodeResponse create(NodeSession first, List<String> members)
+      throws NodeUnreachableException {
+    ObjectNode document = NodeSession.document();
+    members.forEach(document.putArray("members")::add);
+    NodeResponse response = first.post(CREATE, document);
+    return response.status() == HttpStatus.SC_NOT_FOUND ? first.post(FOUND, document) : response;
   }
 
   private static Action join() {
@@ -187,7 +191,7 @@ public final class RingCommands {
     return commit(session, plan.plan(), parsed.force());
   }
 
-  private static NodeResponse commit(NodeSession session, String id, boolean force)
+  static NodeResponse commit(NodeSession session, String id, boolean force)
       throws NodeUnreachableException {
     return session.post(COMMIT, NodeSession.document("plan", id).put("force", force));
   }

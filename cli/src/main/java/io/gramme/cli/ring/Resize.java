@@ -1,0 +1,213 @@
+package io.gramme.cli.ring;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.cli.ring.ResizeStep.Clear;
+import io.gramme.cli.ring.ResizeStep.Commit;
+import io.gramme.cli.ring.ResizeStep.Create;
+import io.gramme.cli.ring.ResizeStep.Done;
+import io.gramme.cli.ring.ResizeStep.Refuse;
+import io.gramme.cli.ring.ResizeStep.StageJoin;
+import io.gramme.cli.ring.ResizeStep.StageLeave;
+import io.gramme.cli.ring.ResizeStep.Wait;
+import io.gramme.cli.session.Action;
+import io.gramme.cli.session.Action.Argument;
+import io.gramme.cli.session.Action.Option;
+import io.gramme.cli.session.Action.ParsedArguments;
+import io.gramme.cli.session.NodeResponse;
+import io.gramme.cli.session.NodeResponse.Exit;
+import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.StoppedException;
+import io.gramme.core.model.Endpoint;
+import io.gramme.documents.Documents;
+import io.gramme.documents.HintStatus;
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.NodeSelf;
+import io.gramme.documents.Plan;
+import io.gramme.documents.RingStatus;
+import io.gramme.documents.StagedList;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.hc.core5.http.HttpStatus;
+
+/**
+ * The command {@code resize}. It reads the state, and performs one step of a {@link ResizeRound},
+ * again and again.
+ */
+final class Resize {
+
+  private static final Option SHRINK_ONLY =
+      Option.flag("--shrink-only", "Only let the unlisted members leave.");
+  private static final Option ALLOW_FEWER =
+      Option.flag("--allow-fewer-replicas", "Accept fewer members than the ring has replicas.");
+  private static final Option TIMEOUT =
+      new Option("--timeout", "SECONDS", "Time after which the command returns 1 (3600).");
+  private static final Duration PAUSE = Duration.ofMillis(500);
+
+  /** No repeat helps after these. */
+  private static final Set<Integer> DENIALS =
+      Set.of(HttpStatus.SC_UNAUTHORIZED, HttpStatus.SC_FORBIDDEN, HttpStatus.SC_UPGRADE_REQUIRED);
+
+  private final NodeSession session;
+  private final ParsedArguments parsed;
+  private final List<String> addresses;
+
+  /** The addresses of the participants that this run has seen, by their ids. */
+  private final Map<String, String> seen = new TreeMap<>();
+
+  private Resize(NodeSession session, ParsedArguments parsed) {
+    this.session = session.brief();
+    this.parsed = parsed;
+    this.addresses = parsed.arguments().stream().map(it -> new Endpoint(it).value()).toList();
+  }
+
+  static Action action() {
+    return Action.of(
+            "resize",
+            "Makes exactly these nodes the members, one change at a time. It creates the ring if there is none, forces nothing, and can be repeated.",
+            "resize h1:8098 h2:8098 h3:8098 h4:8098",
+            List.of(Argument.many("HOST:PORT", "HTTP address of each node.")),
+            (session, parsed) -> new Resize(session, parsed).run(),
+            Action::confirmation)
+        .with(SHRINK_ONLY, ALLOW_FEWER, TIMEOUT);
+  }
+
+  private NodeResponse run() {
+    String seconds = parsed.option(TIMEOUT.name()).orElse("3600");
+    if (!seconds.matches("[0-9]{1,8}"))
+      throw new IllegalArgumentException("--timeout is a whole number of seconds");
+    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.parseLong(seconds));
+    String shown = "";
+    while (true) {
+      ResizeStep outcome = attempt();
+      if (outcome instanceof Done done)
+        return NodeResponse.of(NodeSession.document("done", done.sentence()));
+      if (outcome instanceof Refuse refuse)
+        throw new StoppedException(
+            Exit.REFUSED, "Cannot resize the ring: " + refuse.reason() + ".");
+      String state = ((Wait) outcome).reason();
+      if (System.nanoTime() - deadlineNanos >= 0 || Thread.currentThread().isInterrupted())
+        throw new StoppedException(
+            Exit.REFUSED,
+            "The ring is not resized after "
+                + seconds
+                + " s: "
+                + state
+                + ". The same command continues.");
+      if (!state.equals(shown)) session.console().errorLine(state);
+      session.console().err().flush();
+      shown = state;
+      session.console().pause(PAUSE);
+    }
+  }
+
+  /**
+   * Returns {@link Done}, {@link Refuse} or {@link Wait}. The next attempt sees what a failed
+   * request has changed.
+   */
+  private ResizeStep attempt() {
+    var round =
+        new ResizeRound(
+            addresses.stream().map(this::probe).toList(),
+            parsed.has(SHRINK_ONLY.name()),
+            parsed.has(ALLOW_FEWER.name()));
+    NodeSession node = at(round.coordinator().map(ListedNode::address).orElse(addresses.get(0)));
+    try {
+      Optional<ResizeStep> step = round.beforeRing();
+      return perform(step.isPresent() ? step.get() : inRing(round, node), node);
+    } catch (NodeUnreachableException e) {
+      return new Wait(e.getMessage());
+    }
+  }
+
+  private ListedNode probe(String address) {
+    try {
+      NodeSelf self = read(at(address), "/internal/self", NodeSelf.class);
+      return new ListedNode(
+          address,
+          self.ringEpoch().map(known -> self),
+          "the node at " + address + " is starting",
+          true);
+    } catch (NodeUnreachableException e) {
+      String host = address.substring(0, address.lastIndexOf(':'));
+      return new ListedNode(
+          address,
+          Optional.empty(),
+          e.getMessage(),
+          !new InetSocketAddress(host, 0).isUnresolved());
+    }
+  }
+
+  private ResizeStep inRing(ResizeRound round, NodeSession node) throws NodeUnreachableException {
+    List<MemberStatus> participants =
+        Documents.readList(success(node.get("/admin/members")), MemberStatus.class);
+    RingStatus ring = read(node, "/admin/ring", RingStatus.class);
+    participants.forEach(it -> seen.put(it.id(), it.http()));
+    if (ring.isSettled() && ring.members().size() != participants.size())
+      return new Wait("the ring has changed");
+    ResizeStep step =
+        round.inRing(ring, participants, read(node, RingCommands.STAGED, StagedList.class));
+    if (!(step instanceof Done)) return step;
+    // The caller stops a node that has left, and its hints may be acknowledged writes.
+    for (Map.Entry<String, String> former : seen.entrySet())
+      if (!ring.members().contains(former.getKey())
+          && read(at(former.getValue()), "/admin/hints", HintStatus.class).hints() > 0)
+        return new Wait(former.getKey() + " has left, and still delivers hints");
+    return step;
+  }
+
+  private ResizeStep perform(ResizeStep step, NodeSession node) throws NodeUnreachableException {
+    if (step instanceof Create)
+      return after(RingCommands.create(node, addresses), "created the ring");
+    if (step instanceof Clear)
+      return after(node.delete(RingCommands.STAGED), "dropped the staged changes");
+    if (step instanceof StageJoin join)
+      return after(
+          node.post(
+              RingCommands.STAGED, NodeSession.document("change", "join", "by", join.address())),
+          "staged the join of " + join.address());
+    if (step instanceof StageLeave leave)
+      return after(
+          node.post(
+              RingCommands.STAGED, NodeSession.document("change", "leave", "node", leave.id())),
+          "staged the leave of " + leave.id());
+    return step instanceof Commit commit ? commit(commit.change(), node) : step;
+  }
+
+  /** The id of the plan excludes a change that someone stages meanwhile. */
+  private static Wait commit(String change, NodeSession node) throws NodeUnreachableException {
+    Plan plan = read(node, RingCommands.PLAN, Plan.class);
+    if (!plan.changes().equals(List.of(change))) return new Wait("a further change is staged");
+    if (!plan.refusals().isEmpty()) return new Wait(String.join("; ", plan.refusals()));
+    return after(RingCommands.commit(node, plan.plan(), false), "committed: " + change);
+  }
+
+  private static Wait after(NodeResponse response, String progress)
+      throws NodeUnreachableException {
+    success(response);
+    return new Wait(progress);
+  }
+
+  private static <T extends Record> T read(NodeSession node, String path, Class<T> type)
+      throws NodeUnreachableException {
+    return Documents.read(success(node.get(path)), type);
+  }
+
+  /** A node that rejects a request for now counts as one that does not answer. */
+  private static JsonNode success(NodeResponse response) throws NodeUnreachableException {
+    if (response.isDone()) return response.tree();
+    if (DENIALS.contains(response.status()))
+      throw StoppedException.of("Cannot resize the ring", response);
+    throw new NodeUnreachableException(String.join("; ", response.reasons()));
+  }
+
+  private NodeSession at(String address) {
+    return new NodeSession(session.client(), address, session.console());
+  }
+}

@@ -1,0 +1,172 @@
+package io.gramme.cli.ring;
+
+import io.gramme.cli.ring.ResizeStep.Clear;
+import io.gramme.cli.ring.ResizeStep.Commit;
+import io.gramme.cli.ring.ResizeStep.Create;
+import io.gramme.cli.ring.ResizeStep.Done;
+import io.gramme.cli.ring.ResizeStep.Refuse;
+import io.gramme.cli.ring.ResizeStep.StageJoin;
+import io.gramme.cli.ring.ResizeStep.StageLeave;
+import io.gramme.cli.ring.ResizeStep.Wait;
+import io.gramme.documents.MemberStatus;
+import io.gramme.documents.NodeSelf;
+import io.gramme.documents.RingStatus;
+import io.gramme.documents.StagedList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides the next step of {@code resize} from the present state alone, so that the command
+ * continues after any interruption.
+ */
+record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsFewerReplicas) {
+
+  /** A node without a ring does not show its setting. */
+  private static final int DEFAULT_REPLICAS = 3;
+
+  /** Sorts n10 after n9. */
+  private static final Comparator<String> ID_ORDER =
+      Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
+  private static final String JOINS = " joins";
+  private static final String LEAVES = " leaves";
+
+  /** The node that receives the commands: a participant with the newest ring. */
+  Optional<ListedNode> coordinator() {
+    return listed.stream()
+        .filter(ListedNode::participates)
+        .max(Comparator.comparingLong(ListedNode::epoch));
+  }
+
+  /** Empty if the step depends on the ring of the {@link #coordinator}. */
+  Optional<ResizeStep> beforeRing() {
+    return conflict()
+        .or(() -> coordinator().isPresent() ? Optional.empty() : Optional.of(withoutCoordinator()));
+  }
+
+  private Optional<ResizeStep> conflict() {
+    Map<String, String> byId = new HashMap<>();
+    Map<String, String> byRing = new LinkedHashMap<>();
+    for (ListedNode node : listed) {
+      if (node.isSilent()) continue;
+      NodeSelf self = node.self().orElseThrow();
+      String other = byId.put(self.id(), node.address());
+      if (other != null)
+        return Optional.of(
+            new Refuse(other + " and " + node.address() + " are both node " + self.id()));
+      self.ringRoot().ifPresent(root -> byRing.putIfAbsent(root, node.address()));
+    }
+    return byRing.size() > 1
+        ? Optional.of(new Refuse(String.join(" and ", byRing.values()) + " have different rings"))
+        : Optional.empty();
+  }
+
+  /** A silent node may have the ring and its data. */
+  private ResizeStep withoutCoordinator() {
+    boolean areAllNew = listed.stream().allMatch(ListedNode::lacksRing);
+    if (onlyShrinks && (areAllNew || listed.stream().noneMatch(ListedNode::hasAddress)))
+      return new Done("There is no ring to shrink.");
+    if (areAllNew) return tooFew(listed.size(), DEFAULT_REPLICAS).orElse(new Create());
+    return waitForSilent(listed).orElse(new Wait("no listed node serves a ring"));
+  }
+
+  /**
+   * @param participants the members, and the nodes that are leaving
+   */
+  ResizeStep inRing(RingStatus ring, List<MemberStatus> participants, StagedList staged) {
+    List<MemberStatus> unlisted =
+        participants.stream().filter(it -> listed.stream().noneMatch(node -> node.is(it))).toList();
+    List<ListedNode> absent =
+        listed.stream().filter(node -> participants.stream().noneMatch(node::is)).toList();
+    if (onlyShrinks && unlisted.isEmpty()) return done(ring);
+    // A silent address may be another name of an unlisted member.
+    Optional<ResizeStep> obstacle =
+        waitForSilent(absent)
+            .or(() -> unreachable(unlisted))
+            .or(() -> foreignChange(staged, unlisted))
+            .or(() -> waitForRing(ring, participants));
+    if (obstacle.isPresent()) return obstacle.get();
+    List<ListedNode> joining = onlyShrinks ? List.of() : absent;
+    Optional<ResizeStep> refusal =
+        unlisted.isEmpty()
+            ? Optional.empty()
+            : tooFew(participants.size() - unlisted.size() + joining.size(), ring.replicas());
+    return refusal
+        .or(() -> joining.stream().findFirst().map(node -> join(node, staged)))
+        .or(
+            () ->
+                unlisted.stream()
+                    .map(MemberStatus::id)
+                    .max(ID_ORDER)
+                    .map(id -> towards(id + LEAVES, new StageLeave(id), staged)))
+        .orElse(staged.changes().isEmpty() ? done(ring) : new Clear());
+  }
+
+  private static Optional<ResizeStep> waitForSilent(List<ListedNode> nodes) {
+    return nodes.stream()
+        .filter(ListedNode::isSilent)
+        .findFirst()
+        .map(it -> new Wait(it.silence()));
+  }
+
+  private static Optional<ResizeStep> unreachable(List<MemberStatus> unlisted) {
+    return unlisted.stream()
+        .filter(it -> !it.isReachable())
+        .findFirst()
+        .map(
+            it ->
+                new Refuse(
+                    it.id()
+                        + " is to leave, but is unreachable. Start it, or use force-remove if it is lost for good"));
+  }
+
+  private static Optional<ResizeStep> foreignChange(
+      StagedList staged, List<MemberStatus> unlisted) {
+    return staged.changes().stream()
+        .filter(it -> !it.text().equals(it.node() + JOINS))
+        .filter(it -> unlisted.stream().noneMatch(member -> it.text().equals(member.id() + LEAVES)))
+        .findFirst()
+        .map(it -> new Refuse("another change is staged: " + it.text() + ". Commit or clear it"));
+  }
+
+  private Optional<ResizeStep> waitForRing(RingStatus ring, List<MemberStatus> participants) {
+    if (!ring.isSettled())
+      return Optional.of(new Wait("partitions move; transfers shows their progress"));
+    return listed.stream()
+        .filter(node -> node.lacksRing() && participants.stream().anyMatch(node::is))
+        .findFirst()
+        .map(node -> new Wait("the member at " + node.address() + " has not received the ring"));
+  }
+
+  private Optional<ResizeStep> tooFew(int members, int replicas) {
+    return members >= replicas || allowsFewerReplicas
+        ? Optional.empty()
+        : Optional.of(
+            new Refuse(
+                "the ring would have fewer members than its "
+                    + replicas
+                    + " replicas. To accept that, add --allow-fewer-replicas"));
+  }
+
+  private static ResizeStep join(ListedNode node, StagedList staged) {
+    String id = node.self().orElseThrow().id();
+    return node.lacksRing()
+        ? towards(id + JOINS, new StageJoin(node.address()), staged)
+        : new Refuse(id + " has left this ring. Start it with an empty data directory");
+  }
+
+  /** With one change in each commit, consistent types and feeds continue. */
+  private static ResizeStep towards(String change, ResizeStep staging, StagedList staged) {
+    List<String> texts = staged.changes().stream().map(StagedList.Change::text).toList();
+    if (texts.isEmpty()) return staging;
+    return texts.equals(List.of(change)) ? new Commit(change) : new Clear();
+  }
+
+  private static ResizeStep done(RingStatus ring) {
+    return new Done("Members of the ring: " + String.join(", ", ring.members()) + ".");
+  }
+}

@@ -1,0 +1,24 @@
+package io.gramme.cli.ring;
+
+/** What {@code resize} does next. */
+sealed interface ResizeStep {
+
+  record Done(String sentence) implements ResizeStep {}
+
+  /** The reason can end without an operator. */
+  record Wait(String reason) implements ResizeStep {}
+
+  record Refuse(String reason) implements ResizeStep {}
+
+  record Create() implements ResizeStep {}
+
+  /** Drops the staged changes. */
+  record Clear() implements ResizeStep {}
+
+  record StageJoin(String address) implements ResizeStep {}
+
+  record StageLeave(String id) implements ResizeStep {}
+
+  /** Commits a plan that has only the change with this text. */
+  record Commit(String change) implements ResizeStep {}
+}
