@@ -128,7 +128,9 @@ class RecordsTest {
         batch("/buckets/invalid", "{'write':[{'key':'a','value':1}," + second + "]}");
 
     assertThat(response.status()).isEqualTo(400);
-    assertThat(response.text()).endsWith("nothing was changed\n");
+    assertThat(response.text())
+        .endsWith("nothing was changed\n")
+        .doesNotContain("X-Riak-Vclock", "X-Gramme", ".;");
     assertThat(ring.get("/buckets/invalid/keys/a").status()).isEqualTo(404);
   }
 

@@ -62,7 +62,8 @@ final class Batch {
 
   private Optional<String> mistakeIn(BatchWrite write) {
     return new ObjectResource(node.store(), node.limits())
-        .mistakeIn(write.in(request, path, reading.timeout()), path, write.key());
+        .mistakeIn(write.in(request, path, reading.timeout()), path, write.key())
+        .map(WriteReader::withFieldNames);
   }
 
   /** Checks each permission once, so that a batch has at most two entries in the audit log. */

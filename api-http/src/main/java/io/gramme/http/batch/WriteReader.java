@@ -2,6 +2,7 @@ package io.gramme.http.batch;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.google.common.base.CharMatcher;
 import io.gramme.api.metadata.HeaderSyntax;
 import io.gramme.core.model.Attributes;
 import io.gramme.core.model.Blob;
@@ -33,6 +34,7 @@ final class WriteReader {
 
   private static final int MAX_HEADER_CHARACTERS = 256 << 10;
 
+  private static final String EXPIRY = "X-Gramme-Expires-In";
   private static final Map<String, String> CONDITIONS =
       Map.of(
           "context",
@@ -106,7 +108,7 @@ final class WriteReader {
           add(CONDITIONS.get(name), text(parser, name));
       case "if_match", "if_none_match" -> add(CONDITIONS.get(name), tag(textOrInteger(name)));
       case "content_encoding" -> add(Attributes.ENCODING, text(parser, name));
-      case "expires_in" -> add("X-Gramme-Expires-In", textOrInteger(name));
+      case "expires_in" -> add(EXPIRY, textOrInteger(name));
       case "metadata" -> metadata();
       case "indexes" -> indexes();
       case "links" -> links();
@@ -193,6 +195,14 @@ final class WriteReader {
       if (!link.keySet().equals(Set.of("url", "tag"))) throw new InvalidBatchException(form);
       add(Attributes.LINK, "<" + link.get("url") + ">; riaktag=\"" + link.get("tag") + '"');
     }
+  }
+
+  /** Names the fields of a write in a sentence about the headers of a single request. */
+  static String withFieldNames(String sentence) {
+    String text = sentence.strip().replace(EXPIRY, "expires_in").replace("the header", "the field");
+    for (Map.Entry<String, String> each : CONDITIONS.entrySet())
+      text = text.replace(each.getValue(), each.getKey());
+    return CharMatcher.is('.').trimTrailingFrom(text);
   }
 
   /** Results show a tag or a revision without the quotes of its header. */

@@ -28,7 +28,7 @@ sealed interface ParsedWrite {
       EXPIRES_IN
           + " is a number of seconds, 0 for never, at most "
           + Lifetime.MAX_SECONDS
-          + ", and there once\n";
+          + ", and occurs only once\n";
 
   Pattern MEDIA_TYPE = Pattern.compile("[^\\s/;,]+/[^\\s/;,]+\\s*(;.*)?");
 
@@ -112,7 +112,7 @@ sealed interface ParsedWrite {
     try {
       return new Known(Context.decode(text));
     } catch (MalformedBytesException e) {
-      return unreadable(name, "holds " + e.getMessage());
+      return unreadable(name, "is invalid: " + e.getMessage());
     }
   }
 
