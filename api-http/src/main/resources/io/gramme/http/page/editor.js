@@ -66,20 +66,20 @@ export class Editor extends Component {
   key = '';
   contentType = 'application/json';
   text = '';
-  /** Of the versions that a save replaces. */
-  context = '';
+  /** The context of the versions that a save replaces. Preact overwrites fields named `context` and `base`. */
+  seen = '';
   /** The version whose metadata a save keeps. @type {{ sibling: StoredSibling, readAt: number } | undefined} */
-  base;
+  original;
   /** The state that has prevented the last save. @type {import('./batch.js').Stored | undefined} */
   conflict;
 
   begin = async () => {
-    this.context = this.props.context ?? '';
-    this.base = this.context ? await shown(this.props) : undefined;
-    if (this.base?.sibling.value_encoding === 'base64')
+    this.seen = this.props.context ?? '';
+    this.original = this.seen ? await shown(this.props) : undefined;
+    if (this.original?.sibling.value_encoding === 'base64')
       throw new Failure('The stored bytes are no text, so the page cannot edit them.');
-    this.contentType = this.base?.sibling.content_type ?? this.contentType;
-    this.text = this.base ? readable(this.base.sibling) : '';
+    this.contentType = this.original?.sibling.content_type ?? this.contentType;
+    this.text = this.original ? readable(this.original.sibling) : '';
     this.conflict = undefined;
     this.toggle();
   };
@@ -95,20 +95,20 @@ export class Editor extends Component {
     if (!key) throw new Failure('Enter a key.');
     if (JSON_TYPE.test(this.contentType) && !isJson(this.text))
       throw new Failure('The text is not valid JSON. Correct it, or change the content type.');
-    if (await write(address, this.context, this.change())) return open(address);
+    if (await write(address, this.seen, this.change())) return open(address);
     this.conflict = await readOne(address);
     const values = this.conflict.siblings.filter((each) => !each.deleted);
-    this.context = (values.length && this.conflict.context) || '';
-    if (values.length === 1) this.base = { sibling: values[0], readAt: this.conflict.readAt };
+    this.seen = (values.length && this.conflict.context) || '';
+    if (values.length === 1) this.original = { sibling: values[0], readAt: this.conflict.readAt };
     this.forceUpdate();
   };
 
   change() {
     // A text field returns each end of a line as \n.
-    const stored = this.base?.sibling.text ?? '';
+    const stored = this.original?.sibling.text ?? '';
     const hasReturns = stored.includes('\r\n') && !/(?<!\r)\n/.test(stored);
     return {
-      ...(this.base && kept(this.base.sibling, this.base.readAt)),
+      ...(this.original && kept(this.original.sibling, this.original.readAt)),
       content_type: this.contentType,
       content_encoding: undefined,
       value_encoding: 'text',
@@ -122,7 +122,7 @@ export class Editor extends Component {
       this[name] = /** @type {HTMLInputElement} */ (target).value;
       // A conflict concerns the key that had it.
       if (name === 'key')
-        Object.assign(this, { context: '', base: undefined, conflict: undefined });
+        Object.assign(this, { seen: '', original: undefined, conflict: undefined });
       this.forceUpdate();
     };
     return {
@@ -149,7 +149,7 @@ export class Editor extends Component {
         </div>
         ${tag && html`<small>Your text replaces all siblings.</small>`}
         <div class="actions">
-          <${Action} key=${this.context} title=${this.conflict ? 'Replace it with my text' : 'Save'} may=${may} needs="put" run=${this.save} />
+          <${Action} key=${this.seen} title=${this.conflict ? 'Replace it with my text' : 'Save'} may=${may} needs="put" run=${this.save} />
           <button type="button" name="Cancel" onClick=${this.toggle}>Cancel</button>
         </div>
       </section>`;

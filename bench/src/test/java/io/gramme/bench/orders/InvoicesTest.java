@@ -54,7 +54,7 @@ class InvoicesTest {
   void jsonHasExpectedFormat() {
     assertThat(Invoice.parse("C1,12/1/2010 8:26,17850,EIRE,-4,3.910").json())
         .isEqualTo(
-            "{\"invoice\":\"C1\",\"date\":\"12/1/2010 8:26\",\"customer\":\"17850\","
+            "{\"invoice\":\"C1\",\"date\":\"12/1/2010 8:26\",\"day\":\"2010-12-01\",\"customer\":\"17850\","
                 + "\"country\":\"EIRE\",\"quantity\":-4,\"price\":3.91}");
   }
 
