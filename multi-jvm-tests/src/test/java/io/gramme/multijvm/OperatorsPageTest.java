@@ -550,7 +550,10 @@ class OperatorsPageTest {
       browser.open(proxy.address() + "/ui/#" + path.path());
       browser.awaitText("All 3 members are up.", "milk and bread", "Responses of the replicas");
       browser.open(proxy.address() + "/ui#/types/default/buckets/carts/keys");
-      browser.awaitText("proxied");
+      // The table reads its values by POST, whose Origin must match the Host that this proxy
+      // replaces.
+      browser.awaitText("proxied", "The values are missing");
+      assertThat(browser.console()).singleElement().asString().contains("/batch", "403");
       browser.element(".records a[href$=proxied]").click();
       browser.awaitText("milk and bread");
       assertIsSelfContained(proxy.origin());
