@@ -25,8 +25,8 @@
     <test.in-suites>
       BadInputTest, CleanStopTest, ClusterMergeTest, DamagedJournalTest, FiveNodesTest, JoiningNodeTest, LostMemberTest,
       MergingTypesTest, MonitoringTest, NoRiakSuiteTest, OperatorsPageTest, OutdatedDiskTest, OverviewTest, PartitionTest,
-      RandomPropertiesTest, ReplacementTest, UnreachableReplicaTest, WatchTest, WholeClusterRestartTest, WipedDiskTest,
-      ZoneLossTest
+      RandomPropertiesTest, RecordsOnFiveNodesTest, ReplacementTest, UnreachableReplicaTest, WatchTest, WholeClusterRestartTest,
+      WipedDiskTest, ZoneLossTest
     </test.in-suites>
     <!-- Tests without this tag run in the profile "cluster". -->
     <test.tags.first>quick</test.tags.first>
