@@ -25,6 +25,10 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
+import org.fusesource.leveldbjni.JniDBFactory;
+import org.iq80.leveldb.CompressionType;
+import org.iq80.leveldb.DB;
+import org.iq80.leveldb.Options;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -173,7 +177,7 @@ class TableWatchTest {
    * Writes most records into one table, and the last ones into the log. The next start then has no
    * compaction to do, which could replace the table.
    */
-  private long fill(EngineKind kind) throws RocksDBException {
+  private long fill(EngineKind kind) throws RocksDBException, IOException {
     StorageSettings large = settings(kind).with(new StorageSettings.Memory(1 << 20, 1 << 22));
     try (DataDirectory directory =
         TestDirectory.at(data, large).randomness(random::nextLong).open()) {
@@ -182,6 +186,13 @@ class TableWatchTest {
     if (kind == EngineKind.ROCKSDB) {
       try (RocksDB rocks = RocksDB.open(db.toString())) {
         rocks.compactRange();
+      }
+    } else if (kind == EngineKind.LEVELDB_JNI) {
+      // A start scans for declarations, which opens and maps all tables of level 0.
+      try (DB level =
+          JniDBFactory.factory.open(
+              db.toFile(), new Options().compressionType(CompressionType.NONE))) {
+        level.compactRange(null, null);
       }
     }
     try (DataDirectory directory =
