@@ -14,8 +14,8 @@ import java.util.function.Consumer;
  */
 final class FieldTerms {
 
-  static final int MAX_TERMS = 4 * FieldReader.MAX_TERMS;
-  static final int MAX_BYTES = 512 << 10;
+  static final int MAX_TERMS = 2 * FieldReader.MAX_TERMS;
+  static final int MAX_BYTES = 128 << 10;
 
   private static final class Entries {
     private final Set<Term> terms = new HashSet<>();
@@ -25,6 +25,13 @@ final class FieldTerms {
   private final Key key;
   private final FieldIndexes declared;
   private final Map<IndexName, Entries> byIndex = new HashMap<>();
+
+  /**
+   * The indexes that have reached a limit. They accept nothing more, so later siblings need no
+   * pass.
+   */
+  private final Set<IndexName> full = new HashSet<>();
+
   private boolean isWhole = true;
 
   FieldTerms(Key key, FieldIndexes declared) {
@@ -34,18 +41,18 @@ final class FieldTerms {
 
   /** Passes on the terms of the next sibling. */
   void forEach(Value value, Consumer<IndexTerm> action) {
-    if (declared.isEmpty()) return;
+    if (full.size() == declared.fields().size()) return;
     FieldReader.Found found = FieldReader.read(value.data(), declared);
     isWhole &= found.isWhole();
     for (IndexTerm term : found.terms()) {
-      if (admits(term)) action.accept(term);
-      else isWhole = false;
+      if (!full.contains(term.index()) && admits(term)) action.accept(term);
+      else full.add(term.index());
     }
   }
 
   /** Whether all siblings so far are JSON, and within the limits. */
   boolean isWhole() {
-    return isWhole;
+    return isWhole && full.isEmpty();
   }
 
   private boolean admits(IndexTerm term) {

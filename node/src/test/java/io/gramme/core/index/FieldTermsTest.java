@@ -57,7 +57,7 @@ class FieldTermsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 4000", "4096, 126"})
+  @CsvSource({"1, 2000", "4096, 31"})
   void boundsEntriesOfAllSiblingsInEachIndex(int keyBytes, int entries) {
     FieldTerms terms =
         new FieldTerms(
