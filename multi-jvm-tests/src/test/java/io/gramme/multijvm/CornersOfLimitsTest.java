@@ -24,6 +24,7 @@ class CornersOfLimitsTest {
   private static final int HEAP_MEBIBYTES = 128;
 
   private static final int MIXED_CLIENTS = 48;
+  private static final int MIXED_ROUNDS = Integer.getInteger("gramme.corners.rounds", 1);
   private static final RequestOptions PATIENT = new RequestOptions(2, 2, 25_000);
 
   /** On a busy machine, a garbage collection can take as long as the detection of a failure. */
@@ -60,7 +61,8 @@ class CornersOfLimitsTest {
       all.addAll(requests);
     }
     other.begin("all corners");
-    sendAtOnce("all corners", MIXED_CLIENTS, all, JVMS.all());
+    for (int round = 0; round < MIXED_ROUNDS; round++)
+      sendAtOnce("all corners", MIXED_CLIENTS, all, JVMS.all());
     other.close();
     System.out.println(String.join("\n", other.report()));
     assertThat(other.requestLog().all()).filteredOn(entry -> !entry.isServed()).isEmpty();
@@ -82,7 +84,10 @@ class CornersOfLimitsTest {
     Map<String, Integer> answers = new TreeMap<>();
     sent.forEach(answer -> answers.merge(answer.join(), 1, Integer::sum));
     System.out.println("[corners] " + corner + ", " + other.requestLog().age() + ": " + answers);
-    assertThat(JVMS.all()).as("all nodes run after %s", corner).allMatch(NodeProcess::isRunning);
+    for (NodeProcess node : JVMS.all())
+      assertThat(node.isRunning())
+          .as(() -> node + " runs after " + corner + "; it has logged:\n" + node.jvm().lastLines())
+          .isTrue();
     assertThat(answers.keySet()).as(corner).noneMatch(answer -> answer.startsWith("500"));
   }
 

@@ -143,6 +143,12 @@ record Jvm(String name, Process process, Path log) {
     }
   }
 
+  /** The end of the log, which says why a process has ended. */
+  String lastLines() {
+    List<String> lines = output().lines().toList();
+    return String.join("\n", lines.subList(Math.max(0, lines.size() - 10), lines.size()));
+  }
+
   @Override
   public String toString() {
     return name + " (process " + process.pid() + ", log " + log.toAbsolutePath() + ")";

@@ -57,7 +57,9 @@ final class Batch {
     this.results = new KeyResults(keys);
     this.reading = reading;
     this.single = single;
-    this.body = new BatchBody(request.body(), keys.isEncoded(), this::mistakeIn);
+    this.body =
+        new BatchBody(
+            request.body(), keys.isEncoded(), node.limits().maxValueBytes(), this::mistakeIn);
   }
 
   private Optional<String> mistakeIn(BatchWrite write) {
@@ -114,10 +116,9 @@ final class Batch {
   /** What the server checks before it passes on a single request. */
   private Optional<Response> refusalOf(BatchWrite write) {
     if (denied.containsKey(write.permission())) return Optional.of(denied.get(write.permission()));
-    return write
-        .value()
-        .filter(value -> value.size() > node.limits().maxValueBytes())
-        .map(value -> Response.text(413, KeyRules.valueTooLarge(node.limits())));
+    return write.isTooLarge()
+        ? Optional.of(Response.text(413, KeyRules.valueTooLarge(node.limits())))
+        : Optional.empty();
   }
 
   private Response response(Queue<Result> first) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Utf8;
 import com.google.common.primitives.Bytes;
@@ -12,8 +13,11 @@ import io.gramme.cluster.access.Permission;
 import io.gramme.core.codec.PercentCode;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Key;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -35,13 +39,8 @@ final class BatchBody {
       "a batch is {\"get\":[KEY,...]} or {\"write\":[{\"key\":KEY,\"value\":VALUE},...]}";
   private static final byte[] BYTE_ORDER_MARK = Blob.utf8("\ufeff").bytes();
 
-  /** Only a parser with a table of names counts bytes. That table must not outlast the request. */
-  private final JsonFactory json =
-      JsonFactory.builder()
-          .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-          .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
-          .build();
-
+  private final JsonFactory json;
+  private final long maxValueBytes;
   private final byte[] bytes;
   private final int start;
   private final boolean isEncoded;
@@ -55,7 +54,21 @@ final class BatchBody {
    * @param check returns the reason why a single request would be invalid
    * @throws InvalidBatchException if any part is invalid
    */
-  BatchBody(Blob body, boolean isEncoded, Function<BatchWrite, Optional<String>> check) {
+  BatchBody(
+      Blob body,
+      boolean isEncoded,
+      long maxValueBytes,
+      Function<BatchWrite, Optional<String>> check) {
+    // A table of names, or one decoded string, could take several times the memory of the body.
+    this.json =
+        JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(
+                StreamReadConstraints.builder()
+                    .maxStringLength(WriteReader.longestText(maxValueBytes))
+                    .build())
+            .build();
+    this.maxValueBytes = maxValueBytes;
     this.bytes = body.bytes();
     this.isEncoded = isEncoded;
     this.start =
@@ -87,7 +100,8 @@ final class BatchBody {
   BatchWrite write(int place) {
     try (JsonParser parser = parserAt(writes.get(place))) {
       parser.nextToken();
-      return new WriteReader(parser, bytes, writes.get(place)).read(this::key);
+      return new WriteReader(parser, new BodyPart(bytes, writes.get(place)), maxValueBytes)
+          .read(this::key);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read a valid write again", e);
     }
@@ -101,11 +115,12 @@ final class BatchBody {
         (kind.equals("get") || kind.equals("write")) && parser.nextToken() == JsonToken.START_ARRAY,
         FORM);
     Set<Blob> written = new HashSet<>();
+    BodyPart part = new BodyPart(bytes, start);
     String size = "a batch has 1 to " + MAX_KEYS + " keys";
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       require(keys.size() < MAX_KEYS, size);
       try {
-        Blob key = kind.equals("get") ? readKey(parser) : readWrite(parser, check);
+        Blob key = kind.equals("get") ? readKey(parser) : readWrite(parser, part, check);
         require(isRead() || written.add(key), "an earlier write has the same key");
         keys.add(key);
       } catch (InvalidBatchException e) {
@@ -121,10 +136,11 @@ final class BatchBody {
     return key(WriteReader.text(parser, "a key"));
   }
 
-  private Blob readWrite(JsonParser parser, Function<BatchWrite, Optional<String>> check)
+  private Blob readWrite(
+      JsonParser parser, BodyPart part, Function<BatchWrite, Optional<String>> check)
       throws IOException {
-    writes.add(start + (int) parser.currentTokenLocation().getByteOffset());
-    BatchWrite write = new WriteReader(parser, bytes, start).read(this::key);
+    writes.add(part.advanceTo(parser.currentTokenLocation()));
+    BatchWrite write = new WriteReader(parser, part, maxValueBytes).read(this::key);
     Optional<String> problem = check.apply(write);
     require(problem.isEmpty(), problem.orElse(""));
     permissions.add(write.permission());
@@ -144,13 +160,16 @@ final class BatchBody {
   }
 
   private JsonParser parserAt(int offset) throws IOException {
-    return json.createParser(bytes, offset, bytes.length - offset);
+    return json.createParser(
+        new InputStreamReader(
+            new ByteArrayInputStream(bytes, offset, bytes.length - offset),
+            StandardCharsets.UTF_8));
   }
 
   /** The texts of the library name its settings, and repeat the input. */
   private static String cause(IOException failure) {
     if (!(failure instanceof JsonProcessingException invalid) || invalid.getLocation() == null)
-      return "the JSON is nested too deeply, or has a very long name or number; send that value as text";
+      return "the JSON is nested too deeply, or has a very long name, number or field; send such a value as text";
     JsonLocation at = invalid.getLocation();
     return "invalid JSON near line %d, column %d; %s"
         .formatted(at.getLineNr(), at.getColumnNr(), FORM);

@@ -19,8 +19,9 @@ import java.util.Optional;
  * One write of a batch, in the terms of a single request.
  *
  * @param value empty for a delete
+ * @param isTooLarge whether the value exceeds the limit; its bytes can then be missing
  */
-record BatchWrite(Blob key, List<Header> headers, Optional<Blob> value) {
+record BatchWrite(Blob key, List<Header> headers, Optional<Blob> value, boolean isTooLarge) {
 
   Permission permission() {
     return value.isPresent() ? Permission.PUT : Permission.DELETE;

@@ -3,6 +3,7 @@ package io.gramme.http.batch;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.google.common.base.CharMatcher;
+import com.google.common.primitives.Ints;
 import io.gramme.api.metadata.HeaderSyntax;
 import io.gramme.core.model.Attributes;
 import io.gramme.core.model.Blob;
@@ -12,7 +13,6 @@ import io.gramme.http.exchange.Response;
 import io.gramme.http.object.SiblingsDocument;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
@@ -59,8 +59,8 @@ final class WriteReader {
           "links");
 
   private final JsonParser parser;
-  private final byte[] body;
-  private final int offset;
+  private final BodyPart body;
+  private final long maxValueBytes;
   private final Set<String> names = new HashSet<>();
   private final Map<String, String> texts = new HashMap<>();
   private final List<Header> headers = new ArrayList<>();
@@ -68,14 +68,17 @@ final class WriteReader {
   private int valueFrom;
   private int valueTo;
   private boolean isDelete;
+  private boolean isTooLarge;
 
-  /**
-   * @param offset the position in the body at which the parser has begun
-   */
-  WriteReader(JsonParser parser, byte[] body, int offset) {
+  WriteReader(JsonParser parser, BodyPart body, long maxValueBytes) {
     this.parser = parser;
     this.body = body;
-    this.offset = offset;
+    this.maxValueBytes = maxValueBytes;
+  }
+
+  /** The characters of the longest string that can be valid: a field, or a value in Base64. */
+  static int longestText(long maxValueBytes) {
+    return Ints.saturatedCast(Math.max(MAX_HEADER_CHARACTERS, (maxValueBytes + 2) / 3 * 4));
   }
 
   /** Reads the object that begins at the current token. */
@@ -91,7 +94,8 @@ final class WriteReader {
       throw new InvalidBatchException(
           "a write has either a value with its fields, or \"delete\":true");
     Optional<Blob> value = isDelete ? Optional.empty() : Optional.of(value());
-    return new BatchWrite(keys.apply(texts.get("key")), headers, value);
+    isTooLarge |= value.orElse(Blob.EMPTY).size() > maxValueBytes;
+    return new BatchWrite(keys.apply(texts.get("key")), headers, value, isTooLarge);
   }
 
   private void field(String name) throws IOException {
@@ -117,19 +121,32 @@ final class WriteReader {
     }
   }
 
-  /** The text of JSON stays as it is, so that numbers keep their digits. */
+  /**
+   * The text of JSON stays as it is, so that numbers keep their digits. A value far above the limit
+   * is not decoded.
+   */
   private void skipValue() throws IOException {
-    valueFrom = offset + (int) parser.currentTokenLocation().getByteOffset();
-    if (parser.hasToken(JsonToken.VALUE_STRING)) texts.put("value", text(parser, "value"));
-    valueTo = offset + (int) parser.skipChildren().currentLocation().getByteOffset();
+    valueFrom = body.advanceTo(parser.currentTokenLocation());
+    if (parser.hasToken(JsonToken.VALUE_STRING)) {
+      isTooLarge = body.leastBytesOfString(valueFrom) > longestText(maxValueBytes);
+      if (isTooLarge) return;
+      texts.put("value", text(parser, "value"));
+    }
+    valueTo = body.advanceTo(parser.skipChildren().currentLocation());
+  }
+
+  private Blob jsonValue() {
+    isTooLarge = valueTo - valueFrom > maxValueBytes;
+    return isTooLarge ? Blob.EMPTY : body.copy(valueFrom, valueTo);
   }
 
   private Blob value() {
+    if (isTooLarge) return typed(Response.TEXT, Blob.EMPTY);
     boolean isText =
         texts.containsKey("value")
             && !SiblingsDocument.isJson(texts.getOrDefault("content_type", ""));
     return switch (texts.getOrDefault("value_encoding", isText ? "text" : "json")) {
-      case "json" -> typed(Response.JSON, Blob.wrap(Arrays.copyOfRange(body, valueFrom, valueTo)));
+      case "json" -> typed(Response.JSON, jsonValue());
       case "text" -> typed(Response.TEXT, Blob.utf8(valueText()));
       case "base64" -> typed("application/octet-stream", base64(valueText()));
       default -> throw new InvalidBatchException("value_encoding is json, text or base64");
@@ -167,7 +184,7 @@ final class WriteReader {
       expect(JsonToken.START_ARRAY, form);
       String index = parser.currentName();
       StringBuilder terms = new StringBuilder();
-      while (parser.nextToken() != JsonToken.END_ARRAY)
+      while (terms.length() <= MAX_HEADER_CHARACTERS && parser.nextToken() != JsonToken.END_ARRAY)
         terms.append(terms.isEmpty() ? "" : ", ").append(term(index));
       if (!terms.isEmpty()) add(Attributes.INDEX + index, terms.toString());
     }
