@@ -1,5 +1,6 @@
 package io.gramme.http.object;
 
+import com.google.common.base.Utf8;
 import io.gramme.api.keys.Revision;
 import io.gramme.api.metadata.EscapedEntry;
 import io.gramme.api.metadata.LinkText;
@@ -8,7 +9,6 @@ import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Attributes;
-import io.gramme.core.model.Blob;
 import io.gramme.core.model.Value;
 import io.gramme.core.model.Value.Attribute;
 import io.gramme.http.exchange.Body;
@@ -117,10 +117,7 @@ public record SiblingsDocument(
    */
   private static void addData(Value value, Map<String, Object> shown) {
     String text = value.data().text();
-    boolean isText =
-        !shown.containsKey(CONTENT_ENCODING)
-            && text.chars().noneMatch(SiblingsDocument::isBinary)
-            && Blob.utf8(text).equals(value.data());
+    boolean isText = !shown.containsKey(CONTENT_ENCODING) && isText(value.data().bytes());
     Optional<Object> json =
         isText && isJson(value.contentType()) ? Json.embedded(text) : Optional.empty();
     shown.put("value_encoding", json.isPresent() ? "json" : isText ? "text" : "base64");
@@ -130,9 +127,11 @@ public record SiblingsDocument(
             () -> isText ? text : Base64.getEncoder().encodeToString(value.data().bytes())));
   }
 
-  /** Whether JSON would need six characters for this one. */
-  private static boolean isBinary(int c) {
-    return c < ' ' && c != '\t' && c != '\n' && c != '\r';
+  /** UTF-8 without the characters for which JSON would need six. */
+  private static boolean isText(byte[] bytes) {
+    for (byte each : bytes)
+      if (each >= 0 && each < ' ' && each != '\t' && each != '\n' && each != '\r') return false;
+    return Utf8.isWellFormed(bytes);
   }
 
   /** Whether values of a content type are JSON. */

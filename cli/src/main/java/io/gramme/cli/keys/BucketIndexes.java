@@ -58,7 +58,7 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
                   ? ""
                   : " These members are unreachable, and build it when they return: "
                       + others
-                      + "."));
+                      + ". Queries that need them fail until then."));
     }
     return sentences;
   }
