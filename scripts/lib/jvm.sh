@@ -55,11 +55,13 @@ exec_measure() {
 # hundreds of them into one, which costs more than half of its time and makes requests no faster.
 INLINING=(-XX:MaxInlineLevel=6 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000)
 
+# A member can return at another address. Java keeps a name for 30 s by default, and its absence for 10 s.
+NAME_CACHE=(-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1)
+
 # Sets JVM_FLAGS to the options of every node.
 launcher_flags() {
   common_flags
-  # A member can return at another address. Java keeps a name for 30 s by default, and its absence for 10 s.
-  JVM_FLAGS+=(-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1)
+  JVM_FLAGS+=("${NAME_CACHE[@]}")
   # Twice the defaults of the JVM. Its optimizing compiler then compiles the code that serves requests, but not the
   # code that only starts the node; docs/decisions/0021.
   JVM_FLAGS+=(-XX:Tier4InvocationThreshold=10000 -XX:Tier4MinInvocationThreshold=1200

@@ -10,6 +10,7 @@ import io.gramme.documents.Documents;
 import io.gramme.documents.NodeSelf;
 import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Status;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -51,6 +52,7 @@ public final class HttpPeerProbe implements AutoCloseable {
   private final Optional<NodeTls> tls;
   private final PeerScheme scheme;
   private final PeerHandshakes handshakes = new PeerHandshakes();
+  private final NameLookups names = new NameLookups(InetAddress::getByName);
   private final ExecutorService threads;
   private volatile Connected connected;
 
@@ -264,20 +266,33 @@ public final class HttpPeerProbe implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
+    long end = System.nanoTime() + limit.toNanos();
+    return names
+        .exists(request.uri().getHost(), limit)
+        .thenCompose(
+            exists ->
+                exists
+                    ? exchange(hostPort, request, end - System.nanoTime(), maxBytes)
+                    : CompletableFuture.completedStage(Optional.empty()));
+  }
+
+  private CompletionStage<Optional<PeerResponse>> exchange(
+      String hostPort, HttpRequest request, long limitNanos, int maxBytes) {
     CompletableFuture<HttpResponse<Optional<Blob>>> exchange =
         client().sendAsync(request, head -> new BoundedBody(maxBytes));
     return exchange
         .copy()
-        .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+        .orTimeout(limitNanos, TimeUnit.NANOSECONDS)
         .handle(
             (response, failure) -> {
               if (failure != null) {
                 exchange.cancel(true);
-                if (protocol.startsWith("https")) onFailure(hostPort, failure);
+                if (request.uri().getScheme().equals("https")) onFailure(hostPort, failure);
                 return Optional.empty();
               }
               Optional<PeerResponse> read = read(response.statusCode(), response.body());
-              Optional<NodeSelf> self = path.startsWith(SELF) ? selfIn(read) : Optional.empty();
+              Optional<NodeSelf> self =
+                  request.uri().getPath().equals(SELF) ? selfIn(read) : Optional.empty();
               scheme.onResponse(
                   hostPort, response.statusCode(), self.flatMap(NodeSelf::tls).isPresent());
               self.ifPresent(it -> receive(response, it));
@@ -321,6 +336,7 @@ public final class HttpPeerProbe implements AutoCloseable {
   /** Ends the threads. The results of probes in flight are empty. */
   @Override
   public void close() {
+    names.close();
     threads.shutdownNow();
   }
 }
