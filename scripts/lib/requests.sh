@@ -17,15 +17,16 @@ ask_operator() { local run=$1 path=$2; shift 2; ask_operator_at "$run" "$(operat
 
 # The same, at one of the addresses of the node: ask_operator_at RUN_DIR ADDRESS PATH [CURL_OPTION...]
 ask_operator_at() {
-  local run=$1 address=$2 path=$3 port=${2##*:} folder
+  local run=$1 address=$2 path=$3 port=${2##*:} folder trusted
   shift 3
   folder=$(cat "$run/tls-dir" 2>/dev/null) || folder=''
   if [ -z "$folder" ]; then
     curl -gsS --max-time 3 "$@" "http://$address$path" 2>/dev/null
     return
   fi
+  trusted=$(cat "$run/tls-ca" 2>/dev/null) || trusted=ca.pem
   # The certificate of every node is valid for localhost. Other users can read the arguments of curl, but not its input.
-  operator_login "$run" | curl -gsS --max-time 3 -K - --cacert <(text_of "$folder/ca.pem") --connect-to "localhost:$port:$address" \
+  operator_login "$run" | curl -gsS --max-time 3 -K - --cacert <(text_of "$folder/$trusted") --connect-to "localhost:$port:$address" \
     "$@" "https://localhost:$port$path" 2>/dev/null
 }
 

@@ -56,7 +56,7 @@ await_address() {
     sleep 0.05
   done
   # Other users of this host can query the node too.
-  chmod go+r "$1/address" "$1/tls-dir" 2>/dev/null || true
+  chmod go+r "$1/address" "$1"/tls-{dir,ca,certificate} 2>/dev/null || true
 }
 
 # Prints why a node ended during its start: the reason that it wrote, or the end of its log.
@@ -85,7 +85,7 @@ create_ring() {
       -d "{\"members\":[${members#,}]}") || { code=$?; answer=''; }
     # curl rejects the certificate, and would reject it again.
     if [ "$code" = 60 ]; then
-      complain "The node at $address runs, but its certificate is not valid: $(cat "$run/tls-dir")/node.pem. No ring was created."
+      complain "The node at $address runs, but its certificate is not valid: $(cat "$run/tls-dir")/$(cat "$run/tls-certificate"). No ring was created."
       return 1
     fi
     status=${answer##*$'\n'}

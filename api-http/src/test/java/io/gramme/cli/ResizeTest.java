@@ -9,7 +9,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,8 @@ class ResizeTest {
   private static final int KEYS = 40;
 
   @TempDir private Path folder;
-  private final List<Integer> ports = Stream.generate(WholeNode::freePort).limit(5).toList();
+  private final List<Integer> ports =
+      new ArrayList<>(Stream.generate(WholeNode::freePort).limit(5).toList());
   private final Map<Integer, WholeNode> nodes = new HashMap<>();
 
   @AfterEach
@@ -64,6 +67,24 @@ class ResizeTest {
     // An unverified replica would fail this query.
     assertThat(nodes.get(2).get("/buckets/b/index/$bucket/_?count=true&r=3").body())
         .isEqualTo("{\"count\":" + KEYS + "}");
+    rejoin(3);
+  }
+
+  /** The test performs the restart, as the process of a node does. */
+  private void rejoin(int node) throws Exception {
+    start(node, "first");
+    LocalRing.until(() -> nodes.get(node).get("/health/ready").body().contains("not a member"));
+    assertThat(nodes.get(0).get("/admin/ring/changes").body()).doesNotContain("joins");
+    LocalRing.until(
+        () -> {
+          resize(4, 0, 1);
+          return Files.exists(folder.resolve("first" + node).resolve("outdated"));
+        });
+    nodes.remove(node).stop();
+    // The ports of a node that restarts stay open.
+    ports.set(node, WholeNode.freePort());
+    start(node, "first");
+    assertThat(resize(4, 180, 0)).contains("n0, n1, n2, n3.");
   }
 
   private void start(int node, String disk) throws Exception {

@@ -8,6 +8,7 @@ import io.gramme.api.limits.MemoryBudget;
 import io.gramme.api.socket.OpenFiles;
 import io.gramme.api.socket.ServerTls;
 import io.gramme.cluster.tls.Certificates;
+import io.gramme.config.Configuration;
 import io.gramme.http.connection.Binding;
 import io.gramme.http.connection.Listener;
 import io.gramme.http.connection.Responder;
@@ -41,7 +42,7 @@ final class PeerServer implements Responder, AutoCloseable {
                     + "\npekko.actor.provider = local\npekko.loglevel = WARNING")
             .withFallback(ConfigFactory.load());
     this.system = ActorSystem.create(Behaviors.empty(), "peer-test", config);
-    this.certificates = Certificates.open(config);
+    this.certificates = Certificates.open(config.withFallback(Configuration.load()));
     Binding binding =
         new Listener(
                 system,

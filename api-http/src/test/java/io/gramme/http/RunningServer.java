@@ -11,6 +11,7 @@ import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.NodeLevel;
 import io.gramme.cluster.access.Permission;
 import io.gramme.cluster.tls.Certificates;
+import io.gramme.config.Configuration;
 import io.gramme.http.access.FixedAccess;
 import io.gramme.http.admin.SecurityServices;
 import io.gramme.http.connection.Binding;
@@ -83,7 +84,7 @@ final class RunningServer implements AutoCloseable {
                     + "\npekko.loglevel = WARNING")
             .withFallback(ConfigFactory.load());
     this.system = ActorSystem.create(Behaviors.empty(), "http-test", config);
-    this.certificates = Certificates.open(config);
+    this.certificates = Certificates.open(config.withFallback(Configuration.load()));
     HttpSettings settings = HttpSettings.from(config);
     this.shared = shared(settings);
     this.port = bound(settings).localAddress().getPort();

@@ -6,6 +6,7 @@ import io.gramme.cluster.access.NodeLevel;
 import io.gramme.cluster.tls.Certificates;
 import io.gramme.cluster.tls.NodeTls;
 import io.gramme.cluster.tls.RingLevel;
+import io.gramme.config.Configuration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -51,7 +52,9 @@ final class Stranger implements AutoCloseable {
    */
   Stranger(String name, Path files, NodeLevel level) {
     this.name = name;
-    Config config = ConfigFactory.parseString("gramme.tls.dir = \"" + files + "\"");
+    Config config =
+        ConfigFactory.parseString("gramme.tls.dir = \"" + files + "\"")
+            .withFallback(Configuration.load());
     certificates = Certificates.open(config).orElseThrow();
     tls = new NodeTls(certificates, stateIn(files));
     tls.adopt(new RingLevel(level, 1));

@@ -2,11 +2,14 @@ package io.gramme.config;
 
 import com.typesafe.config.Config;
 import io.gramme.core.model.Endpoint;
+import io.gramme.core.model.Host;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Partitions;
 import io.gramme.core.ring.claim.Claim;
 import io.gramme.storage.FirstStart;
 import io.gramme.storage.engine.StorageSettings;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -332,5 +335,19 @@ public record NodeSettings(
   private static String nodeId(ConfigReader reader) {
     String id = reader.text("node.id");
     return id.isEmpty() ? id : reader.as("node.id", id, NodeId::new).value();
+  }
+
+  /**
+   * The host of the actors. Pekko replaces a name such as {@code <getHostAddress>} by the address
+   * of the machine.
+   */
+  public Host transportHost() {
+    try {
+      return new Host(
+          arteryHost.startsWith("<") ? InetAddress.getLocalHost().getHostAddress() : arteryHost);
+    } catch (UnknownHostException e) {
+      throw new SettingRefusedException(
+          "gramme.artery.host: this machine does not find its own address: " + e.getMessage());
+    }
   }
 }

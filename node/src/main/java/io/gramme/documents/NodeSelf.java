@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param ringEpoch 0 without a ring. It is absent until the node has read its journal, so that
  *     other nodes do not count it as one without a ring
  * @param ringRoot the id of the first version of its ring
+ * @param newRingReplicas the replicas of a ring that it would create; absent if it has a ring
  * @param formats the numbers of the formats {@code wire} and {@code disk}, and 1 for each feature.
  *     A later version can add values of other types
  * @param version of its program; empty for the first release
@@ -28,6 +29,7 @@ public record NodeSelf(
     @JsonUnwrapped NodeIdentity identity,
     Optional<Long> ringEpoch,
     Optional<String> ringRoot,
+    Optional<Integer> newRingReplicas,
     Map<String, Object> formats,
     String version,
     String commit,
@@ -79,6 +81,7 @@ public record NodeSelf(
         identity,
         ringEpoch,
         ringRoot,
+        newRingReplicas,
         formats,
         version,
         commit,

@@ -12,7 +12,7 @@ final class Launcher {
   /** The installation of this process; the default one without a script. */
   static Installation installation() {
     return new Installation(
-        System.getProperty("gramme.launcher.program", ""),
+        Installation.PROGRAM,
         property("gramme.run-dir")
             .filter(run -> !Optional.of(run).equals(property("gramme.launcher.default-run")))
             .map(run -> fromHere(Path.of(run)))

@@ -87,7 +87,7 @@ public final class NodeServices {
     clients = services.clients();
     NodeReport report = services.report(admin, clients, backups);
     overview = services.overview(admin, report);
-    ringAdmin = services.ringAdmin(overview);
+    ringAdmin = services.ringAdmin(admin, overview);
     metrics = services.metrics();
     pauses = PauseMonitor.start(node.stats());
     startSampling(node, report, system, blocking);

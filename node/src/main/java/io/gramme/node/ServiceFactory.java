@@ -32,6 +32,7 @@ import io.gramme.service.query.CoordinatedQueries;
 import io.gramme.service.query.IndexBuilds;
 import io.gramme.service.query.Queries;
 import io.gramme.service.query.SearchedBuilds;
+import io.gramme.service.ring.Rejoin;
 import io.gramme.service.ring.RingAdmin;
 import io.gramme.service.ring.RingAdminService;
 import io.gramme.service.ring.TransferService;
@@ -46,6 +47,8 @@ import io.gramme.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Scheduler;
@@ -146,7 +149,7 @@ final class ServiceFactory {
         .orElse(NodeLevels.WITHOUT_CERTIFICATE);
   }
 
-  RingAdmin ringAdmin(OverviewService overview) {
+  RingAdmin ringAdmin(Admin admin, OverviewService overview) {
     return new RingAdminService(
         new RingAdminService.Dependencies(
             node.self(),
@@ -161,7 +164,13 @@ final class ServiceFactory {
               return actors.catalogs().whenComplete();
             },
             overview::withoutVote,
+            new Rejoin(admin::hints, this::restartAsNewNode),
             scheduler));
+  }
+
+  private CompletionStage<?> restartAsNewNode() {
+    return CompletableFuture.runAsync(directory::requestNewMembership, blocking)
+        .thenRun(node.restart());
   }
 
   BackupService backups(BackupSettings backup) {
@@ -189,7 +198,8 @@ final class ServiceFactory {
         view,
         node.stats(),
         new PeerRequests(system, replicas, settings.faults()),
-        node.self());
+        node.self(),
+        settings.ring().replicas());
   }
 
   ClientReport clients() {

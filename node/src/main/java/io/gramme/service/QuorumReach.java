@@ -4,6 +4,7 @@ import io.gramme.cluster.liveness.Peers;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.ReplicaAvailability;
 import io.gramme.core.ring.Ring;
+import io.gramme.documents.overview.Installation;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -52,7 +53,9 @@ public record QuorumReach(Ring ring, Peers peers, NodeId self) {
             + " partitions: it does not reach "
             + String.join(", ", unreachable().stream().map(NodeId::value).toList())
             + ". The quorums of each bucket decide which requests fail. Start these nodes. If they"
-            + " have new addresses, set gramme.seeds, or run: scripts/gramme --node "
+            + " have new addresses, set gramme.seeds, or run: "
+            + Installation.PROGRAM
+            + " --node "
             + http
             + " join HOST:PORT");
   }

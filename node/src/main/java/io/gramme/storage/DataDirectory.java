@@ -328,6 +328,14 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
+   * As {@link #requestSetAside}, with the ring, the properties and the users, so that the next
+   * start is that of a new node.
+   */
+  public void requestNewMembership() {
+    state.requestSetAside(OutdatedData.AFTER_LEAVE);
+  }
+
+  /**
    * The records of a partition. Each call returns the same store.
    *
    * @param partition from 0, below {@link Partitions#MAX_COUNT}

@@ -1,5 +1,6 @@
 package io.gramme.storage;
 
+import com.google.common.collect.Iterables;
 import io.gramme.storage.engine.EngineKind;
 import io.gramme.storage.engine.EngineMarker;
 import io.gramme.storage.files.DurableFile;
@@ -26,6 +27,22 @@ record OutdatedData(Path root) {
   private static final List<String> DATA =
       List.of(DATABASE, "hints", "transfers", "failed-writes", "owed-repairs");
 
+  /**
+   * Data directories contain this reason, and {@link #setAside} compares it, so it does not change.
+   */
+  static final String AFTER_LEAVE = "the node has left its ring, and joins it again";
+
+  /** What the node knows as a member of its ring. */
+  private static final List<String> MEMBERSHIP =
+      List.of(
+          "journal",
+          "snapshots",
+          "journal-copy",
+          "journal-files",
+          "journal-partial",
+          "filled-replicas",
+          "access");
+
   void request(String reason) throws IOException {
     request().replace(reason + "\n");
   }
@@ -44,12 +61,13 @@ record OutdatedData(Path root) {
     Path aside = root.resolve("outdated-" + startCount);
     Files.createDirectories(aside);
     if (Files.exists(aside.resolve(DATABASE))) deleteUnusedDatabase();
-    for (String name : DATA) {
+    boolean hasLeft = requested().equals(Optional.of(AFTER_LEAVE));
+    for (String name : hasLeft ? Iterables.concat(DATA, MEMBERSHIP) : DATA) {
       if (Files.exists(root.resolve(name)))
         Files.move(root.resolve(name), aside.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     }
     new DurableFolder(aside).sync();
-    keepEngine(aside);
+    if (!hasLeft) keepEngine(aside);
     new DurableFolder(root).sync();
     return aside;
   }

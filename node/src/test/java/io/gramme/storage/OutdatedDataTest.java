@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,22 @@ class OutdatedDataTest {
     try (DataDirectory again = open(LATER)) {
       assertThat(again.startCount()).isEqualTo(LATER + 1);
       assertThat(again.directoryId()).isEqualTo(after.directoryId());
+    }
+  }
+
+  @Test
+  void setsRingAndUsersAsideAfterLeave() throws IOException {
+    try (DataDirectory before = filled()) {
+      for (String name : List.of("journal", "snapshots", "access", "backups"))
+        Files.createDirectories(data.resolve(name));
+      before.requestNewMembership();
+    }
+
+    try (DataDirectory after = open(LATER)) {
+      assertThat(after.store(1).get(CART)).isEqualTo(LocalRecord.NONE);
+      assertThat(data.resolve("outdated-1").toFile().list())
+          .contains("db", "journal", "snapshots", "access")
+          .doesNotContain("backups");
     }
   }
 

@@ -13,6 +13,7 @@ import io.gramme.documents.NodeSelf;
 import io.gramme.documents.SecurityStatus;
 import io.gramme.documents.SecurityStatus.Step;
 import io.gramme.documents.TlsStatus;
+import io.gramme.documents.overview.Installation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +77,9 @@ record SecurityState(NodeLevel nodes, AccessCatalog catalog, List<MemberState> m
     if (next == ClientLevel.ACCEPT)
       return levels().access() == AccessLevel.ENFORCE
           ? List.of(
-              "users would send their secrets over http: first, scripts/gramme secure access off")
+              "users would send their secrets over http: first, "
+                  + Installation.PROGRAM
+                  + " secure access off")
           : List.of();
     List<String> reasons = new ArrayList<>();
     for (MemberState member : members) {
@@ -99,12 +102,18 @@ record SecurityState(NodeLevel nodes, AccessCatalog catalog, List<MemberState> m
     if (next != AccessLevel.ENFORCE || levels().access() == next) return List.of();
     List<String> reasons = new ArrayList<>();
     if (levels().access() == AccessLevel.OFF)
-      reasons.add("first, scripts/gramme secure access watch, to see what enforce would reject");
+      reasons.add(
+          "first, "
+              + Installation.PROGRAM
+              + " secure access watch, to see what enforce would reject");
     if (levels().clients() != ClientLevel.REQUIRE)
-      reasons.add("clients can use http: scripts/gramme secure clients require");
+      reasons.add("clients can use http: " + Installation.PROGRAM + " secure clients require");
     if (catalog.users().values().stream()
         .noneMatch(user -> catalog.allows(user, Permission.SECURE, GrantScope.ANY)))
-      reasons.add("no user has the permission secure: scripts/gramme grant NAME secure on any");
+      reasons.add(
+          "no user has the permission secure: "
+              + Installation.PROGRAM
+              + " grant NAME secure on any");
     if (refusals() > 0 && !isForced)
       reasons.add(
           "in the last hour, enforce would have rejected "

@@ -2,6 +2,8 @@ package io.gramme.http.app;
 
 import io.gramme.config.NodeSettings;
 import io.gramme.config.PbSettings;
+import io.gramme.core.model.Host;
+import io.gramme.documents.overview.Installation;
 import io.gramme.http.HttpSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -27,8 +29,9 @@ record Exposure(List<String> addresses) {
       addresses.add(pb.host().inUrl() + ":" + pb.port());
     if (http.operators().isOpen() && !isLoopback(http.operators().host().text()))
       addresses.add(http.operators().host().inUrl() + ":" + http.operators().port());
-    if (!isLoopback(node.arteryHost()))
-      addresses.add(node.arteryHost() + ":" + node.arteryBasePort());
+    Host transport = node.transportHost();
+    if (!isLoopback(transport.text()))
+      addresses.add(transport.inUrl() + ":" + node.arteryBasePort());
     return new Exposure(addresses);
   }
 
@@ -47,7 +50,8 @@ record Exposure(List<String> addresses) {
     return Optional.of(
         "Other machines reach this node without protection at "
             + String.join(", ", addresses)
-            + ". They can read and write all data and change the ring. To protect it, begin with:"
-            + " scripts/gramme cert ca");
+            + ". They can read and write all data and change the ring. To protect it, begin with: "
+            + Installation.PROGRAM
+            + " cert ca");
   }
 }

@@ -169,7 +169,7 @@ public final class Main {
       HttpSettings http,
       Optional<Certificates> certificates) {
     RunDirectory folder = RunDirectory.ofThisProcess();
-    folder.writeFolders(settings.dataDirectory(), certificates.map(Certificates::folder));
+    folder.writeFolders(settings.dataDirectory(), certificates.map(Certificates::paths));
     List<String> warnings = new ArrayList<>(Configuration.pathWarnings(config));
     if (certificates.isEmpty())
       Exposure.of(settings, http, PbSettings.from(config)).warning().ifPresent(warnings::add);

@@ -1,5 +1,6 @@
 package io.gramme.http.app;
 
+import io.gramme.cluster.tls.CertificatePaths;
 import io.gramme.core.model.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,9 +41,14 @@ record RunDirectory(Optional<Path> folder) {
    *
    * @param certificates empty if the node has no certificate
    */
-  void writeFolders(Path data, Optional<Path> certificates) {
+  void writeFolders(Path data, Optional<CertificatePaths> certificates) {
     write(DATA, data.toAbsolutePath().toString());
-    certificates.ifPresent(path -> write(CERTIFICATES, path.toAbsolutePath().toString()));
+    certificates.ifPresent(
+        paths -> {
+          write("tls-certificate", paths.certificate().getFileName().toString());
+          write("tls-ca", paths.authorities().getFileName().toString());
+          write(CERTIFICATES, paths.folder().toAbsolutePath().toString());
+        });
   }
 
   /** Writes warnings, one per line, which the script shows after the start. */

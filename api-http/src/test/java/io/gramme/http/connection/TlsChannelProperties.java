@@ -8,6 +8,7 @@ import io.gramme.api.socket.ServerTls;
 import io.gramme.api.socket.TlsChannel;
 import io.gramme.cli.TestCertificates;
 import io.gramme.cluster.tls.Certificates;
+import io.gramme.config.Configuration;
 import io.gramme.storage.files.DurableFolder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,7 +44,7 @@ class TlsChannelProperties {
     TestCertificates authority = TestCertificates.create(folder);
     client = authority.client();
     Config config = ConfigFactory.parseString(authority.ofNode("ann"));
-    certificates = Certificates.open(config.withFallback(ConfigFactory.load())).orElseThrow();
+    certificates = Certificates.open(config.withFallback(Configuration.load())).orElseThrow();
   }
 
   @AfterContainer

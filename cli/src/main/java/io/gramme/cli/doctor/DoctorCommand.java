@@ -10,6 +10,7 @@ import io.gramme.cli.session.LocalSettings;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
 import io.gramme.cli.session.NodeSession;
+import io.gramme.cluster.tls.CertificatePaths;
 import io.gramme.cluster.tls.Certificates;
 import io.gramme.config.ConfigReader;
 import io.gramme.config.Configuration;
@@ -19,8 +20,6 @@ import io.gramme.config.PbSettings;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.core.model.Endpoint;
 import io.gramme.core.model.Host;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,7 +66,7 @@ public final class DoctorCommand {
       for (String warning : Configuration.pathWarnings(config))
         all.add(new Diagnosis(SETTINGS, warning, "Correct this path."));
       boolean hasCertificate = !reader.text("tls.dir").isEmpty();
-      if (hasCertificate) all.add(certificate(reader.path("tls.dir")));
+      CertificatePaths.from(reader).ifPresent(paths -> all.add(certificate(paths)));
       if (pid.isPresent()) {
         all.add(Diagnosis.good(PORTS, "The node runs as process " + pid.get()));
       } else {
@@ -113,14 +112,15 @@ public final class DoctorCommand {
   }
 
   /** Checks the files of {@code gramme.tls.dir} as a start does. */
-  static Diagnosis certificate(Path folder) {
+  static Diagnosis certificate(CertificatePaths paths) {
+    Path folder = paths.folder();
     String repair = "Correct the files in " + folder + ".";
     // Only the user of the node can read its key.
-    Path key = folder.resolve("node.key");
+    Path key = paths.key();
     if (!Files.notExists(key) && !Files.isReadable(key))
       return Diagnosis.good(CERTIFICATE, "not checked, because this user cannot read " + key);
     try {
-      return Certificates.faultIn(folder)
+      return Certificates.faultIn(paths)
           .map(fault -> new Diagnosis(CERTIFICATE, fault, repair))
           .orElse(Diagnosis.good(CERTIFICATE, "the files in " + folder + " are valid"));
     } catch (SettingRefusedException e) {
@@ -135,24 +135,13 @@ public final class DoctorCommand {
   /** The HTTP address of the node, and the 16 addresses between nodes. */
   static List<ListeningAddress> addresses(NodeSettings settings, ConfigReader reader) {
     int http = reader.within("http.port", 0, ConfigReader.MAX_PORT);
-    Host host = arteryHost(settings);
+    Host host = settings.transportHost();
     List<ListeningAddress> addresses = new ArrayList<>();
     addresses.add(new ListeningAddress(reader.host("http.host"), http, "gramme.http.port"));
     for (int i = 0; i < NodeSettings.PORTS_PER_NODE; i++)
       addresses.add(
           new ListeningAddress(host, settings.arteryBasePort() + i, "gramme.artery.base-port"));
     return addresses;
-  }
-
-  /** Pekko replaces a name such as {@code <getHostAddress>} by the address of the machine. */
-  private static Host arteryHost(NodeSettings settings) {
-    String text = settings.arteryHost();
-    try {
-      return new Host(text.startsWith("<") ? InetAddress.getLocalHost().getHostAddress() : text);
-    } catch (UnknownHostException e) {
-      throw new SettingRefusedException(
-          "gramme.artery.host: this machine does not find its own address: " + e.getMessage());
-    }
   }
 
   /** Checks whether another process uses a port of the node. */

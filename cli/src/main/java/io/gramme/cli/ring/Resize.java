@@ -6,6 +6,7 @@ import io.gramme.cli.ring.ResizeStep.Commit;
 import io.gramme.cli.ring.ResizeStep.Create;
 import io.gramme.cli.ring.ResizeStep.Done;
 import io.gramme.cli.ring.ResizeStep.Refuse;
+import io.gramme.cli.ring.ResizeStep.Renew;
 import io.gramme.cli.ring.ResizeStep.StageJoin;
 import io.gramme.cli.ring.ResizeStep.StageLeave;
 import io.gramme.cli.ring.ResizeStep.Wait;
@@ -167,6 +168,10 @@ final class Resize {
       return after(RingCommands.create(node, addresses), "created the ring");
     if (step instanceof Clear)
       return after(node.delete(RingCommands.STAGED), "dropped the staged changes");
+    if (step instanceof Renew renew)
+      return after(
+          at(renew.address()).post(RingCommands.JOIN, NodeSession.document("seed", node.node())),
+          "the node at " + renew.address() + " has left before, and sets its old data aside");
     if (step instanceof StageJoin join)
       return after(
           node.post(

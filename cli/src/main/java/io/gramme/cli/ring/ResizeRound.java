@@ -5,6 +5,7 @@ import io.gramme.cli.ring.ResizeStep.Commit;
 import io.gramme.cli.ring.ResizeStep.Create;
 import io.gramme.cli.ring.ResizeStep.Done;
 import io.gramme.cli.ring.ResizeStep.Refuse;
+import io.gramme.cli.ring.ResizeStep.Renew;
 import io.gramme.cli.ring.ResizeStep.StageJoin;
 import io.gramme.cli.ring.ResizeStep.StageLeave;
 import io.gramme.cli.ring.ResizeStep.Wait;
@@ -25,7 +26,7 @@ import java.util.Optional;
  */
 record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsFewerReplicas) {
 
-  /** A node without a ring does not show its setting. */
+  /** Earlier versions do not show their setting. */
   private static final int DEFAULT_REPLICAS = 3;
 
   /** Sorts n10 after n9. */
@@ -70,7 +71,11 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
     boolean areAllNew = listed.stream().allMatch(ListedNode::lacksRing);
     if (onlyShrinks && (areAllNew || listed.stream().noneMatch(ListedNode::hasAddress)))
       return new Done("There is no ring to shrink.");
-    if (areAllNew) return tooFew(listed.size(), DEFAULT_REPLICAS).orElse(new Create());
+    if (areAllNew)
+      return tooFew(
+              listed.size(),
+              listed.get(0).self().flatMap(NodeSelf::newRingReplicas).orElse(DEFAULT_REPLICAS))
+          .orElse(new Create());
     return waitForSilent(listed).orElse(new Wait("no listed node serves a ring"));
   }
 
@@ -96,6 +101,11 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
             ? Optional.empty()
             : tooFew(participants.size() - unlisted.size() + joining.size(), ring.replicas());
     return refusal
+        .or(
+            () ->
+                joining.isEmpty() && unlisted.isEmpty()
+                    ? Optional.empty()
+                    : waitForMembers(participants))
         .or(() -> joining.stream().findFirst().map(node -> join(node, staged)))
         .or(
             () ->
@@ -111,6 +121,14 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
         .filter(ListedNode::isSilent)
         .findFirst()
         .map(it -> new Wait(it.silence()));
+  }
+
+  /** The plan would object, and the change would stay staged after the timeout. */
+  private static Optional<ResizeStep> waitForMembers(List<MemberStatus> participants) {
+    return participants.stream()
+        .filter(it -> !it.isReachable())
+        .findFirst()
+        .map(it -> new Wait("the member " + it.id() + " is unreachable"));
   }
 
   private static Optional<ResizeStep> unreachable(List<MemberStatus> unlisted) {
@@ -156,7 +174,7 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
     String id = node.self().orElseThrow().id();
     return node.lacksRing()
         ? towards(id + JOINS, new StageJoin(node.address()), staged)
-        : new Refuse(id + " has left this ring. Start it with an empty data directory");
+        : new Renew(node.address());
   }
 
   /** With one change in each commit, consistent types and feeds continue. */

@@ -15,6 +15,9 @@ sealed interface ResizeStep {
   /** Drops the staged changes. */
   record Clear() implements ResizeStep {}
 
+  /** Lets a node that has left set its data aside. It then is a new node. */
+  record Renew(String address) implements ResizeStep {}
+
   record StageJoin(String address) implements ResizeStep {}
 
   record StageLeave(String id) implements ResizeStep {}

@@ -22,7 +22,7 @@ public final class RingCommands {
   /** The deprecated route, which released nodes have. */
   private static final String FOUND = "/admin/ring/found";
 
-  private static final String JOIN = "/admin/ring/join";
+  static final String JOIN = "/admin/ring/join";
   static final String STAGED = "/admin/ring/changes";
   static final String PLAN = "/admin/plan";
   private static final String COMMIT = "/admin/ring/commit";
@@ -78,7 +78,7 @@ public final class RingCommands {
   private static Action join() {
     return Action.of(
         "join",
-        "Stages the join of the node at --node, which has no ring, to the ring of a seed.",
+        "Stages the join of the node at --node, which has no ring, to the ring of a seed. A node that has left this ring sets its data aside first; then repeat the command.",
         "--node h4:8098 join h1:8098",
         List.of(Argument.one("SEED", "HTTP address of any member.")),
         (session, parsed) -> session.post(JOIN, NodeSession.document("seed", parsed.first())),

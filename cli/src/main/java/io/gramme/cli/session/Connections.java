@@ -13,8 +13,6 @@ import javax.net.ssl.SSLContext;
  */
 final class Connections {
 
-  private static final String AUTHORITIES = "ca.pem";
-
   private final Optional<LocalNode> local;
   private final ConnectionOptions options;
   private final Map<Boolean, Security> byLocality = new HashMap<>();
@@ -66,11 +64,10 @@ final class Connections {
     if (!isEncrypted && node.certificates().isEmpty() && node.mayBeClosed())
       return new Security(Optional.empty(), node.operator());
     if (!isEncrypted || node.certificates().isEmpty()) return security(isEncrypted);
-    Path folder = node.certificates().get();
+    LocalNode.PublicFiles files = node.certificates().get();
     SSLContext context =
         ServerTrust.ofNode(
-            options.authorities().orElse(folder.resolve(AUTHORITIES)),
-            new PemFile(folder.resolve("node.pem")));
+            options.authorities().orElse(files.authorities()), new PemFile(files.certificate()));
     return new Security(Optional.of(context), user().or(node::operator));
   }
 
@@ -85,7 +82,7 @@ final class Connections {
             .authorities()
             .or(
                 () ->
-                    local.flatMap(LocalNode::certificates).map(each -> each.resolve(AUTHORITIES)));
+                    local.flatMap(LocalNode::certificates).map(LocalNode.PublicFiles::authorities));
     SSLContext context =
         authorities.map(ServerTrust::ofAuthorities).orElseGet(ServerTrust::ofSystem);
     return new Security(Optional.of(context), user());

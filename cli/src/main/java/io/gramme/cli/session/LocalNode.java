@@ -1,6 +1,7 @@
 package io.gramme.cli.session;
 
 import io.gramme.cluster.access.User;
+import io.gramme.cluster.tls.CertificatePaths;
 import io.gramme.storage.journal.PartialMark;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,10 +13,13 @@ import java.util.Optional;
  * The node of this host, as its run directory describes it.
  *
  * @param address its HTTP address for this host
- * @param certificates its {@code gramme.tls.dir}; empty if it has no certificate
+ * @param certificates empty if it has no certificate
  * @param data its data directory; empty if this system user cannot read it
  */
-public record LocalNode(String address, Optional<Path> certificates, Optional<Path> data) {
+public record LocalNode(String address, Optional<PublicFiles> certificates, Optional<Path> data) {
+
+  /** The files with the node's certificate and with its trusted CAs. */
+  public record PublicFiles(Path certificate, Path authorities) {}
 
   private static final List<String> LOOPBACK = List.of("127.0.0.1", "localhost", "[::1]");
 
@@ -26,8 +30,16 @@ public record LocalNode(String address, Optional<Path> certificates, Optional<Pa
             address ->
                 new LocalNode(
                     address,
-                    text(run.resolve("tls-dir")).map(Path::of),
+                    text(run.resolve("tls-dir")).map(folder -> filesIn(Path.of(folder), run)),
                     text(run.resolve("data-dir")).map(Path::of)));
+  }
+
+  /** An earlier version writes no names. */
+  private static PublicFiles filesIn(Path folder, Path run) {
+    CertificatePaths usual = CertificatePaths.in(folder);
+    return new PublicFiles(
+        text(run.resolve("tls-certificate")).map(folder::resolve).orElse(usual.certificate()),
+        text(run.resolve("tls-ca")).map(folder::resolve).orElse(usual.authorities()));
   }
 
   private static Optional<String> text(Path file) {

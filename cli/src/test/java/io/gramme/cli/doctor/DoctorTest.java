@@ -16,6 +16,7 @@ import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
+import io.gramme.cluster.tls.CertificatePaths;
 import io.gramme.config.ConfigReader;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.NodeSettings;
@@ -68,7 +69,7 @@ class DoctorTest {
   @Test
   void namesInvalidFileOfCertificate() throws IOException {
     write("ca.pem", "");
-    Diagnosis diagnosis = DoctorCommand.certificate(root);
+    Diagnosis diagnosis = DoctorCommand.certificate(CertificatePaths.in(root));
     assertThat(diagnosis.isGood()).isFalse();
     assertThat(diagnosis.text()).startsWith(root + "/ca.pem has no certificate");
   }

@@ -7,6 +7,7 @@ import io.gramme.cli.ring.ResizeStep.Commit;
 import io.gramme.cli.ring.ResizeStep.Create;
 import io.gramme.cli.ring.ResizeStep.Done;
 import io.gramme.cli.ring.ResizeStep.Refuse;
+import io.gramme.cli.ring.ResizeStep.Renew;
 import io.gramme.cli.ring.ResizeStep.StageJoin;
 import io.gramme.cli.ring.ResizeStep.StageLeave;
 import io.gramme.cli.ring.ResizeStep.Wait;
@@ -43,6 +44,8 @@ class ResizeRoundTest {
     assertThat(step()).isInstanceOf(Wait.class);
     listed.remove(2);
     assertRefused(step(), "--allow-fewer-replicas");
+    listed.set(0, responding(Map.of("id", "n1", "ring_epoch", 0, "new_ring_replicas", 2)));
+    assertThat(step()).isEqualTo(new Create());
   }
 
   @Test
@@ -51,8 +54,20 @@ class ResizeRoundTest {
     assertRefused(step(), "n1:1 and n4:1 have different rings");
     listed.set(3, fresh("n2"));
     assertRefused(step(), "both node n2");
-    listed.set(3, node("n4", "ours", "not_a_member"));
-    assertRefused(step(), "n4 has left");
+  }
+
+  @Test
+  void makesNodeThatHasLeftNewBeforeItJoins() {
+    listed.add(node("n4", "ours", "not_a_member"));
+    assertThat(step()).isEqualTo(new Renew("n4:1"));
+  }
+
+  @Test
+  void stagesNothingWhileMemberIsUnreachable() {
+    unreachable = "n2";
+    assertThat(step()).isInstanceOf(Done.class);
+    members.add("n4");
+    assertThat(step()).isEqualTo(new Wait("the member n2 is unreachable"));
   }
 
   @Test

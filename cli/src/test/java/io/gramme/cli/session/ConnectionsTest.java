@@ -108,7 +108,12 @@ class ConnectionsTest {
   }
 
   private LocalNode local(String address) {
-    return new LocalNode(address, Optional.of(folderOf("ann")), Optional.of(run.resolve("data")));
+    return new LocalNode(
+        address,
+        Optional.of(
+            new LocalNode.PublicFiles(
+                folderOf("ann").resolve("node.pem"), folderOf("ann").resolve("ca.pem"))),
+        Optional.of(run.resolve("data")));
   }
 
   private static NodeClient client(Optional<LocalNode> local, ConnectionOptions options) {

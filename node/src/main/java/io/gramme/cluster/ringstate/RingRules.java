@@ -311,7 +311,6 @@ record RingRules(NodeDescriptor self) {
             MembershipStatus.Kind.NOT_A_MEMBER,
             "node "
                 + self.id()
-                + " is not a member of the ring; a node that has left joins again only with an empty"
-                + " data directory");
+                + " is not a member of the ring; join or resize sets its data aside, and makes it a new node");
   }
 }

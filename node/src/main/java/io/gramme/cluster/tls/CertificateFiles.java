@@ -20,15 +20,9 @@ import java.util.regex.Pattern;
  * The content of {@code gramme.tls.dir} at one time. Its methods throw a {@link
  * SettingRefusedException} with the file and the reason if a file is invalid.
  *
- * @param folder the directory
- * @param contents the bytes by file name, without missing files
+ * @param contents the bytes by file, without missing files
  */
-record CertificateFiles(Path folder, Map<String, Blob> contents) {
-
-  static final String KEY = "node.key";
-  static final String CERTIFICATE = "node.pem";
-  static final String AUTHORITIES = "ca.pem";
-  static final String REVOKED = "revoked";
+record CertificateFiles(CertificatePaths paths, Map<Path, Blob> contents) {
 
   private static final int MAX_BYTES = 1 << 20;
   private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
@@ -38,29 +32,30 @@ record CertificateFiles(Path folder, Map<String, Blob> contents) {
   }
 
   /** Reads all files. */
-  static CertificateFiles read(Path folder) {
-    Map<String, Blob> contents = new HashMap<>();
-    for (String name : List.of(KEY, CERTIFICATE, AUTHORITIES, REVOKED)) {
-      Path file = folder.resolve(name);
+  static CertificateFiles read(CertificatePaths paths) {
+    Map<Path, Blob> contents = new HashMap<>();
+    for (Path file :
+        List.of(paths.key(), paths.certificate(), paths.authorities(), paths.revoked())) {
+
       if (!Files.notExists(file))
-        contents.put(name, checked(() -> Blob.wrap(TextFile.bytesOf(file, MAX_BYTES))));
+        contents.put(file, checked(() -> Blob.wrap(TextFile.bytesOf(file, MAX_BYTES))));
     }
-    return new CertificateFiles(folder, contents);
+    return new CertificateFiles(paths, contents);
   }
 
   /** The certificates in a file, at least one. */
-  List<X509Certificate> certificates(String name) {
-    return checked(() -> pem(name).certificates());
+  List<X509Certificate> certificates(Path file) {
+    return checked(() -> pem(file).certificates());
   }
 
-  /** The private key of the first certificate in {@link #CERTIFICATE}. */
+  /** The private key of the node's certificate. */
   PrivateKey key() {
-    return checked(() -> pem(KEY).privateKeyOf(pem(CERTIFICATE)));
+    return checked(() -> pem(paths.key()).privateKeyOf(pem(paths.certificate())));
   }
 
-  private Pem pem(String name) {
-    if (!contents.containsKey(name)) throw refused(name, "is missing");
-    return Pem.of(folder.resolve(name), contents.get(name));
+  private Pem pem(Path file) {
+    if (!contents.containsKey(file)) throw refused(file, "is missing");
+    return Pem.of(file, contents.get(file));
   }
 
   private static <T> T checked(Supplier<T> reading) {
@@ -76,20 +71,20 @@ record CertificateFiles(Path folder, Map<String, Blob> contents) {
     Set<String> all = new HashSet<>();
     TextFile file =
         new TextFile(
-            folder.resolve(REVOKED).toString(), contents.getOrDefault(REVOKED, Blob.EMPTY));
+            paths.revoked().toString(), contents.getOrDefault(paths.revoked(), Blob.EMPTY));
     for (String line : checked(file::textWithReplacements).lines().map(String::strip).toList()) {
       if (line.isEmpty() || line.startsWith("#")) continue;
       // openssl prints "sha256 Fingerprint=AB:CD…".
       String digits =
           line.substring(line.indexOf('=') + 1).replace(":", "").trim().toLowerCase(Locale.ROOT);
       if (!FINGERPRINT.matcher(digits).matches())
-        throw refused(REVOKED, "has a line that is not a SHA-256 fingerprint: " + line);
+        throw refused(paths.revoked(), "has a line that is not a SHA-256 fingerprint: " + line);
       all.add(digits);
     }
     return all;
   }
 
-  SettingRefusedException refused(String name, String reason) {
-    return new SettingRefusedException(folder.resolve(name) + " " + reason);
+  SettingRefusedException refused(Path file, String reason) {
+    return new SettingRefusedException(file + " " + reason);
   }
 }

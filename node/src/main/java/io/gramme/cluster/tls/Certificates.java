@@ -6,16 +6,13 @@ import io.gramme.config.ConfigReader;
 import io.gramme.config.SettingRefusedException;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +34,7 @@ public final class Certificates implements AutoCloseable {
   /** Files apply when two checks in a row read the same, so that an operator can copy them. */
   private static final Duration CHECK_EVERY = Duration.ofSeconds(3);
 
-  private final Path folder;
+  private final CertificatePaths paths;
   private final ScheduledExecutorService thread;
   private volatile NodeCertificate current;
   private CertificateFiles applied;
@@ -71,9 +68,9 @@ public final class Certificates implements AutoCloseable {
    *
    * @throws SettingRefusedException with file and reason if a file is invalid
    */
-  Certificates(Path folder) {
-    this.folder = folder;
-    applied = CertificateFiles.read(folder);
+  Certificates(CertificatePaths paths) {
+    this.paths = paths;
+    applied = CertificateFiles.read(paths);
     seen = applied;
     current = NodeCertificate.of(applied);
     logCurrent();
@@ -94,10 +91,7 @@ public final class Certificates implements AutoCloseable {
    * @throws SettingRefusedException with file and reason if a file is invalid
    */
   public static Optional<Certificates> open(Config config) {
-    ConfigReader reader = new ConfigReader(config, "gramme");
-    return reader.text("tls.dir").isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Certificates(reader.path("tls.dir")));
+    return CertificatePaths.from(new ConfigReader(config, "gramme")).map(Certificates::new);
   }
 
   /**
@@ -113,14 +107,13 @@ public final class Certificates implements AutoCloseable {
     return current.name();
   }
 
-  /** The directory of the files. */
-  public Path folder() {
-    return folder;
+  public CertificatePaths paths() {
+    return paths;
   }
 
   /** The file with the trusted CAs. */
   Path authorities() {
-    return folder.resolve(CertificateFiles.AUTHORITIES);
+    return paths.authorities();
   }
 
   /** The time at which the certificate of this node, or one that signs it, expires. */
@@ -130,7 +123,7 @@ public final class Certificates implements AutoCloseable {
 
   /** The file, the fault and the repair if the certificate is expired, early or revoked. */
   public Optional<String> fault() {
-    return faultOf(folder, current);
+    return faultOf(paths, current);
   }
 
   /**
@@ -138,26 +131,26 @@ public final class Certificates implements AutoCloseable {
    *
    * @throws SettingRefusedException with file and reason if a file is invalid
    */
-  public static Optional<String> faultIn(Path folder) {
-    return faultOf(folder, NodeCertificate.of(CertificateFiles.read(folder)));
+  public static Optional<String> faultIn(CertificatePaths paths) {
+    return faultOf(paths, NodeCertificate.of(CertificateFiles.read(paths)));
   }
 
-  private static Optional<String> faultOf(Path folder, NodeCertificate certificate) {
+  private static Optional<String> faultOf(CertificatePaths paths, NodeCertificate certificate) {
     return certificate
         .objection()
         .map(
             reason ->
                 "%s %s, so nodes and clients reject it. Check the clock, or replace %s and %s; a restart is not necessary"
                     .formatted(
-                        folder.resolve(CertificateFiles.CERTIFICATE),
+                        paths.certificate(),
                         reason,
-                        CertificateFiles.KEY,
-                        CertificateFiles.CERTIFICATE));
+                        paths.key().getFileName(),
+                        paths.certificate().getFileName()));
   }
 
   /** A text with the name of the setting in place of the directory, for anonymous callers. */
   public String withoutFolder(String text) {
-    return text.replace(folder + File.separator, "${gramme.tls.dir}/");
+    return text.replace(paths.folder() + File.separator, "${gramme.tls.dir}/");
   }
 
   /** Detects that the peers have another CA than the current files. */
@@ -181,7 +174,7 @@ public final class Certificates implements AutoCloseable {
   /** Applies changed files. One thread calls it. */
   void check() {
     try {
-      CertificateFiles now = CertificateFiles.read(folder);
+      CertificateFiles now = CertificateFiles.read(paths);
       boolean isWhole = now.equals(seen);
       seen = now;
       if (isWhole && !now.equals(applied)) {
@@ -195,7 +188,7 @@ public final class Certificates implements AutoCloseable {
       failure = e.getMessage();
     } catch (RuntimeException e) {
       // An exception would end the schedule.
-      LOG.error("The check of {} failed", folder, e);
+      LOG.error("The check of {} failed", paths.folder(), e);
     }
     warnIfReadable();
     warnBeforeExpiry();
@@ -204,32 +197,29 @@ public final class Certificates implements AutoCloseable {
   private void replace(NodeCertificate next) {
     if (!next.name().equals(current.name()))
       throw applied.refused(
-          CertificateFiles.CERTIFICATE, "names " + next.name() + ", not " + current.name());
+          paths.certificate(), "names " + next.name() + ", not " + current.name());
     Optional<String> objection = next.objection();
     if (objection.isPresent()
         && !next.leaf().equals(current.leaf())
         && current.objection().isEmpty())
-      throw applied.refused(CertificateFiles.CERTIFICATE, objection.get());
+      throw applied.refused(paths.certificate(), objection.get());
     current = next;
     notice = ExpiryNotice.NONE;
     logCurrent();
   }
 
   private void logCurrent() {
-    LOG.info("Certificate {} from {} applies, expires {}", name(), folder, expiry());
+    LOG.info("Certificate {} from {} applies, expires {}", name(), paths.folder(), expiry());
     fault().ifPresent(fault -> LOG.error("{}", fault));
     warnIfReadable();
     warnBeforeExpiry();
   }
 
   private void warnIfReadable() {
-    Path key = folder.resolve(CertificateFiles.KEY);
+    Path key = paths.key();
     try {
-      Set<PosixFilePermission> now = Files.getPosixFilePermissions(key);
       boolean wasReadable = isKeyReadable;
-      isKeyReadable =
-          now.contains(PosixFilePermission.GROUP_READ)
-              || now.contains(PosixFilePermission.OTHERS_READ);
+      isKeyReadable = paths.isKeyExposed();
       if (isKeyReadable && !wasReadable)
         LOG.warn("Other users can read the private key {}. Run: chmod 600 {}", key, key);
     } catch (IOException | UnsupportedOperationException e) {
@@ -243,11 +233,11 @@ public final class Certificates implements AutoCloseable {
     if (now.compareTo(notice) > 0)
       LOG.warn(
           "The certificate in {} {} at {}. Replace {} and {}; a restart is not necessary",
-          folder,
+          paths.folder(),
           now == ExpiryNotice.EXPIRED ? "expired" : "expires",
           expiry(),
-          CertificateFiles.KEY,
-          CertificateFiles.CERTIFICATE);
+          paths.key().getFileName(),
+          paths.certificate().getFileName());
     notice = now;
   }
 

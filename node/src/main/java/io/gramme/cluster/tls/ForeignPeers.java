@@ -21,23 +21,22 @@ final class ForeignPeers {
   /** A handshake with a peer of another CA. */
   private record Mismatch(String peer, String reason, long atNanos) {}
 
-  private final Path folder;
+  private final CertificatePaths paths;
   private final List<X509Certificate> chain;
   private volatile Optional<Mismatch> last = Optional.empty();
   private volatile boolean hasPeerOfSameCa;
 
   /**
-   * @param folder the directory of the files
    * @param chain the certificate of this node, then its intermediate certificates
    */
-  ForeignPeers(Path folder, List<X509Certificate> chain) {
-    this.folder = folder;
+  ForeignPeers(CertificatePaths paths, List<X509Certificate> chain) {
+    this.paths = paths;
     this.chain = List.copyOf(chain);
   }
 
   /** No CA of this node has signed the certificate of a server. */
   void onUntrusted(String peer) {
-    Path authorities = folder.resolve(CertificateFiles.AUTHORITIES);
+    Path authorities = paths.authorities();
     note(peer, "the certificate of " + peer + " is not signed by a CA in " + authorities);
   }
 
@@ -51,7 +50,7 @@ final class ForeignPeers {
     if (authorities.isEmpty()
         || chain.stream().anyMatch(own -> authorities.contains(own.getIssuerX500Principal())))
       hasPeerOfSameCa = true;
-    else note(peer, peer + " does not have its CA in " + CertificateFiles.AUTHORITIES);
+    else note(peer, peer + " does not have its CA in " + paths.authorities().getFileName());
   }
 
   private void note(String peer, String reason) {
@@ -69,6 +68,6 @@ final class ForeignPeers {
         .map(
             it ->
                 "%s is of another CA than the peers of this node: %s. Give all nodes files of the same CA; a restart is not necessary"
-                    .formatted(folder.resolve(CertificateFiles.CERTIFICATE), it.reason()));
+                    .formatted(paths.certificate(), it.reason()));
   }
 }

@@ -54,8 +54,8 @@ record NodeCertificate(
    *     not match each other
    */
   static NodeCertificate of(CertificateFiles files) {
-    List<X509Certificate> authorities = files.certificates(CertificateFiles.AUTHORITIES);
-    List<X509Certificate> chain = withoutRoot(files.certificates(CertificateFiles.CERTIFICATE));
+    List<X509Certificate> authorities = files.certificates(files.paths().authorities());
+    List<X509Certificate> chain = withoutRoot(files.certificates(files.paths().certificate()));
     X509Certificate leaf = chain.get(0);
     PrivateKey key = files.key();
     requireOrder(files, chain);
@@ -66,13 +66,13 @@ record NodeCertificate(
               .orElseThrow(
                   () ->
                       files.refused(
-                          CertificateFiles.CERTIFICATE,
+                          files.paths().certificate(),
                           "names no node; it needs one URI "
                               + CertificateKind.NODE.uri("ID")
                               + " as subject alternative name"));
       requireUsages(files, leaf);
       X509Certificate root = root(files, chain, authorities);
-      ForeignPeers foreign = new ForeignPeers(files.folder(), chain);
+      ForeignPeers foreign = new ForeignPeers(files.paths(), chain);
       PeerTrust peers = new PeerTrust(files, foreign::onUntrusted);
       Instant expiry =
           Stream.concat(chain.stream(), Stream.of(root))
@@ -82,7 +82,7 @@ record NodeCertificate(
       KeyManager keys = new ObservedKeys(keyManager(key, chain), foreign);
       return new NodeCertificate(name, leaf, expiry, peers, foreign, context(keys, peers));
     } catch (GeneralSecurityException e) {
-      throw files.refused(CertificateFiles.CERTIFICATE, "cannot be used: " + e.getMessage());
+      throw files.refused(files.paths().certificate(), "cannot be used: " + e.getMessage());
     }
   }
 
@@ -92,12 +92,12 @@ record NodeCertificate(
     List<String> missing = CertificateKind.NODE.missingUsages(leaf);
     if (!missing.isEmpty())
       throw files.refused(
-          CertificateFiles.CERTIFICATE,
+          files.paths().certificate(),
           "lacks the extended key usage " + String.join(" and ", missing) + ", which nodes need");
     boolean[] uses = leaf.getKeyUsage();
     if (uses != null && !uses[0])
       throw files.refused(
-          CertificateFiles.CERTIFICATE, "lacks the key usage digitalSignature, which TLS needs");
+          files.paths().certificate(), "lacks the key usage digitalSignature, which TLS needs");
   }
 
   /** Some CAs deliver the chain with their own certificate at its end. */
@@ -118,7 +118,7 @@ record NodeCertificate(
       int signer = subjects.indexOf(chain.get(i).getIssuerX500Principal());
       if (signer > i + 1)
         throw files.refused(
-            CertificateFiles.CERTIFICATE,
+            files.paths().certificate(),
             "has its certificates in the wrong order: that at position %d must follow that at %d"
                 .formatted(signer + 1, i + 1));
     }
@@ -144,8 +144,11 @@ record NodeCertificate(
       return result.getTrustAnchor().getTrustedCert();
     } catch (GeneralSecurityException e) {
       throw files.refused(
-          CertificateFiles.CERTIFICATE,
-          "does not lead to a CA in " + CertificateFiles.AUTHORITIES + ": " + e.getMessage());
+          files.paths().certificate(),
+          "does not lead to a CA in "
+              + files.paths().authorities().getFileName()
+              + ": "
+              + e.getMessage());
     }
   }
 

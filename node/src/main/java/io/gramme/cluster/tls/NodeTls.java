@@ -6,6 +6,7 @@ import io.gramme.cluster.liveness.Peers;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.core.model.NodeId;
 import io.gramme.documents.NodeSelf;
+import io.gramme.documents.overview.Installation;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -326,7 +327,9 @@ public final class NodeTls implements AutoCloseable {
     if (canEncrypt && !isStepLogged)
       LOG.warn(
           "All members have certificates, but their connections are not encrypted."
-              + " Next: scripts/gramme secure nodes speak");
+              + " Next: "
+              + Installation.PROGRAM
+              + " secure nodes speak");
     isStepLogged = canEncrypt;
   }
 

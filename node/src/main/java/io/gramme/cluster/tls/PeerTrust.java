@@ -1,6 +1,5 @@
 package io.gramme.cluster.tls;
 
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.CertificateException;
@@ -33,7 +32,7 @@ final class PeerTrust extends IdentityTrust {
     static final Checked NEVER = new Checked(Instant.MIN, Optional.empty());
   }
 
-  private final Path folder;
+  private final CertificatePaths paths;
   private final X509TrustManager authorities;
   private final Set<String> revoked;
   private final Consumer<String> untrusted;
@@ -44,9 +43,8 @@ final class PeerTrust extends IdentityTrust {
    * @throws io.gramme.config.SettingRefusedException with file and reason if one is invalid
    */
   PeerTrust(CertificateFiles files, Consumer<String> untrusted) throws GeneralSecurityException {
-    this.folder = files.folder();
-    this.authorities =
-        new Authorities(files.certificates(CertificateFiles.AUTHORITIES)).trustManager();
+    this.paths = files.paths();
+    this.authorities = new Authorities(files.certificates(paths.authorities())).trustManager();
     this.revoked = files.revoked();
     this.untrusted = untrusted;
   }
@@ -94,7 +92,7 @@ final class PeerTrust extends IdentityTrust {
     if (now.isAfter(end)) return Optional.of("expired at " + end);
     if (now.isBefore(start)) return Optional.of("is not valid before " + start);
     return revoked.contains(fingerprint(certificate))
-        ? Optional.of("is revoked in " + folder.resolve(CertificateFiles.REVOKED))
+        ? Optional.of("is revoked in " + paths.revoked())
         : Optional.empty();
   }
 
@@ -114,7 +112,7 @@ final class PeerTrust extends IdentityTrust {
       throw refused(
           chain[0],
           "is not signed by a CA in "
-              + folder.resolve(CertificateFiles.AUTHORITIES)
+              + paths.authorities()
               + ", or not for this use: "
               + e.getMessage());
     }

@@ -22,6 +22,9 @@ public record Installation(String program, String run, String service) {
   /** The default node of a host. It uses the constants above. */
   public static final Installation DEFAULT = new Installation(SCRIPT, "", "");
 
+  /** The first word of the commands that this process names in its advice. */
+  public static final String PROGRAM = System.getProperty("gramme.launcher.program", SCRIPT);
+
   /** Replaces invalid parts by their defaults. */
   public Installation {
     if (!PROGRAMS.contains(program)) program = SCRIPT;

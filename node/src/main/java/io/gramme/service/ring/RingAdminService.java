@@ -2,7 +2,9 @@ package io.gramme.service.ring;
 
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.NodeDescriptor;
+import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.cluster.ringstate.RingProtocol;
+import io.gramme.cluster.ringstate.RingSnapshot;
 import io.gramme.cluster.ringstate.SeedClient;
 import io.gramme.cluster.tls.NodeTls;
 import io.gramme.config.NodeSettings.NewRingSettings;
@@ -18,6 +20,7 @@ import io.gramme.documents.Plan;
 import io.gramme.documents.RingCommitted;
 import io.gramme.documents.RingExchange;
 import io.gramme.documents.TransferStatus;
+import io.gramme.documents.overview.Installation;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
 import io.gramme.service.status.RingReport;
@@ -54,6 +57,7 @@ public final class RingAdminService implements RingAdmin {
    * @param transfers of this node
    * @param created reports that the ring is new; completes when the node has its empty catalogs
    * @param withoutVote asks the members for the partitions in which they do not vote
+   * @param rejoin for this node after it has left
    * @param scheduler of the actor system
    */
   public record Dependencies(
@@ -66,6 +70,7 @@ public final class RingAdminService implements RingAdmin {
       TransferControl transfers,
       Supplier<CompletionStage<?>> created,
       Supplier<CompletionStage<Map<NodeId, Set<Integer>>>> withoutVote,
+      Rejoin rejoin,
       Scheduler scheduler) {}
 
   private final Dependencies dependencies;
@@ -111,6 +116,8 @@ public final class RingAdminService implements RingAdmin {
   @Override
   public CompletionStage<AdminResult> join(Endpoint seed) {
     NodeDescriptor self = dependencies.self();
+    if (dependencies.view().membershipStatus().kind() == MembershipStatus.Kind.NOT_A_MEMBER)
+      return rejoin(seed);
     if (dependencies.view().ring().isPresent()) return meet(seed);
     return dependencies
         .seeds()
@@ -124,6 +131,20 @@ public final class RingAdminService implements RingAdmin {
               dependencies.view().publishWaitingFor(staged(self, seed) + ", and not committed yet");
               return done(staged(self, seed) + "; " + NEXT);
             });
+  }
+
+  private CompletionStage<AdminResult> rejoin(Endpoint seed) {
+    RingId root = dependencies.view().state().root();
+    return dependencies
+        .seeds()
+        .ringSnapshot(seed.value())
+        .thenCompose(
+            bytes ->
+                bytes.isEmpty()
+                    ? done(new AdminResult.NoAnswer("a member at " + seed))
+                    : dependencies
+                        .rejoin()
+                        .begin(dependencies.self().id(), root, RingSnapshot.of(bytes.get())));
   }
 
   /** A member can use a seed only to find an unreachable member of its own ring. */
@@ -326,7 +347,7 @@ public final class RingAdminService implements RingAdmin {
                 + Plan.CONSISTENT_TYPES
                 + " lose their guarantee if --force has overridden an objection of plan; "
             : "";
-    String next = "partitions begin to move; watch: scripts/gramme transfers";
+    String next = "partitions begin to move; watch: " + Installation.PROGRAM + " transfers";
     return new RingCommitted(
         warning + "epoch " + now.epoch() + " is in force, and " + next,
         now.epoch(),
@@ -340,7 +361,8 @@ public final class RingAdminService implements RingAdmin {
 
   @Override
   public CompletionStage<AdminResult> pause() {
-    return setPaused(true, "this node fetches no partitions until you run: scripts/gramme resume");
+    return setPaused(
+        true, "this node fetches no partitions until you run: " + Installation.PROGRAM + " resume");
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.gramme.service.security;
 
 import io.gramme.cluster.access.NodeLevel;
 import io.gramme.core.model.NodeId;
+import io.gramme.documents.overview.Installation;
 import io.gramme.service.AdminResult;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +18,9 @@ public interface NodeLevels {
   NodeLevels WITHOUT_CERTIFICATE =
       new NodeLevels() {
         private static final String REASON =
-            "this node has no certificate: scripts/gramme cert ca, then set gramme.tls.dir";
+            "this node has no certificate: "
+                + Installation.PROGRAM
+                + " cert ca, then set gramme.tls.dir";
 
         @Override
         public NodeLevel level() {

@@ -46,6 +46,7 @@ public final class NodeAdmin implements Admin {
   private final NodeStats stats;
   private final Requests requests;
   private final NodeDescriptor descriptor;
+  private final int newRingReplicas;
 
   /** The actions that the node performs for an operator or a peer. */
   public interface Requests {
@@ -68,12 +69,14 @@ public final class NodeAdmin implements Admin {
       NodeView view,
       NodeStats stats,
       Requests requests,
-      NodeDescriptor descriptor) {
+      NodeDescriptor descriptor,
+      int newRingReplicas) {
     this.directory = directory;
     this.view = view;
     this.stats = stats;
     this.requests = requests;
     this.descriptor = descriptor;
+    this.newRingReplicas = newRingReplicas;
   }
 
   @Override
@@ -307,6 +310,7 @@ public final class NodeAdmin implements Admin {
         descriptor.document(),
         view.isStateRead() ? Optional.of(ringEpoch()) : Optional.empty(),
         Optional.of(view.state()).filter(it -> !it.isBlank()).map(it -> it.root().hex()),
+        Optional.of(newRingReplicas).filter(it -> view.state().isBlank()),
         view.formats().document(),
         BuildVersion.OURS.number(),
         BuildVersion.OURS.commit(),

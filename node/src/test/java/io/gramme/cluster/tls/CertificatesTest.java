@@ -3,6 +3,7 @@ package io.gramme.cluster.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.config.SavedForm;
 import io.gramme.config.SettingRefusedException;
@@ -48,7 +49,7 @@ class CertificatesTest {
   @BeforeEach
   void open() throws IOException {
     copy(ann, folder);
-    certificates = new Certificates(folder);
+    certificates = new Certificates(CertificatePaths.in(folder));
   }
 
   private static void copy(Path from, Path to) throws IOException {
@@ -69,7 +70,7 @@ class CertificatesTest {
   }
 
   private void assertRefused(String reason) {
-    assertThatThrownBy(() -> NodeCertificate.of(CertificateFiles.read(folder)))
+    assertThatThrownBy(() -> NodeCertificate.of(CertificateFiles.read(CertificatePaths.in(folder))))
         .isInstanceOf(SettingRefusedException.class)
         .hasMessageContaining(folder.toString())
         .hasMessageContaining(reason);
@@ -91,7 +92,7 @@ class CertificatesTest {
 
   @Test
   void identifiesPeerInBothDirections() throws SSLException {
-    Certificates peer = new Certificates(bob);
+    Certificates peer = new Certificates(CertificatePaths.in(bob));
     Handshake handshake = Handshake.between(certificates.context(), peer.context());
     assertThat(certificates.identity(handshake.client())).contains("gramme:node:bob");
     assertThat(peer.identity(handshake.server())).contains("gramme:node:ann");
@@ -101,9 +102,9 @@ class CertificatesTest {
   /** To decrypt the key takes longer than the rest of a handshake. */
   @Test
   void decryptsKeyOnlyOnce() throws GeneralSecurityException {
-    CertificateFiles files = CertificateFiles.read(folder);
+    CertificateFiles files = CertificateFiles.read(CertificatePaths.in(folder));
     X509KeyManager keys =
-        NodeCertificate.keyManager(files.key(), files.certificates(CertificateFiles.CERTIFICATE));
+        NodeCertificate.keyManager(files.key(), files.certificates(files.paths().certificate()));
     assertThat(keys.getPrivateKey(keys.chooseServerAlias("EC", null, null)))
         .isNotNull()
         .isSameAs(keys.getPrivateKey(keys.chooseServerAlias("EC", null, null)));
@@ -142,12 +143,19 @@ class CertificatesTest {
   @ParameterizedTest
   @EnumSource
   void readsAllFilesAsTheyAreSaved(SavedForm form) throws Exception {
-    String own = PeerTrust.fingerprint(NodeCertificate.of(CertificateFiles.read(folder)).leaf());
+    String own =
+        PeerTrust.fingerprint(
+            NodeCertificate.of(CertificateFiles.read(CertificatePaths.in(folder))).leaf());
     Files.writeString(folder.resolve("revoked"), "# Stolen\n" + own);
     for (String name : List.of("node.key", "node.pem", "ca.pem", "revoked"))
       Files.write(folder.resolve(name), form.bytesOf(Files.readString(folder.resolve(name))));
-    assertThat(Certificates.faultIn(folder)).get().asString().contains("node.pem is revoked");
-    assertThat(certificates.withoutFolder(Certificates.faultIn(folder).orElseThrow()))
+    assertThat(Certificates.faultIn(CertificatePaths.in(folder)))
+        .get()
+        .asString()
+        .contains("node.pem is revoked");
+    assertThat(
+            certificates.withoutFolder(
+                Certificates.faultIn(CertificatePaths.in(folder)).orElseThrow()))
         .startsWith("${gramme.tls.dir}/node.pem is revoked in ${gramme.tls.dir}/revoked");
   }
 
@@ -188,11 +196,20 @@ class CertificatesTest {
   void refusesPeerOutsideItsValidity(String start, String reason) {
     Certificates peer =
         new Certificates(
-            authority.issue(
-                issued.resolve(start), "gramme:node:bob", "-startdate", start, "-validity", "1"));
+            CertificatePaths.in(
+                authority.issue(
+                    issued.resolve(start),
+                    "gramme:node:bob",
+                    "-startdate",
+                    start,
+                    "-validity",
+                    "1")));
     assertThatThrownBy(() -> Handshake.between(certificates.context(), peer.context()))
         .hasStackTraceContaining("gramme:node:bob " + reason);
-    assertThat(peer.fault()).get().asString().startsWith(peer.folder() + "/node.pem " + reason);
+    assertThat(peer.fault())
+        .get()
+        .asString()
+        .startsWith(peer.paths().folder() + "/node.pem " + reason);
     assertThat(certificates.fault()).isEmpty();
     peer.close();
   }
@@ -209,16 +226,44 @@ class CertificatesTest {
 
   @Test
   void refusesRevokedPeerAlsoOnOpenConnection() throws Exception {
-    Certificates peer = new Certificates(bob);
+    Certificates peer = new Certificates(CertificatePaths.in(bob));
     Handshake open = Handshake.between(certificates.context(), peer.context());
     assertThat(certificates.identity(open.client())).isPresent();
     String fingerprint =
-        PeerTrust.fingerprint(NodeCertificate.of(CertificateFiles.read(bob)).leaf());
+        PeerTrust.fingerprint(
+            NodeCertificate.of(CertificateFiles.read(CertificatePaths.in(bob))).leaf());
     Files.writeString(folder.resolve("revoked"), "sha256 Fingerprint=" + fingerprint);
     reload();
     assertThat(certificates.identity(open.client())).isEmpty();
     assertThatThrownBy(() -> Handshake.between(certificates.context(), peer.context()))
         .hasStackTraceContaining("gramme:node:bob is revoked");
     peer.close();
+  }
+
+  @Test
+  void readsFilesUnderNamesOfSettings() throws IOException {
+    for (String name : List.of("node.key", "node.pem", "ca.pem"))
+      Files.move(folder.resolve(name), folder.resolve("own-" + name));
+    Config config =
+        ConfigFactory.parseMap(
+                Map.of(
+                    "dir",
+                    folder.toString(),
+                    "key-file",
+                    "own-node.key",
+                    "certificate-file",
+                    "own-node.pem",
+                    "ca-file",
+                    "own-ca.pem"))
+            .atPath("gramme.tls");
+
+    try (Certificates renamed = Certificates.open(config).orElseThrow()) {
+      assertThat(renamed.name()).isEqualTo(certificates.name());
+    }
+    assertThatThrownBy(
+            () ->
+                Certificates.open(
+                    ConfigFactory.parseString("gramme.tls.ca-file = /ca.pem").withFallback(config)))
+        .hasMessageContainingAll("gramme.tls.ca-file", "without a directory");
   }
 }

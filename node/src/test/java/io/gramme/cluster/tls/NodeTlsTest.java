@@ -52,9 +52,15 @@ class NodeTlsTest {
   @BeforeAll
   static void issue() {
     authority = TestAuthority.create(issued);
-    ann = new Certificates(authority.issue(issued.resolve("ann"), "gramme:node:ann"));
-    bob = new Certificates(authority.issue(issued.resolve("bob"), "gramme:node:bob"));
-    cat = new Certificates(authority.issue(issued.resolve("cat"), "gramme:node:cat"));
+    ann =
+        new Certificates(
+            CertificatePaths.in(authority.issue(issued.resolve("ann"), "gramme:node:ann")));
+    bob =
+        new Certificates(
+            CertificatePaths.in(authority.issue(issued.resolve("bob"), "gramme:node:bob")));
+    cat =
+        new Certificates(
+            CertificatePaths.in(authority.issue(issued.resolve("cat"), "gramme:node:cat")));
   }
 
   @BeforeEach
@@ -109,11 +115,12 @@ class NodeTlsTest {
   @Test
   void refusesCertificateOfUser() throws GeneralSecurityException, SSLException {
     CertificateFiles files =
-        CertificateFiles.read(authority.issue(issued.resolve("shop"), "gramme:user:shop"));
+        CertificateFiles.read(
+            CertificatePaths.in(authority.issue(issued.resolve("shop"), "gramme:user:shop")));
     SSLContext user = SSLContext.getInstance("TLS");
     user.init(
         new KeyManager[] {
-          NodeCertificate.keyManager(files.key(), files.certificates(CertificateFiles.CERTIFICATE))
+          NodeCertificate.keyManager(files.key(), files.certificates(files.paths().certificate()))
         },
         new TrustManager[] {new PeerTrust(files, untrusted -> {})},
         null);
@@ -124,7 +131,7 @@ class NodeTlsTest {
   @Test
   void namesPeerWithoutCertificate() throws GeneralSecurityException, SSLException {
     SSLContext anonymous = SSLContext.getInstance("TLS");
-    PeerTrust trust = new PeerTrust(CertificateFiles.read(ann.folder()), untrusted -> {});
+    PeerTrust trust = new PeerTrust(CertificateFiles.read(ann.paths()), untrusted -> {});
     anonymous.init(new KeyManager[0], new TrustManager[] {trust}, null);
     SSLEngine server = ann.context().createSSLEngine();
     server.setWantClientAuth(true);
@@ -136,9 +143,10 @@ class NodeTlsTest {
   void reportsFilesOfAnotherCaUntilOnePeerHasTheSame() throws IOException {
     TestAuthority other = TestAuthority.create(Files.createDirectory(issued.resolve("other")));
     Path files = other.issue(issued.resolve("foreign"), "gramme:node:ann");
-    try (Certificates foreign = new Certificates(files);
+    try (Certificates foreign = new Certificates(CertificatePaths.in(files));
         Certificates friend =
-            new Certificates(other.issue(issued.resolve("b"), "gramme:node:bob"));
+            new Certificates(
+                CertificatePaths.in(other.issue(issued.resolve("b"), "gramme:node:bob")));
         NodeTls own = new NodeTls(foreign, data)) {
       own.begin(ANN, RING);
       assertThatThrownBy(() -> Handshake.between(foreign.context(), cat.context()));
@@ -153,7 +161,7 @@ class NodeTlsTest {
       assertThat(own.fault()).isEmpty();
     }
     Files.writeString(files.resolve("ca.pem"), other.certificate() + authority.certificate());
-    try (Certificates trusting = new Certificates(files);
+    try (Certificates trusting = new Certificates(CertificatePaths.in(files));
         NodeTls own = new NodeTls(trusting, data)) {
       assertThatThrownBy(() -> Handshake.between(trusting.context(), bob.context()));
       assertThat(own.fault()).get().asString().contains("gramme:node:bob does not have its CA");

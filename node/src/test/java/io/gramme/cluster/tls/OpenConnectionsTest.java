@@ -31,7 +31,8 @@ class OpenConnectionsTest {
   @Test
   void keepsConnectionDuringItsHandshake() throws SSLException {
     Path ann = TestAuthority.create(folder).issue(folder.resolve("ann"), "gramme:node:ann");
-    SSLContext context = NodeCertificate.of(CertificateFiles.read(ann)).context();
+    SSLContext context =
+        NodeCertificate.of(CertificateFiles.read(CertificatePaths.in(ann))).context();
     EnginePair pair = new EnginePair(context, () -> true, () -> true, List.of(1 << 20));
     OpenConnections connections = new OpenConnections();
     connections.add(pair.client, "127.0.0.1:1");

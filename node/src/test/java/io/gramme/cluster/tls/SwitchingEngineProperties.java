@@ -29,7 +29,7 @@ class SwitchingEngineProperties {
   static void issue() {
     try (Scratch folder = Scratch.create()) {
       Path ann = TestAuthority.create(folder.path()).issue(folder.at("ann"), "gramme:node:ann");
-      context = NodeCertificate.of(CertificateFiles.read(ann)).context();
+      context = NodeCertificate.of(CertificateFiles.read(CertificatePaths.in(ann))).context();
     }
   }
 

@@ -31,7 +31,7 @@ class SwitchingEngineTest {
   @BeforeAll
   static void issue() {
     Path ann = TestAuthority.create(folder).issue(folder.resolve("ann"), "gramme:node:ann");
-    context = NodeCertificate.of(CertificateFiles.read(ann)).context();
+    context = NodeCertificate.of(CertificateFiles.read(CertificatePaths.in(ann))).context();
   }
 
   private EnginePair pair() {

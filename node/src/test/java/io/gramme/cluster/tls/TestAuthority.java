@@ -89,15 +89,15 @@ public record TestAuthority(Path folder) {
                   "-infile",
                   request,
                   "-outfile",
-                  into.resolve(CertificateFiles.CERTIFICATE).toString(),
+                  CertificatePaths.in(into).certificate().toString(),
                   "-ext",
                   "eku=serverAuth,clientAuth",
                   "-ext",
                   "san=uri:" + uri));
       signing.addAll(List.of(options));
       run(signing);
-      Files.writeString(into.resolve(CertificateFiles.AUTHORITIES), certificate());
-      writeKey(store, into.resolve(CertificateFiles.KEY));
+      Files.writeString(CertificatePaths.in(into).authorities(), certificate());
+      writeKey(store, CertificatePaths.in(into).key());
       return into;
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalStateException(e);

@@ -2,6 +2,7 @@ package io.gramme.service.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.typesafe.config.ConfigFactory;
 import io.gramme.cluster.liveness.FormatVersions;
@@ -69,6 +70,7 @@ class RingAdminServiceTest {
               others,
               () -> CompletableFuture.completedStage(null),
               () -> CompletableFuture.completedStage(Map.of()),
+              new Rejoin(() -> fail("no hints"), () -> fail("no directory")),
               kit.scheduler()));
 
   private static NodeDescriptor descriptor(String id) {

@@ -14,6 +14,7 @@ import io.gramme.cluster.tls.NodeTls;
 import io.gramme.cluster.tls.RingLevel;
 import io.gramme.cluster.tls.TestAuthority;
 import io.gramme.cluster.tls.TlsReport;
+import io.gramme.config.Configuration;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
@@ -61,7 +62,9 @@ class SteppedNodeLevelsTest {
   }
 
   private static Certificates certificates(Path folder) {
-    return Certificates.open(ConfigFactory.parseMap(Map.of("gramme.tls.dir", folder.toString())))
+    return Certificates.open(
+            ConfigFactory.parseMap(Map.of("gramme.tls.dir", folder.toString()))
+                .withFallback(Configuration.load()))
         .orElseThrow();
   }
 

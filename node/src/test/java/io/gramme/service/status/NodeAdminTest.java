@@ -89,7 +89,7 @@ class NodeAdminTest {
     NodeDescriptor self =
         new NodeDescriptor(
             ANN, 100, "east", "h1:8098", directory.directoryId(), directory.startCount());
-    admin = new NodeAdmin(directory, view, stats, new NoRequests(), self);
+    admin = new NodeAdmin(directory, view, stats, new NoRequests(), self, 3);
     view.publishCatalog(BucketCatalog.EMPTY);
   }
 

@@ -1,0 +1,45 @@
+package io.gramme.service.ring;
+
+import io.gramme.cluster.ringstate.RingSnapshot;
+import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.RingId;
+import io.gramme.documents.Confirmation;
+import io.gramme.documents.HintStatus;
+import io.gramme.service.AdminResult;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Makes a node that has left its ring a new node. Its records can be older than reaped deletes, so
+ * it must not join with them.
+ *
+ * @param hints of this node
+ * @param setAside sets the whole data directory aside, and restarts the node
+ */
+public record Rejoin(Supplier<HintStatus> hints, Supplier<CompletionStage<?>> setAside) {
+
+  /** The seed must confirm the leave, because another commit can have superseded it. */
+  CompletionStage<AdminResult> begin(NodeId self, RingId root, RingSnapshot ofSeed) {
+    HintStatus stored = hints.get();
+    if (!ofSeed.delta().root().equals(root))
+      return refused(
+          "node "
+              + self
+              + " has left another ring than that of the seed: start it with an empty data directory");
+    if (ofSeed.contains(self))
+      return refused("the ring of the seed still contains node " + self + ": try again");
+    if (!stored.isCounted() || stored.hints() > 0)
+      return refused("node " + self + " still delivers hints: try again");
+    var done =
+        new Confirmation(
+            "node "
+                + self
+                + " sets its old data aside, and restarts as a new node; next: repeat this command");
+    return setAside.get().thenApply(requested -> new AdminResult.Done(done));
+  }
+
+  private static CompletionStage<AdminResult> refused(String reason) {
+    return CompletableFuture.completedStage(AdminResult.refused(reason));
+  }
+}
