@@ -1,0 +1,123 @@
+package io.gramme.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+
+/** Runs the cases of the chart under a writing client, and then reads all acknowledged writes. */
+public final class ChartCases {
+  private final Release ring;
+  private final WritingClient client;
+  private final PlannedChanges changes;
+
+  private record Case(String number, String title, Runnable steps) {}
+
+  private ChartCases(Release ring) {
+    this.ring = ring;
+    this.client = new WritingClient(ring);
+    this.changes = new PlannedChanges(ring, client);
+  }
+
+  /**
+   * @param numbers the cases to run, from 1 to 8, and {@code tls} for the second half of 8; none
+   *     for all
+   */
+  public static void main(String[] numbers) {
+    List<String> all = List.of("1", "2", "3", "4", "5", "6", "7", "8", "tls");
+    List<String> wanted = numbers.length == 0 ? all : List.of(numbers);
+    try {
+      assertThat(wanted).isSubsetOf(all);
+      if (!wanted.equals(List.of("tls"))) {
+        Release plain = new Release("plain");
+        plain.install(3);
+        new ChartCases(plain).run(wanted);
+      }
+      if (wanted.contains("tls")) new ChartCases(secured()).run(List.of("1", "4", "6"));
+      System.out.println("The chart passed.");
+      System.exit(0);
+    } catch (RuntimeException | AssertionError e) {
+      e.printStackTrace();
+      System.err.println(
+          Lab.attempt(
+                  "kubectl get pods -o wide; kubectl logs --prefix -l app.kubernetes.io/name=gramme")
+              .text());
+      System.exit(1);
+    }
+  }
+
+  private List<Case> cases() {
+    Accidents accidents = new Accidents(ring, client);
+    return List.of(
+        new Case("1", "install, and upgrade without a change", changes::repeatInstallation),
+        new Case("2", "all pods are deleted", accidents::deleteAllPods),
+        new Case(
+            "3", "pods exchange addresses, also with another ring", accidents::exchangeAddresses),
+        new Case("4", "update and evictions without a failed request", changes::updateAndEvict),
+        new Case("5", "pod 0 loses its volume, also alone", accidents::loseVolume),
+        new Case("6", "sizes 5, 3, 5; then 3, 5 with killed Jobs", changes::resize),
+        new Case(
+            "7", "a smaller size without a member; kubectl scale", accidents::shrinkWithoutMember),
+        new Case("8", "uninstall, and install on the same volumes", this::reinstall));
+  }
+
+  private void run(List<String> wanted) {
+    for (Case each : cases()) {
+      if (!wanted.contains(each.number())) continue;
+      long start = System.nanoTime();
+      each.steps().run();
+      ring.assertMembers();
+      client.awaitWrites();
+      System.out.printf(
+          "%s %s. %s: %d s; %s%n",
+          ring.name(),
+          each.number(),
+          each.title(),
+          Duration.ofNanos(System.nanoTime() - start).toSeconds(),
+          client);
+    }
+    System.out.println(ring.name() + ": " + client.finish());
+    ring.uninstall();
+  }
+
+  private void reinstall() {
+    ring.uninstall();
+    ring.install(ring.pods().size());
+  }
+
+  /** A ring with TLS and enforced grants, under an id that the image does not know. */
+  private static Release secured() {
+    Release ring = new Release("secure");
+    String cert = "scripts/gramme cert %s --dir \"$LAB/ca\"";
+    Lab.run(cert.formatted("ca"));
+    StringBuilder files = new StringBuilder("ca.pem");
+    for (int number = 0; number < 5; number++) {
+      String pod = ring.pod(number);
+      Lab.run(cert.formatted("node " + pod + " --address " + ring.hostOf(pod)));
+      files.append(",%1$s.key=nodes/%1$s/node.key,%1$s.pem=nodes/%1$s/node.pem".formatted(pod));
+    }
+    Lab.run("cd \"$LAB/ca\"; kubectl create secret generic tls --from-file " + files);
+    ring.trust(Lab.FOLDER.resolve("ca/ca.pem"));
+    ring.with(
+            "tlsSecret=tls,jobs.https=true,ids.runAsUser=12345,ids.runAsGroup=12345,ids.fsGroup=23456")
+        .install(3);
+
+    Lab.run(
+        "kubectl create secret generic jobs --from-literal secret="
+            + addUser(ring, "jobs", "observe,operate"));
+    String secret = addUser(ring, "tester", "get,put,secure");
+    for (String step : List.of("clients require", "access watch", "access enforce --force"))
+      Lab.run(ring.command("secure " + step));
+    assertThat(ring.get(ring.pod(0), "/buckets/b/keys/k").statusCode()).isEqualTo(401);
+    ring.logIn("tester", secret);
+    ring.with("jobs.user=jobs,jobs.userSecret=jobs").upgrade(3);
+    return ring;
+  }
+
+  private static String addUser(Release ring, String name, String permissions) {
+    String secret =
+        Lab.json(Lab.run(ring.command("user add --json " + name))).required("secret").asText();
+    Lab.run(ring.command("grant " + name + " " + permissions + " on any"));
+    return secret;
+  }
+}

@@ -1,0 +1,157 @@
+package io.gramme.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.net.InetAddresses;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** The Kubernetes of {@code packaging/kubernetes-lab}: its commands, its API and its faults. */
+final class Lab {
+  static final Path FOLDER = Path.of(System.getenv("LAB"));
+  static final String PODS = "/api/v1/namespaces/default/pods/";
+  static final String DOMAIN = ".default.svc.cluster.local";
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(6);
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  record Result(int exit, String text) {}
+
+  /** A pod to which a Service sends requests. */
+  record Target(String service, String pod, String address) {}
+
+  private Lab() {}
+
+  /** Runs a line of the shell, which must succeed, and returns its output. */
+  static String run(String line) {
+    Result result = attempt(line);
+    assertThat(result.exit()).as("%s%n%s", line, result.text()).isZero();
+    return result.text();
+  }
+
+  static Result attempt(String line) {
+    try {
+      Process process =
+          new ProcessBuilder("timeout", "900", "bash", "-eo", "pipefail", "-c", line)
+              .redirectErrorStream(true)
+              .start();
+      String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return new Result(process.onExit().join().exitValue(), text.strip());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static void until(String what, Callable<Boolean> condition) {
+    await(what)
+        .atMost(TIMEOUT)
+        .pollInterval(Duration.ofMillis(250))
+        .ignoreExceptions()
+        .until(condition);
+  }
+
+  static JsonNode json(String text) {
+    try {
+      return JSON.readTree(text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static String get(String path) {
+    return HTTP.sendAsync(request(path).build(), HttpResponse.BodyHandlers.ofString())
+        .join()
+        .body();
+  }
+
+  static JsonNode pod(String name) {
+    return json(get(PODS + name));
+  }
+
+  static String addressOf(String pod) {
+    return pod(pod).at("/status/podIP").asText();
+  }
+
+  /** It changes with each new pod and each restart of the container. */
+  static String processOf(String pod) {
+    return pod(pod).at("/status/containerStatuses/0/containerID").asText();
+  }
+
+  static List<Target> targets() {
+    List<Target> all = new ArrayList<>();
+    for (JsonNode slice :
+        json(get("/apis/discovery.k8s.io/v1/namespaces/default/endpointslices")).path("items"))
+      for (JsonNode end : slice.path("endpoints"))
+        if (end.at("/conditions/ready").asBoolean())
+          all.add(
+              new Target(
+                  slice.at("/metadata/labels/kubernetes.io~1service-name").asText(),
+                  end.at("/targetRef/name").asText(),
+                  end.at("/addresses/0").asText()));
+    return all;
+  }
+
+  /** Returns false if the budget forbids it now. */
+  static boolean evict(String pod) {
+    return post(pod, "eviction", "'apiVersion':'policy/v1','kind':'Eviction'");
+  }
+
+  /** Stops pods. No new pod starts before {@link #start} or {@link #startAll}. */
+  static void hold(String... pods) {
+    run("kubectl cordon lab; kubectl delete pod " + String.join(" ", pods));
+  }
+
+  static void start(String pod) {
+    until(
+        pod + " is on the host",
+        () -> post(pod, "binding", "'apiVersion':'v1','kind':'Binding','target':{'name':'lab'}"));
+    until(pod + " has an address", () -> !addressOf(pod).isEmpty());
+  }
+
+  /** The network plugin gives a pod the next free address after the one in this file. */
+  static void startAt(String pod, String address) {
+    String before = InetAddresses.decrement(InetAddresses.forString(address)).getHostAddress();
+    run("printf " + before + " >\"$LAB/addresses/pods/last_reserved_ip.0\"");
+    start(pod);
+    assertThat(addressOf(pod)).isEqualTo(address);
+  }
+
+  static void startAll() {
+    run("kubectl uncordon lab");
+  }
+
+  static void delayNames(int seconds) {
+    run("echo " + seconds + " >\"$LAB/" + NameServer.DELAY_FILE + '"');
+  }
+
+  private static boolean post(String pod, String action, String fields) {
+    String body = ("{'metadata':{'name':'" + pod + "'}," + fields + "}").replace('\'', '"');
+    HttpRequest request =
+        request(PODS + pod + "/" + action)
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(body))
+            .build();
+    return HTTP.sendAsync(request, HttpResponse.BodyHandlers.discarding()).join().statusCode()
+        == 201;
+  }
+
+  private static HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:8001" + path))
+        .timeout(Duration.ofSeconds(30));
+  }
+}

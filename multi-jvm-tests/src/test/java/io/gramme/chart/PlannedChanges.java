@@ -1,0 +1,82 @@
+package io.gramme.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The cases in which an operator changes a healthy ring. */
+record PlannedChanges(Release ring, WritingClient client) {
+
+  void repeatInstallation() {
+    String state =
+        "helm get manifest "
+            + ring.name()
+            + "; kubectl get jobs,pods -l 'app.kubernetes.io/component in (node,resize)' -o jsonpath='{..metadata.uid} {..restartCount}'";
+    String before = Lab.run(state);
+    client.assertNoFailureDuring(() -> ring.upgrade(3));
+    assertThat(Lab.run(state)).isEqualTo(before);
+    String render = "helm template " + ring.arguments(3);
+    assertThat(Lab.run(render)).isEqualTo(Lab.run(render));
+    String log = Lab.get(Lab.PODS + ring.pod(0) + "/log");
+    assertThat(log).doesNotContain("scripts/gramme", "getHostAddress", "Other users can read");
+    assertThat(
+            log.lines()
+                .filter(it -> it.contains("NO_RING"))
+                .map(it -> it.substring(it.indexOf("NO_RING"))))
+        .isNotEmpty()
+        .doesNotHaveDuplicates();
+  }
+
+  void updateAndEvict() {
+    client.assertNoFailureDuring(
+        () -> {
+          List<String> before = processes();
+          ring.with("podAnnotations.update=second").upgrade(3);
+          assertThat(processes()).doesNotContainAnyElementsOf(before);
+          // Only the budget delays the next eviction, as during the drain of several hosts.
+          List<String> updated = processes();
+          for (String pod : ring.pods()) Lab.until(pod + " is evicted", () -> Lab.evict(pod));
+          Lab.until("the last pod has ended", () -> Collections.disjoint(updated, processes()));
+          ring.awaitReady();
+        });
+  }
+
+  /** Ends with five nodes. */
+  void resize() {
+    List<String> before = processes();
+    for (int size : List.of(5, 3, 5)) ring.upgrade(size);
+    resizeWithKill(3, "shrink");
+    resizeWithKill(5, "resize");
+    assertThat(processes()).isEqualTo(before);
+    assertThat(Lab.run("kubectl exec " + ring.pod(4) + " -- ls /var/lib/gramme/data").lines())
+        .filteredOn(it -> it.startsWith("outdated-"))
+        .hasSizeGreaterThanOrEqualTo(2);
+  }
+
+  private void resizeWithKill(int size, String job) {
+    CompletableFuture<Void> upgrade = CompletableFuture.runAsync(() -> ring.upgrade(size));
+    Lab.until(
+        "the Job has committed its first change",
+        () -> Lab.get(Lab.PODS + runningPodOf(job) + "/log").contains("committed"));
+    Lab.run(
+        "ctr -n k8s.io tasks kill -s KILL "
+            + Lab.processOf(runningPodOf(job)).replace("containerd://", ""));
+    upgrade.join();
+  }
+
+  private static String runningPodOf(String job) {
+    return Lab.json(
+            Lab.get(
+                Lab.PODS
+                    + "?fieldSelector=status.phase%3DRunning&labelSelector=app.kubernetes.io/component%3D"
+                    + job))
+        .requiredAt("/items/0/metadata/name")
+        .asText();
+  }
+
+  private List<String> processes() {
+    return ring.pods().stream().limit(3).map(Lab::processOf).toList();
+  }
+}

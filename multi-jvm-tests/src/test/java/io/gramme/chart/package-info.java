@@ -1,0 +1,2 @@
+/** The programs that {@code packaging/test-chart} runs beside its Kubernetes. */
+package io.gramme.chart;

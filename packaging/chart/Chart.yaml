@@ -1,0 +1,8 @@
+apiVersion: v2
+name: gramme
+description: A ring of Gramme, an always-writeable key/value store with Riak's API.
+type: application
+version: 0.3.0
+appVersion: "0.3.0"
+# The Job that shrinks the ring needs a podFailurePolicy.
+kubeVersion: ">=1.27.0-0"

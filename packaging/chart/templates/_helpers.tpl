@@ -1,0 +1,130 @@
+{{/* The labels that select the pods of the nodes. */}}
+{{- define "gramme.selector" -}}
+app.kubernetes.io/name: gramme
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+app.kubernetes.io/component: node
+{{- end }}
+
+{{/* What follows the name of a pod in its HTTP address. */}}
+{{- define "gramme.suffix" -}}
+{{ .Release.Name }}-peers.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}:8098
+{{- end }}
+
+{{/* The fields that the pods of nodes and Jobs share. */}}
+{{- define "gramme.pod" -}}
+automountServiceAccountToken: false
+enableServiceLinks: false
+# With the default of 5, each look-up of a member can try all search domains first.
+dnsConfig:
+  options: [{name: ndots, value: "2"}]
+securityContext:
+  runAsNonRoot: true
+  seccompProfile: {type: RuntimeDefault}
+  fsGroupChangePolicy: OnRootMismatch
+  {{- range $name, $id := .Values.ids }}
+  {{- if $id }}
+  {{ $name }}: {{ int64 $id }}
+  {{- end }}
+  {{- end }}
+{{- with .Values.image.pullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ quote . }}
+  {{- end }}
+{{- end }}
+{{- range $name, $value := pick .Values "nodeSelector" "tolerations" "priorityClassName" }}
+{{- if $value }}
+{{ $name }}: {{ toJson $value }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The fields that their containers share. */}}
+{{- define "gramme.container" -}}
+name: gramme
+image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+terminationMessagePolicy: FallbackToLogsOnError
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: {drop: [ALL]}
+{{- end }}
+
+{{/* The application.conf of all nodes. It must not depend on the number of nodes. */}}
+{{- define "gramme.settings" -}}
+gramme {
+  # Root owns the mount point itself.
+  data-dir = "/var/lib/gramme/data"
+  backup.dir = "/var/lib/gramme/backups"
+  http.host = "0.0.0.0"
+  artery.host = ${POD_IP}
+  ring.partitions = {{ int .Values.partitions }}
+  {{- if .Values.tlsSecret }}
+  tls.dir = "/etc/gramme/tls"
+  tls.key-file = ${GRAMME_NODE_ID}".key"
+  tls.certificate-file = ${GRAMME_NODE_ID}".pem"
+  {{- end }}
+}
+{{ .Values.settings }}
+{{- end }}
+
+{{/* The pod of a Job. The arguments are the root, and "resize" or "shrink". */}}
+{{- define "gramme.job" -}}
+{{- $task := index . 1 }}
+{{- with $root := index . 0 -}}
+metadata:
+  labels:
+    app.kubernetes.io/name: gramme
+    app.kubernetes.io/instance: {{ .Release.Name | quote }}
+    app.kubernetes.io/component: {{ $task }}
+spec:
+  {{- include "gramme.pod" . | nindent 2 }}
+  restartPolicy: Never
+  containers:
+    - {{ include "gramme.container" . | indent 6 | trim }}
+      command: [gramme, resize]
+      args:
+        - --timeout={{ int .Values.jobs.timeout }}
+        {{- if eq $task "shrink" }}
+        - --shrink-only
+        {{- end }}
+        {{- if .Values.allowFewerReplicas }}
+        - --allow-fewer-replicas
+        {{- end }}
+        {{- if .Values.jobs.https }}
+        - --ca=/etc/gramme/login/ca.pem
+        {{- end }}
+        {{- with .Values.jobs.user }}
+        - {{ print "--user=" . | quote }}
+        - --secret-file=/etc/gramme/login/secret
+        {{- end }}
+        {{- range until (int .Values.replicas) }}
+        - {{ $root.Release.Name }}-{{ . }}.{{ include "gramme.suffix" $root }}
+        {{- end }}
+      resources:
+        requests: {cpu: 50m, memory: 384Mi}
+        limits: {memory: 384Mi}
+      volumeMounts:
+        - {name: tmp, mountPath: /tmp}
+        {{- if .Values.jobs.https }}
+        - {name: login, mountPath: /etc/gramme/login, readOnly: true}
+        {{- end }}
+  volumes:
+    - {name: tmp, emptyDir: {}}
+    {{- if .Values.jobs.https }}
+    - name: login
+      projected:
+        defaultMode: 0440
+        sources:
+          - secret:
+              name: {{ quote .Values.tlsSecret }}
+              items: [{key: ca.pem, path: ca.pem}]
+          {{- with .Values.jobs.userSecret }}
+          - secret:
+              name: {{ quote . }}
+              items: [{key: secret, path: secret}]
+          {{- end }}
+    {{- end }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,15 @@
+{{- /* The rules that concern several values, or the release. values.schema.json has the others. */}}
+{{- if not (regexMatch "^[a-z][-a-z0-9]{0,44}$" .Release.Name) }}
+{{- fail "The name of the release begins with a letter, and has at most 45 letters, digits and hyphens." }}
+{{- end }}
+{{- if and (lt (int .Values.replicas) 3) (not .Values.allowFewerReplicas) }}
+{{- fail "Fewer than three nodes cannot keep three replicas of a key. To accept that, set allowFewerReplicas=true." }}
+{{- end }}
+{{- if and .Values.jobs.https (not .Values.tlsSecret) }}
+{{- fail "jobs.https needs tlsSecret." }}
+{{- end }}
+{{- with .Values.jobs }}
+{{- if and (or .user .userSecret) (not (and .user .userSecret .https)) }}
+{{- fail "A login needs all of jobs.user, jobs.userSecret and jobs.https." }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,137 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ quote .Release.Name }}
+  labels: {{- include "gramme.selector" . | nindent 4 }}
+data:
+  application.conf: |
+    {{- include "gramme.settings" . | nindent 4 }}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ quote .Release.Name }}
+  labels: {{- include "gramme.selector" . | nindent 4 }}
+spec:
+  replicas: {{ int .Values.replicas }}
+  serviceName: {{ .Release.Name }}-peers
+  # No pod is ready before the ring exists, and the ring needs all pods.
+  podManagementPolicy: Parallel
+  minReadySeconds: 10
+  persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
+  selector:
+    matchLabels: {{- include "gramme.selector" . | nindent 6 }}
+  # Nothing in the template depends on the number of nodes, so that a new size restarts no pod.
+  template:
+    metadata:
+      labels: {{- include "gramme.selector" . | nindent 8 }}
+      annotations:
+        checksum/settings: {{ include "gramme.settings" . | sha256sum | quote }}
+        {{- with .Values.podAnnotations }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+    spec:
+      {{- include "gramme.pod" . | nindent 6 }}
+      terminationGracePeriodSeconds: 90
+      {{- if .Values.onePodPerHost }}
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {{- include "gramme.selector" . | nindent 18 }}
+      {{- end }}
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {{- include "gramme.selector" . | nindent 14 }}
+      containers:
+        - {{ include "gramme.container" . | indent 10 | trim }}
+          env:
+            - name: GRAMME_NODE_ID
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: GRAMME_NODE_ZONE
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+            - name: POD_IP
+              valueFrom: {fieldRef: {fieldPath: status.podIP}}
+            - name: GRAMME_HTTP_ADVERTISED
+              value: $(GRAMME_NODE_ID).{{ include "gramme.suffix" . }}
+            - name: GRAMME_SEEDS
+              value: {{ range until 3 }}{{ if . }},{{ end }}{{ $.Release.Name }}-{{ . }}.{{ include "gramme.suffix" $ }}{{ end }}
+            {{- with .Values.jvmOptions }}
+            - name: GRAMME_JVM_OPTIONS
+              value: {{ quote . }}
+            {{- end }}
+          ports:
+            - {name: http, containerPort: 8098}
+            - {name: protobuf, containerPort: 8087}
+          resources:
+            requests: {cpu: {{ quote .Values.cpu }}, memory: {{ .Values.memory }}}
+            limits: {memory: {{ .Values.memory }}}
+          # After a crash, a node checks its files before it listens.
+          startupProbe:
+            httpGet: {path: /health/live, port: http}
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 1800
+          livenessProbe:
+            httpGet: {path: /health/live, port: http}
+            periodSeconds: 10
+            timeoutSeconds: 10
+            failureThreshold: 12
+          readinessProbe:
+            httpGet: {path: /health/settled, port: http}
+            periodSeconds: 2
+            timeoutSeconds: 10
+            failureThreshold: 2
+          # The Service stops sending requests meanwhile. A stop never changes the ring.
+          lifecycle:
+            preStop:
+              exec: {command: [sleep, "5"]}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/gramme}
+            - {name: run, mountPath: /run/gramme}
+            - {name: tmp, mountPath: /tmp}
+            - {name: settings, mountPath: /usr/share/gramme/conf/application.conf, subPath: application.conf}
+            {{- if .Values.tlsSecret }}
+            # With subPath, the node would not see renewed certificates.
+            - {name: tls, mountPath: /etc/gramme/tls, readOnly: true}
+            {{- end }}
+            {{- if .Values.backupClaim }}
+            - {name: backups, mountPath: /var/lib/gramme/backups}
+            {{- end }}
+      volumes:
+        - {name: run, emptyDir: {}}
+        - {name: tmp, emptyDir: {}}
+        - name: settings
+          configMap: {name: {{ quote .Release.Name }}}
+        {{- with .Values.tlsSecret }}
+        - name: tls
+          secret: {secretName: {{ quote . }}, defaultMode: 0440}
+        {{- end }}
+        {{- with .Values.backupClaim }}
+        - name: backups
+          persistentVolumeClaim: {claimName: {{ quote . }}}
+        {{- end }}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.storage.className }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests: {storage: {{ .Values.storage.size }}}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ quote .Release.Name }}
+  labels: {{- include "gramme.selector" . | nindent 4 }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {{- include "gramme.selector" . | nindent 6 }}

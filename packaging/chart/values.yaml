@@ -1,0 +1,65 @@
+# docs/operate/kubernetes.md describes the tasks that use these values.
+
+image:
+  # Build the image from packaging/Containerfile, and push it to your registry.
+  repository: gramme
+  # Empty: the version of this chart.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # Names of Secrets for the registry.
+  pullSecrets: []
+
+# Number of nodes. Change it with helm upgrade, and never with kubectl scale.
+replicas: 3
+# Accepts fewer nodes than each key has replicas, which are three by default.
+allowFewerReplicas: false
+# Permanent after the installation. 256 suit up to 16 nodes.
+partitions: 256
+
+# Request and limit of each node, which sizes its heap and its cache by it.
+memory: 2Gi
+# Request of each node. There is no limit.
+cpu: 500m
+
+# The volume of each node. Kubernetes permits no later change of these two values.
+storage:
+  size: 20Gi
+  # Empty: the default class of the cluster.
+  className: ""
+
+# An existing claim for the backups, which all pods can mount at once. Empty: each node backs up to its own volume.
+backupClaim: ""
+
+# Further lines of application.conf. A change restarts one pod after the other.
+settings: ""
+jvmOptions: ""
+
+# An existing Secret with ca.pem, and with POD.key and POD.pem for each pod. Empty: no certificates.
+tlsSecret: ""
+
+# The two Jobs that change the members.
+jobs:
+  # Seconds after which an attempt fails. Give helm a longer --timeout.
+  timeout: 3600
+  # Set it when all nodes have their certificates, and before "secure clients require".
+  https: false
+  # A user with the permissions observe and operate, and an existing Secret whose key "secret" has the user's secret.
+  user: ""
+  userSecret: ""
+
+# Set all three to null if the platform chooses them.
+ids:
+  runAsUser: 999
+  runAsGroup: 999
+  fsGroup: 999
+
+# Without it, the loss of one host can take several replicas of a key.
+onePodPerHost: true
+nodeSelector: {}
+tolerations: []
+podAnnotations: {}
+priorityClassName: ""
+
+# Admits only the members to the ports between nodes, and everyone to 8098 and 8087. Turn it off to apply your own.
+networkPolicy: true
+clusterDomain: cluster.local
