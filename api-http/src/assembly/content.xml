@@ -53,6 +53,7 @@
         <!-- Pages in docs/ link to these. -->
         <include>CONTRIBUTING.md</include>
         <include>bench/scenarios.conf</include>
+        <include>packaging/chart/**</include>
         <include>api-pb/src/main/proto/riak.proto</include>
       </includes>
     </fileSet>
