@@ -182,12 +182,16 @@ public final class IndexRound {
         .forEach((frame, targets) -> effects.add(search(frame, targets)));
   }
 
-  /** With twice its share of the page, a node is rarely asked again. */
+  /**
+   * A hash spreads the keys, so a node rarely has four standard deviations more than its share of
+   * the page. The next page scans each surplus entry again.
+   */
   private QueryEffect search(RingMerge.Frame frame, List<Target> targets) {
     boolean isShared = plan.sharesScans(request.query());
     long partitions = isShared ? targets.size() : 1;
-    long twiceTheShare = 2 * partitions * request.max() / plan.ring().partitions();
-    long wanted = Math.min(twiceTheShare, Math.min(request.max(), IndexScan.MAX_ENTRIES));
+    double share = (double) partitions * request.max() / plan.ring().partitions();
+    long enough = (long) (share + Math.min(share, 4 * Math.sqrt(share)));
+    long wanted = Math.min(enough, Math.min(request.max(), IndexScan.MAX_ENTRIES));
     int limit = (int) Math.max(MIN_ENTRIES_PER_REPLY, wanted);
     long maxBytes = Math.max(1, partitions * MAX_BUFFERED_BYTES / merge.sources());
     TermSearch search = new TermSearch(request.query(), frame.after(), limit, maxBytes);
