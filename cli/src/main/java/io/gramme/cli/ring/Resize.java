@@ -137,11 +137,12 @@ final class Resize {
           true);
     } catch (NodeUnreachableException e) {
       String host = address.substring(0, address.lastIndexOf(':'));
+      boolean hasAddress = !new InetSocketAddress(host, 0).isUnresolved();
       return new ListedNode(
           address,
           Optional.empty(),
-          e.getMessage(),
-          !new InetSocketAddress(host, 0).isUnresolved());
+          hasAddress ? e.getMessage() : "the name " + host + " has no address",
+          hasAddress);
     }
   }
 
