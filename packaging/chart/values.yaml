@@ -1,4 +1,4 @@
-# docs/KUBERNETES.md describes the tasks that use these values.
+# docs/operate/kubernetes.md describes the tasks that use these values.
 
 image:
   # Build the image from packaging/Containerfile, and push it to your registry.

@@ -5,7 +5,7 @@ TRAINING_CLASS=io.gramme.http.app.TrainingRun
 COMMAND_TRAINING_CLASS=io.gramme.cli.CommandTraining
 
 # Prints the path of the class archive. It contains the classes of a node as this JVM stores them in memory, so that nodes
-# start faster; docs/decisions/0021.
+# start faster; docs/develop/decisions/0021.
 archive() { say "$DIST/node-$JAVA_RELEASE.jsa"; }
 
 # Whether a class archive belongs to the current jars. The JVM compares only their sizes and modification times, and all

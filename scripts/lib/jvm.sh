@@ -63,7 +63,7 @@ launcher_flags() {
   common_flags
   JVM_FLAGS+=("${NAME_CACHE[@]}")
   # Twice the defaults of the JVM. Its optimizing compiler then compiles the code that serves requests, but not the
-  # code that only starts the node; docs/decisions/0021.
+  # code that only starts the node; docs/develop/decisions/0021.
   JVM_FLAGS+=(-XX:Tier4InvocationThreshold=10000 -XX:Tier4MinInvocationThreshold=1200
     -XX:Tier4CompileThreshold=30000 -XX:Tier4BackEdgeThreshold=80000)
   JVM_FLAGS+=("${INLINING[@]}")
@@ -76,7 +76,7 @@ launcher_flags() {
   else
     # By default, a small heap has regions of 1 MiB. A value of 1 MiB then takes two whole regions.
     JVM_FLAGS+=(-XX:G1HeapRegionSize=4m)
-    # The processor then translates fewer addresses; docs/decisions/0026.
+    # The processor then translates fewer addresses; docs/develop/decisions/0026.
     if grep -qsE '\[(always|madvise)\]' /sys/kernel/mm/transparent_hugepage/enabled; then
       JVM_FLAGS+=(-XX:+UseTransparentHugePages)
     fi

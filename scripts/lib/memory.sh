@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Functions that size the heap of a node; docs/decisions/0047. The node divides the rest of its memory itself, in
+# Functions that size the heap of a node; docs/develop/decisions/0047. The node divides the rest of its memory itself, in
 # io.gramme.config.MemoryBudget. node.sh sources this file.
 
 HEAP_ROOM_CLASS=io.gramme.http.app.HeapRoom

@@ -16,7 +16,7 @@ node_command() {
     if stores_profiles; then JVM_FLAGS+=("-XX:AOTCache=$(archive)" '-Xlog:aot*=off' '-Xlog:cds*=off')
     else JVM_FLAGS+=("-XX:SharedArchiveFile=$(archive)" -Xshare:auto '-Xlog:cds*=off'); fi
   fi
-  # In Linux's batch policy, a thread that wakes up does not interrupt another one; docs/decisions/0024.
+  # In Linux's batch policy, a thread that wakes up does not interrupt another one; docs/develop/decisions/0024.
   local policy=()
   if chrt -b 0 true 2>/dev/null; then policy=(chrt -b 0); fi
   # The node shows commands that work when an operator copies them.

@@ -54,6 +54,7 @@
         <include>CONTRIBUTING.md</include>
         <include>bench/scenarios.conf</include>
         <include>packaging/chart/**</include>
+        <include>examples/riak/*</include>
         <include>api-pb/src/main/proto/riak.proto</include>
       </includes>
     </fileSet>

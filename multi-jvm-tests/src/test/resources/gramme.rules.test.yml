@@ -17,7 +17,7 @@ tests:
             exp_annotations:
               summary: 'A Gramme node does not respond.'
               description: 'n2 does not respond. The other replicas serve its keys as far as the quorums of their buckets allow, and other nodes store its writes as hints. Start the node: scripts/gramme start'
-              runbook_url: docs/ALERTS.md#grammenodedown
+              runbook_url: docs/operate/monitor.md#grammenodedown
       - {eval_time: 5m, alertname: GrammeClusterDown, exp_alerts: []}
       - eval_time: 8m
         alertname: GrammeClusterDown
@@ -26,7 +26,7 @@ tests:
             exp_annotations:
               summary: 'No Gramme node responds.'
               description: 'No node responds, and all requests fail. Start the nodes: scripts/gramme start'
-              runbook_url: docs/ALERTS.md#grammeclusterdown
+              runbook_url: docs/operate/monitor.md#grammeclusterdown
 
   - name: healthy nodes and a node without a ring raise no alert
     interval: 1m
@@ -65,7 +65,7 @@ tests:
             exp_annotations:
               summary: 'Some keys of a Gramme cluster have no quorum.'
               description: '12 partitions have at most half of their replicas, and requests for their keys can fail with 503. Find unreachable members, and start them: scripts/gramme members'
-              runbook_url: docs/ALERTS.md#grammenoquorum
+              runbook_url: docs/operate/monitor.md#grammenoquorum
 
   - name: a bucket with w=3 while one of three nodes is down
     interval: 1m
@@ -82,7 +82,7 @@ tests:
             exp_annotations:
               summary: 'Requests fail with the quorums of some Gramme buckets.'
               description: 'In at least one bucket, write requests fail in 16 partitions. Show the buckets, the cause and the repair: scripts/gramme status --cluster'
-              runbook_url: docs/ALERTS.md#grammebucketrequestsfail
+              runbook_url: docs/operate/monitor.md#grammebucketrequestsfail
 
   - name: one node enrols within minutes, and another does not
     interval: 1m
@@ -98,7 +98,7 @@ tests:
             exp_annotations:
               summary: 'A Gramme node does not vote on some consistent keys.'
               description: 'n2 does not vote on the consistent keys of 48 partitions. With three replicas, these keys tolerate no further failure. Show the member for which its enrolment waits: scripts/gramme status --cluster'
-              runbook_url: docs/ALERTS.md#grammepartitionswithoutvote
+              runbook_url: docs/operate/monitor.md#grammepartitionswithoutvote
 
   - name: hints near the limit, as a sum over their targets
     interval: 1m
@@ -114,7 +114,7 @@ tests:
             exp_annotations:
               summary: 'The hint storage of a Gramme node is almost full.'
               description: 'n1 uses 90% of its hint storage for unreachable nodes. When it is full, these nodes need a longer repair after their return, and writes without enough replicas fail. Start the unreachable nodes, or replace them: scripts/gramme replace'
-              runbook_url: docs/ALERTS.md#grammehintsnearlimit
+              runbook_url: docs/operate/monitor.md#grammehintsnearlimit
 
   - name: nodes with different ring versions
     interval: 1m
@@ -129,7 +129,7 @@ tests:
             exp_annotations:
               summary: 'Gramme nodes use different ring versions.'
               description: 'Some nodes have not received the latest ring version, and their requests can fail. Check the network between the nodes. Show unreachable members: scripts/gramme members'
-              runbook_url: docs/ALERTS.md#grammeringversionsdiffer
+              runbook_url: docs/operate/monitor.md#grammeringversionsdiffer
 
   - name: a node without any backup, and one with a backup of yesterday
     interval: 1m
@@ -144,7 +144,7 @@ tests:
             exp_annotations:
               summary: 'A Gramme node has no recent backup.'
               description: 'n1 has no backup of the last two days. If all replicas of a key are lost, nothing restores its later writes. Back up the node: scripts/gramme --node n1 backup'
-              runbook_url: docs/ALERTS.md#grammebackupold
+              runbook_url: docs/operate/monitor.md#grammebackupold
 
   - name: a backup becomes older than two days, and the next one ends the alert
     interval: 1m
@@ -159,7 +159,7 @@ tests:
             exp_annotations:
               summary: 'A Gramme node has no recent backup.'
               description: 'n1 has no backup of the last two days. If all replicas of a key are lost, nothing restores its later writes. Back up the node: scripts/gramme --node n1 backup'
-              runbook_url: docs/ALERTS.md#grammebackupold
+              runbook_url: docs/operate/monitor.md#grammebackupold
       - {eval_time: 85m, alertname: GrammeBackupOld, exp_alerts: []}
 
   - name: different versions are normal during an upgrade, but not for longer than a day
@@ -177,4 +177,4 @@ tests:
             exp_annotations:
               summary: 'Gramme nodes have different versions for more than a day.'
               description: 'The nodes have 2 versions. Until all have the same one, do not change the ring, and new functions are not available. Finish the upgrade, or return to the old version. Show the versions: scripts/gramme members'
-              runbook_url: docs/ALERTS.md#grammeversionsdiffer
+              runbook_url: docs/operate/monitor.md#grammeversionsdiffer

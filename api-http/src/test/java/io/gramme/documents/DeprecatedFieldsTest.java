@@ -59,7 +59,7 @@ class DeprecatedFieldsTest {
   @ParameterizedTest
   @MethodSource("aliases")
   void theManualListsBothNames(Map.Entry<String, String> alias) throws IOException {
-    assertThat(Files.readString(Path.of("../docs/DEPRECATED.md")))
+    assertThat(Files.readString(Path.of("../docs/operate/upgrade.md")))
         .contains("`" + alias.getValue() + "` → `" + last(alias.getKey()) + "`");
   }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the example of a proxy in PROXY.md, in an nginx that compresses all other sites. */
+/** Runs the example of a proxy in the manual, in an nginx that compresses all other sites. */
 @Tag("cluster")
 class ProxyTest {
 
@@ -80,7 +80,7 @@ class ProxyTest {
 
   /** The example with the addresses of this test. */
   private static String example() throws IOException {
-    String manual = Files.readString(Path.of("../docs/PROXY.md"));
+    String manual = Files.readString(Path.of("../docs/operate/install.md"));
     return manual
         .split("```nginx\n", 2)[1]
         .split("```", 2)[0]

@@ -8,8 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -21,17 +25,20 @@ class DocumentedCommandsTest {
 
   /** A command in a line of text, or a line of a code block. */
   private static final Pattern COMMAND =
-      Pattern.compile("`scripts/gramme ([^`]+)`|(?m)^scripts/gramme ([^#\\n]+)");
+      Pattern.compile(
+          "`scripts/gramme ([^`]+)`|(?m)(?:^ *|-- )(?:scripts/|(?<=-- ))gramme ([^#`<\\n]+)");
 
   private static final Pattern LAUNCHER_COMMAND =
-      Pattern.compile("(start|run|stop|status|prepare|--help|start\\|.*)( .*)?");
+      Pattern.compile("(start|run|stop|status|prepare|help|--help|start\\|.*)( .*)?");
+
+  private static final String OPTION = "(?<![\\w-])--?[a-z][a-z-]*";
 
   private final CommandLine line = new Gramme(new RecordedNodes(), "h1:8098").commandLine();
 
   private static List<String> documented() throws IOException {
     List<String> commands = new ArrayList<>();
     Stream<Path> top = Stream.of("README.md", "SECURITY.md").map(ROOT::resolve);
-    try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
+    try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
       for (Path page : Stream.concat(docs, top).toList()) {
         if (!page.toString().endsWith(".md")) continue;
         Matcher found = COMMAND.matcher(Files.readString(page));
@@ -54,6 +61,46 @@ class DocumentedCommandsTest {
       if (arguments.length == 1) assertThat(line.getSubcommands()).containsKey(arguments[0]);
       else assertThatCode(() -> line.parseArgs(arguments)).as(command).doesNotThrowAnyException();
     }
+  }
+
+  @Test
+  void referenceHasExactlyTheCommandsAndTheirOptions() throws IOException {
+    String[] parts = Files.readString(ROOT.resolve("docs/reference/commands.md")).split("\n## ");
+    Set<String> common =
+        found(OPTION, parts[2].substring(0, parts[2].indexOf('|')) + "--help --version");
+    Map<String, Set<String>> listed = new TreeMap<>();
+    for (String row : parts[2].lines().filter(it -> it.startsWith("| `")).toList())
+      for (String name : found("[a-z-]+", row.split("\\|")[1]))
+        listed.put(name, found(OPTION, row));
+
+    Map<String, Set<String>> actual = new TreeMap<>();
+    for (CommandLine command : line.getSubcommands().values())
+      if (!parts[1].contains("`" + command.getCommandName() + "`"))
+        actual.put(
+            command.getCommandName(),
+            optionsOf(command).filter(it -> !common.contains(it)).collect(Collectors.toSet()));
+    assertThat(listed).containsExactlyInAnyOrderEntriesOf(actual);
+    assertThat(found(OPTION, parts[1] + "--json"))
+        .isEqualTo(
+            found(
+                "(?m)(?<=^    )--[a-z-]+(?=\\))",
+                Files.readString(ROOT.resolve("scripts/gramme"))));
+  }
+
+  private static Stream<String> optionsOf(CommandLine command) {
+    return Stream.concat(
+        command.getCommandSpec().options().stream()
+            .filter(it -> !it.hidden())
+            .map(it -> it.longestName()),
+        command.getSubcommands().values().stream().flatMap(DocumentedCommandsTest::optionsOf));
+  }
+
+  private static Set<String> found(String pattern, String text) {
+    return Pattern.compile(pattern)
+        .matcher(text)
+        .results()
+        .map(it -> it.group())
+        .collect(Collectors.toSet());
   }
 
   @Test

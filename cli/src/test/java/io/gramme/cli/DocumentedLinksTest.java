@@ -38,7 +38,7 @@ class DocumentedLinksTest {
         if (!exists(page.getParent(), link.startsWith("#") ? page.getFileName() + link : link)
             && !(page.startsWith(DISTRIBUTION) && exists(ROOT, link)))
           broken.add(ROOT.relativize(page) + ": " + link);
-    assertThat(pages).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/HTTP.md"));
+    assertThat(pages).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/reference/http.md"));
     assertThat(broken).isEmpty();
   }
 
@@ -46,9 +46,22 @@ class DocumentedLinksTest {
   void pagesThatCodeAndSettingsNameExist() {
     List<String> mentions = FILES.stream().flatMap(file -> found(MENTION, file).stream()).toList();
     assertThat(mentions)
-        .contains("docs/ALERTS.md#grammeslow")
+        .contains("docs/operate/monitor.md#grammeslow")
         .filteredOn(mention -> !exists(ROOT, mention))
         .isEmpty();
+  }
+
+  @Test
+  void linksThatReleasesPrintHaveATarget() {
+    assertThat(
+            List.of(
+                "BENCH.md",
+                "CLIENTS.md",
+                "HTTP.md",
+                "SECURING.md",
+                "ALERTS.md#grammenodedown",
+                "OPERATIONS.md#grammenodedown"))
+        .allMatch(link -> exists(ROOT.resolve("docs"), link));
   }
 
   private static boolean exists(Path folder, String link) {

@@ -24,7 +24,7 @@ record KeyLocation(String type, Name bucket, Name key) {
   /**
    * The partition of this key in a ring (Dynamo §6.2, strategy 3). It is the top bits of an MD5
    * hash of the type, bucket and key, with the lengths of the first two. Servers use the same rule,
-   * and {@code docs/vectors} has examples for both.
+   * and {@code docs/develop/vectors} has examples for both.
    *
    * @param count the number of partitions, a power of two from 1 to {@link #MAX_PARTITIONS}
    */

@@ -17,12 +17,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the client's choice of nodes with the examples in {@code docs/vectors}, which come from
- * the servers' code.
+ * Compares the client's choice of nodes with the examples in {@code docs/develop/vectors}, which
+ * come from the servers' code.
  */
 class VectorsTest {
 
-  private static final Path VECTORS = Path.of("..", "docs", "vectors");
+  private static final Path VECTORS = Path.of("..", "docs", "develop", "vectors");
 
   @Test
   void partitionsOfKeys() throws IOException {

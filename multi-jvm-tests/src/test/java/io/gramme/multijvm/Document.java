@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 record Document(String name, List<Block> blocks, List<String> commands) {
 
   private static final String FENCE = "```";
-  private static final List<String> FOLDERS =
-      List.of("docs", "docs/decisions", "conf/sample-three-hosts");
+  private static final List<String> FOLDERS = List.of("docs", "conf/sample-three-hosts");
   private static final Pattern COMMAND = Pattern.compile("`(scripts/[a-z][^`]*)`");
 
   /**
@@ -76,7 +75,7 @@ record Document(String name, List<Block> blocks, List<String> commands) {
   static List<Document> all(Path root) {
     List<String> names = new ArrayList<>(List.of("README.md"));
     for (String folder : FOLDERS) {
-      try (Stream<Path> files = Files.list(root.resolve(folder))) {
+      try (Stream<Path> files = Files.walk(root.resolve(folder))) {
         files
             .map(file -> root.relativize(file).toString())
             .filter(name -> name.endsWith(".md"))

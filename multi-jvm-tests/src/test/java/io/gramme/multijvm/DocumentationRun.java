@@ -42,7 +42,12 @@ final class DocumentationRun {
     Files.writeString(room.resolve(".curlrc"), "silent\nshow-error\n");
     DocumentationRun run = new DocumentationRun(new DocumentationShell(root, Ports.free(), room));
     run.shell.endAll();
-    assertThat(run.type("rm -rf target/plots target/ring-lab " + room.resolve("hosts")))
+    assertThat(
+            run.type(
+                "rm -rf target/plots target/ring-lab "
+                    + room.resolve("hosts")
+                    + " "
+                    + room.resolve("files")))
         .matches(Outcome::isDone);
     assertThat(run.type("scripts/dev-cluster wipe")).matches(Outcome::isDone);
     // The archives halve the processor time of each start and command. In the background, they
@@ -70,6 +75,21 @@ final class DocumentationRun {
     List<Outcome> outcomes = new ArrayList<>();
     for (String line : markAsTyped(block)) outcomes.add(typed(line));
     return outcomes;
+  }
+
+  /** Runs a block that writes files, in a folder of the test. */
+  List<Outcome> typedIn(String folder, Block block) {
+    return markAsTyped(block).stream().map(line -> typedIn(folder, line)).toList();
+  }
+
+  Outcome typedIn(String folder, String line) {
+    return typed(
+        "mkdir -p '%1$s'; cd '%1$s'; ".formatted(folder(folder))
+            + line.replace("scripts/", "\"$OLDPWD\"/scripts/"));
+  }
+
+  Path folder(String name) {
+    return shell.room().resolve("files").resolve(name);
   }
 
   /** Runs a line, and repeats it while the node asks for a retry. It must succeed. */

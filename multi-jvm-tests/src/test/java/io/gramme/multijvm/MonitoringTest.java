@@ -50,12 +50,12 @@ class MonitoringTest {
 
   @Test
   void everyAlertHasARunbook() throws IOException {
-    String manual = Files.readString(Path.of("..", "docs", "ALERTS.md"));
+    String manual = Files.readString(Path.of("../docs/operate/monitor.md"));
     String rules = Files.readString(RULES);
     List<String> alerts = found(rules, "- alert: (\\w+)");
     assertThat(alerts).isNotEmpty();
-    assertThat(found(manual, "(?m)^## (Gramme\\w+)$")).isEqualTo(alerts);
-    assertThat(found(rules, "runbook_url: docs/ALERTS.md#(\\w+)"))
+    assertThat(found(manual, "(?m)^### (Gramme\\w+)$")).isEqualTo(alerts);
+    assertThat(found(rules, "runbook_url: docs/operate/monitor.md#(\\w+)"))
         .isEqualTo(alerts.stream().map(String::toLowerCase).toList());
   }
 

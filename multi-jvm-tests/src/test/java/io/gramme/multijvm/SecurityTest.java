@@ -48,7 +48,7 @@ class SecurityTest {
       plain.acceptNoResets();
       try (ClientProgram encrypted = ClientProgram.begin("encrypted", https())) {
         change("speak");
-        // By the steps of SECURITY.md.
+        // By the steps of docs/operate/secure.md.
         certificates.trustAuthoritiesOf(next);
         awaitUse(nodes, () -> nodes.forEach(node -> certificates.copyAuthoritiesTo(node.id())));
         change("require");

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  *
  * <p>The launcher sizes the heap before the JVM starts, within {@link #largestHeapBytes}. The
  * engine receives what the heap and the JVM leave. Sizes that the operator has set stay as they
- * are. See docs/decisions/0047.
+ * are. See docs/develop/decisions/0047.
  *
  * @param limits the limits of the machine or container
  * @param statedBytes the setting {@code gramme.memory}
@@ -34,7 +34,7 @@ public record MemoryBudget(
 
   /**
    * Classes, compiled code, the compiler's work, libraries, stacks, buffers of sockets, and the
-   * databases of hints and journal. docs/decisions/0047 has the measurement.
+   * databases of hints and journal. docs/develop/decisions/0047 has the measurement.
    */
   private static final long JVM_BYTES = 224 * MEBIBYTE;
 

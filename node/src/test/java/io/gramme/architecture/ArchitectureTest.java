@@ -111,7 +111,7 @@ class ArchitectureTest {
 
   /** Maven finds the tests from the root of the project, and runs them in the module. */
   private static Path diagramFile() {
-    Path file = Path.of("docs", "packages.puml");
+    Path file = Path.of("docs", "develop", "packages.puml");
     return Files.exists(file) ? file : Path.of("..").resolve(file);
   }
 

@@ -80,7 +80,7 @@ class DeprecatedSettingsTest {
             .formatted(
                 alias.getKey().substring(block.length() + 1),
                 alias.getValue().substring(block.length() + 1));
-    assertThat(Files.readAllLines(Path.of("../docs/DEPRECATED.md")))
+    assertThat(Files.readAllLines(Path.of("../docs/operate/upgrade.md")))
         .anyMatch(row -> row.contains("`" + block + "` | ") && row.contains(names));
   }
 

@@ -175,7 +175,7 @@ class LossTest {
   @Test
   void equalsTheTableInTheManual() throws IOException {
     List<String> table =
-        Files.readAllLines(Path.of("../docs/ARCHITECTURE.md")).stream()
+        Files.readAllLines(Path.of("../docs/develop/architecture.md")).stream()
             .dropWhile(line -> !line.startsWith("| loss | cause |"))
             .takeWhile(line -> !line.isEmpty())
             .filter(line -> !line.startsWith("|---"))

@@ -24,7 +24,7 @@ final class PeerScheme {
   private static final Set<Integer> REFUSALS =
       Set.of(Status.UNAUTHORIZED, Status.FORBIDDEN, Status.UPGRADE_REQUIRED);
 
-  private static final String SEE = "; see docs/SECURING.md";
+  private static final String SEE = "; see docs/operate/secure.md";
 
   private final Optional<NodeTls> tls;
   private final Map<String, Problem> problems = new ConcurrentHashMap<>();

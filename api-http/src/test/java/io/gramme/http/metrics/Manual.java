@@ -29,8 +29,8 @@ record Manual(String metrics, String deprecatedNames) {
   static Manual read() {
     try {
       return new Manual(
-          Files.readString(Path.of("../docs/METRICS.md")),
-          Files.readString(Path.of("../docs/DEPRECATED.md")));
+          Files.readString(Path.of("../docs/operate/monitor.md")),
+          Files.readString(Path.of("../docs/operate/upgrade.md")));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -112,7 +112,8 @@ public final class FileCommands {
                 + " Riak. After an interruption, the same command continues.",
             "import orders.csv --bucket orders --key id --declare customer:int",
             List.of(
-                Argument.optional("FILE", "Plain or packed with gzip; - for the standard input.")),
+                Argument.optional(
+                    "FILE", "Plain or compressed with gzip; - for the standard input.")),
             (session, parsed) -> new ImportCommand(session, parsed).run())
         .withExample("import all.jsonl.gz --verify")
         .withExample("import --from-riak riak1:8087 --type carts")

@@ -39,9 +39,9 @@ public final class InputFile implements AutoCloseable {
       Map.of(
           "504b0304", "is a workbook or a ZIP archive. Save it as CSV, or unpack it",
           "d0cf11e0", "is a workbook of Excel. Save it as CSV",
-          "28b52ffd", "is packed with zstd. Unpack it, or pack it with gzip",
-          "fd377a585a", "is packed with xz. Unpack it, or pack it with gzip",
-          "425a68393141", "is packed with bzip2. Unpack it, or pack it with gzip",
+          "28b52ffd", "is compressed with zstd. Unpack it, or compress it with gzip",
+          "fd377a585a", "is compressed with xz. Unpack it, or compress it with gzip",
+          "425a68393141", "is compressed with bzip2. Unpack it, or compress it with gzip",
           "5041523115", "is a Parquet file. Convert it to CSV or JSON Lines");
 
   private final String name;

@@ -73,7 +73,9 @@ public final class DataTypeCommands {
             "map",
             "Updates the fields of a map. The name of a field ends with its type.",
             "map update users/ann '{\"update\":{\"visits_counter\":1}}' --type maps",
-            List.of(Argument.any("update BUCKET/KEY JSON", "The operations; see docs/HTTP.md.")),
+            List.of(
+                Argument.any(
+                    "update BUCKET/KEY JSON", "The operations; see docs/use/data-types.md.")),
             (session, parsed) -> {
               String usage = "map update BUCKET/KEY JSON, with the JSON in single quotes";
               require(parsed, 3, usage, "update");

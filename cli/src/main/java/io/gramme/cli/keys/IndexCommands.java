@@ -17,7 +17,7 @@ public final class IndexCommands {
 
   private static final Argument BUCKET = Argument.one("BUCKET", "The bucket of the values.");
   private static final Argument INDEX =
-      Argument.one("INDEX", "NAME_bin for texts, or NAME_int for integers.");
+      Argument.one("INDEX", "NAME_bin for strings, or NAME_int for integers.");
 
   private IndexCommands() {}
 

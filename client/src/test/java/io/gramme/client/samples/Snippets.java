@@ -17,7 +17,7 @@ import io.gramme.client.UnavailableException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** The examples of the Javadoc and of docs/CLIENT.md. */
+/** The examples of the Javadoc and of docs/use/java-client.md. */
 final class Snippets {
 
   private Snippets() {}

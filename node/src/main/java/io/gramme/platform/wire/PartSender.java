@@ -26,7 +26,7 @@ import org.apache.pekko.serialization.Serializers;
  * The actor that sends a message in parts when it exceeds a frame of the transport. Merges can make
  * a record of any size, and its siblings must arrive together. The transport publishes each message
  * that it drops, so no protocol checks sizes. Such a message arrives after later ones, or never:
- * every protocol permits both. See docs/decisions/0060.
+ * every protocol permits both. See docs/develop/decisions/0060.
  */
 public final class PartSender extends AbstractBehavior<PartSender.Command> {
 

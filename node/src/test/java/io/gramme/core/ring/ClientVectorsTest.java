@@ -20,13 +20,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares {@code docs/vectors} with this code. Clients use these examples to check how they find
- * the nodes of a key, and the tests of the Java client read the same files. A difference means that
- * released clients would send requests to the wrong nodes. Do not adapt the files to the code.
+ * Compares {@code docs/develop/vectors} with this code. Clients use these examples to check how
+ * they find the nodes of a key, and the tests of the Java client read the same files. A difference
+ * means that released clients would send requests to the wrong nodes. Do not adapt the files to the
+ * code.
  */
 class ClientVectorsTest {
 
-  private static final Path VECTORS = Path.of("..", "docs", "vectors");
+  private static final Path VECTORS = Path.of("..", "docs", "develop", "vectors");
   private static final int SEED = 8098;
 
   @Test
