@@ -194,8 +194,8 @@ public final class RestoreCommand {
       console
           .out()
           .printf(
-              "%s is the store of %s as of %s, a new incarnation. Start it: %s start"
-                  + " --data %s%n",
+              "%s is the store of %s as of %s, a new incarnation. Start it with that id and its usual options: %s start"
+                  + " --data %s --no-wait%n",
               directory, backup.origin().node(), backup.name(), Program.NAME, directory);
     return Exit.DONE;
   }

@@ -17,6 +17,7 @@ import java.util.function.ToLongFunction;
 public record WatchLoop(ToLongFunction<JsonNode> remaining, String unit) {
 
   private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final int MAX_ATTEMPTS = 15;
 
   /** Returns a loop without an end. The operator interrupts it. */
   public static WatchLoop endless() {
@@ -39,7 +40,7 @@ public record WatchLoop(ToLongFunction<JsonNode> remaining, String unit) {
     long total = 0;
     List<String> printed = List.of();
     while (true) {
-      NodeResponse response = query.send();
+      NodeResponse response = sendWhenReady(query, console);
       if (!response.isDone() || Thread.currentThread().isInterrupted()) return response;
       List<String> lines =
           isJson ? List.of(response.tree().toString()) : formatter.lines(response.tree());
@@ -56,6 +57,23 @@ public record WatchLoop(ToLongFunction<JsonNode> remaining, String unit) {
       }
       total = Math.max(total, left);
       if (left > 0) meter.show("", new ProgressBar(total - left, total, unit));
+      console.pause(PAUSE);
+    }
+  }
+
+  /** A new member is not ready for some seconds after its commit. */
+  private static NodeResponse sendWhenReady(Query query, Console console)
+      throws NodeUnreachableException {
+    for (int attempt = 1; ; attempt++) {
+      NodeResponse response = query.send();
+      boolean isEarly =
+          response
+              .tree()
+              .path("nodes")
+              .valueStream()
+              .anyMatch(node -> node.path("error").asText().startsWith("not ready"));
+      if (!isEarly || attempt == MAX_ATTEMPTS || Thread.currentThread().isInterrupted())
+        return response;
       console.pause(PAUSE);
     }
   }

@@ -2,6 +2,7 @@ package io.gramme.cli.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.ProgressBar;
 import java.io.ByteArrayInputStream;
@@ -9,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
@@ -82,5 +84,21 @@ class WatchLoopTest {
     String line = new ProgressBar(done, total, "keys").line();
     assertThat(line).startsWith("[" + "#".repeat(filled) + ".".repeat(30 - filled) + "]");
     assertThat(line).endsWith("%3d %%  %d of %d keys".formatted(percent, done, total));
+  }
+
+  @Test
+  void waitsOnlyForMemberThatIsNotReady() throws NodeUnreachableException {
+    assertThat(watchAfter("not ready: this node does not have the users").isDone()).isTrue();
+    assertThat(watchAfter("The node at h4:8098 does not answer").isDone()).isFalse();
+  }
+
+  private static NodeResponse watchAfter(String error) throws NodeUnreachableException {
+    ObjectNode partial = NodeSession.document();
+    partial.putArray("nodes").addObject().put("error", error);
+    Iterator<NodeResponse> responses =
+        List.of(new NodeResponse(503, partial, ""), NodeResponse.of(NodeSession.document()))
+            .iterator();
+    return new WatchLoop(tree -> 0, "partitions")
+        .repeat(responses::next, tree -> List.of(), Console.silent(), false);
   }
 }
