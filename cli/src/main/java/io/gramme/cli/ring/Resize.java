@@ -141,7 +141,9 @@ final class Resize {
       return new ListedNode(
           address,
           Optional.empty(),
-          hasAddress ? e.getMessage() : "the name " + host + " has no address",
+          hasAddress
+              ? e.getMessage()
+              : "The node at " + address + " does not answer: its name has no address",
           hasAddress);
     }
   }
