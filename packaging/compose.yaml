@@ -32,11 +32,11 @@ services:
     ports: ["127.0.0.1:8100:8098", "127.0.0.1:8089:8087"]
     volumes: ["n3:/var/lib/gramme"]
 
-  # Makes exactly these nodes the members, and ends.
+  # Creates the ring at the first start, and ends.
   create:
     image: gramme
-    entrypoint: [gramme, resize]
-    command: ["n1:8098", "n2:8098", "n3:8098"]
+    entrypoint: [bash, -c]
+    command: ["gramme --node n1:8098 members | grep -q n3 || gramme create n1:8098 n2:8098 n3:8098"]
     depends_on:
       n1: {condition: service_healthy}
       n2: {condition: service_healthy}
