@@ -60,14 +60,22 @@ class ReadmeTest {
   @Test
   @Order(1)
   void demoFindsEveryOrderAndServesWithoutOneNode() {
-    List<Outcome> outcomes = run.typed(README.block("scripts/demo"));
+    List<String> lines = run.markAsTyped(README.block("scripts/demo"));
+    List<Outcome> outcomes = lines.stream().limit(3).map(run::typed).toList();
     assertThat(outcomes.get(0).text())
         .contains("200 invoices", "mismatches   0", address(0) + "/ui", address(1), address(2));
     assertThat(outcomes.get(2).text().lines())
         .allMatch(line -> line.contains("\"customer\":\"13047\""))
         .map(ReadmeTest::keyOf)
         .containsExactly("536367", "536368", "536369");
-    assertThat(run.typed("scripts/load-orders").text()).contains("100 invoices", "mismatches   0");
+    String greeting = "/buckets/tour/keys/greeting";
+    run.typed("curl -X PUT -H 'Content-Type: text/plain' -d hello 127.0.0.1:8098" + greeting);
+    assertThat(run.typed("curl -i 127.0.0.1:8100" + greeting).text())
+        .contains("200 OK", "X-Riak-Vclock: ", "X-Gramme-Ring: 1", "hello");
+    assertThat(run.typed("scripts/load-orders").text())
+        .contains("100 invoices", "mismatches   0")
+        .doesNotContain(address(1));
+    lines.stream().skip(3).forEach(run::typed);
   }
 
   @Test
