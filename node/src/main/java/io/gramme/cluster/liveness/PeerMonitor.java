@@ -241,6 +241,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     apply(bootstrap.onProbes(results));
     quarantines.running(results.answers(), cluster::contains).ifPresent(this::endQuarantine);
     publish();
+    reachNodesWithoutRing(answers);
     checkReady(results);
     boolean isWhole = isReady && results.isWhole(bootstrap.clusterId());
     Duration pause =
@@ -249,6 +250,16 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
             : dependencies.probeEvery();
     getContext().scheduleOnce(pause, getContext().getSelf(), new ProbesDue());
     return this;
+  }
+
+  /**
+   * A node with an empty disk can get the port of a start that the cluster has removed. Without a
+   * ring it knows no peer, so this node has to begin the handshake.
+   */
+  private void reachNodesWithoutRing(List<ProbeAnswer> answers) {
+    for (ProbeAnswer answer : answers)
+      if (answer.ringEpoch() == 0)
+        published.peer(answer.id()).map(Peers.Peer::address).ifPresent(cluster::shakeHands);
   }
 
   /** A node with reachable peers is ready after one of them has accepted it. */

@@ -13,14 +13,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.remote.UniqueAddress;
 import org.apache.pekko.remote.artery.QuarantinedEvent;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two members of a Pekko cluster. One of them receives Pekko's event of a quarantine. */
+/** Two members of a Pekko cluster, one of which quarantines the other. */
 class QuarantineTest {
 
   private static final NodeId ANN = new NodeId("ann");
@@ -28,17 +33,17 @@ class QuarantineTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @AutoClose("shutdownTestKit")
-  private final ActorTestKit ann = member(ANN);
+  private final ActorTestKit ann = member(ANN, 0);
 
   @AutoClose("shutdownTestKit")
-  private final ActorTestKit bob = member(BOB);
+  private final ActorTestKit bob = member(BOB, 0);
 
+  private final Cluster atBob = Cluster.get(bob.system());
   private final AtomicInteger probes = new AtomicInteger();
   private final AtomicInteger restarts = new AtomicInteger();
 
-  @Test
-  void restartsOnlyWhenQuarantinedSystemStillRuns() {
-    Cluster atBob = Cluster.get(bob.system());
+  @BeforeEach
+  void formCluster() {
     atBob.join(atBob.selfAddress());
     Map<NodeId, String> peers = Map.of(BOB, "127.0.0.1:1");
     ann.spawn(PeerMonitor.create(dependencies(atBob.selfAddress().toString())))
@@ -46,7 +51,10 @@ class QuarantineTest {
             new PeerMonitor.EndpointsChanged(
                 new PeerEndpoints(RingId.NONE, 1, 2, peers, Map.of(), true)));
     await().atMost(TIMEOUT).until(() -> new PekkoCluster(ann.system()).size() == 2);
+  }
 
+  @Test
+  void restartsOnlyWhenQuarantinedSystemStillRuns() {
     long uid = atBob.selfUniqueAddress().longUid();
     quarantine(new UniqueAddress(atBob.selfAddress(), uid + 1));
     int before = probes.get();
@@ -55,6 +63,40 @@ class QuarantineTest {
 
     quarantine(new UniqueAddress(atBob.selfAddress(), uid));
     await().atMost(TIMEOUT).until(() -> restarts.get() > 0);
+  }
+
+  /** The new system sends nothing, like a node without a ring and without seeds. */
+  @Test
+  void reachesNodeWithoutRingAtPortOfQuarantinedSystem() {
+    Cluster atAnn = Cluster.get(ann.system());
+    await().atMost(TIMEOUT).until(() -> atAnn.selfMember().status().equals(MemberStatus.up()));
+    bob.shutdownTestKit();
+    atAnn.down(atBob.selfAddress());
+    await().atMost(TIMEOUT).until(() -> atAnn.state().members().size() == 1);
+
+    ActorTestKit wiped = member(BOB, atBob.selfAddress().getPort().orElseThrow());
+    try {
+      AtomicInteger received = new AtomicInteger();
+      ActorRef<String> local =
+          wiped.spawn(
+              Behaviors.receiveMessage(
+                  message -> {
+                    received.incrementAndGet();
+                    return Behaviors.same();
+                  }));
+      ActorRef<String> remote =
+          ActorRefResolver.get(ann.system())
+              .resolveActorRef(ActorRefResolver.get(wiped.system()).toSerializationFormat(local));
+      await()
+          .atMost(TIMEOUT)
+          .until(
+              () -> {
+                remote.tell("gossip");
+                return received.get() > 0;
+              });
+    } finally {
+      wiped.shutdownTestKit();
+    }
   }
 
   private void quarantine(UniqueAddress system) {
@@ -84,18 +126,18 @@ class QuarantineTest {
         restarts::incrementAndGet);
   }
 
-  private static ActorTestKit member(NodeId id) {
+  private static ActorTestKit member(NodeId id, int port) {
     return ActorTestKit.create(
         "quarantine",
         ConfigFactory.parseString(
             """
             pekko.actor.provider = cluster
-            pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
+            pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
             pekko.cluster.jmx.enabled = off
             pekko.cluster.roles = [node-%s, inc-1]
             pekko.coordinated-shutdown.run-by-actor-system-terminate = off
             pekko.loglevel = OFF
             """
-                .formatted(id)));
+                .formatted(port, id)));
   }
 }
