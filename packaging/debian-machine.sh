@@ -6,10 +6,7 @@ root='' nspawn='' init='' groups=()
 # Installs Debian, and sets root to its directory: create_machine DIRECTORY SUITE
 create_machine() {
   root=$1/root
-  # The proxies and checks of this machine apply to the installation too.
-  apt-config dump --format '%F "%v";%n' | grep -E '^Acquire::(Check-|.*[Pp]roxy)' >"$1/options" || true
-  mmdebstrap --quiet --mode=root --variant=apt "--aptopt=$1/options" \
-    --include=openjdk-17-jre-headless,adduser,curl,debconf,systemd,procps "$2" "$root" /etc/apt/sources.list.d/debian.sources
+  create_debian "$root" "$2" adduser,curl,debconf,systemd,procps
 }
 
 # Without systemd on this machine, no other program creates the control groups of the container.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Installs the packages of Debian that tests need.
+# Installs the packages of Debian that tests need, on this machine or in a new system.
 
 install_packages() {
   if [ "$(id -u)" -ne 0 ] || ! command -v apt-get >/dev/null 2>&1; then
@@ -11,6 +11,15 @@ install_packages() {
   # The tests need the programs of these packages, but not their services.
   local policy=/usr/sbin/policy-rc.d
   if [ -e "$policy" ]; then policy=''; else install -m 755 /dev/stdin "$policy" <<<$'#!/bin/sh\nexit 101'; fi
-  apt-get install -y -q --no-install-recommends "$@"
+  # The machine keeps the versions that it has.
+  apt-get install -y -q --no-upgrade --no-install-recommends "$@"
   [ -z "$policy" ] || rm "$policy"
+}
+
+# Creates a Debian with Java and further packages, as a directory or a tar file: create_debian TARGET SUITE PACKAGE,...
+create_debian() {
+  # The proxies and checks of this machine apply to the installation too.
+  apt-config dump --format '%F "%v";%n' | grep -E '^Acquire::(Check-|.*[Pp]roxy)' >"$1.options" || true
+  mmdebstrap --quiet --mode=root --variant=apt "--aptopt=$1.options" "--include=openjdk-17-jre-headless,$3" \
+    "$2" "$1" /etc/apt/sources.list.d/debian.sources
 }

@@ -8,9 +8,7 @@ export STORAGE_DRIVER=vfs BUILDAH_ISOLATION=chroot
 build_image() {
   local base files=$1/$2.tar
   if [ ! -e "$files" ]; then
-    apt-config dump --format '%F "%v";%n' | grep -E '^Acquire::(Check-|.*[Pp]roxy)' >"$1/options" || true
-    mmdebstrap --quiet --mode=root --variant=apt "--aptopt=$1/options" --include=openjdk-17-jre-headless,passwd \
-      "$2" "$1/unfinished.tar" /etc/apt/sources.list.d/debian.sources
+    create_debian "$1/unfinished.tar" "$2" passwd
     mv "$1/unfinished.tar" "$files"
   fi
   base=$(buildah from scratch)
