@@ -2,9 +2,7 @@ package io.gramme.service.ring;
 
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.liveness.NodeDescriptor;
-import io.gramme.cluster.ringstate.MembershipStatus;
 import io.gramme.cluster.ringstate.RingProtocol;
-import io.gramme.cluster.ringstate.RingSnapshot;
 import io.gramme.cluster.ringstate.SeedClient;
 import io.gramme.cluster.tls.NodeTls;
 import io.gramme.config.NodeSettings.NewRingSettings;
@@ -40,7 +38,7 @@ import org.apache.pekko.actor.typed.Scheduler;
 /** Forwards an operator's commands to the ring keeper of this node and to nodes without a ring. */
 public final class RingAdminService implements RingAdmin {
 
-  private static final String NEXT = "next, on any member: plan, then commit";
+  static final String NEXT = "next, on any member: plan, then commit";
 
   /** Shorter than the time that the creator of a ring waits for a response. */
   private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(1);
@@ -76,10 +74,18 @@ public final class RingAdminService implements RingAdmin {
   private final Dependencies dependencies;
   private final RingKeeperClient keeper;
   private final RingCreator creator;
+  private final RingJoiner joiner;
 
   public RingAdminService(Dependencies dependencies) {
     this.dependencies = dependencies;
     this.keeper = new RingKeeperClient(dependencies.keeper(), dependencies.scheduler());
+    this.joiner =
+        new RingJoiner(
+            dependencies.self(),
+            dependencies.view(),
+            keeper,
+            dependencies.seeds(),
+            dependencies.rejoin());
     this.creator =
         new RingCreator(
             dependencies.self().id(),
@@ -115,85 +121,7 @@ public final class RingAdminService implements RingAdmin {
 
   @Override
   public CompletionStage<AdminResult> join(Endpoint seed) {
-    NodeDescriptor self = dependencies.self();
-    if (dependencies.view().membershipStatus().kind() == MembershipStatus.Kind.NOT_A_MEMBER)
-      return rejoin(seed);
-    if (dependencies.view().ring().isPresent()) return meet(seed);
-    return dependencies
-        .seeds()
-        .stage(seed.value(), new Change.Join(self.member()), self)
-        .thenApply(
-            reply -> {
-              if (reply instanceof SeedClient.Refused refused)
-                return AdminResult.refused(refused.message());
-              if (reply instanceof SeedClient.NoAnswer)
-                return new AdminResult.NoAnswer("the node at " + seed);
-              dependencies.view().publishWaitingFor(staged(self, seed) + ", and not committed yet");
-              return done(staged(self, seed) + "; " + NEXT);
-            });
-  }
-
-  private CompletionStage<AdminResult> rejoin(Endpoint seed) {
-    RingId root = dependencies.view().state().root();
-    return dependencies
-        .seeds()
-        .ringSnapshot(seed.value())
-        .thenCompose(
-            bytes ->
-                bytes.isEmpty()
-                    ? done(new AdminResult.NoAnswer("a member at " + seed))
-                    : dependencies
-                        .rejoin()
-                        .begin(dependencies.self().id(), root, RingSnapshot.of(bytes.get())));
-  }
-
-  /** A member can use a seed only to find an unreachable member of its own ring. */
-  private CompletionStage<AdminResult> meet(Endpoint seed) {
-    CompletionStage<AdminResult> refused =
-        done(AdminResult.refused("node " + dependencies.self().id() + " is in a ring already"));
-    return dependencies
-        .seeds()
-        .identify(seed.value())
-        .thenCompose(
-            descriptor -> {
-              Optional<NodeDescriptor> peer = descriptor.filter(this::isUnreachable);
-              return peer.isEmpty() ? refused : meet(seed, peer.get(), refused);
-            });
-  }
-
-  private boolean isUnreachable(NodeDescriptor peer) {
-    return !peer.id().equals(dependencies.self().id())
-        && !dependencies.view().peers().isReachable(peer.id());
-  }
-
-  private CompletionStage<AdminResult> meet(
-      Endpoint seed, NodeDescriptor member, CompletionStage<AdminResult> otherwise) {
-    return dependencies
-        .seeds()
-        .ringSnapshot(seed.value())
-        .thenCompose(
-            snapshot ->
-                snapshot.isEmpty()
-                    ? otherwise
-                    : keeper
-                        .ask(
-                            replyTo -> new RingProtocol.MeetMember(member, snapshot.get(), replyTo))
-                        .thenApply(reply -> reply.result(known -> foundMember(member))));
-  }
-
-  private Confirmation foundMember(NodeDescriptor member) {
-    return new Confirmation(
-        "node "
-            + dependencies.self().id()
-            + " has found node "
-            + member.id()
-            + " of its ring at "
-            + member.http()
-            + ", and learns from it where the others are");
-  }
-
-  private static String staged(NodeDescriptor self, Endpoint seed) {
-    return "node " + self.id() + " is staged to join the ring of " + seed;
+    return joiner.join(seed);
   }
 
   @Override

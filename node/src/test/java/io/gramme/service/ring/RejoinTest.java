@@ -1,6 +1,7 @@
 package io.gramme.service.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.ringstate.RingDelta;
@@ -10,9 +11,11 @@ import io.gramme.core.ring.RingId;
 import io.gramme.core.ring.RingVersion;
 import io.gramme.documents.HintStatus;
 import io.gramme.service.AdminResult;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 class RejoinTest {
@@ -22,11 +25,29 @@ class RejoinTest {
   private static final NodeId FORMER = new NodeId("bob");
 
   private int setAside;
+  private CompletionStage<?> outcome = CompletableFuture.completedStage("requested");
+  private HintStatus stored;
+  private final Rejoin rejoin =
+      new Rejoin(
+          () -> stored,
+          () -> {
+            setAside++;
+            return outcome;
+          });
 
   @Test
-  void setsDataAsideAfterConfirmedLeave() {
-    assertThat(begin(FORMER, RING.id(), true, 0)).isInstanceOf(AdminResult.Done.class);
+  void setsDataAsideOnceAfterConfirmedLeave() {
+    for (int command = 0; command < 2; command++)
+      assertThat(begin(FORMER, RING.id(), true, 0)).isInstanceOf(AdminResult.Done.class);
     assertThat(setAside).isOne();
+  }
+
+  @Test
+  void repeatsFailedRequest() {
+    outcome = CompletableFuture.failedStage(new IOException("full"));
+    assertThatThrownBy(() -> begin(FORMER, RING.id(), true, 0)).hasMessageContaining("full");
+    outcome = CompletableFuture.completedStage("requested");
+    assertThat(begin(FORMER, RING.id(), true, 0)).isInstanceOf(AdminResult.Done.class);
   }
 
   @Test
@@ -35,14 +56,16 @@ class RejoinTest {
     assertThat(begin(MEMBER.id(), RING.id(), true, 0)).asString().contains("still contains");
     assertThat(begin(FORMER, RING.id(), true, 1)).asString().contains("hints");
     assertThat(begin(FORMER, RING.id(), false, 0)).asString().contains("hints");
+    assertThat(rejoin.begin(FORMER, RING.id(), new byte[] {9}).toCompletableFuture().join())
+        .asString()
+        .contains("unreadable");
     assertThat(setAside).isZero();
   }
 
   private AdminResult begin(NodeId self, RingId root, boolean isCounted, long hints) {
-    return new Rejoin(
-            () -> new HintStatus(isCounted, hints, 0, 0, Map.of(), Map.of()),
-            () -> CompletableFuture.completedStage(++setAside))
-        .begin(self, root, new RingSnapshot(RingDelta.about(RING.id()).with(RING)))
+    stored = new HintStatus(isCounted, hints, 0, 0, Map.of(), Map.of());
+    return rejoin
+        .begin(self, root, new RingSnapshot(RingDelta.about(RING.id()).with(RING)).toBytes())
         .toCompletableFuture()
         .join();
   }
