@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /** The cases in which an operator changes a healthy ring. */
 record PlannedChanges(Release ring, WritingClient client) {
@@ -17,6 +18,11 @@ record PlannedChanges(Release ring, WritingClient client) {
     String before = Lab.run(state);
     client.assertNoFailureDuring(() -> ring.upgrade(3));
     assertThat(Lab.run(state)).isEqualTo(before);
+    assertThat(
+            Lab.run(
+                ring.command(
+                    "resize --shrink-only --timeout 10 " + ring.hostOf("absent") + ":8098")))
+        .contains("no ring to shrink");
     String render = "helm template " + ring.arguments(3);
     assertThat(Lab.run(render)).isEqualTo(Lab.run(render));
     String log = Lab.get(Lab.PODS + ring.pod(0) + "/log");
@@ -46,9 +52,17 @@ record PlannedChanges(Release ring, WritingClient client) {
   /** Ends with five nodes. */
   void resize() {
     List<String> before = processes();
-    for (int size : List.of(5, 3, 5)) ring.upgrade(size);
-    resizeWithKill(3, "shrink");
-    resizeWithKill(5, "resize");
+    List<String> failures =
+        client.failuresDuring(
+            () -> {
+              for (int size : List.of(5, 3, 5)) ring.upgrade(size);
+              resizeWithKill(3, "shrink");
+              resizeWithKill(5, "resize");
+            });
+    failures.stream()
+        .map(it -> it.replaceFirst(".*?\\) ", "").strip())
+        .collect(Collectors.groupingBy(it -> it, Collectors.counting()))
+        .forEach((cause, count) -> System.out.println("   " + count + " times " + cause));
     assertThat(processes()).isEqualTo(before);
     assertThat(Lab.run("kubectl exec " + ring.pod(4) + " -- ls /var/lib/gramme/data").lines())
         .filteredOn(it -> it.startsWith("outdated-"))

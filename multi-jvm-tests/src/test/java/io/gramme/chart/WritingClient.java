@@ -68,11 +68,15 @@ final class WritingClient {
   }
 
   void assertNoFailureDuring(Runnable work) {
+    assertThat(failuresDuring(work)).isEmpty();
+  }
+
+  List<String> failuresDuring(Runnable work) {
     awaitWrites();
     int before = failures.size();
     work.run();
     awaitWrites();
-    assertThat(failures.stream().skip(before)).isEmpty();
+    return failures.stream().skip(before).toList();
   }
 
   /** Ends the writes, and reads each one that was acknowledged. */

@@ -9,9 +9,9 @@ import java.util.Optional;
  *
  * @param self empty if the node is silent, or does not know yet whether it has a ring
  * @param silence the reason for that
- * @param hasAddress false if the name of its host does not exist
+ * @param mayExist false if the name of its host does not exist
  */
-record ListedNode(String address, Optional<NodeSelf> self, String silence, boolean hasAddress) {
+record ListedNode(String address, Optional<NodeSelf> self, String silence, boolean mayExist) {
 
   boolean isSilent() {
     return self.isEmpty();

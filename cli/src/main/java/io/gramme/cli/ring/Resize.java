@@ -27,13 +27,13 @@ import io.gramme.documents.NodeSelf;
 import io.gramme.documents.Plan;
 import io.gramme.documents.RingStatus;
 import io.gramme.documents.StagedList;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.apache.hc.core5.http.HttpStatus;
 
@@ -59,8 +59,8 @@ final class Resize {
   private final ParsedArguments parsed;
   private final List<String> addresses;
 
-  /** The addresses of the participants that this run has seen, by their ids. */
-  private final Map<String, String> seen = new TreeMap<>();
+  /** The addresses of the unlisted participants that this run has seen, by their ids. */
+  private final Map<String, String> departing = new TreeMap<>();
 
   private Resize(NodeSession session, ParsedArguments parsed) {
     this.session = session.brief();
@@ -128,6 +128,8 @@ final class Resize {
   }
 
   private ListedNode probe(String address) {
+    // Java's cache omits the reason of a failure, so this look-up comes before that of the request.
+    HostLookup lookup = HostLookup.of(address.substring(0, address.lastIndexOf(':')));
     try {
       NodeSelf self = read(at(address), "/internal/self", NodeSelf.class);
       return new ListedNode(
@@ -136,15 +138,13 @@ final class Resize {
           "the node at " + address + " is starting",
           true);
     } catch (NodeUnreachableException e) {
-      String host = address.substring(0, address.lastIndexOf(':'));
-      boolean hasAddress = !new InetSocketAddress(host, 0).isUnresolved();
       return new ListedNode(
           address,
           Optional.empty(),
-          hasAddress
+          lookup == HostLookup.FOUND
               ? e.getMessage()
-              : "The node at " + address + " does not answer: its name has no address",
-          hasAddress);
+              : "The node at " + address + " does not answer: its name does not resolve",
+          lookup != HostLookup.ABSENT);
     }
   }
 
@@ -152,18 +152,30 @@ final class Resize {
     List<MemberStatus> participants =
         Documents.readList(success(node.get("/admin/members")), MemberStatus.class);
     RingStatus ring = read(node, "/admin/ring", RingStatus.class);
-    participants.forEach(it -> seen.put(it.id(), it.http()));
+    // A member with another name seems unlisted while it is silent.
+    participants.forEach(it -> departing.remove(it.id()));
+    round.unlisted(participants).forEach(it -> departing.put(it.id(), it.http()));
     if (ring.isSettled() && ring.members().size() != participants.size())
       return new Wait("the ring has changed");
-    ResizeStep step =
-        round.inRing(ring, participants, read(node, RingCommands.STAGED, StagedList.class));
-    if (!(step instanceof Done)) return step;
-    // The caller stops a node that has left, and its hints may be acknowledged writes.
-    for (Map.Entry<String, String> former : seen.entrySet())
-      if (!ring.members().contains(former.getKey())
-          && read(at(former.getValue()), "/admin/hints", HintStatus.class).hints() > 0)
-        return new Wait(former.getKey() + " has left, and still delivers hints");
-    return step;
+    return round.inRing(
+        ring,
+        participants,
+        read(node, RingCommands.STAGED, StagedList.class),
+        withHints(participants));
+  }
+
+  /** The departing nodes that have hints. One that has left without any may stop. */
+  private Set<String> withHints(List<MemberStatus> participants) throws NodeUnreachableException {
+    Set<String> ids = new TreeSet<>();
+    for (String id : List.copyOf(departing.keySet())) {
+      Optional<MemberStatus> participant =
+          participants.stream().filter(it -> it.id().equals(id)).findAny();
+      if (participant.filter(it -> !it.isReachable()).isPresent()) continue;
+      HintStatus status = read(at(departing.get(id)), "/admin/hints", HintStatus.class);
+      if (!status.isCounted() || status.hints() > 0) ids.add(id);
+      else if (participant.isEmpty()) departing.remove(id);
+    }
+    return ids;
   }
 
   private ResizeStep perform(ResizeStep step, NodeSession node) throws NodeUnreachableException {

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides the next step of {@code resize} from the present state alone, so that the command
@@ -69,7 +70,7 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
   /** A silent node may have the ring and its data. */
   private ResizeStep withoutCoordinator() {
     boolean areAllNew = listed.stream().allMatch(ListedNode::lacksRing);
-    if (onlyShrinks && (areAllNew || listed.stream().noneMatch(ListedNode::hasAddress)))
+    if (onlyShrinks && (areAllNew || listed.stream().noneMatch(ListedNode::mayExist)))
       return new Done("There is no ring to shrink.");
     if (areAllNew)
       return tooFew(
@@ -81,13 +82,14 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
 
   /**
    * @param participants the members, and the nodes that are leaving
+   * @param withHints the unlisted nodes that have hints, also those that have left
    */
-  ResizeStep inRing(RingStatus ring, List<MemberStatus> participants, StagedList staged) {
-    List<MemberStatus> unlisted =
-        participants.stream().filter(it -> listed.stream().noneMatch(node -> node.is(it))).toList();
+  ResizeStep inRing(
+      RingStatus ring, List<MemberStatus> participants, StagedList staged, Set<String> withHints) {
+    List<MemberStatus> unlisted = unlisted(participants);
     List<ListedNode> absent =
         listed.stream().filter(node -> participants.stream().noneMatch(node::is)).toList();
-    if (onlyShrinks && unlisted.isEmpty()) return done(ring);
+    if (onlyShrinks && unlisted.isEmpty()) return waitForHints(withHints).orElse(done(ring));
     // A silent address may be another name of an unlisted member.
     Optional<ResizeStep> obstacle =
         waitForSilent(absent)
@@ -107,6 +109,7 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
                     ? Optional.empty()
                     : waitForMembers(participants))
         .or(() -> joining.stream().findFirst().map(node -> join(node, staged)))
+        .or(() -> waitForHints(withHints))
         .or(
             () ->
                 unlisted.stream()
@@ -114,6 +117,20 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
                     .max(ID_ORDER)
                     .map(id -> towards(id + LEAVES, new StageLeave(id), staged)))
         .orElse(staged.changes().isEmpty() ? done(ring) : new Clear());
+  }
+
+  List<MemberStatus> unlisted(List<MemberStatus> participants) {
+    return participants.stream()
+        .filter(it -> listed.stream().noneMatch(node -> node.is(it)))
+        .toList();
+  }
+
+  /**
+   * The caller stops a node that has left, and its hints may be acknowledged writes. The leave
+   * waits for them too, because a repeated command cannot find a node that has left.
+   */
+  private static Optional<ResizeStep> waitForHints(Set<String> withHints) {
+    return withHints.stream().findFirst().map(id -> new Wait(id + " still delivers hints"));
   }
 
   private static Optional<ResizeStep> waitForSilent(List<ListedNode> nodes) {
@@ -125,21 +142,21 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
 
   /** The plan would object, and the change would stay staged after the timeout. */
   private static Optional<ResizeStep> waitForMembers(List<MemberStatus> participants) {
-    return participants.stream()
-        .filter(it -> !it.isReachable())
-        .findFirst()
-        .map(it -> new Wait("the member " + it.id() + " is unreachable"));
+    return firstUnreachable(participants)
+        .map(id -> new Wait("the member " + id + " is unreachable"));
   }
 
   private static Optional<ResizeStep> unreachable(List<MemberStatus> unlisted) {
-    return unlisted.stream()
-        .filter(it -> !it.isReachable())
-        .findFirst()
+    return firstUnreachable(unlisted)
         .map(
-            it ->
+            id ->
                 new Refuse(
-                    it.id()
+                    id
                         + " is to leave, but is unreachable. Start it, or use force-remove if it is lost for good"));
+  }
+
+  private static Optional<String> firstUnreachable(List<MemberStatus> nodes) {
+    return nodes.stream().filter(it -> !it.isReachable()).map(MemberStatus::id).findFirst();
   }
 
   private static Optional<ResizeStep> foreignChange(

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,7 @@ class ResizeRoundTest {
       new ArrayList<>(List.of(member("n1"), member("n2"), member("n3")));
   private final List<String> members = new ArrayList<>(List.of("n1", "n2", "n3"));
   private String unreachable = "";
+  private Set<String> withHints = Set.of();
   private boolean isSettled = true;
   private boolean onlyShrinks;
   private boolean allowsFewer;
@@ -98,6 +100,19 @@ class ResizeRoundTest {
   }
 
   @Test
+  void waitsForHintsBeforeAndAfterLeave() {
+    withHints = Set.of("n4");
+    Wait wait = new Wait("n4 still delivers hints");
+    members.add("n4");
+    assertThat(step()).isEqualTo(wait);
+    assertThat(step("n4 leaves")).isEqualTo(wait);
+    members.remove("n4");
+    assertThat(step()).isEqualTo(wait);
+    onlyShrinks = true;
+    assertThat(step()).isEqualTo(wait);
+  }
+
+  @Test
   void keepsMemberThatSilentAddressMayName() {
     members.add("n4");
     listed.add(silent("alias", true));
@@ -144,7 +159,7 @@ class ResizeRoundTest {
             Stream.of(staged)
                 .map(text -> new StagedList.Change(text.split(" ")[0], text, "n1", 0))
                 .toList());
-    return round.beforeRing().orElseGet(() -> round.inRing(ring, participants, changes));
+    return round.beforeRing().orElseGet(() -> round.inRing(ring, participants, changes, withHints));
   }
 
   private static void assertRefused(ResizeStep step, String reason) {
@@ -169,8 +184,8 @@ class ResizeRoundTest {
         self.get("id") + ":1", Optional.of(document(self, NodeSelf.class)), "", true);
   }
 
-  private static ListedNode silent(String id, boolean hasAddress) {
-    return new ListedNode(id + ":1", Optional.empty(), id + " is silent", hasAddress);
+  private static ListedNode silent(String id, boolean mayExist) {
+    return new ListedNode(id + ":1", Optional.empty(), id + " is silent", mayExist);
   }
 
   private static <T extends Record> T document(Map<String, Object> fields, Class<T> type) {
