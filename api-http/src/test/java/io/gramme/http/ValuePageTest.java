@@ -2,6 +2,7 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.index.Continuation;
 import io.gramme.core.index.Term;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.Blob;
@@ -11,6 +12,7 @@ import io.gramme.request.coordination.Refusal;
 import io.gramme.service.query.Queries;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,18 +32,31 @@ class ValuePageTest {
   void omitsKeysThatHaveLostTheTerm() {
     put("moved", "ann", "Rome");
     put("moved", "cat", "Oslo");
-    List<TermEntry> entries =
-        Stream.of("ann", "bob", "cat")
-            .map(key -> new TermEntry(new Term(Blob.utf8("Oslo")), Blob.utf8(key)))
-            .toList();
-    server.queries.choose(
-        "moved", any -> CompletableFuture.completedFuture(new Queries.Page(entries, true)));
+    findInTurns("moved", page(true, "ann", "bob", "cat"), page(true, "cat"));
 
     assertThat(query("moved", "").body())
         .contains("\"cat\"")
         .doesNotContain("\"ann\"", "\"bob\"", "continuation");
     assertThat(query("moved", "&max_results=3").body()).contains("continuation");
     assertThat(query("moved", "&count=true").status()).isEqualTo(400);
+  }
+
+  @Test
+  void endsBeforeOutdatedValueUnlessItsEntryIsGone() {
+    put("stale", "ann", "Oslo");
+    put("stale", "bob", "Rome");
+    put("stale", "cat", "Oslo");
+    Queries.Page all = page(true, "ann", "bob", "cat");
+    for (Queries.Outcome second :
+        List.of(all, page(false, "ann"), new Queries.Refused(new Refusal.TimedOut()))) {
+      findInTurns("stale", all, second);
+      assertThat(query("stale", "").body())
+          .contains("\"ann\"", new Continuation(all.entries().get(0)).text())
+          .doesNotContain("\"bob\"", "\"cat\"");
+    }
+
+    findInTurns("stale", page(true, "bob", "cat"));
+    assertThat(query("stale", "").status()).isEqualTo(503);
   }
 
   @Test
@@ -54,6 +69,22 @@ class ValuePageTest {
         .complete(new ReadOutcome.Refused(new Refusal.TimedOut()));
 
     assertThat(query("down", "").status()).isEqualTo(503);
+  }
+
+  private static void findInTurns(String bucket, Queries.Outcome... outcomes) {
+    AtomicInteger turn = new AtomicInteger();
+    server.queries.choose(
+        bucket,
+        any ->
+            CompletableFuture.completedFuture(outcomes[turn.getAndIncrement() % outcomes.length]));
+  }
+
+  private static Queries.Page page(boolean isEnd, String... keys) {
+    return new Queries.Page(
+        Stream.of(keys)
+            .map(key -> new TermEntry(new Term(Blob.utf8("Oslo")), Blob.utf8(key)))
+            .toList(),
+        isEnd);
   }
 
   private static void put(String bucket, String key, String city) {

@@ -80,7 +80,14 @@ final class Batch {
     var bounds = new KeyWindow.Bounds(body.keys().size(), MAX_RESULT_BYTES, reading.timeout());
     KeyWindow.Request<Result> each = body.isRead() ? this::read : this::write;
     return new DeferredResponse.LaterAny(
-        checked.thenApply(all -> node.windows().run(request, bounds, each, this::response)));
+        checked.thenApply(
+            all ->
+                node.windows()
+                    .run(
+                        request,
+                        bounds,
+                        each,
+                        first -> CompletableFuture.completedStage(response(first)))));
   }
 
   private CompletionStage<Result> read(int place, Duration timeout) {

@@ -6,6 +6,7 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.service.data.KeyWindow;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
@@ -32,17 +33,17 @@ public final class KeyWindows {
       Request request,
       KeyWindow.Bounds bounds,
       KeyWindow.Request<T> each,
-      Function<Queue<T>, Response> respond) {
+      Function<Queue<T>, CompletionStage<Response>> respond) {
     ByteBudget.Reservation memory = responses.take(0).orElseThrow();
     var window =
         new KeyWindow<>(bounds, new KeyWindow.Room(places, memory::resize, System::nanoTime), each);
     CompletionStage<Response> response =
         window
             .run()
-            .thenApply(
+            .thenCompose(
                 results ->
                     results.isEmpty() && bounds.keys() > 0
-                        ? Response.overloaded(responses.refusal())
+                        ? CompletableFuture.completedStage(Response.overloaded(responses.refusal()))
                         : respond.apply(results))
             // The server makes its own reservation for the response.
             .whenComplete((done, failure) -> memory.release());

@@ -20,6 +20,7 @@ import io.gramme.service.data.KeyWindow;
 import io.gramme.service.status.Admin;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Reads many keys of a bucket with one request, for import and export. A quorum of primaries
@@ -63,7 +64,7 @@ public final class RecordsResource {
           new KeyWindow.Bounds(keys.size(), PAGE_BYTES, options.timeout()),
           (place, timeout) ->
               store.getState(keys.get(place), options.within(timeout)).thenApply(Read::new),
-          reads -> page(reads, nowMillis));
+          reads -> CompletableFuture.completedStage(page(reads, nowMillis)));
     } catch (MalformedBytesException malformed) {
       return DeferredResponse.now(
           Response.text(400, "names is no list of keys: " + malformed.getMessage() + "\n"));

@@ -80,7 +80,11 @@ public final class QueryResource {
           pages,
           page ->
               new ValuePage(
-                      store, ValuePage.reading(readQuorum, props, pages.timeLeft()), form, results)
+                      store,
+                      pages,
+                      ValuePage.reading(readQuorum, props, pages.timeLeft()),
+                      form,
+                      results)
                   .deferred(
                       request,
                       windows,

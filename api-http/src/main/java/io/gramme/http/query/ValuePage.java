@@ -1,5 +1,6 @@
 package io.gramme.http.query;
 
+import io.gramme.api.query.QueryPages;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.index.Continuation;
 import io.gramme.core.index.TermEntry;
@@ -18,6 +19,7 @@ import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.data.KeyWindow;
+import io.gramme.service.query.Queries;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,7 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /**
  * One page of a query with the value of each result. It fails as a whole if a key is unreadable.
@@ -33,17 +37,23 @@ import java.util.concurrent.CompletionStage;
  * @param reading requires as many primaries as the query, because the "not found" of a fallback
  *     would hide a result
  */
-record ValuePage(KeyValue store, ReadOptions reading, ResultForm form, KeyResults results) {
+record ValuePage(
+    KeyValue store, QueryPages pages, ReadOptions reading, ResultForm form, KeyResults results) {
 
   private static final long MAX_BYTES = 4 << 20;
 
   /**
    * @param json empty if the value no longer has the term, or the read has failed
    */
-  private record Result(Body json, Optional<Refusal> failure) implements KeyWindow.Result {
+  private record Result(TermEntry entry, Body json, Optional<Refusal> failure)
+      implements KeyWindow.Result {
     @Override
     public long bytes() {
       return json.size();
+    }
+
+    boolean isOmitted() {
+      return bytes() == 0;
     }
 
     @Override
@@ -71,12 +81,7 @@ record ValuePage(KeyValue store, ReadOptions reading, ResultForm form, KeyResult
         request,
         new KeyWindow.Bounds(entries.size(), MAX_BYTES, reading.timeout()),
         (place, timeout) -> read(entries.get(place), timeout),
-        first ->
-            response(
-                first,
-                mayContinue || first.size() < entries.size()
-                    ? Optional.of(entries.get(first.size() - 1))
-                    : Optional.empty()));
+        first -> checked(first, mayContinue || first.size() < entries.size()));
   }
 
   private CompletionStage<Result> read(TermEntry entry, Duration timeout) {
@@ -87,27 +92,56 @@ record ValuePage(KeyValue store, ReadOptions reading, ResultForm form, KeyResult
 
   private Result result(TermEntry entry, ReadOutcome read) {
     if (read instanceof ReadOutcome.Refused refused)
-      return new Result(Body.EMPTY, Optional.of(refused.why()));
+      return new Result(entry, Body.EMPTY, Optional.of(refused.why()));
     boolean hasTerm =
         read instanceof ReadOutcome.Found found
             && form.query()
                 .query()
                 .entriesOf(entry.key(), found.siblings(), store.nowMillis())
                 .contains(entry);
-    if (!hasTerm) return new Result(Body.EMPTY, Optional.empty());
+    if (!hasTerm) return new Result(entry, Body.EMPTY, Optional.empty());
     Map<String, Object> result = results.keys().begin(entry.key());
     result.put("term", form.termOf(entry));
-    return new Result(results.ofRead(result, read), Optional.empty());
+    return new Result(entry, results.ofRead(result, read), Optional.empty());
   }
 
-  private static Response response(Queue<Result> first, Optional<TermEntry> last) {
+  /**
+   * A read counts the outdated value of a replica that a query excludes, for example after a
+   * restore. Only a second query therefore shows that a key has lost its term.
+   */
+  private CompletionStage<Response> checked(Queue<Result> first, boolean mayContinue) {
+    Optional<Refusal> failure = first.stream().flatMap(it -> it.failure().stream()).findFirst();
+    if (failure.isPresent())
+      return CompletableFuture.completedStage(new RefusalResponse(failure.get()).responseToRead());
+    if (first.stream().noneMatch(Result::isOmitted))
+      return CompletableFuture.completedStage(response(first, mayContinue, entry -> false));
+    return pages
+        .firstAgain(first.size())
+        .thenApply(again -> response(first, mayContinue, entry -> excludes(again, entry)));
+  }
+
+  private static boolean excludes(Queries.Outcome outcome, TermEntry entry) {
+    if (!(outcome instanceof Queries.Page page)) return false;
+    int found = Collections.binarySearch(page.entries(), entry);
+    boolean isBeyond = -found - 1 == page.entries().size();
+    return found < 0 && (page.isEnd() || !isBeyond);
+  }
+
+  /**
+   * Ends before a result on which the index and the read disagree. That read repairs its replicas.
+   */
+  private static Response response(
+      Queue<Result> first, boolean mayContinue, Predicate<TermEntry> isGone) {
     ResultList list = new ResultList();
-    while (!first.isEmpty()) {
+    Optional<TermEntry> last = Optional.empty();
+    while (!first.isEmpty() && (!first.peek().isOmitted() || isGone.test(first.peek().entry()))) {
       Result result = first.remove();
-      if (result.failure().isPresent())
-        return new RefusalResponse(result.failure().get()).responseToRead();
-      if (result.bytes() > 0) list.add(result.json());
+      if (!result.isOmitted()) list.add(result.json());
+      last = Optional.of(result.entry());
     }
-    return list.end(last.map(it -> new Continuation(it).text()));
+    boolean isCut = !first.isEmpty();
+    if (isCut && last.isEmpty())
+      return Response.overloaded("the index and the value of the next result disagree; try again");
+    return list.end(last.filter(it -> mayContinue || isCut).map(it -> new Continuation(it).text()));
   }
 }

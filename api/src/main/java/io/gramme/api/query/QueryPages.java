@@ -51,6 +51,15 @@ public final class QueryPages {
     return read(timeout);
   }
 
+  /** Reads the first entries once more, in the time that is left. They do not count as results. */
+  public CompletionStage<Outcome> firstAgain(int max) {
+    Duration left = timeLeft();
+    if (left.toMillis() <= 0) return CompletableFuture.completedStage(TIMED_OUT);
+    return page.track(
+        queries.page(
+            new PageRequest(query.query(), query.after(), max, readQuorum, left, Turn.FIRST)));
+  }
+
   /** Stops the read in progress, and all later ones. They result in a timeout. */
   public void end() {
     page.end();
