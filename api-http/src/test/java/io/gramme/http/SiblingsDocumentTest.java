@@ -4,9 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.core.causality.Context;
+import io.gramme.core.model.Attributes;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
+import io.gramme.core.model.Value.Attribute;
+import io.gramme.request.coordination.WriteOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -125,5 +135,28 @@ class SiblingsDocumentTest {
     put("text", "Content-Type: text/plain", "A");
     put("text", "Content-Type: text/plain", "B");
     assertThat(get("text", accept).header("Content-Type")).isEqualTo("text/plain");
+  }
+
+  @Test
+  void marksValueWithOmittedEntryAndRejectsItInBatch() throws IOException {
+    Value value =
+        new Value(
+            "a/b", List.of(new Attribute(Attributes.ESCAPED_INDEX, "t_bin/a%00b")), Blob.utf8("x"));
+    server
+        .store
+        .put(
+            Key.of("omitted", "k"),
+            Context.NONE,
+            value,
+            WriteOptions.defaults(Duration.ofSeconds(5)))
+        .toCompletableFuture()
+        .join();
+    String batch = "POST /buckets/omitted/batch HTTP/1.1\nContent-Type: application/json\n\n";
+
+    ObjectNode sibling =
+        (ObjectNode) document(server.send(batch + "{\"get\":[\"k\"]}")).at("/results/0/siblings/0");
+    assertThat(sibling.path("omits_entries").asBoolean()).isTrue();
+    assertThat(server.send(batch + "{\"write\":[" + sibling.put("key", "k") + "]}").body())
+        .contains("only Protocol Buffers", "nothing was changed");
   }
 }

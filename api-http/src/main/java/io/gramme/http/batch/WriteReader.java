@@ -116,6 +116,11 @@ final class WriteReader {
       case "metadata" -> metadata();
       case "indexes" -> indexes();
       case "links" -> links();
+      case SiblingsDocument.OMITS_ENTRIES ->
+          throw new InvalidBatchException(
+              "the value has metadata or terms that only Protocol Buffers can store; a write without the field "
+                  + name
+                  + " drops them");
       default ->
           throw new InvalidBatchException("a write has no field '" + new Excerpt(name) + "'");
     }

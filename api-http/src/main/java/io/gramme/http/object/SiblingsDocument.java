@@ -35,6 +35,9 @@ import java.util.function.Function;
 public record SiblingsDocument(
     BucketPath path, Siblings siblings, Context context, long nowMillis) {
 
+  /** The field of a sibling with entries that only Protocol Buffers can show. */
+  public static final String OMITS_ENTRIES = "omits_entries";
+
   private static final String CONTENT_ENCODING = "content_encoding";
 
   Body body() {
@@ -99,6 +102,10 @@ public record SiblingsDocument(
         links.add(link(Links.shown(attribute.text(), path.form())));
       } else if (name.equals(Attributes.ENCODING)) {
         shown.put(CONTENT_ENCODING, attribute.text());
+      } else if (EscapedEntry.of(attribute)
+          .filter(it -> it.kind() != EscapedEntry.Kind.TYPE)
+          .isPresent()) {
+        shown.put(OMITS_ENTRIES, true);
       }
     }
     shown.put("metadata", metadata);

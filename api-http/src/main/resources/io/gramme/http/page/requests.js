@@ -36,6 +36,7 @@ const ACTIONS = {
 
 /** The first pattern that the status and the text of a response match. @type {[RegExp, string][]} */
 const SENTENCES = [
+  [/^400.*(only Protocol Buffers|cannot store the term)/, 'A save would lose metadata or terms.'],
   [/^400/, 'The node rejected the request as invalid.'],
   [/^401/, 'The node does not accept your user and secret. Load the page again.'],
   [/^404 Unknown bucket type/, 'This bucket type does not exist.'],

@@ -44,10 +44,11 @@ final class SiblingFields {
   /** HTTP's document has a {@code vtag}, which has no meaning in another ring. */
   private static final Set<String> OF_TOMBSTONE = Set.of("vtag", LAST_MODIFIED, DELETED);
 
+  /** An import also accepts the mark with which HTTP shows that it has omitted entries. */
   private static final Set<String> OF_VALUE =
       Sets.union(
               Sets.union(OF_TOMBSTONE, MetadataFields.NAMES),
-              Set.of(EXPIRES_AT, VALUE_ENCODING, VALUE))
+              Set.of(EXPIRES_AT, VALUE_ENCODING, VALUE, "omits_entries"))
           .immutableCopy();
 
   /** Other programs must read the line too, and jq ends at a depth of 256. */
