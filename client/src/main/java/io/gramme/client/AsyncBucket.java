@@ -167,6 +167,28 @@ public final class AsyncBucket<T> {
     return runner.later(() -> operations.listings().count(query));
   }
 
+  /** Like {@link Bucket#declareIndex}. It occupies a thread while it waits. */
+  public CompletableFuture<Boolean> declareIndex(String index, String field, Duration wait) {
+    String name = IndexEntry.checkedName(index);
+    return runner.later(() -> operations.indexes().declare(name, field, wait));
+  }
+
+  /** Like {@link Bucket#declaredIndexes}. */
+  public CompletableFuture<Map<String, String>> declaredIndexes() {
+    return runner.later(() -> operations.indexes().fields());
+  }
+
+  /** Like {@link Bucket#removeIndex}. */
+  public CompletableFuture<Boolean> removeIndex(String index) {
+    String name = IndexEntry.checkedName(index);
+    return runner.later(() -> operations.indexes().remove(name));
+  }
+
+  /** Like {@link Bucket#deleteMatching}. */
+  public CompletableFuture<Long> deleteMatching(Query query) {
+    return runner.later(() -> operations.asBytes().batches().deleteAll(query));
+  }
+
   /** Like {@link Bucket#getAllByName}. */
   public CompletableFuture<Map<Name, Found<T>>> getAll(Collection<Name> keys) {
     List<Name> copy = List.copyOf(keys);

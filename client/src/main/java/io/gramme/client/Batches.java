@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,29 @@ record Batches<T>(
         .toList();
   }
 
+  /**
+   * Deletes the results of a query with the contexts of their reads, and returns the number of
+   * keys.
+   */
+  long deleteAll(Query query) {
+    Iterator<ValueMatch<T>> matches =
+        MatchSequence.of((max, from) -> bucket.listings().values(bucket, query, max, from))
+            .iterator();
+    long deleted = 0;
+    while (matches.hasNext()) {
+      Map<Name, BatchedWrite> writes = new LinkedHashMap<>();
+      while (writes.size() < MAX_KEYS && matches.hasNext()) {
+        ValueMatch<T> match = matches.next();
+        writes.put(
+            match.key(),
+            new BatchedWrite(match.key(), bucket.deleting(match.key(), match.found().context())));
+      }
+      writeAll(List.copyOf(writes.values()));
+      deleted += writes.size();
+    }
+    return deleted;
+  }
+
   private Context contextOf(Name key, Map<Name, Found<T>> reads) {
     return reads.containsKey(key) ? reads.get(key).context() : Context.NONE;
   }
@@ -105,10 +129,7 @@ record Batches<T>(
 
   /** The result of each key. */
   static JsonNode results(Response response, int keys) {
-    if (response.isNotFound()
-        || response.status() == HttpStatus.SC_NOT_FOUND
-            && response.text().equals("no such resource"))
-      throw new UnsupportedRequestException("the node has no batches");
+    if (response.isUnknownRoute()) throw new UnsupportedRequestException("the node has no batches");
     if (response.status() != HttpStatus.SC_OK) throw response.problem();
     JsonNode results = new KeysDocument(response.body()).results().path("results");
     if (!results.isArray() || results.size() != keys)

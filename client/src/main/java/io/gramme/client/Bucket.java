@@ -421,6 +421,18 @@ public final class Bucket<T> {
     deleteAll(keys, Map.of());
   }
 
+  /**
+   * Deletes all results of a query, each with the context of its read. {@link Query#allKeys}
+   * empties the bucket. It decodes no value, and needs the permissions {@code index}, {@code get}
+   * and {@code delete}. After an exception, the same call continues.
+   *
+   * @return the number of deletes; a key with several terms in a range can have more than one
+   * @throws IncompleteBatchException if some keys have failed; later results then stay too
+   */
+  public long deleteMatching(Query query) {
+    return runner.now(() -> operations.asBytes().batches().deleteAll(query));
+  }
+
   private static <A, B, V> Map<B, V> withKeys(Map<A, V> map, Function<A, B> keys) {
     Map<B, V> converted = new LinkedHashMap<>();
     map.forEach((key, value) -> converted.put(keys.apply(key), value));
@@ -435,6 +447,31 @@ public final class Bucket<T> {
     return MatchSequence.of(
         (max, from) ->
             runner.now(() -> operations.listings().values(operations, query, max, from)));
+  }
+
+  /**
+   * Declares an index on a field of JSON values, or changes its field. It includes the values that
+   * exist. Of two concurrent changes of a bucket's indexes, the later one wins.
+   *
+   * @param field a JSON Pointer, such as {@code /address/city}
+   * @param wait how long to wait for all reachable members to index the values
+   * @return whether they have; if not, repeat the call before you query the index
+   * @throws RefusedRequestException if the field is no JSON Pointer, or the bucket cannot have the
+   *     index
+   */
+  public boolean declareIndex(String index, String field, Duration wait) {
+    return runner.now(
+        () -> operations.indexes().declare(IndexEntry.checkedName(index), field, wait));
+  }
+
+  /** The field of each declared index, by the name of the index. */
+  public Map<String, String> declaredIndexes() {
+    return runner.now(() -> operations.indexes().fields());
+  }
+
+  /** Removes a declared index, and returns whether the bucket had it. The values stay. */
+  public boolean removeIndex(String index) {
+    return runner.now(() -> operations.indexes().remove(IndexEntry.checkedName(index)));
   }
 
   /** The number of results of {@link #query(Query)}, with its guarantee and its exceptions. */

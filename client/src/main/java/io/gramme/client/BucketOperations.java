@@ -249,6 +249,16 @@ final class BucketOperations<T> {
     return new BucketListings(requests, limits, name, options);
   }
 
+  DeclaredIndexes indexes() {
+    return new DeclaredIndexes(requests, limits, name);
+  }
+
+  /** The same bucket and options, with values that cannot fail to decode. */
+  BucketOperations<byte[]> asBytes() {
+    return new BucketOperations<>(
+        requests, limits, name, Codec.bytes(), Resolver.refusing(), Indexing.none(), options);
+  }
+
   Batches<T> batches() {
     return new Batches<>(this, requests, limits, options);
   }

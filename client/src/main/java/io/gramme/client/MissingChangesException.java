@@ -4,7 +4,7 @@ import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * The ring cannot prove that it has all changes after a cursor, for example because the cursor is
- * older than the retention. Begin again with a list of all keys, as {@link Bucket#follow} does.
+ * older than the retention. Resynchronize with a list of all keys, as {@link Bucket#follow} does.
  */
 public final class MissingChangesException extends RefusedRequestException {
 

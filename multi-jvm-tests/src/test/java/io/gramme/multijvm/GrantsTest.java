@@ -1,13 +1,21 @@
 package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gramme.client.Bucket;
 import io.gramme.client.ClientSettings;
+import io.gramme.client.Codec;
 import io.gramme.client.Credentials;
+import io.gramme.client.GrammeClient;
+import io.gramme.client.MissingPermissionException;
+import io.gramme.client.Options;
+import io.gramme.client.Query;
 import io.gramme.client.Tls;
 import io.gramme.multijvm.Network.Delivery;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -71,6 +79,26 @@ class GrantsTest {
         .isEqualTo(403);
   }
 
+  private static void assertRecordsFollowGrants(RingUser owner, RingUser guest) {
+    try (GrammeClient ofOwner = GrammeClient.connect(settings(owner));
+        GrammeClient ofGuest = GrammeClient.connect(settings(guest))) {
+      Bucket<String> owned =
+          ofOwner
+              .bucket("dishes", Codec.text())
+              .with(Options.DEFAULTS.pw(2).repeatingBlindWrites());
+      Bucket<String> visited = ofGuest.bucket("dishes", Codec.text());
+      owned.putAll(Map.of("tea", "{\"n\":1}", "jam", "{\"n\":2}"));
+      assertThatThrownBy(() -> visited.declareIndex("n_int", "/n", Duration.ZERO))
+          .isInstanceOf(MissingPermissionException.class);
+      assertThatThrownBy(() -> visited.deleteMatching(Query.allKeys()))
+          .isInstanceOf(MissingPermissionException.class);
+
+      assertThat(owned.declareIndex("n_int", "/n", Duration.ofMinutes(2))).isTrue();
+      assertThat(owned.deleteMatching(Query.exact("n_int", 1))).isOne();
+      assertThat(owned.count(Query.allKeys())).isOne();
+    }
+  }
+
   /** Each user opens another node, because the browser keeps one user for each. */
   private static void assertPageFollowsGrants(RingUser operator, RingUser lister) {
     String first = JVMS.node(1).client().address() + "/ui";
@@ -126,6 +154,12 @@ class GrantsTest {
       assertPageFollowsGrants(operator, lister);
       assertBatchesFollowGrants(
           operator.add(JVMS.node(1), "writer", "\"put\",\"index\"").at(JVMS.node(1)));
+      assertRecordsFollowGrants(
+          operator.add(
+              JVMS.node(1),
+              "owner",
+              "\"get\",\"put\",\"delete\",\"index\",\"get_bucket\",\"set_bucket\""),
+          guest);
       operator.remove(JVMS.node(3), "guest");
       for (NodeProcess node : JVMS.all())
         assertThat(guest.get(node, PAGE).status()).as("%s", node).isEqualTo(401);

@@ -7,8 +7,10 @@ import io.gramme.client.BucketName;
 import io.gramme.client.ClientSettings;
 import io.gramme.client.Codec;
 import io.gramme.client.GrammeClient;
+import io.gramme.client.Name;
 import io.gramme.client.Options;
 import io.gramme.client.Query;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -46,9 +48,9 @@ class RecordsOnFiveNodesTest {
 
     List<String> moved = KEYS.subList(0, 250);
     people.putAll(living("Oslo", moved), people.getAll(moved));
-    for (String bucket : List.of("residents", "only-once"))
-      assertThat(operator.run("index", "add", bucket, "city_bin", "/city"))
-          .contains("is built", "return: n5.");
+    assertThat(people.declareIndex("city_bin", "/city", Duration.ofMinutes(2))).isTrue();
+    assertThat(operator.run("index", "add", "only-once", "city_bin", "/city"))
+        .contains("is built", "return: n5.");
     assertThat(people.queryValues(OSLO))
         .allMatch(it -> it.found().siblings().equals(List.of(new Person("Oslo"))))
         .map(it -> it.key().text())
@@ -58,12 +60,20 @@ class RecordsOnFiveNodesTest {
     assertThat(operator.run("empty", "residents", "--prefix", "p2", "--yes"))
         .startsWith("Deleted 100 keys");
     assertThat(people.count(OSLO)).isEqualTo(140);
+    client
+        .bucket("residents", Codec.text())
+        .with(Options.DEFAULTS.pw(2).repeatingBlindWrites())
+        .put("p999", "no person");
+    assertThat(people.deleteMatching(Query.keys(Name.of("p350"), Name.of("q")))).isEqualTo(51);
+    assertThat(people.count(Query.allKeys())).isEqualTo(140);
 
     JVMS.startAll();
     assertThat(StoreClient.retrying(() -> count("residents", "&r=3")).body())
         .isEqualTo("{\"count\":140}");
     assertThat(StoreClient.retrying(() -> count("only-once", "")).body())
         .isEqualTo("{\"count\":300}");
+    assertThat(people.removeIndex("city_bin")).isTrue();
+    assertThat(people.declaredIndexes()).isEmpty();
     // A ring refuses to replace a dead member while some keys have only one replica.
     assertThat(operator.run("empty", "only-once", "--yes", "--reset-properties"))
         .startsWith("Deleted 300 keys");

@@ -1,0 +1,76 @@
+package io.gramme.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpStatus;
+import org.apache.hc.core5.http.message.BasicHeader;
+
+/** The indexes that a bucket declares on fields of its values. Thread-safe. */
+record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name) {
+
+  private static final Duration POLL = Duration.ofMillis(250);
+  private static final List<Header> AS_JSON =
+      List.of(new BasicHeader("Content-Type", "application/json"));
+
+  Map<String, String> fields() {
+    return fields(index -> true);
+  }
+
+  boolean declare(String index, String field, Duration wait) {
+    long beginNanos = System.nanoTime();
+    Map<String, String> all = fields();
+    if (!field.equals(all.put(index, field))) store(all);
+    while (!field.equals(fields(it -> it.path("built").asBoolean()).get(index))) {
+      if (wait.minusNanos(System.nanoTime() - beginNanos).isNegative()) return false;
+      requests.sleep(POLL);
+    }
+    return true;
+  }
+
+  boolean remove(String index) {
+    Map<String, String> all = fields();
+    if (all.remove(index) == null) return false;
+    store(all);
+    return true;
+  }
+
+  private Map<String, String> fields(Predicate<JsonNode> isWanted) {
+    Response response =
+        requests.sendAnywhere(
+            PreparedRequest.get(name.path() + "/indexes", List.of(), limits.answerBytes()));
+    if (response.isUnknownRoute())
+      throw new UnsupportedRequestException("the node has no indexes on fields");
+    if (response.status() != HttpStatus.SC_OK) throw response.problem();
+    JsonNode indexes = new KeysDocument(response.body()).results().path("indexes");
+    if (!indexes.isArray())
+      throw new MalformedAnswerException("the response is no list of indexes");
+    Map<String, String> fields = new TreeMap<>();
+    for (JsonNode index : indexes)
+      if (isWanted.test(index))
+        fields.put(index.path("name").asText(), index.path("field").asText());
+    return fields;
+  }
+
+  private void store(Map<String, String> fields) {
+    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    fields.forEach(body.putObject("props").putObject("gramme_indexes")::put);
+    Response response =
+        requests.sendAnywhere(
+            new PreparedRequest(
+                "PUT",
+                name.path() + "/props",
+                AS_JSON,
+                body.toString().getBytes(StandardCharsets.UTF_8),
+                limits.answerBytes(),
+                true));
+    if (response.status() != HttpStatus.SC_NO_CONTENT) throw response.problem();
+  }
+}
