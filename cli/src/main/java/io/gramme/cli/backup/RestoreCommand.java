@@ -89,14 +89,14 @@ public final class RestoreCommand {
           + " guarantee only if no client uses these types in this ring before the restore has"
           + " ended. Revisions that clients received after the backup can repeat.";
   private static final String FEEDS_OF_CLUSTER =
-      "all change logs are lost in this restore. Consumers of change feeds receive 410, and begin"
-          + " again.";
+      "all change logs are lost in this restore. Consumers of change feeds receive 410, and must"
+          + " resynchronize.";
   private static final String FEEDS_OF_NODE =
       "this node loses its change logs. Consumers of change feeds receive 410 if a bucket has one"
           + " replica, or if a second node loses its logs before they have read a complete page.";
   private static final String FEEDS_INTO =
       "cursors of change feeds are valid only in their own ring. Consumers that move to this ring"
-          + " begin again, without a cursor.";
+          + " must resynchronize, without a cursor.";
 
   /** The result of {@code --into}, with its document if that is printed. */
   private record Upload(UploadReport report, Optional<ObjectNode> document) {}

@@ -79,7 +79,7 @@ final class CursorFile {
     Matcher text = CONTENT.matcher(TextFile.read(path).text());
     if (!text.matches())
       throw new IllegalArgumentException(
-          path + " must have only one line with a cursor. To begin again, name a new file");
+          path + " must have only one line with a cursor. To resynchronize, name a new file");
     content = text.group(2);
   }
 

@@ -26,7 +26,7 @@ record FeedRun(FeedReads reads, FeedOutput output, Optional<CursorFile> file, Mo
     while (!Thread.currentThread().isInterrupted()) {
       FeedReads.Result result = reads.after(cursor, mode.follows());
       if (result instanceof FeedReads.Gone gone) {
-        cursor = beginAgain(gone.reason());
+        cursor = resynchronize(gone.reason());
         continue;
       }
       FeedPage page = ((FeedReads.Read) result).page();
@@ -53,11 +53,11 @@ record FeedRun(FeedReads reads, FeedOutput output, Optional<CursorFile> file, Mo
     return true;
   }
 
-  private String beginAgain(String reason) {
+  private String resynchronize(String reason) {
     if (!mode.lists())
       throw new StoppedException(
-          Exit.REFUSED, reason + "\nAdd --all to begin again with all keys of the bucket.");
-    output.note("Beginning again: " + reason);
+          Exit.REFUSED, reason + "\nAdd --all to resynchronize with all keys of the bucket.");
+    output.note("Resynchronizing: " + reason);
     return list();
   }
 

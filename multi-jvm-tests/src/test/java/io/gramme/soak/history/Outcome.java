@@ -8,7 +8,7 @@ public enum Outcome {
   CONFLICT,
   /** The delete of a consistent key finds no value: 404. */
   NOT_FOUND,
-  /** The consumer of a feed must begin again: 410. */
+  /** The consumer of a feed must resynchronize: 410. */
   GONE,
   /**
    * The request has no effect: the port was closed, or the node asked to repeat an increment or a

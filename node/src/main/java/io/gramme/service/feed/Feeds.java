@@ -81,7 +81,7 @@ public interface Feeds {
   record NoFeed() implements Outcome {}
 
   /**
-   * Changes may be missing, so the consumer must begin again.
+   * Changes may be missing, so the consumer must resynchronize.
    *
    * @param why the cause as a sentence for the client
    */

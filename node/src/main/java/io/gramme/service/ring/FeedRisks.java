@@ -17,7 +17,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
- * Where a change of the ring makes the consumers of change feeds begin again, or ends the feeds.
+ * Where a change of the ring makes the consumers of change feeds resynchronize, or ends the feeds.
  *
  * @param feeds the types and buckets with a feed, each with its number of replicas
  */
@@ -35,7 +35,7 @@ record FeedRisks(MembershipPlan plan, Map<Scope, Integer> feeds) {
     return subject(replicas -> isMajority(leaving, replicas))
         .map(
             subject ->
-                "%s lose the logs of %s: their consumers receive 410 and begin again%s"
+                "%s lose the logs of %s: their consumers receive 410 and resynchronize%s"
                     .formatted(
                         subject,
                         leaving == 1 ? "a node" : leaving + " nodes",

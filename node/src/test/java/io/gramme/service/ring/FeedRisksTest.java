@@ -28,7 +28,7 @@ class FeedRisksTest {
     assertThat(warnings(5, ORDERS, leave(1), new Change.ForceRemove(node(2))))
         .containsExactly(
             "change feeds (default/orders) lose the logs of 2 nodes: their consumers receive 410"
-                + " and begin again. Remove one node per commit instead");
+                + " and resynchronize. Remove one node per commit instead");
   }
 
   @Test
