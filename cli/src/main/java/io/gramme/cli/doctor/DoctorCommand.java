@@ -65,8 +65,8 @@ public final class DoctorCommand {
       all.add(settings(settings.get()));
       for (String warning : Configuration.pathWarnings(config))
         all.add(new Diagnosis(SETTINGS, warning, "Correct this path."));
-      boolean hasCertificate = !reader.text("tls.dir").isEmpty();
-      CertificatePaths.from(reader).ifPresent(paths -> all.add(certificate(paths)));
+      Optional<CertificatePaths> tls = CertificatePaths.from(reader);
+      tls.ifPresent(paths -> all.add(certificate(paths)));
       if (pid.isPresent()) {
         all.add(Diagnosis.good(PORTS, "The node runs as process " + pid.get()));
       } else {
@@ -77,7 +77,7 @@ public final class DoctorCommand {
       }
       ProtobufChecks protobuf = new ProtobufChecks(PbSettings.from(config));
       all.add(pid.isPresent() ? protobuf.ofRunning(session) : protobuf.beforeStart());
-      protobuf.exposure(reader.host("http.host"), hasCertificate).ifPresent(all::add);
+      protobuf.exposure(reader.host("http.host"), tls.isPresent()).ifPresent(all::add);
       Path data = settings.get().dataDirectory();
       all.add(checks.disk(data));
       all.add(new EngineCheck(data, settings.get().storage().engine()).diagnose());
