@@ -26,7 +26,7 @@ class DocumentedCommandsTest {
   /** A command in a line of text, or a line of a code block. */
   private static final Pattern COMMAND =
       Pattern.compile(
-          "`scripts/gramme ([^`]+)`|(?m)(?:^ *|-- )(?:scripts/|(?<=-- ))gramme ([^#`<\\n]+)");
+          "`(?:scripts/)?gramme ([^`]+)`|(?m)(?:^ *|-- |\\$\\(|& )(?:scripts/|(?<=-- ))gramme ([^#`<\\n]+)");
 
   private static final Pattern LAUNCHER_COMMAND =
       Pattern.compile("(start|run|stop|status|prepare|help|--help|start\\|.*)( .*)?");
@@ -56,7 +56,7 @@ class DocumentedCommandsTest {
     for (String command : commands) {
       if (LAUNCHER_COMMAND.matcher(command).matches()) continue;
       String[] arguments =
-          command.replaceAll("'[^']*'", "text").replaceAll("[)>].*", "").split(" +");
+          command.replaceAll("'[^']*'", "text").replaceAll("[)>;].*", "").split(" +");
       // The text can name a command without its arguments.
       if (arguments.length == 1) assertThat(line.getSubcommands()).containsKey(arguments[0]);
       else assertThatCode(() -> line.parseArgs(arguments)).as(command).doesNotThrowAnyException();

@@ -77,7 +77,7 @@ record DocumentationShell(Path root, Ports ports, Path room) {
         set -eu
         [ ! -f '%1$s' ] || . '%1$s'
         %2$s
-        declare -p cart context token 2>/dev/null >'%1$s' || true
+        declare -p cart context keys token 2>/dev/null >'%1$s' || true
         """
             .formatted(memory, atOurPorts(line));
     ProcessBuilder shell =
@@ -117,10 +117,11 @@ record DocumentationShell(Path root, Ports ports, Path room) {
         "CURL_HOME", room.toString());
   }
 
-  /** Replaces the documented addresses by those of this cluster. */
+  /** Replaces the documented addresses and the directory by those of this cluster. */
   private String atOurPorts(String line) {
     String here =
-        NODE.matcher(line).replaceAll(found -> http(Integer.parseInt(found.group(1)) - FIRST_PORT));
+        NODE.matcher(line.replace("target/dev-cluster", room.resolve("cluster").toString()))
+            .replaceAll(found -> http(Integer.parseInt(found.group(1)) - FIRST_PORT));
     return HOST.matcher(here).replaceAll(found -> http(Integer.parseInt(found.group(1)) - 1));
   }
 

@@ -464,6 +464,9 @@ class ReadmeTest {
     assertThat(outcomes.get(0).text()).contains("204 No Content");
     assertThat(outcomes.get(1).text()).contains("200 OK", "safe");
     assertThat(outcomes.get(2).text()).contains("400 Bad Request").contains("n value of 3");
+    List<Outcome> waits = run.typed(EXAMPLES.block("keys="));
+    assertThat(waits.get(2).text()).isEqualTo("mine");
+    assertThat(last(waits)).contains("rings");
   }
 
   @Test
@@ -477,11 +480,14 @@ class ReadmeTest {
   @Test
   @Order(16)
   void deletesValueAndReturnsClusterState() {
+    assertThat(last(run.typed(EXAMPLES.block("scripts/gramme resize")))).contains("n1, n2, n3.");
+    // The tour has no earlier backups.
+    run.typed("rm -rf target/dev-cluster/backups/n[4-9]");
     List<Outcome> outcomes = run.typed(EXAMPLES.block("curl -i -X DELETE"));
     assertThat(outcomes.get(0).text()).contains("204 No Content");
     assertThat(outcomes.get(1).text()).contains("The backups cover all");
-    assertThat(outcomes.get(2).text()).contains("n1", "n4");
-    assertThat(outcomes.get(3).text()).contains("gramme_requests_total");
+    assertThat(outcomes.get(3).text()).contains("n1", "n3");
+    assertThat(outcomes.get(4).text()).contains("gramme_requests_total");
     assertThat(last(outcomes)).contains("Stopped.");
   }
 

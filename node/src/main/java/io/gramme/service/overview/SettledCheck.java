@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 
 /**
  * Decides whether a ready node has caught up after its start, so that the next one may stop. It
- * waits for no silent member, and for nothing that needs one: that member fails its own check.
+ * waits for no silent member, and for nothing that needs one: that member fails its own check,
+ * which the caller must read before it stops the first node.
  *
  * @param maxReplicas the highest number of replicas of any key
  * @param members all participants of the ring, with this node; also those outside its Pekko cluster
