@@ -179,6 +179,9 @@ class RecordsTest {
         .hasLineCount(1);
     assertThat(ring.get("/buckets/people/keys/cat").headers().keySet())
         .noneMatch(it -> it.contains("index"));
+    assertThat(ring.get("/metrics").text()).contains("\ngramme_index_field_misses_total 0");
+    ring.change(LocalRing.put("/buckets/people/keys/dan", "no JSON"));
+    assertThat(ring.get("/metrics").text()).contains("\ngramme_index_field_misses_total 1");
     assertThat(run("", "index", "add", "people", "id_bin", "id").err()).contains("JSON Pointer");
     assertThat(run("", "index", "add", "people", "home_city_bin", "/id").exit()).isZero();
     assertThat(run("", "query", "people", "home_city_bin", "a", "z", "--count").out())

@@ -66,6 +66,17 @@ class FramingTest {
   }
 
   @Test
+  void limitsBodyOfBatchToEightMebibytes() {
+    String body = "{\"get\":[\"k\"]}";
+    String atLimit =
+        "POST /buckets/f/batch HTTP/1.1\nContent-Type: application/json\n\n"
+            + body
+            + " ".repeat((8 << 20) - body.length());
+    assertThat(server.send(atLimit).status()).isEqualTo(200);
+    assertThat(server.send(atLimit + " ").status()).isEqualTo(413);
+  }
+
+  @Test
   void returns413AfterClientHasSentTooLargeBody() {
     try (RawConnection connection = server.connect()) {
       RawResponse response =

@@ -116,6 +116,14 @@ final class ForegroundNodeTest {
   }
 
   @Test
+  void takesZoneFromEnvironmentAndForgetsNamesSoon() throws Exception {
+    StoreClient client = start(Map.of("GRAMME_NODE_ZONE", "rack-b"));
+    assertThat(client.list("/admin/members").get(0)).containsEntry("zone", "rack-b");
+    assertThat(node.info().commandLine().orElseThrow())
+        .contains("-Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1");
+  }
+
+  @Test
   void writesEachLineAsJsonObject() throws Exception {
     start(Map.of("GRAMME_LOG_FORMAT", "json"));
     node.destroy();

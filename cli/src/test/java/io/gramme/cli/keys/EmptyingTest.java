@@ -1,0 +1,44 @@
+package io.gramme.cli.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.cli.CommandRunner;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code empty} when the second of two deletes does not succeed. */
+class EmptyingTest {
+
+  private static final String BUCKET = " h1:8098/types/default/buckets/b/";
+
+  private final CommandRunner runner = new CommandRunner();
+
+  @ParameterizedTest
+  @CsvSource({
+    "412, have found another version",
+    "403, The key bob cannot be deleted",
+    "500, The key bob cannot be deleted"
+  })
+  void failsAndKeepsPropertiesUnlessEveryKeyIsDeleted(int status, String reason) {
+    String list = "GET" + BUCKET + "index/%24bucket/_?";
+    respond(list + "count=true&encoded=true&max_results=10000", "{'count':2}");
+    respond(
+        list + "values=true&encoded=true&max_results=1000",
+        "{'results':[{'key':'ann','context':'a'},{'key':'bob','context':'b'}]}");
+    respond(
+        "POST" + BUCKET + "batch?encoded=true",
+        "{'results':[{'key':'ann','status':204},{'key':'bob','status':" + status + "}]}");
+
+    assertThat(runner.run("empty", "b", "--yes", "--reset-properties")).isNotZero();
+    assertThat(runner.err()).contains(reason, "Deleted 1 key so far");
+    assertThat(runner.nodes.requests())
+        .last()
+        .asString()
+        .endsWith("{\"key\":\"bob\",\"context\":\"b\",\"delete\":true}]}");
+  }
+
+  private void respond(String request, String json) {
+    runner.nodes.respond(
+        request + "&timeout=10000", CommandRunner.response(200, json.replace('\'', '"')));
+  }
+}
