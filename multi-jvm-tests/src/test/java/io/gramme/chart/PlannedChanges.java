@@ -63,6 +63,7 @@ record PlannedChanges(Release ring, WritingClient client) {
         .map(it -> it.replaceFirst(".*?\\) ", "").strip())
         .collect(Collectors.groupingBy(it -> it, Collectors.counting()))
         .forEach((cause, count) -> System.out.println("   " + count + " times " + cause));
+    assertThat(failures).as("consistent keys stay available").noneMatch(it -> it.contains("vote"));
     assertThat(processes()).isEqualTo(before);
     assertThat(Lab.run("kubectl exec " + ring.pod(4) + " -- ls /var/lib/gramme/data").lines())
         .filteredOn(it -> it.startsWith("outdated-"))

@@ -202,6 +202,9 @@ final class Resize {
 
   /** The id of the plan excludes a change that someone stages meanwhile. */
   private static Wait commit(String change, NodeSession node) throws NodeUnreachableException {
+    // With a second new replica that does not vote, a partition has no majority.
+    if (node.get("/admin/overview").tree().at("/ring/missing_votes").asInt() > 0)
+      return new Wait("replicas of consistent types enrol; status --cluster shows their progress");
     Plan plan = read(node, RingCommands.PLAN, Plan.class);
     if (!plan.changes().equals(List.of(change))) return new Wait("a further change is staged");
     if (!plan.refusals().isEmpty()) return new Wait(String.join("; ", plan.refusals()));
