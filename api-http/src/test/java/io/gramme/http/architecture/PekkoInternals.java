@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.properties.CanBeAnnotated;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.gramme.cluster.liveness.NodeRefs;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -55,11 +56,19 @@ final class PekkoInternals {
         JavaClass owner = it.getTargetOwner();
         if (isOfPekko(owner)
             && !internals.isInternal(owner)
-            && internals.isInternal(it.getTarget()))
+            && internals.isInternal(it.getTarget())
+            && !selectsOurActor(it))
           uses.add(fileOf(type) + ": " + fileOf(owner) + "." + it.getName());
       }
     }
     return uses;
+  }
+
+  /** {@link NodeRefs} builds only paths below {@code /user}, where Pekko has no actors. */
+  private static boolean selectsOurActor(JavaAccess<?> access) {
+    return access.getName().equals("actorSelection")
+        && access.getOriginOwner().isEquivalentTo(NodeRefs.class)
+        && access.getOrigin().getName().equals("shakeHands");
   }
 
   private static boolean isOfPekko(JavaClass type) {

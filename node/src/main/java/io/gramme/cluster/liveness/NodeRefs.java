@@ -1,6 +1,7 @@
 package io.gramme.cluster.liveness;
 
 import io.gramme.core.model.NodeId;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param <T> the messages of the actor
  */
 public final class NodeRefs<T> {
+
+  private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
 
   private final String name;
   private final ActorSystem<?> system;
@@ -56,6 +59,19 @@ public final class NodeRefs<T> {
 
   /** The actor in the system at {@code pekko://system@host:port}. */
   public ActorRef<T> at(String address) {
-    return ActorRefResolver.get(system).resolveActorRef(address + "/user/" + name);
+    return ActorRefResolver.get(system).resolveActorRef(pathAt(address));
+  }
+
+  /**
+   * Makes Pekko shake hands with the system that has an address now. After a quarantine, it drops
+   * all messages to that address until then. A selection is its documented way to find a restarted
+   * system.
+   */
+  void shakeHands(String address) {
+    system.classicSystem().actorSelection(pathAt(address)).resolveOne(HANDSHAKE_TIMEOUT);
+  }
+
+  private String pathAt(String address) {
+    return address + "/user/" + name;
   }
 }

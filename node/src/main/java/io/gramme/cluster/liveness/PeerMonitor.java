@@ -117,6 +117,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
 
   private final Dependencies dependencies;
   private final PekkoCluster cluster;
+  private final NodeRefs<Command> monitors;
   private final DiskCheck disk;
   private Bootstrap bootstrap;
   private PeerTable peerTable = PeerTable.NONE;
@@ -152,6 +153,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
     // Otherwise all nodes that start together would probe the same peers at once.
     this.turn = dependencies.bootstrapSelf().self().hashCode();
     this.cluster = new PekkoCluster(context.getSystem());
+    this.monitors = NodeRefs.ofPeers(context.getSelf().path().name(), context.getSystem());
     this.disk = new DiskCheck(dependencies.bootstrapSelf().self(), dependencies.disk());
     this.bootstrap = Bootstrap.outside(dependencies.bootstrapSelf());
     ActorRef<ClusterEvent.MemberEvent> events =
@@ -259,7 +261,7 @@ public final class PeerMonitor extends AbstractBehavior<PeerMonitor.Command>
   private void reachNodesWithoutRing(List<ProbeAnswer> answers) {
     for (ProbeAnswer answer : answers)
       if (answer.ringEpoch() == 0)
-        published.peer(answer.id()).map(Peers.Peer::address).ifPresent(cluster::shakeHands);
+        published.peer(answer.id()).map(Peers.Peer::address).ifPresent(monitors::shakeHands);
   }
 
   /** A node with reachable peers is ready after one of them has accepted it. */

@@ -1,6 +1,5 @@
 package io.gramme.cluster.liveness;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,13 +23,9 @@ final class PekkoCluster {
 
   private static final Logger LOG = LoggerFactory.getLogger(PekkoCluster.class);
 
-  private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
-
-  private final ActorSystem<?> system;
   private final Cluster cluster;
 
   PekkoCluster(ActorSystem<?> system) {
-    this.system = system;
     this.cluster = Cluster.get(system);
   }
 
@@ -116,15 +111,6 @@ final class PekkoCluster {
           other.address());
       cluster.down(other.address());
     }
-  }
-
-  /**
-   * Makes Pekko shake hands with the actor system that has an address now. After it has removed a
-   * member, Pekko drops all messages to that address until the next handshake, except those to an
-   * actor selection.
-   */
-  void shakeHands(String address) {
-    system.classicSystem().actorSelection(address + "/user").resolveOne(HANDSHAKE_TIMEOUT);
   }
 
   /** Whether this node sends heartbeats to an address. */
