@@ -138,11 +138,13 @@ class FullDiskTest {
     fill(disk.resolve("filler"));
     if (engine == EngineChoice.LEVELDB_JNI) {
       refusesStartWithoutRoomForItsLog(disk);
-      shorten(disk.resolve("filler"), LEVELDB_ROOM);
+      // A copy of the journal would just fit.
+      shorten(disk.resolve("filler"), LEVELDB_ROOM + (1 << 20));
     }
     try (DataDirectory directory = open(disk, engine)) {
       assertThat(directory.damageSetAside()).isFalse();
       assertThat(new ControlJournal(data, directory).isWhole()).isTrue();
+      assertThat(data.resolve("journal-copy")).as("takes the room of a compaction").doesNotExist();
       try (RunningJournal journal = openJournal(data)) {
         assertThat(journal.events()).isDeepEqualTo(new byte[][] {randomBytes(3 << 20)});
         check(directory, acknowledged);
@@ -169,8 +171,7 @@ class FullDiskTest {
             stored.add(put);
           };
       write.run();
-      fill(disk.resolve("filler"));
-      shorten(disk.resolve("filler"), roomBytes);
+      fillExcept(disk.resolve("filler"), roomBytes);
       Awaitility.await()
           .atMost(30, TimeUnit.SECONDS)
           .untilAsserted(
@@ -210,8 +211,7 @@ class FullDiskTest {
     for (int i = 0; i < 50; i++)
       assertThat(put(directory, acknowledged, i)).isEqualTo(Answer.STORED);
     Path filler = disk.resolve("filler");
-    fill(filler);
-    shorten(filler, roomBytes);
+    fillExcept(filler, roomBytes);
     String answer = Answer.STORED;
     for (int i = 0; answer.equals(Answer.STORED); i = (i + 1) % 100)
       answer = put(directory, acknowledged, i);
@@ -220,6 +220,18 @@ class FullDiskTest {
     Files.delete(filler);
     awaitStored(directory, acknowledged);
     check(directory, acknowledged);
+  }
+
+  /** The room stays free at all times, because a compaction may be running. */
+  private static void fillExcept(Path filler, int roomBytes) throws IOException {
+    if (roomBytes == 0) {
+      fill(filler);
+      return;
+    }
+    try (OutputStream out = Files.newOutputStream(filler, CREATE, APPEND)) {
+      byte[] page = new byte[4096];
+      while (filler.toFile().getUsableSpace() > roomBytes) out.write(page);
+    }
   }
 
   private static void shorten(Path filler, int bytes) throws IOException {

@@ -160,6 +160,11 @@ public record ControlJournal(Path root, DataDirectory directory) {
   private void replaceCopy() throws IOException {
     DurableFolder next = new DurableFolder(copy().resolveSibling(COPY + ".new"));
     next.delete();
+    // A copy that fills the disk would end the process if LevelDB compacts the records meanwhile.
+    if (!JournalRoom.of(journal()).allowsWrite()) {
+      LOG.warn("Cannot copy the journal to {}: the disk is nearly full", copy());
+      return;
+    }
     try {
       OwnerOnly.createDirectory(next.path());
       DatabaseSnapshot.copyAll(journal(), FILES, next.path());
