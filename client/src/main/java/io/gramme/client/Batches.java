@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpStatus;
-import org.apache.hc.core5.http.message.BasicHeader;
 
 /** The operations for many keys of a bucket. Thread-safe. */
 record Batches<T>(
@@ -20,9 +18,6 @@ record Batches<T>(
 
   /** A busy node serves so many keys well within the timeout of one attempt. */
   static final int MAX_KEYS = 200;
-
-  private static final List<Header> AS_JSON =
-      List.of(new BasicHeader("Content-Type", "application/json"));
 
   Map<Name, Found<T>> getAll(Collection<Name> keys) {
     List<Name> all = keys.stream().distinct().toList();
@@ -121,7 +116,7 @@ record Batches<T>(
     return new PreparedRequest(
         "POST",
         bucket.name().path() + "/batch" + BucketOperations.query(parameters),
-        AS_JSON,
+        PreparedRequest.JSON_BODY,
         body.getBytes(StandardCharsets.UTF_8),
         limits.answerBytes(),
         isRepeatable);

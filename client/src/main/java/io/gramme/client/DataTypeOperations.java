@@ -8,9 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpStatus;
-import org.apache.hc.core5.http.message.BasicHeader;
 
 /**
  * Reads and updates one key with a convergent data type. Immutable and thread-safe.
@@ -25,8 +23,6 @@ record DataTypeOperations(
     boolean hasTokens) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final List<Header> TYPE =
-      List.of(new BasicHeader("Content-Type", "application/json"));
 
   /** A read of a data type. An absent key has no value. */
   record Read(Optional<JsonNode> value, Context context) {}
@@ -80,7 +76,8 @@ record DataTypeOperations(
       throw new IllegalArgumentException("the operation contains invalid text", e);
     }
     var request =
-        new PreparedRequest("POST", path(), TYPE, body, limits.answerBytes(), isRepeatable);
+        new PreparedRequest(
+            "POST", path(), PreparedRequest.JSON_BODY, body, limits.answerBytes(), isRepeatable);
     Response response = send(request);
     if (response.status() / 100 != 2) throw response.problem();
   }

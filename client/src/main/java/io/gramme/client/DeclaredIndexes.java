@@ -9,16 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpStatus;
-import org.apache.hc.core5.http.message.BasicHeader;
 
 /** The indexes that a bucket declares on fields of its values. Thread-safe. */
 record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name) {
 
   private static final Duration POLL = Duration.ofMillis(250);
-  private static final List<Header> AS_JSON =
-      List.of(new BasicHeader("Content-Type", "application/json"));
 
   Map<String, String> fields() {
     return fields(index -> true);
@@ -67,7 +63,7 @@ record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name)
             new PreparedRequest(
                 "PUT",
                 name.path() + "/props",
-                AS_JSON,
+                PreparedRequest.JSON_BODY,
                 body.toString().getBytes(StandardCharsets.UTF_8),
                 limits.answerBytes(),
                 true));

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.message.BasicHeader;
 
 /**
  * A request without its target node.
@@ -31,6 +32,8 @@ record PreparedRequest(
     long waitNanos) {
 
   static final byte[] NO_BODY = {};
+  static final List<Header> JSON_BODY =
+      List.of(new BasicHeader("Content-Type", "application/json"));
 
   /** A request before its first attempt. */
   PreparedRequest(
