@@ -49,8 +49,9 @@ class RecordsOnFiveNodesTest {
     List<String> moved = KEYS.subList(0, 250);
     people.putAll(living("Oslo", moved), people.getAll(moved));
     assertThat(people.declareIndex("city_bin", "/city", Duration.ofMinutes(2))).isTrue();
-    assertThat(operator.run("index", "add", "only-once", "city_bin", "/city"))
-        .contains("is built", "return: n5.");
+    for (String bucket : List.of("residents", "only-once"))
+      assertThat(operator.run("index", "add", bucket, "city_bin", "/city"))
+          .contains("is built", "return: n5.");
     assertThat(people.queryValues(OSLO))
         .allMatch(it -> it.found().siblings().equals(List.of(new Person("Oslo"))))
         .map(it -> it.key().text())
