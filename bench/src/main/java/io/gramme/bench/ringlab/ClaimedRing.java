@@ -46,7 +46,8 @@ record ClaimedRing(int partitions) implements Strategy {
     Tokens tokens = before.tokens();
     List<NodeId> owners =
         IntStream.range(0, tokens.size()).mapToObj(i -> id(tokens.owner(i))).toList();
-    return layout(claim(nodes, before.replicas()).next(owners), nodes, before.replicas());
+    Claim was = claim(before.nodes(), before.replicas());
+    return layout(claim(nodes, before.replicas()).next(was, owners), nodes, before.replicas());
   }
 
   private static Layout layout(List<NodeId> owners, int nodes, int replicas) {

@@ -4,6 +4,7 @@ import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.claim.PreferenceOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -53,7 +54,11 @@ public record Layout(List<Member> members, List<NodeId> owners) {
    * time; {@link Ring} caches it.
    */
   public List<NodeId> preferenceList(int partition) {
-    return new PreferenceOrder(this).all(partition);
+    return order().all(partition);
+  }
+
+  PreferenceOrder order() {
+    return new PreferenceOrder(members, owners);
   }
 
   /** Writes members by id, and owners by their position among the members. */

@@ -1,6 +1,7 @@
 package io.gramme.core.ring;
 
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.claim.PreferenceOrder;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,8 +25,8 @@ public final class PreferenceListCache {
 
   public PreferenceListCache(RingVersion version) {
     this.version = version;
-    this.target = new PreferenceOrder(version.layout());
-    this.origins = version.previousLayouts().layouts().stream().map(PreferenceOrder::new).toList();
+    this.target = version.layout().order();
+    this.origins = version.previousLayouts().layouts().stream().map(Layout::order).toList();
     int count = version.partitions();
     this.targetLists = new AtomicReferenceArray<>(count);
     this.originLists = new AtomicReferenceArray<>(origins.isEmpty() ? 0 : count);

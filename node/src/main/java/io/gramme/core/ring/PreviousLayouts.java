@@ -3,6 +3,7 @@ package io.gramme.core.ring;
 import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.claim.PreferenceOrder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -62,8 +63,8 @@ public record PreviousLayouts(List<Layout> layouts, List<Integer> at) {
    */
   static PreviousLayouts leading(
       Layout target, List<Layout> layouts, List<Integer> from, int replicas, Set<NodeId> removed) {
-    PreferenceOrder after = new PreferenceOrder(target);
-    List<PreferenceOrder> before = layouts.stream().map(PreferenceOrder::new).toList();
+    PreferenceOrder after = target.order();
+    List<PreferenceOrder> before = layouts.stream().map(Layout::order).toList();
     List<Layout> used = new ArrayList<>();
     List<Integer> at = new ArrayList<>(from.size());
     for (int p = 0; p < from.size(); p++) {

@@ -129,7 +129,8 @@ public record RingVersion(
   public RingVersion next(
       NodeId author, long time, NewMembership newMembership, TransferMarks soFar) {
     Claim claim = new Claim(newMembership.members(), partitions(), replicas);
-    Layout target = new Layout(claim.members(), claim.next(newMembership.inherited(owners)));
+    Layout target =
+        new Layout(claim.members(), claim.next(claim(), newMembership.inherited(owners)));
     SortedSet<NodeId> allRemoved = new TreeSet<>(removed);
     allRemoved.addAll(newMembership.removed());
     claim.members().forEach(member -> allRemoved.remove(member.id()));

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Where a change of the ring ends the guarantee of consistent types.
+ * Where a change of the ring ends the guarantee of consistent types, or interrupts them.
  *
  * @param now the current ring
  * @param types the names of the consistent types
@@ -28,10 +28,13 @@ record ConsistentRisks(
       "acknowledged writes can be lost, two conditional writes can both succeed, and revisions can"
           + " repeat";
 
-  /** The plan with the problem and the warning of consistent types. */
+  /** The plan with the problem and the warnings of consistent types. */
   MembershipPlan checked() {
     if (types.isEmpty()) return plan;
-    return plan.with(lostMajority().stream().toList())
+    return interruption()
+        .map(plan::withWarning)
+        .orElse(plan)
+        .with(lostMajority().stream().toList())
         .withWarning(
             subject()
                 + " keep their guarantee only without --force, and if no other member commits a"
@@ -52,6 +55,25 @@ record ConsistentRisks(
         .or(this::possibleLoss)
         .or(this::lossOfEarlierWrites)
         .map(message -> new PlanProblem(PlanProblem.Kind.LAST_COPIES, message, risk()));
+  }
+
+  /**
+   * The joint stage needs a majority of the target's replicas, and the new ones enrol during it.
+   */
+  private Optional<String> interruption() {
+    Ring next = Ring.of(plan.target());
+    long partitions =
+        IntStream.range(0, next.partitions()).filter(it -> needsNewVotes(next, it)).count();
+    if (partitions == 0 || !plan.mayBeCommitted(true)) return Optional.empty();
+    return Optional.of(
+        "%s return 503 in %d of %d partitions while new replicas enrol, because the old ones are no majority there"
+            .formatted(subject(), partitions, next.partitions()));
+  }
+
+  private static boolean needsNewVotes(Ring next, int partition) {
+    List<NodeId> target =
+        next.targetList(partition).stream().limit(next.version().replicas()).toList();
+    return 2 * next.voters(partition).stream().filter(target::contains).count() <= target.size();
   }
 
   private Optional<String> certainLoss() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.ring.claim.PreferenceOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -139,6 +139,14 @@ class ConsistentRisksTest {
             new Change.Replace(CAT, Member.of(EVE)));
 
     assertThat(plan.refusals()).isEmpty();
+    assertThat(plan.warnings()).anyMatch(it -> it.contains("return 503 in 8 of 8 partitions"));
+  }
+
+  @Test
+  void expectsNoInterruptionFromOneJoin() {
+    Plan plan = plan(NAMES, List.of(ANN, BOB, CAT, DAN), new Change.Join(Member.of(DAN)));
+
+    assertThat(plan.warnings()).singleElement().asString().doesNotContain("503");
   }
 
   @Test

@@ -23,8 +23,10 @@ import java.util.stream.IntStream;
  *       fewer members, they have all of them.
  *   <li>Any N successive partitions lie in N distinct zones. With fewer zones, or zones of few
  *       members, the fullest zone has no more of them than in the most even distribution.
- *   <li>A member owns its {@link #ideal} number of partitions, rounded down or up. To avoid a
- *       complete reassignment, up to one partition in 64 (at least one) may have another owner.
+ *   <li>A member owns its {@link #ideal} number of partitions, rounded down or up. For the next two
+ *       properties, up to one partition in 64 (at least one) may have another owner.
+ *   <li>If one member joins or leaves, the old replicas of each partition are a majority of its new
+ *       ones, as far as a {@link MajoritySearch} finds such owners.
  *   <li>Few partitions move: hardly more than necessary, if each N successive partitions have at
  *       least 2N possible owners.
  * </ol>
@@ -69,17 +71,36 @@ public record Claim(List<Member> members, int partitions, int replicas) {
   public List<NodeId> first() {
     int[] none = new int[partitions];
     Arrays.fill(none, -1);
-    return assign(none);
+    return idsOf(new PartitionAssigner(placement(), none).owners());
   }
 
   /**
    * The owners after a membership change, with few moves from {@code previous}. Former members own
    * nothing.
    *
+   * @param was the claim before the change
    * @throws IllegalArgumentException if the number of partitions differs
    */
-  public List<NodeId> next(List<NodeId> previous) {
-    return assign(placement().indexesOf(checked(previous)));
+  public List<NodeId> next(Claim was, List<NodeId> previous) {
+    PlacementRule rule = placement();
+    int[] before = rule.indexesOf(checked(previous));
+    int[] assigned = new PartitionAssigner(rule, before).owners();
+    if (!canKeepMajorities(was, rule)) return idsOf(assigned);
+    PreferenceOrder order = new PreferenceOrder(was.members, previous);
+    int[][] oldReplicas = new int[partitions][];
+    Arrays.setAll(oldReplicas, p -> rule.indexesOf(order.first(p, replicas)));
+    return idsOf(MajoritySearch.improve(rule, before, oldReplicas, assigned));
+  }
+
+  /**
+   * Exactly one member joins or leaves, one replica is a minority, and the owners select the
+   * replicas.
+   */
+  private boolean canKeepMajorities(Claim was, PlacementRule rule) {
+    long staying = was.members.stream().filter(it -> rule.indexOf(it.id()) >= 0).count();
+    return was.members.size() + members.size() - 2 * staying == 1
+        && replicas > 2
+        && replicas < Math.min(members.size(), partitions);
   }
 
   /**
@@ -128,8 +149,7 @@ public record Claim(List<Member> members, int partitions, int replicas) {
     return Math.max(1, partitions / 64);
   }
 
-  private List<NodeId> assign(int[] before) {
-    int[] owners = new PartitionAssigner(placement(), before).owners();
+  private List<NodeId> idsOf(int[] owners) {
     return Arrays.stream(owners).mapToObj(m -> members.get(m).id()).toList();
   }
 

@@ -35,7 +35,7 @@ final class PartitionAssigner {
   PartitionAssigner(PlacementRule rule, int[] before) {
     this.rule = rule;
     this.before = before;
-    this.targets = PartitionQuotas.of(rule).targets(count(before));
+    this.targets = PartitionQuotas.of(rule).targets(rule.count(before));
     this.best = new Attempt(before, Long.MAX_VALUE, 0, 0);
   }
 
@@ -60,12 +60,12 @@ final class PartitionAssigner {
 
   /** The best result so far, with repeated members in a window replaced, regardless of zones. */
   private int[] ofDistinctNodesFirst() {
-    return new OwnerSearch(rule.unzoned(), best.owners(), count(best.owners())).assign();
+    return new OwnerSearch(rule.unzoned(), best.owners(), rule.count(best.owners())).assign();
   }
 
   private int[] ofDistinctNodesOnly() {
     PlacementRule unzoned = rule.unzoned();
-    int[] quotas = PartitionQuotas.of(unzoned).targets(count(best.owners()));
+    int[] quotas = PartitionQuotas.of(unzoned).targets(rule.count(best.owners()));
     return new StripedAssignment(unzoned, best.owners(), quotas).owners();
   }
 
@@ -77,15 +77,9 @@ final class PartitionAssigner {
   }
 
   private int misplaced(int[] owners) {
-    int[] owned = count(owners);
+    int[] owned = rule.count(owners);
     int misplaced = 0;
     for (int m = 0; m < owned.length; m++) misplaced += Math.max(0, owned[m] - targets[m]);
     return misplaced;
-  }
-
-  private int[] count(int[] owners) {
-    int[] owned = new int[rule.members.size()];
-    for (int member : owners) if (member >= 0) owned[member]++;
-    return owned;
   }
 }

@@ -87,6 +87,13 @@ public final class PlacementRule {
     return owners.stream().mapToInt(this::indexOf).toArray();
   }
 
+  /** The number of partitions of each member. */
+  int[] count(int[] owners) {
+    int[] owned = new int[members.size()];
+    for (int member : owners) if (member >= 0) owned[member]++;
+    return owned;
+  }
+
   /** The highest number of partitions of one zone in a window. */
   int zoneCap(int zone) {
     return Math.min(zoneLevel, zoneSizes[zone]);
@@ -152,7 +159,7 @@ public final class PlacementRule {
         .toList();
   }
 
-  private int distinct(int[] owners, int start) {
+  int distinct(int[] owners, int start) {
     int distinct = 0;
     for (int i = 0; i < replicas; i++) {
       boolean first = true;
@@ -162,7 +169,7 @@ public final class PlacementRule {
     return distinct;
   }
 
-  private boolean isCrowded(int[] owners, int start) {
+  boolean isCrowded(int[] owners, int start) {
     int[] counts = new int[zoneSizes.length];
     for (int i = 0; i < window; i++) {
       int zone = zoneOf[at(owners, start + i)];
@@ -172,7 +179,7 @@ public final class PlacementRule {
     return false;
   }
 
-  private int at(int[] owners, int position) {
+  int at(int[] owners, int position) {
     return owners[position % partitions];
   }
 

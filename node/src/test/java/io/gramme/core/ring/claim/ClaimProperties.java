@@ -60,8 +60,9 @@ class ClaimProperties {
     List<NodeId> owners = claim.first();
     assertRules(claim, owners);
     for (int i = 0; i < 4; i++) {
+      Claim was = claim;
       claim = new Claim(history.change(max), partitions, replicas);
-      owners = claim.next(owners);
+      owners = claim.next(was, owners);
       assertRules(claim, owners);
     }
   }
@@ -120,7 +121,7 @@ class ClaimProperties {
     Claim was = new Claim(members.now(), partitions, replicas);
     List<NodeId> before = was.first();
     Claim is = new Claim(members.change(max), partitions, replicas);
-    return new Change(was, before, is, is.next(before));
+    return new Change(was, before, is, is.next(was, before));
   }
 
   private static boolean hasRoom(Claim claim) {

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClaimTest {
 
@@ -24,7 +26,7 @@ class ClaimTest {
     Claim three = new Claim(numbered(3, 1), 64, 3);
     Claim four = new Claim(numbered(4, 1), 64, 3);
     List<NodeId> before = three.first();
-    List<NodeId> after = four.next(before);
+    List<NodeId> after = four.next(three, before);
     assertThat(four.moves(before, after)).isEqualTo(16);
     assertThat(four.violations(after)).isEmpty();
     assertThat(Collections.frequency(after, new NodeId("n003"))).isEqualTo(16);
@@ -32,17 +34,40 @@ class ClaimTest {
 
   @Test
   void additionalNodeAmongHundredMovesOnlyItsShare() {
-    List<NodeId> before = new Claim(numbered(100, 1), 1024, 3).first();
+    Claim was = new Claim(numbered(100, 1), 1024, 3);
+    List<NodeId> before = was.first();
     Claim more = new Claim(numbered(101, 1), 1024, 3);
-    assertThat(more.moves(before, more.next(before))).isBetween(10, 12);
+    assertThat(more.moves(before, more.next(was, before))).isBetween(10, 12);
   }
 
   @Test
   void movesOnlyPartitionsOfLeavingNode() {
-    List<NodeId> before = new Claim(numbered(11, 1), 1024, 3).first();
+    Claim was = new Claim(numbered(11, 1), 1024, 3);
+    List<NodeId> before = was.first();
     Claim fewer = new Claim(numbered(10, 1), 1024, 3);
     int held = Collections.frequency(before, new NodeId("n010"));
-    assertThat(fewer.moves(before, fewer.next(before))).isBetween(held, held + 2);
+    assertThat(fewer.moves(before, fewer.next(was, before))).isBetween(held, held + 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"32, 1", "64, 1", "256, 1", "1024, 1", "256, 2", "64, 3", "256, 3"})
+  void keepsMajorityOfEachPartitionWhenOneMemberJoinsOrLeaves(int partitions, int zones) {
+    Claim was = new Claim(numbered(3, zones), partitions, 3);
+    List<NodeId> before = was.first();
+    for (int size : new int[] {4, 5, 4, 3, 4, 5, 6, 7, 8, 9, 8, 7, 6, 5, 4, 3}) {
+      Claim is = new Claim(numbered(size, zones), partitions, 3);
+      List<NodeId> after = is.next(was, before);
+      var origin = new PreferenceOrder(was.members(), before);
+      var target = new PreferenceOrder(is.members(), after);
+      for (int p = 0; p < partitions; p++)
+        assertThat(target.first(p, 3))
+            .as("partition %d, from %d to %d members", p, was.members().size(), size)
+            .filteredOn(origin.first(p, 3)::contains)
+            .hasSizeGreaterThan(1);
+      assertThat(is.next(was, before)).as("the result of another node").isEqualTo(after);
+      was = is;
+      before = after;
+    }
   }
 
   @Test
@@ -50,7 +75,7 @@ class ClaimTest {
     for (int nodes : new int[] {1, 2, 4, 7, 30}) {
       Claim claim = new Claim(numbered(nodes, 1), 64, 3);
       List<NodeId> owners = claim.first();
-      assertThat(claim.next(owners)).isEqualTo(owners);
+      assertThat(claim.next(claim, owners)).isEqualTo(owners);
     }
   }
 
@@ -143,7 +168,7 @@ class ClaimTest {
     List<NodeId> owners = claim.first();
     assertThat(claim.violations(owners)).isEmpty();
     Claim fewer = new Claim(numbered(999, 5), 8192, 3);
-    assertThat(fewer.moves(owners, fewer.next(owners))).isLessThan(16);
+    assertThat(fewer.moves(owners, fewer.next(claim, owners))).isLessThan(16);
   }
 
   @Test
@@ -159,7 +184,7 @@ class ClaimTest {
         .isThrownBy(() -> new Claim(three, 64, 0))
         .withMessageContaining("N of a ring is 1 to 100, not 0");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new Claim(three, 64, 3).next(List.of(ANN)))
+        .isThrownBy(() -> new Claim(three, 64, 3).next(new Claim(three, 1, 3), List.of(ANN)))
         .withMessageContaining("1 owners do not fit a ring of 64 partitions");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Claim(three, 1, 3).violations(List.of(ANN)))

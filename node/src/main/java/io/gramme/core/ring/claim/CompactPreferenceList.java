@@ -1,4 +1,4 @@
-package io.gramme.core.ring;
+package io.gramme.core.ring.claim;
 
 import io.gramme.core.model.NodeId;
 import java.util.AbstractList;

@@ -1,4 +1,4 @@
-package io.gramme.core.ring;
+package io.gramme.core.ring.claim;
 
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Computes the preference lists of a layout (Dynamo §4.3, §4.6). Immutable and thread-safe.
+ * Computes the preference lists of a layout (Dynamo §4.3, §4.6). Thread-safe.
  *
  * <p>The members start in ring order: the partition's owner, then the owners of the next
  * partitions, each once, then members without partitions by id. From this order, the list takes
@@ -18,14 +18,14 @@ import java.util.Map;
  * <p>In a large ring, only the first {@link #MAX_COMPUTED} nodes are in this order. The others
  * follow by id.
  */
-final class PreferenceOrder {
+public final class PreferenceOrder {
 
   /**
    * The number of nodes that are specific to a partition. It exceeds the highest N, and gives
    * enough fallbacks to spread the load of a failed node. The rest of the list is shared, so that
    * the lists of many partitions and members do not fill the heap.
    */
-  static final int MAX_COMPUTED = 128;
+  public static final int MAX_COMPUTED = 128;
 
   private final NodeId[] ids;
   private final int[] owners;
@@ -35,40 +35,51 @@ final class PreferenceOrder {
   /** For each turn r, the number of zones with more than r members. Turn r takes one from each. */
   private final int[] turnSizes;
 
-  PreferenceOrder(Layout layout) {
-    List<Member> members = layout.members();
+  /**
+   * @param members sorted by id, with all owners among them
+   */
+  public PreferenceOrder(List<Member> members, List<NodeId> owners) {
+    this(members, numbersOf(members, owners));
+  }
+
+  /** This order follows the changes that a search makes in {@code owners}. */
+  PreferenceOrder(List<Member> members, int[] owners) {
     this.ids = members.stream().map(Member::id).toArray(NodeId[]::new);
-    Map<NodeId, Integer> numbers = new HashMap<>();
     Map<String, Integer> zoneNumbers = new HashMap<>();
     this.zoneOf = new int[ids.length];
     for (int m = 0; m < ids.length; m++) {
-      numbers.put(ids[m], m);
       String zone = members.get(m).zone();
       zoneNumbers.putIfAbsent(zone, zoneNumbers.size());
       zoneOf[m] = zoneNumbers.get(zone);
     }
     this.zones = zoneNumbers.size();
-    this.owners = layout.owners().stream().mapToInt(numbers::get).toArray();
+    this.owners = owners;
     this.turnSizes = new int[ids.length];
     int[] seen = new int[zones];
     for (int zone : zoneOf) turnSizes[seen[zone]++]++;
   }
 
+  private static int[] numbersOf(List<Member> members, List<NodeId> owners) {
+    Map<NodeId, Integer> numbers = new HashMap<>();
+    for (Member member : members) numbers.put(member.id(), numbers.size());
+    return owners.stream().mapToInt(numbers::get).toArray();
+  }
+
   /** The number of members in a whole list. */
-  int size() {
+  public int size() {
     return ids.length;
   }
 
   /**
    * The whole list, of which the first {@link #MAX_COMPUTED} nodes are specific to the partition.
    */
-  List<NodeId> all(int partition) {
+  public List<NodeId> all(int partition) {
     List<NodeId> own = first(partition, MAX_COMPUTED);
     return own.size() == ids.length ? own : new CompactPreferenceList(own, ids);
   }
 
   /** The first {@code n} nodes of the list, or all members. Reads no more owners than necessary. */
-  List<NodeId> first(int partition, int n) {
+  public List<NodeId> first(int partition, int n) {
     int wanted = Math.min(n, ids.length);
     int[] found = new int[ids.length];
     int[] turns = new int[ids.length];
