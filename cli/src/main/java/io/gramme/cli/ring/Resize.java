@@ -202,13 +202,22 @@ final class Resize {
 
   /** The id of the plan excludes a change that someone stages meanwhile. */
   private static Wait commit(String change, NodeSession node) throws NodeUnreachableException {
-    // With a second new replica that does not vote, a partition has no majority.
-    if (node.get("/admin/overview").tree().at("/ring/missing_votes").asInt() > 0)
+    if (lacksVotes(node))
       return new Wait("replicas of consistent types enrol; status --cluster shows their progress");
     Plan plan = read(node, RingCommands.PLAN, Plan.class);
     if (!plan.changes().equals(List.of(change))) return new Wait("a further change is staged");
     if (!plan.refusals().isEmpty()) return new Wait(String.join("; ", plan.refusals()));
-    return after(RingCommands.commit(node, plan.plan(), false), "committed: " + change);
+    success(RingCommands.commit(node, plan.plan(), false));
+    plan.warnings().forEach(it -> node.console().errorLine("Warning: " + it));
+    return new Wait("committed: " + change);
+  }
+
+  /** A replica that enrols and a new one would leave their partition without a majority. */
+  private static boolean lacksVotes(NodeSession node) throws NodeUnreachableException {
+    NodeResponse overview = node.get("/admin/overview");
+    // The first release has neither an overview nor consistent types.
+    return overview.status() != HttpStatus.SC_NOT_FOUND
+        && success(overview).at("/ring/missing_votes").asInt() > 0;
   }
 
   private static Wait after(NodeResponse response, String progress)

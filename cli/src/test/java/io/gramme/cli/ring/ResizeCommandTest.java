@@ -3,6 +3,8 @@ package io.gramme.cli.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.CommandRunner;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -11,26 +13,49 @@ class ResizeCommandTest {
 
   private final CommandRunner runner = new CommandRunner();
 
-  @ParameterizedTest
-  @CsvSource({
-    "1, 0, n2 still delivers hints",
-    "0, 1, replicas of consistent types enrol",
-    "0, 0, committed: n2 leaves"
-  })
-  void commitsOnlyWithoutHintsAndMissingVotes(int hints, int missingVotes, String state) {
+  @BeforeEach
+  void stageLeave() {
     respond("GET 127.0.0.1:1/internal/self", "{'id':'n1','ring_epoch':1,'membership':'member'}");
     respond(
         "GET 127.0.0.1:1/admin/members",
         "[{'id':'n1','http':'127.0.0.1:1','reachable':true},{'id':'n2','http':'127.0.0.1:2','reachable':true}]");
     respond("GET 127.0.0.1:1/admin/ring", "{'replicas':1,'members':['n1','n2'],'settled':true}");
     respond("GET 127.0.0.1:1/admin/ring/changes", "{'changes':[{'node':'n2','text':'n2 leaves'}]}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 200, 0, n2 still delivers hints",
+    "0, 200, 1, replicas of consistent types enrol",
+    "0, 503, 0, busy",
+    "0, 404, 0, committed: n2 leaves",
+    "0, 200, 0, Warning: slow",
+    "0, 200, 0, committed: n2 leaves"
+  })
+  void commitsOnlyWithoutHintsAndMissingVotes(
+      int hints, int status, int missingVotes, String state) {
     respond("GET 127.0.0.1:2/admin/hints", "{'counted':true,'hints':" + hints + "}");
-    respond("GET 127.0.0.1:1/admin/overview", "{'ring':{'missing_votes':" + missingVotes + "}}");
-    respond("GET 127.0.0.1:1/admin/plan", "{'plan':'p','changes':['n2 leaves'],'refusals':[]}");
+    runner.nodes.respond(
+        "GET 127.0.0.1:1/admin/overview",
+        status,
+        status == 200 ? "{\"ring\":{\"missing_votes\":" + missingVotes + "}}" : "busy");
+    respond(
+        "GET 127.0.0.1:1/admin/plan",
+        "{'plan':'p','changes':['n2 leaves'],'refusals':[],'warnings':['slow']}");
     respond("POST 127.0.0.1:1/admin/ring/commit", "{}");
 
     assertThat(runner.run("resize", "--timeout", "0", "127.0.0.1:1")).isOne();
     assertThat(runner.err()).contains(state);
+  }
+
+  @Test
+  void printsObjectionAndCommitsNothing() {
+    respond("GET 127.0.0.1:2/admin/hints", "{'counted':true}");
+    respond("GET 127.0.0.1:1/admin/overview", "{}");
+    respond("GET 127.0.0.1:1/admin/plan", "{'changes':['n2 leaves'],'refusals':['no space']}");
+
+    assertThat(runner.run("resize", "--timeout", "0", "127.0.0.1:1")).isOne();
+    assertThat(runner.err()).contains("not resized after 0 s: no space");
   }
 
   private void respond(String request, String json) {
