@@ -66,7 +66,7 @@ public record MemberReport(
           List.of(),
           MemberFigures.NONE,
           Optional.empty(),
-          new StoredHints(0, 0, Map.of(), 0, List.of()),
+          new StoredHints(0, 0, Map.of(), 0, List.of(), false),
           new IncomingMoves(false, List.of()),
           Map.of(),
           LastBackup.NONE,

@@ -13,13 +13,15 @@ import java.util.Map;
  * @param pendingRanges the number of partitions that need a range repair
  * @param repairTargets the ids of the members that need these repairs; empty from version 0.2.0 and
  *     earlier
+ * @param isCounting whether the member still counts the hints of earlier starts
  */
 public record StoredHints(
     long bytes,
     long bytesLimit,
     Map<String, Target> targets,
     long pendingRanges,
-    @JsonInclude(Include.NON_EMPTY) List<String> repairTargets) {
+    @JsonInclude(Include.NON_EMPTY) List<String> repairTargets,
+    @JsonInclude(Include.NON_DEFAULT) boolean isCounting) {
 
   private static final int PERCENT = 100;
   private static final int NEAR_LIMIT_PERCENT = 80;
@@ -34,7 +36,8 @@ public record StoredHints(
 
   /** Whether hints or range repairs may wait for a member. */
   public boolean waitFor(String id) {
-    return target(id).hints() > 0
+    return isCounting
+        || target(id).hints() > 0
         || repairTargets.contains(id)
         || pendingRanges > 0 && repairTargets.isEmpty();
   }

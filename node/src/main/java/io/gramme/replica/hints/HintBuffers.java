@@ -388,6 +388,7 @@ public final class HintBuffers extends AbstractBehavior<HintBuffers.Command> {
     HintsView view =
         new HintsView(
             isCounted(),
+            !uncounted.isEmpty(),
             targets,
             rangeRepairs.byTarget(),
             budget.bytes(),

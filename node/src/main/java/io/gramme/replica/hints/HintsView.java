@@ -16,6 +16,7 @@ import java.util.TreeSet;
  *
  * @param isCounted whether the hints of earlier starts are counted; until then the node stores no
  *     hints
+ * @param isCounting whether that count still runs. After a failed one, both are false
  * @param targets the targets that have hints, or had some since the node started
  * @param pendingRepairs the partitions that missed a write without a hint, by target
  * @param bytes the size of all hints
@@ -23,13 +24,15 @@ import java.util.TreeSet;
  */
 public record HintsView(
     boolean isCounted,
+    boolean isCounting,
     SortedMap<NodeId, Target> targets,
     SortedMap<NodeId, SortedSet<Integer>> pendingRepairs,
     long bytes,
     long bytesLimit) {
 
   /** The state before the first count. */
-  public static final HintsView NONE = new HintsView(false, new TreeMap<>(), new TreeMap<>(), 0, 0);
+  public static final HintsView NONE =
+      new HintsView(false, true, new TreeMap<>(), new TreeMap<>(), 0, 0);
 
   public HintsView {
     targets = Collections.unmodifiableSortedMap(new TreeMap<>(targets));

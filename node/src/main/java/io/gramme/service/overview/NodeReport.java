@@ -316,7 +316,12 @@ public final class NodeReport {
             .map(it -> it.getKey().value())
             .toList();
     return new StoredHints(
-        now.bytes(), now.bytesLimit(), targets, now.pendingRanges(), repairTargets);
+        now.bytes(),
+        now.bytesLimit(),
+        targets,
+        now.pendingRanges(),
+        repairTargets,
+        now.isCounting());
   }
 
   private IncomingMoves transfers(TransfersView now) {

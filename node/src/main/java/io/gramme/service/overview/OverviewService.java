@@ -111,7 +111,8 @@ public final class OverviewService implements Overview {
         Optional.of(view.antiEntropy())
             .filter(it -> !it.pairs().isEmpty())
             .map(it -> it.unverified());
-    return new SettledCheck(self, ring, maxReplicas, replies)
+    int clusterSize = admin.self().cluster().clusterSize().orElse(0);
+    return new SettledCheck(self, ring, maxReplicas, replies, clusterSize)
         .reasons(
             unverified, catalog.hasConsistentTypes() ? view.withoutVote() : Optional.of(Set.of()));
   }

@@ -19,8 +19,10 @@ import java.util.stream.IntStream;
  * @param maxReplicas the highest number of replicas of any key
  * @param members all participants of the ring, with this node; also those outside its Pekko cluster
  *     were asked for a report
+ * @param clusterSize the reachable members of this node's Pekko cluster, with itself
  */
-record SettledCheck(NodeId self, Ring ring, int maxReplicas, List<MemberReply> members) {
+record SettledCheck(
+    NodeId self, Ring ring, int maxReplicas, List<MemberReply> members, int clusterSize) {
 
   /**
    * The reasons to wait; empty if there are none.
@@ -32,11 +34,19 @@ record SettledCheck(NodeId self, Ring ring, int maxReplicas, List<MemberReply> m
     List<String> reasons = new ArrayList<>();
     for (MemberReply member : members)
       if (responds(member)) reasonOf(member).ifPresent(reasons::add);
+    if (reasons.isEmpty() && awaitsCluster())
+      reasons.add("not all members that respond are in the Pekko cluster of this node");
     long toVerify = countRepairable(unverified);
     if (toVerify > 0) reasons.add("this node has not verified " + toVerify + " of its partitions");
     long toEnrol = countRepairable(withoutVote);
     if (toEnrol > 0) reasons.add("this node does not vote in " + toEnrol + " of its partitions");
     return reasons;
+  }
+
+  /** A node that joins late can still restart its actors. Only a majority creates a cluster. */
+  private boolean awaitsCluster() {
+    long responding = members.stream().filter(SettledCheck::responds).count();
+    return 2 * responding > members.size() && Math.max(1, clusterSize) < responding;
   }
 
   private static boolean responds(MemberReply member) {

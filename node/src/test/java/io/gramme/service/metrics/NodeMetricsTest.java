@@ -173,6 +173,7 @@ class NodeMetricsTest {
     view.publishHints(
         new HintsView(
             true,
+            false,
             new TreeMap<>(Map.of(BOB, bob)),
             new TreeMap<>(Map.of(BOB, new TreeSet<>(Set.of(1, 2)))),
             4_000,

@@ -31,6 +31,8 @@ class SettledCheckTest {
   private MemberReply ann = reply("ann", true, "'ready':true");
   private MemberReply bob = reply("bob", true, "'ready':true");
 
+  private int clusterSize = 3;
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -44,6 +46,7 @@ class SettledCheckTest {
       'hints':{'pending_ranges':2,'repair_targets':['ann']} | 1
       'hints':{'pending_ranges':2,'repair_targets':['cat']} | 0
       'hints':{'pending_ranges':2} | 1
+      'hints':{'counting':true} | 1
       """)
   void waitsOnlyForWhatConcernsThisNode(String report, int reasons) {
     bob = reply("bob", true, report);
@@ -76,10 +79,21 @@ class SettledCheckTest {
         .containsExactly("bob responds, but is not connected to this node");
   }
 
+  @Test
+  void waitsUntilRespondingMembersAreInItsCluster() {
+    clusterSize = 2;
+    assertThat(reasons(NONE, NONE)).singleElement().asString().contains("Pekko cluster");
+
+    bob =
+        new MemberReply(reply("bob", false, "").known(), Optional.empty(), 0, Installation.DEFAULT);
+    assertThat(reasons(NONE, NONE)).isEmpty();
+  }
+
   private List<String> reasons(
       Optional<Set<Integer>> unverified, Optional<Set<Integer>> withoutVote) {
     List<MemberReply> members = List.of(ann, bob, reply("cat", true, "'ready':true"));
-    return new SettledCheck(new NodeId("ann"), RING, 3, members).reasons(unverified, withoutVote);
+    return new SettledCheck(new NodeId("ann"), RING, 3, members, clusterSize)
+        .reasons(unverified, withoutVote);
   }
 
   private static MemberReply reply(String id, boolean isReachable, String fields) {
