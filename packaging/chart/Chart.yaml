@@ -4,5 +4,5 @@ description: A ring of Gramme, an always-writeable key/value store with Riak's A
 type: application
 version: 0.3.0
 appVersion: "0.3.0"
-# The Job that shrinks the ring needs a podFailurePolicy.
+# The Jobs need a podFailurePolicy.
 kubeVersion: ">=1.27.0-0"

@@ -39,8 +39,8 @@ tlsSecret: ""
 
 # The two Jobs that change the members.
 jobs:
-  # Seconds after which an attempt fails. Give helm a longer --timeout. The Job that adds nodes makes up to 11 attempts,
-  # also after helm has ended.
+  # Seconds after which the Job that removes nodes fails. Give helm a longer --timeout. The Job that adds nodes has ten
+  # times as long, and continues after helm has ended.
   timeout: 3600
   # Set it when all nodes have their certificates, and before "secure clients require".
   https: false

@@ -69,8 +69,19 @@ gramme {
 {{ .Values.settings }}
 {{- end }}
 
-{{/* The pod of a Job. The arguments are the root, and "resize" or "shrink". */}}
+{{/* The spec of a Job. The arguments are the root, and "resize" or "shrink". */}}
 {{- define "gramme.job" -}}
+backoffLimit: 10
+# A killed attempt is repeated. A refusal is final, or the Job of an earlier size would undo the leaves of a later one.
+podFailurePolicy:
+  rules:
+    - action: FailJob
+      onExitCodes: {operator: In, values: [1, 2]}
+template: {{- include "gramme.jobPod" . | nindent 2 }}
+{{- end }}
+
+{{/* The pod of a Job, with the same arguments. */}}
+{{- define "gramme.jobPod" -}}
 {{- $task := index . 1 }}
 {{- with $root := index . 0 -}}
 metadata:
@@ -85,9 +96,11 @@ spec:
     - {{ include "gramme.container" . | indent 6 | trim }}
       command: [gramme, resize]
       args:
-        - --timeout={{ int .Values.jobs.timeout }}
         {{- if eq $task "shrink" }}
         - --shrink-only
+        - --timeout={{ int .Values.jobs.timeout }}
+        {{- else }}
+        - --timeout={{ mul 10 .Values.jobs.timeout }}
         {{- end }}
         {{- if .Values.allowFewerReplicas }}
         - --allow-fewer-replicas

@@ -23,6 +23,7 @@ public final class RecordedNodes implements NodeClient {
 
   private final List<String> requests = new ArrayList<>();
   private final Map<String, NodeResponse> documents = new HashMap<>();
+  private final Map<String, NodeResponse> laterDocuments = new HashMap<>();
   private final Map<String, ObjectResponse> objects = new HashMap<>();
   private ConnectionOptions options = ConnectionOptions.NONE;
   private Optional<ObjectResponse> defaultResponse = Optional.empty();
@@ -31,6 +32,11 @@ public final class RecordedNodes implements NodeClient {
   public RecordedNodes respond(String request, int status, String body) {
     documents.put(request, new NodeResponse(status, tree(body), body));
     return this;
+  }
+
+  /** Sets the JSON response to the repeats of a request. */
+  public void respondLater(String request, String body) {
+    laterDocuments.put(request, new NodeResponse(200, tree(body), body));
   }
 
   /** Sets the members of the ring: n1 at {@code h1:8098} and n2 at {@code h2:1}. */
@@ -61,7 +67,9 @@ public final class RecordedNodes implements NodeClient {
   public NodeResponse send(String node, String method, String path, JsonNode body)
       throws NodeUnreachableException {
     requests.add((method + " " + node + path + " " + body).strip());
-    NodeResponse response = documents.get(method + " " + node + path);
+    String request = method + " " + node + path;
+    NodeResponse response = documents.get(request);
+    if (laterDocuments.containsKey(request)) documents.put(request, laterDocuments.get(request));
     if (response == null && defaultResponse.isPresent()) return defaultResponse.get().refusal();
     if (response == null)
       throw new NodeUnreachableException("The node at " + node + " does not answer");

@@ -55,7 +55,7 @@ public final class ChartCases {
             "3", "pods exchange addresses, also with another ring", accidents::exchangeAddresses),
         new Case("4", "update and evictions without a failed request", changes::updateAndEvict),
         new Case("5", "pod 0 loses its volume, also alone", accidents::loseVolume),
-        new Case("6", "sizes 5, 3, 5; then 3, 5 with killed Jobs", changes::resize),
+        new Case("6", "sizes 5, 3, 5; then with killed Jobs and a rollback", changes::resize),
         new Case(
             "7", "a smaller size without a member; kubectl scale", accidents::shrinkWithoutMember),
         new Case("8", "uninstall, and install on the same volumes", this::reinstall));

@@ -57,6 +57,7 @@ record PlannedChanges(Release ring, WritingClient client) {
             () -> {
               for (int size : List.of(5, 3, 5)) ring.upgrade(size);
               resizeWithKill(3, "shrink");
+              rollBackGrowth();
               resizeWithKill(5, "resize");
             });
     failures.stream()
@@ -72,13 +73,31 @@ record PlannedChanges(Release ring, WritingClient client) {
 
   private void resizeWithKill(int size, String job) {
     CompletableFuture<Void> upgrade = CompletableFuture.runAsync(() -> ring.upgrade(size));
-    Lab.until(
-        "the Job has committed its first change",
-        () -> Lab.get(Lab.PODS + runningPodOf(job) + "/log").contains("committed"));
+    awaitCommit(job);
     Lab.run(
         "ctr -n k8s.io tasks kill -s KILL "
             + Lab.processOf(runningPodOf(job)).replace("containerd://", ""));
     upgrade.join();
+  }
+
+  /** Helm deletes the Job of the larger size only after the leaves, which it must not undo. */
+  private void rollBackGrowth() {
+    Lab.run("helm upgrade " + ring.arguments(5));
+    awaitCommit("resize");
+    long before = epoch();
+    Lab.run("helm rollback --wait --wait-for-jobs --timeout 4m " + ring.name());
+    ring.assertMembers();
+    assertThat(epoch() - before).as("at most one join and two leaves").isLessThanOrEqualTo(3);
+  }
+
+  private long epoch() {
+    return Lab.json(ring.get(ring.pod(0), "/admin/ring").body()).required("epoch").asLong();
+  }
+
+  private static void awaitCommit(String job) {
+    Lab.until(
+        "the Job has committed its first change",
+        () -> Lab.get(Lab.PODS + runningPodOf(job) + "/log").contains("committed"));
   }
 
   private static String runningPodOf(String job) {

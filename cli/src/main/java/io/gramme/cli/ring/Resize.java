@@ -62,6 +62,8 @@ final class Resize {
   /** The addresses of the unlisted participants that this run has seen, by their ids. */
   private final Map<String, String> departing = new TreeMap<>();
 
+  private ListedMembers listedMembers = ListedMembers.NONE;
+
   private Resize(NodeSession session, ParsedArguments parsed) {
     this.session = session.brief();
     this.parsed = parsed;
@@ -152,6 +154,9 @@ final class Resize {
     List<MemberStatus> participants =
         Documents.readList(success(node.get("/admin/members")), MemberStatus.class);
     RingStatus ring = read(node, "/admin/ring", RingStatus.class);
+    Optional<ResizeStep> refusal = listedMembers.refusal(ring);
+    if (refusal.isPresent()) return refusal.get();
+    listedMembers = listedMembers.after(ring, participants.stream().filter(round::lists).toList());
     // A member with another name seems unlisted while it is silent.
     participants.forEach(it -> departing.remove(it.id()));
     round.unlisted(participants).forEach(it -> departing.put(it.id(), it.http()));

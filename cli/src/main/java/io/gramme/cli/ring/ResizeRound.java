@@ -120,9 +120,11 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
   }
 
   List<MemberStatus> unlisted(List<MemberStatus> participants) {
-    return participants.stream()
-        .filter(it -> listed.stream().noneMatch(node -> node.is(it)))
-        .toList();
+    return participants.stream().filter(it -> !lists(it)).toList();
+  }
+
+  boolean lists(MemberStatus participant) {
+    return listed.stream().anyMatch(node -> node.is(participant));
   }
 
   /**

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The requests of {@code resize} while the leave of n2 is staged. */
+/** The requests of {@code resize} to a ring of n1 and n2. At first, the leave of n2 is staged. */
 class ResizeCommandTest {
 
   private final CommandRunner runner = new CommandRunner();
@@ -56,6 +56,23 @@ class ResizeCommandTest {
 
     assertThat(runner.run("resize", "--timeout", "0", "127.0.0.1:1")).isOne();
     assertThat(runner.err()).contains("not resized after 0 s: no space");
+  }
+
+  /** An older ring comes from a node that lacks the last commit. */
+  @ParameterizedTest
+  @CsvSource({
+    "6, 30, another command has removed the listed member n2",
+    "4, 1, not resized after 1 s: partitions move"
+  })
+  void endsWhenListedMemberLeavesInNewerRing(int laterEpoch, String seconds, String state) {
+    respond("GET 127.0.0.1:2/internal/self", "{'id':'n2','ring_epoch':1,'membership':'member'}");
+    respond("GET 127.0.0.1:1/admin/ring/changes", "{}");
+    respond("GET 127.0.0.1:1/admin/ring", "{'epoch':5,'members':['n1','n2']}");
+    runner.nodes.respondLater(
+        "GET 127.0.0.1:1/admin/ring", "{\"epoch\":" + laterEpoch + ",\"members\":[\"n1\"]}");
+
+    assertThat(runner.run("resize", "--timeout", seconds, "127.0.0.1:1", "127.0.0.1:2")).isOne();
+    assertThat(runner.err()).contains(state);
   }
 
   private void respond(String request, String json) {
