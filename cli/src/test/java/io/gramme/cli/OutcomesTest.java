@@ -89,7 +89,10 @@ class OutcomesTest {
     assertOutcome("resize h1:8098 --timeout 0", 1, "does not answer");
     runner.bytes.reset();
     runner.nodes.rejectAll(403, "no grant");
-    assertOutcome("resize h1:8098 --timeout 5", 1, "Cannot resize the ring: no grant");
+    assertOutcome(
+        "resize h1:8098 --timeout 5",
+        1,
+        "Cannot resize the ring: the node at h1:8098 rejects a request: no grant");
   }
 
   @Test

@@ -101,7 +101,7 @@ final class Resize {
             "The ring is not resized after "
                 + seconds
                 + " s: "
-                + state
+                + state.replaceFirst("\\.$", "")
                 + ". The same command continues.");
       if (!state.equals(shown)) session.console().errorLine(state);
       session.console().err().flush();
@@ -152,7 +152,7 @@ final class Resize {
 
   private ResizeStep inRing(ResizeRound round, NodeSession node) throws NodeUnreachableException {
     List<MemberStatus> participants =
-        Documents.readList(success(node.get("/admin/members")), MemberStatus.class);
+        Documents.readList(success(node, node.get("/admin/members")), MemberStatus.class);
     RingStatus ring = read(node, "/admin/ring", RingStatus.class);
     Optional<ResizeStep> refusal = listedMembers.refusal(ring);
     if (refusal.isPresent()) return refusal.get();
@@ -185,20 +185,29 @@ final class Resize {
 
   private ResizeStep perform(ResizeStep step, NodeSession node) throws NodeUnreachableException {
     if (step instanceof Create)
-      return after(RingCommands.create(node, addresses), "created the ring");
-    if (step instanceof Clear)
-      return after(node.delete(RingCommands.STAGED), "dropped the staged changes");
-    if (step instanceof Renew renew)
+      return after(node, RingCommands.create(node, addresses), "created the ring");
+    if (step instanceof Clear clear)
       return after(
-          at(renew.address()).post(RingCommands.JOIN, NodeSession.document("seed", node.node())),
+          node,
+          node.delete(RingCommands.STAGED),
+          "each commit has one listed change, so these are no longer staged: "
+              + String.join(", ", clear.changes()));
+    if (step instanceof Renew renew) {
+      NodeSession former = at(renew.address());
+      return after(
+          former,
+          former.post(RingCommands.JOIN, NodeSession.document("seed", node.node())),
           "the node at " + renew.address() + " has left before, and sets its old data aside");
+    }
     if (step instanceof StageJoin join)
       return after(
+          node,
           node.post(
               RingCommands.STAGED, NodeSession.document("change", "join", "by", join.address())),
           "staged the join of " + join.address());
     if (step instanceof StageLeave leave)
       return after(
+          node,
           node.post(
               RingCommands.STAGED, NodeSession.document("change", "leave", "node", leave.id())),
           "staged the leave of " + leave.id());
@@ -212,7 +221,7 @@ final class Resize {
     Plan plan = read(node, RingCommands.PLAN, Plan.class);
     if (!plan.changes().equals(List.of(change))) return new Wait("a further change is staged");
     if (!plan.refusals().isEmpty()) return new Wait(String.join("; ", plan.refusals()));
-    success(RingCommands.commit(node, plan.plan(), false));
+    success(node, RingCommands.commit(node, plan.plan(), false));
     plan.warnings().forEach(it -> node.console().errorLine("Warning: " + it));
     return new Wait("committed: " + change);
   }
@@ -222,26 +231,28 @@ final class Resize {
     NodeResponse overview = node.get("/admin/overview");
     // The first release has neither an overview nor consistent types.
     return overview.status() != HttpStatus.SC_NOT_FOUND
-        && success(overview).at("/ring/missing_votes").asInt() > 0;
+        && success(node, overview).at("/ring/missing_votes").asInt() > 0;
   }
 
-  private static Wait after(NodeResponse response, String progress)
+  private static Wait after(NodeSession node, NodeResponse response, String progress)
       throws NodeUnreachableException {
-    success(response);
+    success(node, response);
     return new Wait(progress);
   }
 
   private static <T extends Record> T read(NodeSession node, String path, Class<T> type)
       throws NodeUnreachableException {
-    return Documents.read(success(node.get(path)), type);
+    return Documents.read(success(node, node.get(path)), type);
   }
 
   /** A node that rejects a request for now counts as one that does not answer. */
-  private static JsonNode success(NodeResponse response) throws NodeUnreachableException {
+  private static JsonNode success(NodeSession node, NodeResponse response)
+      throws NodeUnreachableException {
     if (response.isDone()) return response.tree();
+    String rejection = "the node at " + node.node() + " rejects a request";
     if (DENIALS.contains(response.status()))
-      throw StoppedException.of("Cannot resize the ring", response);
-    throw new NodeUnreachableException(String.join("; ", response.reasons()));
+      throw StoppedException.of("Cannot resize the ring: " + rejection, response);
+    throw new NodeUnreachableException(rejection + ": " + String.join("; ", response.reasons()));
   }
 
   private NodeSession at(String address) {

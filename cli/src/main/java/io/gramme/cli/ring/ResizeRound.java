@@ -116,7 +116,7 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
                     .map(MemberStatus::id)
                     .max(ID_ORDER)
                     .map(id -> towards(id + LEAVES, new StageLeave(id), staged)))
-        .orElse(staged.changes().isEmpty() ? done(ring) : new Clear());
+        .orElse(staged.changes().isEmpty() ? done(ring) : new Clear(textsOf(staged)));
   }
 
   List<MemberStatus> unlisted(List<MemberStatus> participants) {
@@ -198,9 +198,13 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
 
   /** With one change in each commit, consistent types and feeds continue. */
   private static ResizeStep towards(String change, ResizeStep staging, StagedList staged) {
-    List<String> texts = staged.changes().stream().map(StagedList.Change::text).toList();
+    List<String> texts = textsOf(staged);
     if (texts.isEmpty()) return staging;
-    return texts.equals(List.of(change)) ? new Commit(change) : new Clear();
+    return texts.equals(List.of(change)) ? new Commit(change) : new Clear(texts);
+  }
+
+  private static List<String> textsOf(StagedList staged) {
+    return staged.changes().stream().map(StagedList.Change::text).toList();
   }
 
   private static ResizeStep done(RingStatus ring) {

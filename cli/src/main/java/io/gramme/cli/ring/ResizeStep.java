@@ -1,5 +1,7 @@
 package io.gramme.cli.ring;
 
+import java.util.List;
+
 /** What {@code resize} does next. */
 sealed interface ResizeStep {
 
@@ -12,8 +14,8 @@ sealed interface ResizeStep {
 
   record Create() implements ResizeStep {}
 
-  /** Drops the staged changes. */
-  record Clear() implements ResizeStep {}
+  /** Drops the staged changes, which have these texts. */
+  record Clear(List<String> changes) implements ResizeStep {}
 
   /** Lets a node that has left set its data aside. It then is a new node. */
   record Renew(String address) implements ResizeStep {}

@@ -27,7 +27,7 @@ class ResizeCommandTest {
   @CsvSource({
     "1, 200, 0, n2 still delivers hints",
     "0, 200, 1, replicas of consistent types enrol",
-    "0, 503, 0, busy",
+    "0, 503, 0, after 0 s: the node at 127.0.0.1:1 rejects a request: busy. The same",
     "0, 404, 0, committed: n2 leaves",
     "0, 200, 0, Warning: slow",
     "0, 200, 0, committed: n2 leaves"
@@ -38,7 +38,7 @@ class ResizeCommandTest {
     runner.nodes.respond(
         "GET 127.0.0.1:1/admin/overview",
         status,
-        status == 200 ? "{\"ring\":{\"missing_votes\":" + missingVotes + "}}" : "busy");
+        status == 200 ? "{\"ring\":{\"missing_votes\":" + missingVotes + "}}" : "busy.");
     respond(
         "GET 127.0.0.1:1/admin/plan",
         "{'plan':'p','changes':['n2 leaves'],'refusals':[],'warnings':['slow']}");

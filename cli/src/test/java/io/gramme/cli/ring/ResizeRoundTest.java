@@ -83,7 +83,7 @@ class ResizeRoundTest {
   void joinsOneNodeInEachCommitBeforeAnyLeaves() {
     listed.set(2, fresh("n4"));
     listed.add(fresh("n5"));
-    assertThat(step("n4 joins", "n5 joins")).isEqualTo(new Clear());
+    assertThat(step("n4 joins", "n5 joins")).isEqualTo(new Clear(List.of("n4 joins", "n5 joins")));
     assertThat(step()).isEqualTo(new StageJoin("n4:1"));
     assertThat(step("n4 joins")).isEqualTo(new Commit("n4 joins"));
     isSettled = false;
@@ -121,7 +121,7 @@ class ResizeRoundTest {
 
   @Test
   void dropsOnlyStagedJoins() {
-    assertThat(step("n7 joins")).isEqualTo(new Clear());
+    assertThat(step("n7 joins")).isEqualTo(new Clear(List.of("n7 joins")));
     for (String change : List.of("n2 leaves", "n2 is removed by force", "n2 is in zone joins"))
       assertRefused(step("n7 joins", change), change);
   }
