@@ -16,7 +16,7 @@ allowFewerReplicas: false
 # Permanent after the installation. 256 suit up to 16 nodes.
 partitions: 256
 
-# Request and limit of each node, which sizes its heap and its cache by it.
+# Request and limit of each node, which sizes its heap and its cache by it. At least 512Mi.
 memory: 2Gi
 # Request of each node. There is no limit.
 cpu: 500m

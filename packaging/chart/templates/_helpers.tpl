@@ -1,8 +1,13 @@
+{{/* The arguments are the root, and the name of a component. */}}
+{{- define "gramme.labels" -}}
+app.kubernetes.io/name: gramme
+app.kubernetes.io/instance: {{ (index . 0).Release.Name | quote }}
+app.kubernetes.io/component: {{ index . 1 }}
+{{- end }}
+
 {{/* The labels that select the pods of the nodes. */}}
 {{- define "gramme.selector" -}}
-app.kubernetes.io/name: gramme
-app.kubernetes.io/instance: {{ .Release.Name | quote }}
-app.kubernetes.io/component: node
+{{ include "gramme.labels" (list . "node") }}
 {{- end }}
 
 {{/* What follows the name of a pod in its HTTP address. */}}
@@ -85,10 +90,7 @@ template: {{- include "gramme.jobPod" . | nindent 2 }}
 {{- $task := index . 1 }}
 {{- with $root := index . 0 -}}
 metadata:
-  labels:
-    app.kubernetes.io/name: gramme
-    app.kubernetes.io/instance: {{ .Release.Name | quote }}
-    app.kubernetes.io/component: {{ $task }}
+  labels: {{- include "gramme.labels" (list . $task) | nindent 4 }}
 spec:
   {{- include "gramme.pod" . | nindent 2 }}
   restartPolicy: Never

@@ -5,6 +5,10 @@
 {{- if and (lt (int .Values.replicas) 3) (not .Values.allowFewerReplicas) }}
 {{- fail "Fewer than three nodes cannot keep three replicas of a key. To accept that, set allowFewerReplicas=true." }}
 {{- end }}
+{{- $bytes := get (dict "M" 1e6 "G" 1e9 "T" 1e12 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776) (regexFind "[A-Za-z]+" .Values.memory) }}
+{{- if lt (mulf (regexFind "[0-9.]+" .Values.memory) $bytes) 536870912.0 }}
+{{- fail "A node needs at least memory=512Mi." }}
+{{- end }}
 {{- if and .Values.jobs.https (not .Values.tlsSecret) }}
 {{- fail "jobs.https needs tlsSecret." }}
 {{- end }}

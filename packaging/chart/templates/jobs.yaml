@@ -5,6 +5,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   name: {{ .Release.Name }}-resize-{{ sha256sum $spec | trunc 10 }}
+  labels: {{- include "gramme.labels" (list . "resize") | nindent 4 }}
 spec: {{- $spec | nindent 2 }}
 ---
 # Members leave before Helm removes their pods. If this Job fails, Helm changes nothing.
@@ -12,6 +13,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   name: {{ .Release.Name }}-shrink
+  labels: {{- include "gramme.labels" (list . "shrink") | nindent 4 }}
   annotations:
     helm.sh/hook: pre-upgrade,pre-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
