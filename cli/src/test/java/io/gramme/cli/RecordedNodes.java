@@ -66,8 +66,8 @@ public final class RecordedNodes implements NodeClient {
   @Override
   public NodeResponse send(String node, String method, String path, JsonNode body)
       throws NodeUnreachableException {
-    requests.add((method + " " + node + path + " " + body).strip());
     String request = method + " " + node + path;
+    requests.add((request + " " + body).strip());
     NodeResponse response = documents.get(request);
     if (laterDocuments.containsKey(request)) documents.put(request, laterDocuments.get(request));
     if (response == null && defaultResponse.isPresent()) return defaultResponse.get().refusal();
