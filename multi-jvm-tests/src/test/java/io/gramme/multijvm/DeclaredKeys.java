@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 
-/** Values with a declared index, which a release changes without its entries. */
+/** Values with a declared index, which a release before 0.3.0 changes without its entries. */
 final class DeclaredKeys {
 
   private static final String BUCKET = "declared";

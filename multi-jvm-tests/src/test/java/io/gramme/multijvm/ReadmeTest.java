@@ -43,7 +43,7 @@ class ReadmeTest {
       Pattern.compile("scripts/(bench|compare|fuzz|measure-.*|ring-lab|ycsb)");
 
   private static final String JAVA =
-      "java -XX:TieredStopAtLevel=1 -cp 'api-http/target/gramme-0.3.0/lib/*'";
+      "java -XX:TieredStopAtLevel=1 -cp 'api-http/target/gramme-0.4.0/lib/*'";
 
   private static DocumentationRun run;
 

@@ -15,7 +15,8 @@ final class ReleasedVersion {
 
   private static final String FIRST = "a6217bf";
   private static final String SECOND = "55467287";
-  private static final String LATEST = "ba635eb5";
+  private static final String THIRD = "ba635eb5";
+  private static final String LATEST = "4b1a8da9";
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
   private ReleasedVersion() {}
@@ -26,6 +27,11 @@ final class ReleasedVersion {
   static NodeClasses classes() {
     String given = System.getProperty("gramme.released", "");
     return NodeClasses.ofTree(given.isEmpty() ? build(LATEST) : Path.of(given));
+  }
+
+  /** The third release, which has no declared indexes. */
+  static NodeClasses classesOfThird() {
+    return NodeClasses.ofTree(build(THIRD));
   }
 
   /** The second release, which has no indexes, consistent types or feeds. */

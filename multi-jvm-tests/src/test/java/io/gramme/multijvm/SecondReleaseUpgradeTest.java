@@ -32,7 +32,12 @@ class SecondReleaseUpgradeTest extends UpgradeAndReturn {
   }
 
   @Override
-  void checkWithSecondBack(IndexedKeys indexed) {
+  void checkDeclaration(DeclaredKeys declared) {
+    assertThat(DeclaredKeys.declare(first.client()).status()).isEqualTo(409);
+  }
+
+  @Override
+  void checkWithSecondBack(IndexedKeys indexed, DeclaredKeys declared) {
     indexed.assertRefusedBy(first.client(), "all", second);
   }
 

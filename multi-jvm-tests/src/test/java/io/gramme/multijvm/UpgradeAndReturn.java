@@ -66,13 +66,29 @@ abstract class UpgradeAndReturn {
   }
 
   /** Runs while only the first node has this version. */
-  abstract void checkWithFirstUpgraded(IndexedKeys indexed);
+  void checkWithFirstUpgraded(IndexedKeys indexed) {
+    indexed.assertFoundBy(first.client(), "all");
+    indexed.assertFoundBy(second.client(), "all");
+    indexed.assertFoundInTurns(jvms.clients(), "all");
+    FollowedKey.assertWatched(first.client(), second.client());
+  }
+
+  /** Declares an index while only the first node has this version. */
+  abstract void checkDeclaration(DeclaredKeys declared);
 
   /** Runs while only the second node has the release again. */
-  abstract void checkWithSecondBack(IndexedKeys indexed);
+  void checkWithSecondBack(IndexedKeys indexed, DeclaredKeys declared) {
+    indexed.assertFoundBy(first.client(), "all");
+    indexed.assertFoundBy(second.client(), "all");
+  }
 
   /** Runs after the first node has started the release on a directory with a feed. */
-  abstract void checkReturnWithFeed(StoreClient atFirst, StoreClient atThird);
+  void checkReturnWithFeed(StoreClient atFirst, StoreClient atThird) {
+    first.awaitServing();
+    FollowedKey.assertContinued(atFirst, atThird, "written by the release");
+    FollowedKey.assertContinued(atThird, atFirst, "read by the release");
+    for (NodeProcess node : jvms.all()) node.assertReadsAllMessages();
+  }
 
   @Test
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
@@ -94,7 +110,7 @@ abstract class UpgradeAndReturn {
       indexed.assertFoundBy(first.client(), "1");
       checkWithFirstUpgraded(indexed);
       declared.change(second.client());
-      assertThat(DeclaredKeys.declare(first.client()).status()).isEqualTo(409);
+      checkDeclaration(declared);
 
       program.acceptResetsBy(second);
       upgrade.replace(second, thisVersion, registers, program);
@@ -114,9 +130,9 @@ abstract class UpgradeAndReturn {
       updateEverywhere();
       indexed.change(second.client());
       indexed.assertFoundBy(first.client(), "quorum");
-      checkWithSecondBack(indexed);
       declared.change(second.client());
       declared.assertFoundBy(first.client(), 2);
+      checkWithSecondBack(indexed, declared);
       program.closeAndCheck(jvms.all());
       registers.closeAndCheck(jvms);
     }

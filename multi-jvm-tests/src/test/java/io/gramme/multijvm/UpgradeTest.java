@@ -1,10 +1,12 @@
 package io.gramme.multijvm;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The upgrade from the latest release, and the way back. Queries, watches and change feeds work at
- * both versions while they share a ring.
+ * The upgrade from the latest release, and the way back. Queries, declared indexes, watches and
+ * change feeds work at both versions while they share a ring.
  */
 class UpgradeTest extends UpgradeAndReturn {
 
@@ -18,24 +20,15 @@ class UpgradeTest extends UpgradeAndReturn {
   }
 
   @Override
-  void checkWithFirstUpgraded(IndexedKeys indexed) {
-    indexed.assertFoundBy(first.client(), "all");
-    indexed.assertFoundBy(second.client(), "all");
-    indexed.assertFoundInTurns(JVMS.clients(), "all");
-    FollowedKey.assertWatched(first.client(), second.client());
+  void checkDeclaration(DeclaredKeys declared) {
+    assertThat(DeclaredKeys.declare(first.client()).status()).isEqualTo(204);
+    declared.assertFoundBy(first.client(), 3);
+    declared.assertFoundBy(second.client(), 3);
   }
 
   @Override
-  void checkWithSecondBack(IndexedKeys indexed) {
-    indexed.assertFoundBy(first.client(), "all");
-    indexed.assertFoundBy(second.client(), "all");
-  }
-
-  @Override
-  void checkReturnWithFeed(StoreClient atFirst, StoreClient atThird) {
-    first.awaitServing();
-    FollowedKey.assertContinued(atFirst, atThird, "written by the release");
-    FollowedKey.assertContinued(atThird, atFirst, "read by the release");
-    for (NodeProcess node : JVMS.all()) node.assertReadsAllMessages();
+  void checkWithSecondBack(IndexedKeys indexed, DeclaredKeys declared) {
+    super.checkWithSecondBack(indexed, declared);
+    declared.assertFoundBy(second.client(), 3);
   }
 }
