@@ -6,6 +6,7 @@ import io.gramme.cli.terminal.PemFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -13,6 +14,8 @@ import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -24,12 +27,29 @@ public final class TestCertificates {
   private static final int DAYS = 10;
 
   private final CertificateAuthority authority;
+  private final Map<CertificateSubject, Path> issued = new ConcurrentHashMap<>();
 
   private TestCertificates(CertificateAuthority authority) {
     this.authority = authority;
   }
 
-  /** Creates a CA. */
+  /**
+   * The CA of this process, because each certificate costs three starts of Java. No test changes
+   * its files.
+   */
+  public static TestCertificates shared() {
+    return Shared.INSTANCE;
+  }
+
+  private static final class Shared {
+    static final TestCertificates INSTANCE =
+        create(
+            checked(
+                () ->
+                    Files.createTempDirectory(Path.of("target").toAbsolutePath(), "certificates")));
+  }
+
+  /** Creates another CA. */
   public static TestCertificates create(Path folder) {
     CertificateAuthority authority = new CertificateAuthority(folder);
     return checked(
@@ -39,18 +59,18 @@ public final class TestCertificates {
         });
   }
 
-  /** Creates a certificate for a node. Returns the setting for its folder. */
+  /** The setting for the folder of the certificate of a node. */
   public String ofNode(String id) {
     return "gramme.tls.dir = \"" + issue(CertificateSubject.node(id, List.of())) + "\"\n";
   }
 
-  /** The folder of the certificate of a new user. */
+  /** The folder of the certificate of a user. */
   public Path ofUser(String name) {
     return issue(CertificateSubject.user(name));
   }
 
   private Path issue(CertificateSubject subject) {
-    return checked(() -> authority.issue(subject, DAYS).folder());
+    return issued.computeIfAbsent(subject, it -> checked(() -> authority.issue(it, DAYS).folder()));
   }
 
   /** A client without a certificate. */

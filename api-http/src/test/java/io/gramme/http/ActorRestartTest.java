@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.gramme.cli.TestCertificates;
 import io.gramme.core.model.Key;
 import io.gramme.request.coordination.ReadOutcome;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The port and its connections stay open while the node restarts its actor system. */
 class ActorRestartTest {
@@ -25,7 +23,6 @@ class ActorRestartTest {
           + "Content-Length: 200000\r\n\r\n"
           + "x".repeat(200_000);
 
-  @TempDir private static Path folder;
   private static String certificate;
   private static SSLContext client;
 
@@ -33,7 +30,7 @@ class ActorRestartTest {
 
   @BeforeAll
   static void createCertificates() {
-    TestCertificates certificates = TestCertificates.create(folder);
+    TestCertificates certificates = TestCertificates.shared();
     certificate = certificates.ofNode("ann");
     client = certificates.client();
   }

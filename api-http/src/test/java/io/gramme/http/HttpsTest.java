@@ -9,14 +9,12 @@ import io.gramme.core.model.Key;
 import io.gramme.http.app.WholeNode;
 import io.gramme.request.coordination.ReadOutcome;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.security.cert.Certificate;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,15 +30,13 @@ class HttpsTest {
   /** The first byte of a TLS message with the reason for the end of a connection. */
   private static final int ALERT = 0x15;
 
-  @TempDir private static Path folder;
-
   private static String certificate;
   private static SSLContext client;
   @AutoClose private static RunningServer server;
 
   @BeforeAll
   static void start() {
-    TestCertificates certificates = TestCertificates.create(folder);
+    TestCertificates certificates = TestCertificates.shared();
     certificate = certificates.ofNode("ann");
     client = certificates.client();
     server = RunningServer.with(certificate);

@@ -3,7 +3,6 @@ package io.gramme.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.TestCertificates;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Encrypted connections above the limit. The node must still respond to health checks. */
 @Tag("cluster")
@@ -29,8 +27,6 @@ class ManyHttpsConnectionsTest {
 
   private static final int CLIENTS = 8;
 
-  @TempDir private static Path folder;
-
   private static SSLContext client;
   @AutoClose private static RunningServer server;
 
@@ -38,7 +34,7 @@ class ManyHttpsConnectionsTest {
 
   @BeforeAll
   static void start() {
-    TestCertificates certificates = TestCertificates.create(folder);
+    TestCertificates certificates = TestCertificates.shared();
     client = certificates.client();
     server = RunningServer.with(certificates.ofNode("ann") + "gramme.http.max-connections = 4");
   }

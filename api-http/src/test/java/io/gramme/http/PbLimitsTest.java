@@ -16,14 +16,12 @@ import io.gramme.pb.wire.GetResponse;
 import io.gramme.pb.wire.Link;
 import io.gramme.pb.wire.PutRequest;
 import io.gramme.request.coordination.ReadOutcome;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Memory, time and order of the requests for data at the Protocol Buffers port. */
 class PbLimitsTest {
@@ -153,8 +151,8 @@ class PbLimitsTest {
   }
 
   @Test
-  void carriesLargeValuesThroughTls(@TempDir Path folder) {
-    TestCertificates certificates = TestCertificates.create(folder);
+  void carriesLargeValuesThroughTls() {
+    TestCertificates certificates = TestCertificates.shared();
     try (RunningPbServer server = RunningPbServer.with(certificates.ofNode("ann"));
         PbConnection pb = server.connect()) {
       pb.startTls(certificates.client());

@@ -45,7 +45,6 @@ import io.gramme.pb.wire.SetTypeRequest;
 import io.gramme.pb.wire.UpdateCounterRequest;
 import io.gramme.pb.wire.UpdateDataTypeRequest;
 import io.gramme.service.security.Access;
-import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -56,7 +55,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Each of the 256 message codes needs what this table states, and a new code needs a row here. */
@@ -102,7 +100,6 @@ class PbPermissionsTest {
           onBucket(82, UpdateDataTypeRequest.class, INCREMENT, PUT),
           onBucket(82, UpdateDataTypeRequest.class, INCREMENT + "return_body: true", PUT, GET));
 
-  @TempDir private static Path folder;
   private static SSLContext client;
   @AutoClose private static RunningPbServer server;
 
@@ -122,7 +119,7 @@ class PbPermissionsTest {
 
   @BeforeAll
   static void start() {
-    TestCertificates certificates = TestCertificates.create(folder);
+    TestCertificates certificates = TestCertificates.shared();
     client = certificates.client();
     server = RunningPbServer.with(certificates.ofNode("ann"));
   }

@@ -38,7 +38,6 @@ class PbSecurityTest {
   private static final String LOG_IN_FIRST = "Security is enabled, please authenticate first";
   private static final String FAILED = "Authentication failed";
 
-  @TempDir private static Path folder;
   private static TestCertificates certificates;
   private static String certificate;
   private static SSLContext client;
@@ -48,7 +47,7 @@ class PbSecurityTest {
 
   @BeforeAll
   static void start() {
-    certificates = TestCertificates.create(folder);
+    certificates = TestCertificates.shared();
     certificate = certificates.ofNode("ann");
     client = certificates.client();
     server = RunningPbServer.with(certificate);

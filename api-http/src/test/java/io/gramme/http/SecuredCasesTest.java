@@ -1,13 +1,11 @@
 package io.gramme.http;
 
 import io.gramme.cli.TestCertificates;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,11 +16,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("cluster")
 class SecuredCasesTest {
 
-  @TempDir private static Path folder;
-
   @BeforeAll
   static void protect() {
-    TestCertificates certificates = TestCertificates.create(folder);
+    TestCertificates certificates = TestCertificates.shared();
     RunningServer.protection =
         Optional.of(
             new RunningServer.Protection(

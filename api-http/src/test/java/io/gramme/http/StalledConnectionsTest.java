@@ -11,7 +11,6 @@ import io.gramme.cluster.access.ClientLevel;
 import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.NodeLevel;
 import io.gramme.http.app.PbConnection;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +19,6 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Connections of both ports that stop in a handshake, before a login, or inside a frame. */
 class StalledConnectionsTest {
@@ -40,8 +38,8 @@ class StalledConnectionsTest {
   private RunningPbServer server;
 
   @BeforeAll
-  static void createCertificates(@TempDir Path folder) {
-    certificates = TestCertificates.create(folder);
+  static void createCertificates() {
+    certificates = TestCertificates.shared();
     certificate = certificates.ofNode("ann");
   }
 

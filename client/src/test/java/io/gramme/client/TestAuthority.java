@@ -2,7 +2,6 @@ package io.gramme.client;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -14,10 +13,9 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A CA for tests. The JDK's {@code keytool} makes it and its certificates. */
+/** A CA for tests. The JDK's {@code keytool} makes it and its certificates, in this process. */
 final class TestAuthority {
 
-  private static final Path KEYTOOL = Path.of(System.getProperty("java.home"), "bin", "keytool");
   private static final String PASSWORD = "secret";
   private static final String CA = "ca";
 
@@ -81,17 +79,18 @@ final class TestAuthority {
   }
 
   private void generate(String subject, String alias, List<String> options) {
-    List<String> command = new ArrayList<>(List.of(KEYTOOL.toString(), "-genkeypair"));
+    List<String> command = new ArrayList<>(List.of("-genkeypair"));
     command.addAll(List.of("-keystore", path("store").toString(), "-storepass", PASSWORD));
     command.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1"));
     command.addAll(List.of("-alias", alias, "-dname", "CN=" + subject));
     command.addAll(options);
+    // Without this option, a failure would end this process.
+    command.add("-debug");
     try {
-      Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
-      byte[] printed = keytool.getInputStream().readAllBytes();
-      if (keytool.waitFor() != 0)
-        throw new IllegalStateException(new String(printed, StandardCharsets.UTF_8));
-    } catch (IOException | InterruptedException e) {
+      Class.forName("sun.security.tools.keytool.Main")
+          .getMethod("main", String[].class)
+          .invoke(null, (Object) command.toArray(String[]::new));
+    } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
   }

@@ -2,14 +2,12 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import io.gramme.cli.Gramme;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,7 +20,6 @@ class BackupTest {
 
   private static final Path FOLDER = Path.of("target", "nodes", "backups").toAbsolutePath();
   private static final int SOME = 150;
-  private static final long MAX_SECONDS = 120;
 
   @RegisterExtension
   static final Jvms JVMS =
@@ -119,7 +116,8 @@ class BackupTest {
     createRingOfOne(other);
 
     for (int again = 0; again < 2; again++)
-      assertThat(gramme("restore", "--from", folderOf(source), "--into", address(other))).isZero();
+      assertThat(Gramme.run("restore", "--from", folderOf(source), "--into", address(other)))
+          .isZero();
 
     for (ObjectPath path : contexts.keySet()) {
       assertThat(other.client().get(path).values()).containsExactlyInAnyOrder("apples", "pears");
@@ -146,7 +144,7 @@ class BackupTest {
         new ArrayList<>(
             List.of("restore", "--from", folderOf(node), "--data", node.disk().root().toString()));
     words.addAll(List.of(more));
-    assertThat(gramme(words.toArray(String[]::new))).isZero();
+    assertThat(Gramme.run(words.toArray(String[]::new))).isZero();
   }
 
   private static String folderOf(NodeProcess node) {
@@ -167,36 +165,6 @@ class BackupTest {
                             .status()
                         == 200);
     node.awaitServing();
-  }
-
-  /** Runs scripts/gramme with arguments. */
-  private static int gramme(String... words) {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx64m",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.gramme.cli.Gramme"));
-    command.addAll(List.of(words));
-    try {
-      Path log = Files.createDirectories(FOLDER.getParent()).resolve("gramme.txt");
-      Process process =
-          new ProcessBuilder(command)
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-              .start();
-      if (!process.waitFor(MAX_SECONDS, TimeUnit.SECONDS))
-        throw new IllegalStateException("command timed out: " + command + ", log " + log);
-      return process.exitValue();
-    } catch (IOException e) {
-      throw new IllegalStateException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    }
   }
 
   private static String context(NodeProcess node, ObjectPath path) {

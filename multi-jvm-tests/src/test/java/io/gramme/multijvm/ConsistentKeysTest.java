@@ -39,8 +39,7 @@ class ConsistentKeysTest {
 
   private static final String TYPE = "names";
   private static final int RACERS = 16;
-  private static final boolean IS_LONG = "long".equals(System.getProperty("gramme.multijvm"));
-  private static final int NAMES = IS_LONG ? 1_000 : 50;
+  private static final int NAMES = 1_000;
   private static final int PHASES = 5;
   private static final int ADDITIONS_PER_PHASE = 100;
 

@@ -16,8 +16,7 @@ class NodeLossTest {
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
 
   private static final int SOME = 60;
-  private static final Duration PAUSE =
-      Duration.ofSeconds("long".equals(System.getProperty("gramme.multijvm")) ? 60 : 8);
+  private static final Duration PAUSE = Duration.ofSeconds(LongForm.IS_ON ? 60 : 8);
   private static final RequestOptions ONE = new RequestOptions(1, 1, 3_000);
   private static final RequestOptions TWO = new RequestOptions(2, 2, 3_000);
 

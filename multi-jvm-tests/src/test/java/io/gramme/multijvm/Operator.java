@@ -2,10 +2,12 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import io.gramme.cli.Gramme;
+import io.gramme.cli.session.HttpNodeClient;
+import io.gramme.cli.session.NodeClient;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -18,6 +20,7 @@ record Operator(NodeProcess node) {
 
   private static final int DONE = 200;
   private static final int REFUSED = 409;
+  private static final NodeClient CLIENT = HttpNodeClient.withTimeout(Duration.ofSeconds(90));
 
   /** Stages the join of a node without a ring. */
   void stageJoin(NodeProcess joining) {
@@ -89,21 +92,12 @@ record Operator(NodeProcess node) {
 
   /** The output of a command at this node. */
   String run(String... arguments) {
-    try {
-      ProcessBuilder command =
-          new ProcessBuilder(
-              Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-              "-XX:TieredStopAtLevel=1",
-              "-cp",
-              System.getProperty("java.class.path"),
-              "io.gramme.cli.Gramme",
-              "--node",
-              node.client().address());
-      command.command().addAll(List.of(arguments));
-      return new String(command.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    StringWriter output = new StringWriter();
+    new Gramme(CLIENT, node.client().address())
+        .commandLine()
+        .setOut(new PrintWriter(output, true))
+        .execute(arguments);
+    return output.toString();
   }
 
   /** The current ring. */

@@ -36,8 +36,9 @@ final class Registers implements AutoCloseable {
   private static final int WRITERS = 2;
   private static final int READERS = 2;
 
-  /** The interval between two requests of a thread. */
-  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  /** The interval between two requests of a thread. The threads compete with starting nodes. */
+  private static final long INTERVAL_NANOS =
+      TimeUnit.MILLISECONDS.toNanos(LongForm.IS_ON ? 10 : 30);
 
   private static final int MIN_VALUE_CHARS = 1024;
   private static final String PADDING = "\n" + " ".repeat(MIN_VALUE_CHARS);

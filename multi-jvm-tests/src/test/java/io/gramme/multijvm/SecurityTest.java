@@ -17,15 +17,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A ring of the released version gets certificates and encrypts the connections between its nodes.
- * It replaces the CA and all certificates, and becomes plain again. All this happens under load.
+ * A ring gets certificates and encrypts the connections between its nodes. It replaces the CA and
+ * all certificates, and becomes plain again. All this happens under load. In the long form, the
+ * ring begins with the latest release.
  */
 class SecurityTest {
 
   @RegisterExtension
   static final Jvms JVMS =
       Jvms.three("security", "gramme.ring.partitions = 16", Jvms.QUICK_REPAIR)
-          .running(ReleasedVersion::classes);
+          .running(LongForm.IS_ON ? ReleasedVersion::classes : NodeClasses::ofThisBuild);
 
   private static final int SOME = 40;
 
@@ -42,7 +43,7 @@ class SecurityTest {
     try (Registers registers = Registers.begin("levels", nodes);
         ClientProgram plain = ClientProgram.begin("plain", nodes)) {
       for (NodeProcess node : nodes) {
-        plain.acceptResetsBy(node);
+        if (LongForm.IS_ON) plain.acceptResetsBy(node);
         restart(node, certificates.at(node.id()).toString());
       }
       plain.acceptNoResets();

@@ -9,12 +9,9 @@ import io.gramme.api.socket.TlsChannel;
 import io.gramme.cli.TestCertificates;
 import io.gramme.cluster.tls.Certificates;
 import io.gramme.config.Configuration;
-import io.gramme.storage.files.DurableFolder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import javax.net.ssl.SSLContext;
@@ -25,7 +22,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
-import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import org.apache.pekko.util.ByteString;
 
@@ -34,23 +30,15 @@ class TlsChannelProperties {
 
   private static final int RECORD_BYTES = 64 << 10;
 
-  private static Path folder;
   private static SSLContext client;
   private static Certificates certificates;
 
   @BeforeContainer
   static void createCertificates() throws IOException {
-    folder = Files.createTempDirectory("tls-channel");
-    TestCertificates authority = TestCertificates.create(folder);
+    TestCertificates authority = TestCertificates.shared();
     client = authority.client();
     Config config = ConfigFactory.parseString(authority.ofNode("ann"));
     certificates = Certificates.open(config.withFallback(Configuration.load())).orElseThrow();
-  }
-
-  @AfterContainer
-  static void close() throws IOException {
-    certificates.close();
-    new DurableFolder(folder).delete();
   }
 
   /** The bytes between a client and a channel that returns what it receives. */
