@@ -77,11 +77,16 @@
     <!-- Number of processes for test classes. One more than two cores, because some tests wait for timers or disks. -->
     <test.processes>3</test.processes>
 
-    <!-- Expressions of JUnit tags. The first selects the tests of "mvn verify", and the profile "cluster" runs the others.
-         A module whose tests belong to that profile sets it to "quick". -->
-    <test.tags.first>!cluster</test.tags.first>
-    <test.tags>${test.tags.first}</test.tags>
+    <!-- The part of the tests that runs, and its expressions of JUnit tags; see docs/develop/testing.md. -->
+    <test.part>first</test.part>
+    <test.tags.later>cluster | upgrade | ring | ports | tools</test.tags.later>
+    <test.tags>!(${test.tags.later}) | core-rule</test.tags>
     <test.length>!long</test.length>
+
+    <!-- Checks of the profile "cluster" that are no JUnit tests. Each belongs to one part. -->
+    <skipTests>false</skipTests>
+    <linters.skip>${skipTests}</linters.skip>
+    <examples.skip>${skipTests}</examples.skip>
   </properties>
 
   <dependencyManagement>
@@ -246,12 +251,116 @@
     <profile>
       <!-- The tests that "mvn verify" omits, because they need much time or other programs. -->
       <id>cluster</id>
+      <activation>
+        <property>
+          <name>share</name>
+        </property>
+      </activation>
       <properties>
-        <test.tags>!(${test.tags.first})</test.tags>
+        <test.part>cluster</test.part>
+        <test.tags>${test.tags.later}</test.tags>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <configuration>
+                  <skip>${linters.skip}</skip>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- "-Dshare=ring" runs one part of these tests. The next three profiles complete it. -->
+      <id>one-share</id>
+      <activation>
+        <property>
+          <name>share</name>
+        </property>
+      </activation>
+      <properties>
+        <test.part>${share}</test.part>
+        <test.tags>${share}</test.tags>
+        <linters.skip>true</linters.skip>
+        <examples.skip>true</examples.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- An unknown name would select no test, and pass. -->
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.7.0</version>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>share</property>
+                      <regex>fixed|upgrade|ring|ports|tools|long</regex>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>fixed-part</id>
+      <activation>
+        <property>
+          <name>share</name>
+          <value>fixed</value>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>cluster</test.tags>
+        <linters.skip>${skipTests}</linters.skip>
       </properties>
     </profile>
     <profile>
-      <!-- "-Dtest=NodeLossTest" runs a class, whichever command it belongs to. -->
+      <id>tools-share</id>
+      <activation>
+        <property>
+          <name>share</name>
+          <value>tools</value>
+        </property>
+      </activation>
+      <properties>
+        <examples.skip>${skipTests}</examples.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>long-part</id>
+      <activation>
+        <property>
+          <name>share</name>
+          <value>long</value>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>long | long-form</test.tags>
+        <test.length>any() | none()</test.length>
+        <tests.seconds>7200</tests.seconds>
+      </properties>
+    </profile>
+    <profile>
+      <!-- "-Dtest=NodeLossTest" runs a class, whichever part it belongs to. -->
       <id>named-tests</id>
       <activation>
         <property>
@@ -259,21 +368,8 @@
         </property>
       </activation>
       <properties>
+        <test.part>named</test.part>
         <test.tags>any() | none()</test.tags>
-      </properties>
-    </profile>
-    <profile>
-      <!-- "-Dgramme.multijvm=long" adds the tests with the tag "long". -->
-      <id>long-tests</id>
-      <activation>
-        <property>
-          <name>gramme.multijvm</name>
-          <value>long</value>
-        </property>
-      </activation>
-      <properties>
-        <test.length>any() | none()</test.length>
-        <tests.seconds>7200</tests.seconds>
       </properties>
     </profile>
     <profile>
@@ -289,7 +385,6 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
     <profile>
@@ -389,6 +484,11 @@
           <!-- The same on every machine: tests that share a cluster find the data of earlier ones. -->
           <runOrder>alphabetical</runOrder>
           <groups>(${test.tags}) &amp; (${test.length})</groups>
+          <!-- A class can have tests in several parts. -->
+          <reportsDirectory>${project.build.directory}/surefire-reports/${test.part}</reportsDirectory>
+          <systemPropertyVariables>
+            <test.part>${test.part}</test.part>
+          </systemPropertyVariables>
           <forkedProcessTimeoutInSeconds>${tests.seconds}</forkedProcessTimeoutInSeconds>
           <includes>
             <include>**/*Test.java</include>
@@ -415,14 +515,6 @@
             </googleJavaFormat>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

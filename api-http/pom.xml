@@ -165,6 +165,11 @@
   <profiles>
     <profile>
       <id>cluster</id>
+      <activation>
+        <property>
+          <name>share</name>
+        </property>
+      </activation>
       <build>
         <plugins>
           <plugin>
@@ -179,7 +184,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <skip>${skipTests}</skip>
+                  <skip>${linters.skip}</skip>
                   <executable>npm</executable>
                   <arguments>
                     <argument>install-ci-test</argument>

@@ -11,11 +11,6 @@
   <artifactId>gramme-bench</artifactId>
   <name>Gramme Load generators</name>
 
-  <properties>
-    <!-- Tests without this tag run in the profile "cluster". -->
-    <test.tags.first>quick</test.tags.first>
-  </properties>
-
   <dependencies>
     <dependency>
       <!-- In io.gramme.bench.load only for ClientLoad. The others send HTTP themselves to use little CPU time. -->

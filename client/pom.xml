@@ -102,6 +102,11 @@
   <profiles>
     <profile>
       <id>cluster</id>
+      <activation>
+        <property>
+          <name>share</name>
+        </property>
+      </activation>
       <build>
         <plugins>
           <!-- Builds and runs an external program, src/it/program, from its own repository. Also compiles the example. -->
@@ -116,7 +121,8 @@
                 <goal>test</goal>
               </goals>
               <streamLogs>true</streamLogs>
-              <skipInvocation>${skipTests}</skipInvocation>
+              <skipInstallation>${examples.skip}</skipInstallation>
+              <skipInvocation>${examples.skip}</skipInvocation>
             </configuration>
             <executions>
               <execution>

@@ -23,13 +23,11 @@
     </test.paired>
     <!-- These classes share a ring with others, and run as a part of their suite. -->
     <test.in-suites>
-      BadInputTest, CleanStopTest, ClusterMergeTest, DamagedJournalTest, FiveNodesTest, JoiningNodeTest, LostMemberTest,
-      MergingTypesTest, MonitoringTest, NoRiakSuiteTest, OperatorsPageTest, OutdatedDiskTest, OverviewTest, PartitionTest,
-      RandomPropertiesTest, RecordsOnFiveNodesTest, ReplacementTest, UnreachableReplicaTest, WatchTest, WholeClusterRestartTest,
-      WipedDiskTest, ZoneLossTest
+      AnyNodeServesEveryKeyTest, BadInputTest, CleanStopTest, ClusterMergeTest, DamagedJournalTest, FiveNodesTest,
+      JoiningNodeTest, LostMemberTest, MergingTypesTest, MonitoringTest, NoRiakSuiteTest, NodeLossTest, OperatorsPageTest,
+      OutdatedDiskTest, OverviewTest, PartitionTest, RandomPropertiesTest, RecordsOnFiveNodesTest, ReplacementTest,
+      RollingRestartTest, UnreachableReplicaTest, WatchTest, WholeClusterRestartTest, WipedDiskTest, ZoneLossTest
     </test.in-suites>
-    <!-- Tests without this tag run in the profile "cluster". -->
-    <test.tags.first>quick</test.tags.first>
   </properties>
 
   <dependencies>
@@ -80,12 +78,39 @@
         <!-- Writes the class path with which scripts/soak runs. -->
         <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- This module is the last, so the run ends with its minutes and its slowest classes. -->
+            <id>slowest</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <executable>bash</executable>
+              <arguments>
+                <argument>../.ci/slowest</argument>
+                <argument>${test.part}=${session.startTime.time}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
       <id>cluster</id>
+      <activation>
+        <property>
+          <name>share</name>
+        </property>
+      </activation>
       <build>
         <plugins>
           <plugin>

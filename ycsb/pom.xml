@@ -11,11 +11,6 @@
   <artifactId>gramme-ycsb</artifactId>
   <name>Gramme binding for YCSB</name>
 
-  <properties>
-    <!-- Tests without this tag run in the profile "cluster". -->
-    <test.tags.first>quick</test.tags.first>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.gramme</groupId>

@@ -28,12 +28,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Java client and the command line show a key in the same way as a change and in a list. */
+@Tag("cluster")
 class FeedConsumersTest {
 
   private static final List<String> TYPES = List.of("default", "siblings", "sets", "names");

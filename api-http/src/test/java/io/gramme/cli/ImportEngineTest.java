@@ -39,10 +39,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What all sources of an import share, against a whole node. */
+@Tag("cluster")
 class ImportEngineTest {
 
   private static LocalRing ring;

@@ -91,7 +91,11 @@ final class LocalRing {
   }
 
   String address() {
-    return "127.0.0.1:" + ports.get(0);
+    return address(0);
+  }
+
+  String address(int member) {
+    return "127.0.0.1:" + ports.get(member);
   }
 
   /** Opens a connection to the port for Protocol Buffers. */
@@ -118,7 +122,7 @@ final class LocalRing {
     return read(0, path);
   }
 
-  private JsonNode read(int member, String path) throws NodeUnreachableException {
+  JsonNode read(int member, String path) throws NodeUnreachableException {
     return new NodeSession(CLIENT, running.get(member).address()).get(path).tree();
   }
 

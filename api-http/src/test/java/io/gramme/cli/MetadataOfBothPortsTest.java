@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Metadata of any bytes are the same at both ports and after a restore, and break no client. */
+@Tag("cluster")
 class MetadataOfBothPortsTest {
 
   private static final int KEYS = 40;

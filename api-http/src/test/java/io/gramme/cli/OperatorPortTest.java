@@ -14,11 +14,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Commands and nodes find the operator ports of a ring by themselves. */
+@Tag("cluster")
 class OperatorPortTest {
 
   private static final Duration LONG = Duration.ofMinutes(2);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code resize} and {@code /health/settled} on whole nodes, which join through seeds. */
-@Tag("cluster")
+@Tag("ports")
 class ResizeTest {
 
   private static final int KEYS = 40;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Restores the backups of a ring of two into other rings. Bob stops after its backup: ann stores
  * hints for it, which are the only replicas of some keys.
  */
+@Tag("ports")
 class RestoreIntoTest {
 
   private static final int ORDERS = 24;
@@ -116,7 +117,6 @@ class RestoreIntoTest {
   }
 
   @Test
-  @Tag("cluster")
   void verifyFailsWhenAddedReplicasWereNotFilledOrMemberMissedRun() throws Exception {
     ring = LocalRing.create(target, 2, 8);
     ring.configure("/buckets/orders", "'n_val':1");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The warnings of commands that succeed, but probably not as their user means them. */
-@Tag("cluster")
+@Tag("ports")
 class WarningsTest {
 
   private static LocalRing ring;

@@ -12,9 +12,11 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The port and its connections stay open while the node restarts its actor system. */
+@Tag("cluster")
 class ActorRestartTest {
   private static final String GET = "GET /buckets/b/keys/k HTTP/1.1";
   private static final String REST = "\r\nHost: localhost\r\n\r\n";

@@ -8,10 +8,12 @@ import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 
 /** Random operations on keys with a data type. None causes an internal error. */
+@Tag("cluster")
 class DataTypeFuzzProperties {
 
   private static final List<String> TYPES = List.of("counter", "set", "gset", "map", "hll");

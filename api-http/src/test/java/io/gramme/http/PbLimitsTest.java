@@ -21,9 +21,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Memory, time and order of the requests for data at the Protocol Buffers port. */
+@Tag("cluster")
 class PbLimitsTest {
 
   private static final int MIB = 1 << 20;

@@ -54,10 +54,12 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Each of the 256 message codes needs what this table states, and a new code needs a row here. */
+@Tag("cluster")
 class PbPermissionsTest {
 
   private static final String TYPE = "type: 'siblings' ";

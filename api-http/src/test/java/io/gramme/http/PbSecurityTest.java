@@ -26,12 +26,14 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** TLS, logins and levels at the Protocol Buffers port. The secret of shop is pohs. */
+@Tag("cluster")
 class PbSecurityTest {
 
   private static final String START_TLS_FIRST = "Security is enabled, please STARTTLS first";

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the example of a proxy in the manual, in an nginx that compresses all other sites. */
-@Tag("cluster")
+@Tag("ports")
 class ProxyTest {
 
   private static final Path NGINX = Path.of("/usr/sbin/nginx");

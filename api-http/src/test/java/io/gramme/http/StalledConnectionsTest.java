@@ -18,9 +18,11 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections of both ports that stop in a handshake, before a login, or inside a frame. */
+@Tag("cluster")
 class StalledConnectionsTest {
 
   private static final String SETTINGS =

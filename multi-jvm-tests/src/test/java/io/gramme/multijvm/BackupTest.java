@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A backup during writes can be restored to the node, to the whole ring, and to another ring. The
  * ring has both engines.
  */
+@Tag("tools")
 class BackupTest {
 
   private static final Path FOLDER = Path.of("target", "nodes", "backups").toAbsolutePath();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Invalid requests receive an error text and do not affect the nodes. {@link GrantsTest} sends the
  * same over https, as a user.
  */
+@Tag("ring")
 class BadInputTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

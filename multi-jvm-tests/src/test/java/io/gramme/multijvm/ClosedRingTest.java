@@ -6,11 +6,13 @@ import io.gramme.cluster.access.NodeLevel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A new ring of nodes with certificates is closed to all others, and serves its clients. */
+@Tag("ports")
 class ClosedRingTest {
 
   private static final IssuedCertificates CERTIFICATES = certificates();

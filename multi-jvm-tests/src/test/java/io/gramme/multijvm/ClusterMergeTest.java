@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.multijvm.ClientGroup.RequestOptions;
 import io.gramme.multijvm.Network.Delivery;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A majority that restarts during a network partition forms a second Pekko cluster. Both merge
  * later.
  */
+@Tag("ring")
 class ClusterMergeTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The keys of a consistent type, and tokens in other buckets, on five nodes. */
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("long")
 class ConsistentKeysTest {
 
   @RegisterExtension
@@ -125,7 +126,6 @@ class ConsistentKeysTest {
   /** {@link SoakTest} has the same faults. */
   @Test
   @Order(4)
-  @Tag("long")
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void countLosesNoAdditionDuringKillsSplitWipedDiskAndReplacement() {
     ObjectPath path = path("count");

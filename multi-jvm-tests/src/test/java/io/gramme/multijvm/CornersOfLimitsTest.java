@@ -13,10 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A client whose requests are near several limits at once harms no node and no other client. */
+@Tag("ports")
 class CornersOfLimitsTest {
   private static final long SEED = Long.getLong("gramme.corners.seed", 20_261_228);
 

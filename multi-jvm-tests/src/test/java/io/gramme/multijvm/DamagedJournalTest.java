@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node with a damaged journal receives the ring and all bucket properties before it is ready. */
+@Tag("ring")
 class DamagedJournalTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

@@ -14,9 +14,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The tarball is complete, and works without the source tree. */
+@Tag("tools")
 final class DistributionTest {
 
   private static final Path FOLDER = Path.of("target", "tarball").toAbsolutePath();

@@ -4,7 +4,7 @@ import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.Suite;
 
 /** The classes of {@link SharedRings#FIVE}. */
-@Suite
+@Suite(failIfNoTests = false)
 @SelectClasses({
   WatchTest.class,
   RecordsOnFiveNodesTest.class,

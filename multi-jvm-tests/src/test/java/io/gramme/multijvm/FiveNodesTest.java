@@ -7,10 +7,12 @@ import io.gramme.multijvm.Listing.Paged;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** With more nodes than replicas, fallbacks act for unreachable primaries. */
+@Tag("ring")
 class FiveNodesTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.FIVE;

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that a supervisor runs by {@code gramme run}. */
+@Tag("tools")
 final class ForegroundNodeTest {
 
   private static final Path FOLDER = Path.of("target", "foreground").toAbsolutePath();

@@ -3,10 +3,12 @@ package io.gramme.multijvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** New nodes join the ring. Duplicate ids and copied data directories are rejected. */
+@Tag("ring")
 class JoiningNodeTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.CHANGING;

@@ -21,10 +21,12 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes with a small heap reject large values above their budget, and keep running. */
+@Tag("ports")
 class LargeValuesTest {
 
   private static final int HEAP_MEBIBYTES = 160;

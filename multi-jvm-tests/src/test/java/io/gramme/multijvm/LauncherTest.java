@@ -14,9 +14,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The launcher scripts start and stop a node in the documented ways. */
+@Tag("tools")
 final class LauncherTest {
 
   private static final Path ROOM = Path.of("target", "launcher").toAbsolutePath();

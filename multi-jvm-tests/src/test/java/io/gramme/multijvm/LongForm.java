@@ -6,7 +6,7 @@ package io.gramme.multijvm;
  */
 final class LongForm {
 
-  static final boolean IS_ON = "long".equals(System.getProperty("gramme.multijvm"));
+  static final boolean IS_ON = "long".equals(System.getProperty("share"));
 
   private LongForm() {}
 }

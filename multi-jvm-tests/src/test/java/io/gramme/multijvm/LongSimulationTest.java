@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Continues the histories of {@code ClusterSimulationTest} in module {@code node}. */
+@Tag("upgrade")
 class LongSimulationTest {
 
   @Test

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A member that is down blocks neither new features nor the end of its own leave. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("ring")
 class LostMemberTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.CHANGING;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Counters and sets keep every acknowledged operation exactly once, through network partitions,
  * kills and lost disks.
  */
+@Tag("long")
 class MergingTypesTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
@@ -93,7 +94,6 @@ class MergingTypesTest {
 
   /** {@link SoakTest} has the same fault. */
   @Test
-  @Tag("long")
   void countsIncrementsOnceWhileNodeIsKilled() throws Exception {
     String visits = "/types/counters/buckets/pages/datatypes/home";
     AtomicInteger sent = new AtomicInteger();

@@ -17,10 +17,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Prometheus accepts the alerts, the dashboard and the metrics of a running node. */
+@Tag("ring")
 class MonitoringTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

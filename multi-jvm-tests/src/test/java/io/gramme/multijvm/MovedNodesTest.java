@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes with new addresses find each other after a restart. */
+@Tag("upgrade")
 class MovedNodesTest {
 
   private static final Path FOLDER = Path.of("target", "nodes", "moved");

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * packets and retries. Skipped on machines without network namespaces.
  */
 @Tag("root")
+@Tag("long")
 class NamespaceTest {
 
   @RegisterExtension static final NamespaceCluster HOSTS = NamespaceCluster.three("namespaces");
@@ -31,7 +32,6 @@ class NamespaceTest {
   }
 
   @Test
-  @Tag("long")
   void losesNoWriteWhenRoutesAreMissing() {
     twoAndOne(
         "blackholes",
@@ -44,7 +44,6 @@ class NamespaceTest {
   }
 
   @Test
-  @Tag("long")
   void losesNoWriteWhenOneDirectionFails() {
     try (Workload workload = new Workload("lost-one-way", HOSTS::all)) {
       ClientGroup all = workload.addClients("all, W=2", TWO, first, second, third);

@@ -9,9 +9,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The test network loses and delays data as its tests require. */
+@Tag("cluster")
 class NetworkTest {
 
   private static final byte[] PREAMBLE = {'A', 'K', 'K', 'A', 1};

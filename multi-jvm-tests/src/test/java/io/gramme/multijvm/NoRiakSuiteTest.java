@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The tests of no-riak, a client of Riak for Node.js, pass unchanged. Maven installs it. */
+@Tag("ring")
 class NoRiakSuiteTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** No acknowledged write is lost when a node is killed or paused, and the node recovers. */
-@Tag("quick")
+@Tag("ring")
+@Tag("long-form")
 class NodeLossTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

@@ -16,11 +16,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
 
 /** The page in a real browser. It needs Chromium and chromedriver. */
+@Tag("ring")
 class OperatorsPageTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

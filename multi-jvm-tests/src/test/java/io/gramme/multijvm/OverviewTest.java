@@ -6,10 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Each node describes the whole cluster, also while members are unreachable. */
+@Tag("ring")
 class OverviewTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

@@ -7,10 +7,12 @@ import io.gramme.multijvm.Network.Delivery;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** During any network partition, both sides accept requests. Afterwards all writes exist. */
+@Tag("ring")
 class PartitionTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

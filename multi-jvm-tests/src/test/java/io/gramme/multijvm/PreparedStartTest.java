@@ -13,11 +13,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** A node starts with and without a class archive. */
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("tools")
 final class PreparedStartTest {
 
   private static final Path ROOM = Path.of("target", "prepared").toAbsolutePath();

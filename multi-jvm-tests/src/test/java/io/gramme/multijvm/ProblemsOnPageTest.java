@@ -11,12 +11,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The page for operators shows problems of real nodes, and a new member. */
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("ports")
 class ProblemsOnPageTest {
 
   /** Small and slow slices, so that a transfer lasts for some seconds. */

@@ -10,10 +10,12 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Random properties cause no failure, and accepted ones are returned unchanged. */
+@Tag("ring")
 class RandomPropertiesTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

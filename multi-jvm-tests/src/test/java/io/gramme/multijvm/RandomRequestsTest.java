@@ -9,6 +9,7 @@ import io.gramme.bench.options.Protocol;
 import io.gramme.pb.frame.Code;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Random requests to both ports cause no crash, no internal error, no memory leak, and no lost
  * value.
  */
+@Tag("long")
 class RandomRequestsTest {
 
   private static final int HEAP_MEBIBYTES = 256;

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.TestMethodOrder;
  * that take minutes run in a short form. The measuring programs belong to the long tests.
  */
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("tools")
+@Tag("long-form")
 class ReadmeTest {
 
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
@@ -556,10 +558,10 @@ class ReadmeTest {
   @Test
   @Order(20)
   void ciRunsTheDocumentedTestCommands() throws IOException {
-    assertThat(Files.readAllLines(ROOT.resolve(".ci/run")))
-        .filteredOn(line -> line.startsWith("mvn "))
-        .hasSize(2)
-        .isEqualTo(run.markAsTyped(README.block("mvn")));
+    List<String> documented = run.markAsTyped(README.block("mvn"));
+    assertThat(documented).hasSize(1);
+    assertThat(Files.readString(ROOT.resolve(".ci/run")))
+        .contains("first) " + documented.get(0) + " ;;");
   }
 
   @Test

@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Batches, declared indexes, counts and {@code empty} work while one member of five is down. */
+@Tag("ring")
 class RecordsOnFiveNodesTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.FIVE;

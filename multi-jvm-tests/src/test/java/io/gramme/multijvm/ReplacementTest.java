@@ -2,12 +2,14 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A new node replaces a dead one, and then all nodes restart in turn. Clients read no stale value.
  */
+@Tag("long")
 class ReplacementTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.CHANGING;

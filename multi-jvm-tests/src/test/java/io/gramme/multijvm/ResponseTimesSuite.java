@@ -6,10 +6,13 @@ import org.junit.platform.suite.api.Suite;
 /**
  * The classes that assert response times on three nodes. Those that assert sentences come first.
  */
-@Suite
+@Suite(failIfNoTests = false)
 @SelectClasses({
   OperatorsPageTest.class,
   OverviewTest.class,
+  AnyNodeServesEveryKeyTest.class,
+  NodeLossTest.class,
+  RollingRestartTest.class,
   ClusterMergeTest.class,
   PartitionTest.class,
   WholeClusterRestartTest.class

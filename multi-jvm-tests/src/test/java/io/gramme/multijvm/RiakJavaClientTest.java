@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Riak's client for Java uses a ring with TLS and users, which grows to five nodes. */
+@Tag("ports")
 class RiakJavaClientTest {
 
   private static final int SOME = 30;

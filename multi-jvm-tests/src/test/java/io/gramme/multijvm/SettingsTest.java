@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node starts with the files of an operator, or reports their error in one line. */
+@Tag("tools")
 final class SettingsTest {
 
   private static final Path ROOM = Path.of("target", "settings").toAbsolutePath();
@@ -98,20 +100,30 @@ final class SettingsTest {
       delimiter = '|',
       value = {
         "-Dgramme.http.port=99999 | gramme.http.port = 99999 (option -D) is not a whole number",
+        "-Dgramme.log.to=nowhere | gramme.log.to = nowhere is not an appender of"
+      })
+  void reportsInvalidOptionInOneLine(String option, String text) throws Exception {
+    write(0, "127.0.0.1", "", "\n", UTF_8);
+    isRefused(start(0, "--no-wait " + option), text);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
         "-Dgramme.storage.engin=rocksdb | the nearest is gramme.storage.engine",
         "-Dgramme.storage.engine=foo | gramme.storage.engine = foo (option -D) is not one of auto,",
         "-Dgramme.artery.host=1::2::3 | gramme.artery.host: '1::2::3' is not a host name",
         "-Dgramme.log.level=LOUD | gramme.log.level = LOUD (option -D) is not one of all, trace,",
         "-Dgramme.backup.dir=~/backups | only a shell replaces ~",
-        "-Dgramme.log.to=nowhere | gramme.log.to = nowhere is not an appender of",
         "-Dpekko.remote.artery.advanced.maximum-frame-size=2MiB | gramme.limits.object-bytes",
         "-Dpekko.cluster.gossip-interval=soon | pekko.cluster.gossip-interval = soon (option -D)",
         "-Dpekko.actor.provider=nonsense | pekko.actor.provider = nonsense (option -D)",
         "-Dgramme.vnode-dispatcher.type=nonsense | gramme.vnode-dispatcher.type = nonsense"
       })
-  void reportsInvalidOptionInOneLine(String option, String text) throws Exception {
-    write(0, "127.0.0.1", "", "\n", UTF_8);
-    isRefused(start(0, "--no-wait " + option), text);
+  void reportsEachKindOfInvalidOptionInOneLine(String option, String text) throws Exception {
+    reportsInvalidOptionInOneLine(option, text);
   }
 
   @Test

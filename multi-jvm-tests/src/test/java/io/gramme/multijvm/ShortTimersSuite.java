@@ -4,6 +4,6 @@ import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.Suite;
 
 /** The classes of {@link SharedRings#SHORT_TIMERS}. */
-@Suite
+@Suite(failIfNoTests = false)
 @SelectClasses({UnreachableReplicaTest.class, OutdatedDiskTest.class})
 class ShortTimersSuite {}

@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Five real nodes keep their promises under the faults of {@code scripts/soak}. */
+@Tag("cluster")
 class SoakTest {
 
   /** The script ends by itself, with a reason, if the ring does not heal. */

@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** During each fault, the overview names exactly the buckets whose requests fail. */
+@Tag("long")
 class StatusUnderFaultsTest {
 
   private static final int PARTITIONS = 16;

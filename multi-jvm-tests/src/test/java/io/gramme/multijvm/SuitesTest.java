@@ -6,13 +6,58 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.suite.api.SelectClasses;
 
-@Tag("quick")
+/** Each class of this package runs in one part of the tests. */
 class SuitesTest {
+
+  private static final Set<String> PARTS =
+      Set.of("cluster", "upgrade", "ring", "ports", "tools", "long");
+  private static final Set<Class<?>> WITHOUT_NODES =
+      Set.of(NamespacesTest.class, NetworkTest.class, SlowestTest.class, SuitesTest.class);
+
+  /** A class without such a tag would start its nodes in every run. */
+  @Test
+  void eachClassWithNodesHasOneShareOrIsLong() {
+    List<Class<?>> withNodes =
+        ReflectionSupport.findAllClassesInPackage(
+                getClass().getPackageName(),
+                each -> !WITHOUT_NODES.contains(each),
+                name -> name.matches(".*(Test|Properties)"))
+            .stream()
+            .filter(SuitesTest::hasTests)
+            .toList();
+
+    assertThat(withNodes)
+        .filteredOn(each -> partsOf(each).size() != 1)
+        .as("classes without exactly one of the tags %s", PARTS)
+        .isEmpty();
+    assertThat(withNodes)
+        .filteredOn(each -> partsOf(each).contains("cluster"))
+        .containsExactly(SoakTest.class);
+  }
+
+  private static boolean hasTests(Class<?> type) {
+    return !AnnotationSupport.findAnnotatedMethods(
+            type, Testable.class, HierarchyTraversalMode.TOP_DOWN)
+        .isEmpty();
+  }
+
+  private static List<String> partsOf(Class<?> type) {
+    return Stream.of(type.getAnnotationsByType(Tag.class))
+        .map(Tag::value)
+        .filter(PARTS::contains)
+        .toList();
+  }
+
   /** Maven skips the classes of its list, so one that no suite has would never run. */
   @Test
   void buildSkipsExactlyTheClassesOfSuites() throws IOException {

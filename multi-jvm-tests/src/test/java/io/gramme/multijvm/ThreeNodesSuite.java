@@ -4,7 +4,7 @@ import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.Suite;
 
 /** The classes of {@link SharedRings#THREE} that assert no response time. */
-@Suite
+@Suite(failIfNoTests = false)
 @SelectClasses({
   BadInputTest.class,
   CleanStopTest.class,

@@ -6,10 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A replica receives all writes that it missed, and no tombstone is reaped before. */
+@Tag("ring")
 class UnreachableReplicaTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.SHORT_TIMERS;

@@ -2,12 +2,15 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The upgrade from the latest release, and the way back. Queries, declared indexes, watches and
  * change feeds work at both versions while they share a ring.
  */
+@Tag("upgrade")
+@Tag("long-form")
 class UpgradeTest extends UpgradeAndReturn {
 
   private static final IssuedCertificates CERTIFICATES = certificates("upgrade");

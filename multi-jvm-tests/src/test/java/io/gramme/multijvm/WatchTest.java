@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpRequest;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A watch at one of five nodes returns the changes that another one receives. */
+@Tag("ring")
 class WatchTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.FIVE;

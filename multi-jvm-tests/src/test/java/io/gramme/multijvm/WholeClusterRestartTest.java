@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.multijvm.ClientGroup.RequestOptions;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** All acknowledged writes survive a restart of all nodes. */
+@Tag("ring")
 class WholeClusterRestartTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;

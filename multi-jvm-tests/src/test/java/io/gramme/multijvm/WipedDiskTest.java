@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node with a wiped disk rejoins, and its missing data does not count as "not found". */
+@Tag("long")
 class WipedDiskTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.THREE;
@@ -36,7 +37,6 @@ class WipedDiskTest {
   }
 
   @Test
-  @Tag("long")
   void wipedNodeWithManyStartsRejoins() {
     NodeProcess wiped = JVMS.node(3);
     for (int i = 0; i < 2; i++) {

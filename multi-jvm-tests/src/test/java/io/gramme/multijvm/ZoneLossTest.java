@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.multijvm.ClientGroup.RequestOptions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Replicas of a key are in different zones, so the loss of one zone stops no request. */
+@Tag("long")
 class ZoneLossTest {
 
   @RegisterExtension static final Jvms JVMS = SharedRings.FIVE;

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
@@ -31,6 +32,7 @@ import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.Behavior;
 
 @AnalyzeClasses(packages = "io.gramme", importOptions = DoNotIncludeTests.class)
+@ArchTag("cluster")
 class ArchitectureTest {
 
   private static final Path DIAGRAM = diagramFile();

@@ -57,15 +57,16 @@ class ClusterSimulationTest {
   private static final Set<Enum<?>> RARE =
       Set.of(FeedEvent.READS_DURING_WRITES, FeedEvent.REAPED_CHANGES, FeedEvent.GONE_FOR_TRIMMING);
 
+  @Test
+  void keepsInvariantsInTenHistories() {
+    runHistories(10);
+  }
+
   /** The counts show that the histories test something, also while members change. */
   @Test
+  @Tag("cluster")
   void keepsInvariantsUnderAllFaults() {
-    Totals totals = new Totals();
-    for (long seed = 1; seed <= SEEDS; seed++) {
-      Verdict verdict = HISTORIES.run(seed, PlantedFault.NONE);
-      assertThat(verdict.violation()).as("scripts/simulate --seed " + seed).isEmpty();
-      totals.add(verdict);
-    }
+    Totals totals = runHistories(SEEDS);
     assertThat(totals.missing(HISTORIES.events()))
         .as("events that no history contains")
         .isSubsetOf(RARE);
@@ -136,6 +137,16 @@ class ClusterSimulationTest {
       })
   void detectsEachEffectOfUnrelatedCopies(long firstSeed, String violation) {
     assertDetected(PlantedFault.EACH_COPY_HAS_ITS_OWN_IDENTITY, firstSeed, "I8: .*" + violation);
+  }
+
+  private static Totals runHistories(int seeds) {
+    Totals totals = new Totals();
+    for (long seed = 1; seed <= seeds; seed++) {
+      Verdict verdict = HISTORIES.run(seed, PlantedFault.NONE);
+      assertThat(verdict.violation()).as("scripts/simulate --seed " + seed).isEmpty();
+      totals.add(verdict);
+    }
+    return totals;
   }
 
   private static void assertDetected(PlantedFault fault, long first, String pattern) {

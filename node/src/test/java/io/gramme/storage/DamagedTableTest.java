@@ -35,6 +35,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /** After damage in a table, each key has its newest value or none, and most keys stay. */
+@Tag("cluster")
 class DamagedTableTest {
 
   /** A key in an upper and a lower table. */

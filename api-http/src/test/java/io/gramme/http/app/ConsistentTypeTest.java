@@ -29,10 +29,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A consistent type of a whole node, at both ports and through the Java client. */
+@Tag("cluster")
 class ConsistentTypeTest {
 
   private static final String KEYS = "/types/names/buckets/b/keys";

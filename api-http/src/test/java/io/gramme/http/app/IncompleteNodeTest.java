@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node returns 503 for what it cannot know, until a member has confirmed its catalogs. */
+@Tag("cluster")
 class IncompleteNodeTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String KEY = "/types/carts/buckets/b/keys/k";

@@ -8,14 +8,18 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules of the modules {@code api}, {@code api-pb} and {@code api-http}. */
 @AnalyzeClasses(
     packages = {"io.gramme.api", "io.gramme.pb", "io.gramme.http"},
     importOptions = DoNotIncludeTests.class)
+@ArchTag("cluster")
+@Tag("cluster")
 class ArchitectureTest {
 
   @ArchTest

@@ -8,11 +8,13 @@ import io.gramme.core.model.Blob;
 import java.lang.management.ManagementFactory;
 import java.util.Base64;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** JSON has single quotes here. */
+@Tag("cluster")
 class BatchBodyTest {
   private static final int MAX_VALUE_BYTES = 1 << 20;
   private static final String LONGEST = "x".repeat(BatchResource.MAX_BODY_BYTES - 100);

@@ -20,12 +20,14 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import org.apache.pekko.util.ByteString;
 
 /** The channel returns all bytes of a client, for any division into packets. */
+@Tag("cluster")
 class TlsChannelProperties {
 
   private static final int RECORD_BYTES = 64 << 10;

@@ -7,8 +7,10 @@ import io.gramme.pb.frame.Code;
 import java.util.IntSummaryStatistics;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("tools")
 class FrameMutationTest {
 
   @Test

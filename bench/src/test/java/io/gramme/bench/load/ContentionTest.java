@@ -10,8 +10,10 @@ import io.gramme.bench.load.AtomicCounter.Attempt;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("tools")
 class ContentionTest {
 
   private static final List<Map<Attempt, Long>> CLIENTS =

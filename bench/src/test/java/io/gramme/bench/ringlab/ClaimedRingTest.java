@@ -8,8 +8,10 @@ import io.gramme.core.ring.Ring;
 import io.gramme.core.ring.RingVersion;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("tools")
 class ClaimedRingTest {
 
   private static final RingVersion VERSION = RingVersion.first(ClaimedRing.members(30), 256, 3);

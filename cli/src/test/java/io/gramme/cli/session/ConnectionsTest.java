@@ -26,10 +26,12 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends requests to servers with certificates of nodes, which record the credentials. */
+@Tag("cluster")
 class ConnectionsTest {
 
   private static final char[] PASSWORD = "memory".toCharArray();

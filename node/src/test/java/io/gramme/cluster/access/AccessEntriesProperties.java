@@ -2,6 +2,7 @@ package io.gramme.cluster.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.CoreRule;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
@@ -21,6 +22,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Nodes that change users on all sides of a partition, and exchange entries in any order. */
+@CoreRule
 class AccessEntriesProperties {
 
   private static final GrantScope CARTS = GrantScope.parse("siblings/carts").orElseThrow();

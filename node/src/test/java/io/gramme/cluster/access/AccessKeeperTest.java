@@ -40,9 +40,11 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One keeper, and a peer in the same actor system. Time passes only when a test says so. */
+@Tag("cluster")
 class AccessKeeperTest {
 
   private static final Config CONFIG =

@@ -22,9 +22,11 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes that exchange bucket properties over TCP, with the configuration of a node. */
+@Tag("cluster")
 class LargeCatalogTest {
 
   /** Characters with three bytes of UTF-8, which make a page as large as possible. */

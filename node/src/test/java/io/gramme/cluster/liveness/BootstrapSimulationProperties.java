@@ -2,6 +2,7 @@ package io.gramme.cluster.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.CoreRule;
 import io.gramme.cluster.liveness.Bootstrap.ProbeResults;
 import io.gramme.cluster.liveness.Bootstrap.Self;
 import io.gramme.core.machine.Step;
@@ -18,6 +19,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Three to five nodes that start, stop, and go through network partitions, in rounds. */
+@CoreRule
 class BootstrapSimulationProperties {
 
   private static final int ROUNDS_WITH_FAULTS = 120;

@@ -23,9 +23,11 @@ import org.apache.pekko.remote.UniqueAddress;
 import org.apache.pekko.remote.artery.QuarantinedEvent;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two members of a Pekko cluster, one of which quarantines the other. */
+@Tag("cluster")
 class QuarantineTest {
 
   private static final NodeId ANN = new NodeId("ann");

@@ -33,6 +33,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Events that a journal does not store. Half a surrogate pair has no UTF-8 form. The journal of a
  * node rejects such an event, and the in-memory journal reports a failed write.
  */
+@Tag("cluster")
 class JournalErrorsTest {
 
   private static final String NOT_ENCODABLE = "\ud800";

@@ -5,6 +5,7 @@ import static io.gramme.cluster.ringstate.Nodes.BOB;
 import static io.gramme.cluster.ringstate.Nodes.descriptor;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.CoreRule;
 import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.ringstate.RingRules.Accept;
 import io.gramme.cluster.ringstate.RingRules.Decision;
@@ -31,6 +32,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Nodes die at any point of a ring change. The operator's commands go through the real rules. */
+@CoreRule
 class LostMemberProperties {
 
   private static final int PARTITIONS = 32;

@@ -60,10 +60,12 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The replies of a node's ring keeper, and the data that survives a restart. */
+@Tag("cluster")
 class RingKeeperTest {
 
   private static final NodeDescriptor EMPTY_BOB =

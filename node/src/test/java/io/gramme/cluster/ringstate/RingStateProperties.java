@@ -10,6 +10,7 @@ import static io.gramme.cluster.ringstate.Nodes.address;
 import static io.gramme.cluster.ringstate.Nodes.founded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.CoreRule;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Ring;
@@ -28,6 +29,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Random changes that nodes merge in any order. */
+@CoreRule
 class RingStateProperties {
 
   private static final RingState FOUNDED = founded(ANN, BOB, CAT);

@@ -36,12 +36,14 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Two nodes outside a Pekko cluster, which communicate over TCP. The second joins the ring of the
  * first.
  */
+@Tag("cluster")
 class TwoKeepersTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

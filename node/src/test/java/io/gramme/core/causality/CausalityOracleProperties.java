@@ -1,5 +1,6 @@
 package io.gramme.core.causality;
 
+import io.gramme.CoreRule;
 import io.gramme.core.causality.Simulation.Promise;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -10,6 +11,7 @@ import net.jqwik.api.constraints.IntRange;
  * Compares causality with an oracle that records the true history of each writer. Messages and log
  * tails are lost, hints arrive late, partitions move, disks are wiped and backups restored.
  */
+@CoreRule
 class CausalityOracleProperties {
 
   /** More entries than any run has writes. */

@@ -2,6 +2,7 @@ package io.gramme.core.datatypes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.CoreRule;
 import io.gramme.core.causality.State;
 import io.gramme.core.causality.StateBytes;
 import io.gramme.core.datatypes.DataTypeSimulation.Fault;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 /** Compares convergent data types with an oracle that stores the true history of all updates. */
+@CoreRule
 class DataTypeOracleProperties {
 
   private static final int STEPS = 50;

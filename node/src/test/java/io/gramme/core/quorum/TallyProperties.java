@@ -5,6 +5,7 @@ import static io.gramme.core.quorum.Tally.Status.PENDING;
 import static io.gramme.core.quorum.Tally.Status.REACHED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.CoreRule;
 import io.gramme.core.quorum.Tally.Group;
 import io.gramme.core.quorum.Tally.Need;
 import io.gramme.core.quorum.Tally.Shortfall;
@@ -24,6 +25,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
+@CoreRule
 class TallyProperties {
 
   private static final int SLOTS = 3;

@@ -9,8 +9,10 @@ import io.gramme.core.model.NodeId;
 import java.util.Arrays;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
+@Tag("cluster")
 public class RingVersionProperties {
 
   @Property(tries = 200)

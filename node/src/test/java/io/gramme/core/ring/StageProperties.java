@@ -2,6 +2,7 @@ package io.gramme.core.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.CoreRule;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
 /** Which stages coordinators can use at the same time while a partition moves. */
+@CoreRule
 class StageProperties {
 
   private static final int PARTITIONS = 16;

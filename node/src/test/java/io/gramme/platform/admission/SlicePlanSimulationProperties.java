@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** A node whose requests are slow while background work exceeds its spare capacity. */
+@Tag("cluster")
 class SlicePlanSimulationProperties {
 
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);

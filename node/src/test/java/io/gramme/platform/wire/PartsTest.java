@@ -23,9 +23,11 @@ import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two actor systems with the configuration of a node, and so with its frame size. */
+@Tag("cluster")
 class PartsTest {
 
   private static final int LARGE = 10 << 20;

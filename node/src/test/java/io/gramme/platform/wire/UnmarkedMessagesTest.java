@@ -15,12 +15,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Finds messages without a serializer. A message to another node implements {@link WireMessage} or
  * {@link ControlMessage}, and the tests of those serialize it.
  */
+@Tag("cluster")
 class UnmarkedMessagesTest {
 
   private static final JavaClasses CLASSES =

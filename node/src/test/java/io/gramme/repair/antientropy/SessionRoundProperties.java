@@ -2,6 +2,7 @@ package io.gramme.repair.antientropy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.CoreRule;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.model.Key;
@@ -14,6 +15,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
 /** Complete sessions between two replicas with real hash trees. */
+@CoreRule
 class SessionRoundProperties {
 
   private static final SessionRound.Bounds BOUNDS = SessionRound.Bounds.of(1, 8, 1 << 20);

@@ -74,10 +74,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The hints of one node in a real directory. The target is a probe. */
+@Tag("cluster")
 class HintBuffersTest {
 
   private static final NodeId ANN = new NodeId("ann");

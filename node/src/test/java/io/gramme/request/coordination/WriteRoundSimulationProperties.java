@@ -2,12 +2,14 @@ package io.gramme.request.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.CoreRule;
 import io.gramme.core.model.NodeId;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Reads and writes in a {@link CoordinationSimulation}. */
+@CoreRule
 class WriteRoundSimulationProperties {
 
   /**

@@ -50,8 +50,10 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** For random rings, faults and properties, the sentences state what the rounds of requests do. */
+@Tag("cluster")
 class BucketSentencesProperties {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);

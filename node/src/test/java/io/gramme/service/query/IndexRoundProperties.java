@@ -4,6 +4,7 @@ import static io.gramme.service.query.QueriedRing.NODES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
+import io.gramme.CoreRule;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.index.Continuation;
 import io.gramme.core.index.IndexName;
@@ -46,6 +47,7 @@ import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 
 /** Pages of any size against a filter over all records, with differing and failing replicas. */
+@CoreRule
 class IndexRoundProperties {
 
   private static Path root;

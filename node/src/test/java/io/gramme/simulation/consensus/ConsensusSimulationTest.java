@@ -8,10 +8,12 @@ import io.gramme.simulation.Verdict;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("cluster")
 class ConsensusSimulationTest {
 
   private static final ConsensusHistories HISTORIES = new ConsensusHistories();

@@ -2,6 +2,7 @@ package io.gramme.core.ring.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.CoreRule;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Memberships;
@@ -17,6 +18,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
+@CoreRule
 class ClaimProperties {
 
   private static final int MAX_NODES = 100;

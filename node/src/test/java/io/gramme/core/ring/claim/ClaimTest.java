@@ -11,10 +11,12 @@ import io.gramme.core.ring.claim.PlacementViolation.Rule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("cluster")
 class ClaimTest {
 
   private static final NodeId ANN = new NodeId("ann");

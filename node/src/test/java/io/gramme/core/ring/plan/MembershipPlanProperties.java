@@ -2,6 +2,7 @@ package io.gramme.core.ring.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.CoreRule;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.Memberships;
@@ -39,6 +40,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
 /** Random sequences of joins, leaves, replacements, removals, zones and capacities. */
+@CoreRule
 class MembershipPlanProperties {
 
   private static final int STEPS = 5;
