@@ -50,10 +50,12 @@ class RingOfThreeTest {
     assertThat(ring.get(note).text()).isEqualTo("tea");
     send(0, ObjectRequest.of("GET", note + "?pr=all"), 503);
 
+    LocalRing.until(() -> ring.read(1, "/admin/hints").path("hints").asInt() > 0);
+
     ring.start(2);
     ring.awaitSettled();
 
-    assertThat(ring.read(1, "/stats").path("gramme_hints_delivered").asInt()).isPositive();
+    LocalRing.until(() -> ring.read(1, "/stats").path("gramme_hints_delivered").asInt() > 0);
     assertThat(send(2, ObjectRequest.of("GET", note + "?pr=all"), 200).text()).isEqualTo("tea");
   }
 
