@@ -44,6 +44,7 @@
     <rocksdbjni.version>11.8.1</rocksdbjni.version>
     <httpcore.version>5.5.1</httpcore.version>
     <guava.version>33.8.0-jre</guava.version>
+    <icu4j.version>78.3</icu4j.version>
     <re2j.version>1.8</re2j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
@@ -153,6 +154,11 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.ibm.icu</groupId>
+        <artifactId>icu4j</artifactId>
+        <version>${icu4j.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -43,6 +43,7 @@ interface Sibling {
 interface KeyResult {
   status: number;
   error?: string;
+  reason?: string;
   begun?: boolean;
   context?: string;
   siblings?: Sibling[];
@@ -55,6 +56,7 @@ interface DeclaredIndex {
   field: string;
   built: boolean;
   building: string[];
+  unreachable: string[];
 }
 
 /** An event of X-Gramme-Explain. */

@@ -2,6 +2,7 @@ package io.gramme.http;
 
 import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.ByteBudget;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.batch.BatchResource;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Header;
@@ -54,7 +55,9 @@ record ResponseWriter(
   private Response inPlaceOf(Request request, Response tooLarge) {
     if (BatchResource.serves(request.route()))
       return Response.text(
-          503, "the node has no memory for the results of the batch; its writes may be stored\n");
+              503,
+              "the node has no memory for the results of the batch; its writes may be stored\n")
+          .because(ErrorReason.OUTCOME_UNKNOWN);
     return request.isChange() && !tooLarge.isProblem()
         ? Response.text(503, RefusalText.STORED_WITHOUT_RESPONSE + "\n")
         : Response.overloaded(budget.refusal());
@@ -98,7 +101,7 @@ record ResponseWriter(
   private HttpResponse response(Response response, ResponseEntity entity) {
     List<HttpHeader> headers = new ArrayList<>(response.headers().size() + 3);
     headers.add(new HeaderLine(new Header("Content-Type", response.contentType())));
-    for (Header header : response.headers()) headers.add(new HeaderLine(header));
+    for (Header header : response.withAnyReason().headers()) headers.add(new HeaderLine(header));
     ring.addTo(headers);
     headers.add(date.now());
     return HttpResponse.create()
@@ -113,6 +116,7 @@ record ResponseWriter(
   HttpResponse streamed(DeferredResponse.Chunked chunked) {
     List<HttpHeader> headers = new ArrayList<>(2);
     headers.add(new HeaderLine(new Header("Content-Type", chunked.contentType())));
+    for (Header header : chunked.headers()) headers.add(new HeaderLine(header));
     ring.addTo(headers);
     return HttpResponse.create()
         .withHeaders(headers)

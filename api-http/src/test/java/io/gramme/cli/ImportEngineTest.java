@@ -217,7 +217,6 @@ class ImportEngineTest {
     new RingRecords(new NodeSession(LocalRing.CLIENT, ring.address()))
         .forEach(
             Bucket.of("large"),
-            false,
             Optional.empty(),
             (key, content) -> read.add(Item.Entry.of("", key, content)));
 

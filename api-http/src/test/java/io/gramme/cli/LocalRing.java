@@ -62,7 +62,7 @@ final class LocalRing {
 
   void start(int member) throws Exception {
     String settings =
-        "gramme { node.id = %s, http.port = %d, ring.partitions = %d, backup.dir = \"%s\" }"
+        "gramme { node.id = %s, http.port = %d, ring.partitions = %d, backup.dir = \"%s\", dev.faults = on }"
             .formatted(IDS.get(member), ports.get(member), partitions, backups());
     running.put(member, WholeNode.withoutRing(folder.resolve(IDS.get(member)), settings));
   }
@@ -75,6 +75,25 @@ final class LocalRing {
 
   void stop() throws Exception {
     while (!running.isEmpty()) running.remove(running.lastKey()).stop();
+  }
+
+  /** Separates a member from exactly these others, and waits until it has noticed. */
+  void separate(int member, Integer... others) throws Exception {
+    List<Integer> apart = List.of(others);
+    for (int each : running.keySet()) {
+      List<Integer> blocked =
+          each == member ? apart : apart.contains(each) ? List.of(member) : List.of();
+      String peers = blocked.stream().map(IDS::get).collect(Collectors.joining(","));
+      assertThat(
+              CLIENT
+                  .exchange(address(each), ObjectRequest.of("PUT", "/internal/cut?peers=" + peers))
+                  .isDone())
+          .isTrue();
+    }
+    until(
+        () ->
+            read(member, "/stats").path("connected_nodes").size()
+                == running.size() - 1 - apart.size());
   }
 
   /** Waits until all members serve, reach each other, and have no hints or repairs. */

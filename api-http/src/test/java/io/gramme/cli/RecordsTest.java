@@ -6,16 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.ObjectResponse;
-import io.gramme.cli.terminal.Console;
-import java.io.ByteArrayInputStream;
-import java.io.OutputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -25,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 /** Batches, declared indexes and their commands, on a whole node. JSON has single quotes here. */
 @Tag("cluster")
@@ -33,8 +25,6 @@ class RecordsTest {
 
   @TempDir private static Path folder;
   private static LocalRing ring;
-
-  private record Run(int exit, String out, String err) {}
 
   @BeforeAll
   static void start() throws Exception {
@@ -61,7 +51,7 @@ class RecordsTest {
     assertThat(ring.get("/buckets/forms/keys/b").body()).containsExactly(0, -1);
     assertThat(results("/buckets/forms", "{'get':['t','x','b','t']}").findValuesAsText("value"))
         .containsExactly("tea", "AP8=", "tea");
-    Run get = run("", "get", "forms/j", "other/x", "forms/t");
+    CommandRun get = run("", "get", "forms/j", "other/x", "forms/t");
     assertThat(get.exit()).isOne();
     assertThat(get.out().lines())
         .satisfiesExactly(
@@ -154,7 +144,7 @@ class RecordsTest {
     Path file =
         Files.writeString(
             folder.resolve("people.csv"), "id,Home City,age\nann,Oslo,34\nbob,Rome,\n");
-    Run imported =
+    CommandRun imported =
         run(
             "",
             "import",
@@ -170,7 +160,7 @@ class RecordsTest {
             "--state",
             folder.resolve("state").toString());
     assertThat(imported.out() + imported.err())
-        .contains("on '/Home City' is built", "1 row has no plain integer");
+        .contains("on '/Home City' is built", "1 without a term: no number");
     ring.change(LocalRing.put("/buckets/people/keys/cat", "{\"Home City\":\"Oslo\"}"));
 
     assertThat(run("", "query", "people", "home_city_bin", "Oslo").out().lines())
@@ -265,20 +255,7 @@ class RecordsTest {
     return results(bucket, json).valueStream().map(it -> it.get("status").asInt()).toList();
   }
 
-  private static Run run(String input, String... arguments) {
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    var streams =
-        new Gramme.Streams(
-            new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
-            OutputStream.nullOutputStream(),
-            Console.Screen.NONE);
-    CommandLine line =
-        new Gramme(LocalRing.CLIENT, ring.address(), Map.of(), streams).commandLine();
-    int exit =
-        line.setOut(new PrintWriter(out, true))
-            .setErr(new PrintWriter(err, true))
-            .execute(arguments);
-    return new Run(exit, out.toString(), err.toString());
+  private static CommandRun run(String input, String... arguments) {
+    return CommandRun.at(ring.address(), input, arguments);
   }
 }

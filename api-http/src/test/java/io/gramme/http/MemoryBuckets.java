@@ -107,6 +107,27 @@ final class MemoryBuckets implements Buckets {
     return earlierMembers;
   }
 
+  /** Only a real catalog reads single indexes. */
+  @Override
+  public List<String> membersWithoutSingleIndexes() {
+    return List.of("bob");
+  }
+
+  @Override
+  public List<String> membersWithoutDescendingQueries() {
+    return earlierMembers;
+  }
+
+  @Override
+  public Map<Bucket, Map<String, Object>> ownProperties() {
+    return Map.copyOf(changes);
+  }
+
+  @Override
+  public boolean isBehind() {
+    return false;
+  }
+
   @Override
   public int members() {
     return members;

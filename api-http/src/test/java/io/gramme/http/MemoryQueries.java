@@ -47,9 +47,9 @@ final class MemoryQueries implements Queries {
             .keys()
             .filter(key -> key.bucket().equals(query.bucket()))
             .flatMap(key -> query.entriesOf(key.name(), store.siblings(key), now).stream())
-            .filter(entry -> entry.compareTo(request.after()) > 0)
+            .filter(entry -> query.range().order().compare(entry, request.after()) > 0)
             .filter(entry -> query.expression().matches(query.range().subject(entry)))
-            .sorted()
+            .sorted(query.range().order())
             .toList();
     int size = Math.min(rest.size(), Math.min(PAGE, request.max()));
     return CompletableFuture.completedFuture(new Page(rest.subList(0, size), size == rest.size()));

@@ -118,7 +118,7 @@ final class RunningServer implements AutoCloseable {
         listing,
         queries,
         (bucket, index, declared) ->
-            CompletableFuture.completedStage(new IndexBuilds.Progress(List.of(), List.of())),
+            CompletableFuture.completedStage(new IndexBuilds.Progress(List.of(), List.of(), true)),
         page -> feeds.page(page),
         buckets,
         admin,

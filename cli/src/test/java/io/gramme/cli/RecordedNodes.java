@@ -1,8 +1,6 @@
 package io.gramme.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gramme.cli.session.ConnectionOptions;
 import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeResponse;
@@ -19,24 +17,21 @@ import java.util.Optional;
 /** Nodes with prepared responses. They record all requests. */
 public final class RecordedNodes implements NodeClient {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   private final List<String> requests = new ArrayList<>();
-  private final Map<String, NodeResponse> documents = new HashMap<>();
-  private final Map<String, NodeResponse> laterDocuments = new HashMap<>();
+  private final Map<String, ObjectResponse> later = new HashMap<>();
   private final Map<String, ObjectResponse> objects = new HashMap<>();
   private ConnectionOptions options = ConnectionOptions.NONE;
   private Optional<ObjectResponse> defaultResponse = Optional.empty();
 
   /** Sets the JSON response to {@code "METHOD host:port/path"}. */
   public RecordedNodes respond(String request, int status, String body) {
-    documents.put(request, new NodeResponse(status, tree(body), body));
+    objects.put(request, CommandRunner.response(status, body));
     return this;
   }
 
   /** Sets the JSON response to the repeats of a request. */
   public void respondLater(String request, String body) {
-    laterDocuments.put(request, new NodeResponse(200, tree(body), body));
+    later.put(request, CommandRunner.response(200, body));
   }
 
   /** Sets the members of the ring: n1 at {@code h1:8098} and n2 at {@code h2:1}. */
@@ -68,12 +63,7 @@ public final class RecordedNodes implements NodeClient {
       throws NodeUnreachableException {
     String request = method + " " + node + path;
     requests.add((request + " " + body).strip());
-    NodeResponse response = documents.get(request);
-    if (laterDocuments.containsKey(request)) documents.put(request, laterDocuments.get(request));
-    if (response == null && defaultResponse.isPresent()) return defaultResponse.get().refusal();
-    if (response == null)
-      throw new NodeUnreachableException("The node at " + node + " does not answer");
-    return response;
+    return NodeResponse.of(responseTo(node, request));
   }
 
   @Override
@@ -85,7 +75,12 @@ public final class RecordedNodes implements NodeClient {
         .forEach((name, text) -> line.append(" ").append(name).append(": ").append(text));
     String body = new String(request.body(), StandardCharsets.UTF_8);
     requests.add((line + " " + body).strip());
-    ObjectResponse response = objects.get(request.method() + " " + node + request.path());
+    return responseTo(node, request.method() + " " + node + request.path());
+  }
+
+  private ObjectResponse responseTo(String node, String request) throws NodeUnreachableException {
+    ObjectResponse response = objects.get(request);
+    if (later.containsKey(request)) objects.put(request, later.get(request));
     if (response == null && defaultResponse.isPresent()) return defaultResponse.get();
     if (response == null)
       throw new NodeUnreachableException("The node at " + node + " does not answer");
@@ -102,13 +97,5 @@ public final class RecordedNodes implements NodeClient {
   public RecordedNodes rejectAll(int status, String reason) {
     defaultResponse = Optional.of(CommandRunner.response(status, reason));
     return this;
-  }
-
-  private static JsonNode tree(String body) {
-    try {
-      return JSON.readTree(body);
-    } catch (JsonProcessingException e) {
-      return NodeResponse.text(0, body).tree();
-    }
   }
 }

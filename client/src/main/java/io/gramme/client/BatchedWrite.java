@@ -23,6 +23,8 @@ record BatchedWrite(Name key, PreparedRequest single) {
       Map.of(
           "content-type",
           "content_type",
+          Condition.NOT_MODIFIED.toLowerCase(Locale.ROOT),
+          "if_not_modified",
           "x-riak-vclock",
           "context",
           EncodedValues.EXPIRES_IN,
@@ -31,6 +33,8 @@ record BatchedWrite(Name key, PreparedRequest single) {
       Map.of(
           "consistent",
           "x-gramme-consistent",
+          "reason",
+          Reason.HEADER,
           "retry_after",
           "retry-after",
           "write_time",
@@ -69,14 +73,25 @@ record BatchedWrite(Name key, PreparedRequest single) {
           if (result.has(field)) head.addHeader(new BasicHeader(name, result.get(field).asText()));
         });
     int status = result.path("status").asInt();
-    String text = result.path("error").asText(status == HttpStatus.SC_NOT_FOUND ? "not found" : "");
+    // A missing key is no error in a batch, so its result has no reason.
+    if (status == HttpStatus.SC_NOT_FOUND)
+      head.addHeader(new BasicHeader(Reason.HEADER, Reason.NOT_FOUND.name()));
+    String text = result.path("error").asText();
     return new Response(status, head, text.getBytes(StandardCharsets.UTF_8), isRepeated);
   }
 
-  /** Throws what the single operation would throw. */
-  void check(Response response) {
+  /**
+   * Throws what the single operation would throw.
+   *
+   * @return false if the key has failed the condition of the write, and stays
+   */
+  boolean check(Response response) {
+    if (response.has(Reason.CHANGED)
+        && single.headers().stream().anyMatch(it -> it.getName().equals(Condition.NOT_MODIFIED)))
+      return false;
     if (isDelete()) BucketOperations.requireAbsent(response);
     else BucketOperations.requireSuccess(response);
+    return true;
   }
 
   private boolean isDelete() {

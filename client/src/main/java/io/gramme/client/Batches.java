@@ -68,8 +68,8 @@ record Batches<T>(
   }
 
   /**
-   * Deletes the results of a query with the contexts of their reads, and returns the number of
-   * keys.
+   * Deletes the results of a query that have not changed since their reads, and returns the number
+   * of keys.
    */
   long deleteAll(Query query) {
     Iterator<ValueMatch<T>> matches =
@@ -82,10 +82,9 @@ record Batches<T>(
         ValueMatch<T> match = matches.next();
         writes.put(
             match.key(),
-            new BatchedWrite(match.key(), bucket.deleting(match.key(), match.found().context())));
+            new BatchedWrite(match.key(), bucket.deletingUnchanged(match.key(), match.found())));
       }
-      writeAll(List.copyOf(writes.values()));
-      deleted += writes.size();
+      deleted += new WriteBatches(this, List.copyOf(writes.values())).run();
     }
     return deleted;
   }

@@ -401,13 +401,15 @@ public final class Bucket<T> {
   }
 
   /**
-   * Deletes any number of keys, as {@link #putAllByName} writes them.
+   * Deletes any number of keys, as {@link #putAllByName} writes them. For a key without an earlier
+   * read, the node reads a quorum, unless the {@link Options} have an R.
    *
-   * @param reads earlier reads; concurrent writes that they do not cover stay
+   * @param reads earlier reads. A write that they do not cover stays in a bucket with siblings, and
+   *     fails the delete in a consistent type. In other buckets, the later delete removes it
    * @throws IncompleteBatchException if some keys have failed
    */
   public void deleteAllByName(Collection<Name> keys, Map<Name, Found<T>> reads) {
-    Batches<T> batches = operations.batches();
+    Batches<T> batches = operations.readingAtLeastQuorum().batches();
     runner.now(() -> batches.writeAll(batches.deletes(keys, reads)));
   }
 
@@ -422,15 +424,20 @@ public final class Bucket<T> {
   }
 
   /**
-   * Deletes all results of a query, each with the context of its read. {@link Query#allKeys}
-   * empties the bucket. It decodes no value, and needs the permissions {@code index}, {@code get}
-   * and {@code delete}. After an exception, the same call continues.
+   * Deletes the results of a query, each only if it still has the version that has matched. {@link
+   * Query#allKeys} empties the bucket. It decodes no value, and needs the permissions {@code
+   * index}, {@code get} and {@code delete}. After an exception, the same call continues.
    *
-   * @return the number of deletes; a key with several terms in a range can have more than one
+   * <p>The query and the conditions read a quorum, unless the {@link Options} have an R. In a
+   * consistent type, and in a bucket with siblings, no later write is lost. In other buckets a
+   * condition is no lock: a write is lost if it arrives between the node's check of its key and the
+   * delete, normally a few milliseconds.
+   *
+   * @return the number of confirmed deletes, without the keys that have changed
    * @throws IncompleteBatchException if some keys have failed; later results then stay too
    */
   public long deleteMatching(Query query) {
-    return runner.now(() -> operations.asBytes().batches().deleteAll(query));
+    return runner.now(() -> operations.readingAtLeastQuorum().asBytes().batches().deleteAll(query));
   }
 
   private static <A, B, V> Map<B, V> withKeys(Map<A, V> map, Function<A, B> keys) {
@@ -451,17 +458,18 @@ public final class Bucket<T> {
 
   /**
    * Declares an index on a field of JSON values, or changes its field. It includes the values that
-   * exist. Of two concurrent changes of a bucket's indexes, the later one wins.
+   * exist. Other indexes stay, also those that another client declares at the same time.
    *
    * @param field a JSON Pointer, such as {@code /address/city}
    * @param wait how long to wait for all reachable members to index the values
-   * @return whether they have; if not, repeat the call before you query the index
+   * @return whether every later query is complete or fails. That is unknown while unreachable
+   *     members could answer one among themselves. If false, repeat the call before you query the
+   *     index
    * @throws RefusedRequestException if the field is no JSON Pointer, or the bucket cannot have the
    *     index
    */
   public boolean declareIndex(String index, String field, Duration wait) {
-    return runner.now(
-        () -> operations.indexes().declare(IndexEntry.checkedName(index), field, wait));
+    return runner.now(() -> operations.indexes().declare(Query.checkedName(index), field, wait));
   }
 
   /** The field of each declared index, by the name of the index. */
@@ -471,7 +479,7 @@ public final class Bucket<T> {
 
   /** Removes a declared index, and returns whether the bucket had it. The values stay. */
   public boolean removeIndex(String index) {
-    return runner.now(() -> operations.indexes().remove(IndexEntry.checkedName(index)));
+    return runner.now(() -> operations.indexes().remove(Query.checkedName(index)));
   }
 
   /** The number of results of {@link #query(Query)}, with its guarantee and its exceptions. */
@@ -484,7 +492,7 @@ public final class Bucket<T> {
    * one, so memory use does not depend on the number of results. It needs no closing.
    *
    * <p>The results are complete, or the stream throws. They are no snapshot. Of the {@link
-   * Options}, R and the timeout apply.
+   * Options}, R and the timeout apply. Without an R there, the query reads at least a quorum.
    *
    * @return a stream that throws the exceptions of {@link #query(Query, int, String)}
    */
@@ -510,6 +518,7 @@ public final class Bucket<T> {
 
   /**
    * Reads one page of the bucket's keys. Keys that are written during the listing may be missing.
+   * The page is complete only if it is from a quorum of the replicas.
    *
    * @param max the number of keys, 1 to {@link KeyPage#MAX_KEYS}; the server may return fewer
    * @param continuation of the previous page; empty for the first

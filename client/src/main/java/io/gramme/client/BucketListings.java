@@ -5,6 +5,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.message.BasicHeader;
@@ -14,17 +15,17 @@ record BucketListings(RequestExecutor requests, Limits limits, BucketName name, 
 
   private static final List<Header> AS_JSON =
       List.of(new BasicHeader("Accept", "application/json"));
-  private static final List<String> QUERY_OPTIONS = List.of("r", "timeout");
+  private static final List<String> QUERY_OPTIONS = List.of("r", "quorum", "timeout");
 
   KeyPage keys(int max, String continuation) {
     // Encoded, because JSON cannot represent names that are not UTF-8.
-    Response response = page("/keys?keys=true&encoded=true&max=" + max, continuation);
+    Response response = page("/keys?keys=true&quorum=true&encoded=true&max=" + max, continuation);
     if (response.status() != HttpStatus.SC_OK) throw response.problem();
     return KeyPage.parse(response.body());
   }
 
   MatchPage query(Query query, int max, String continuation) {
-    MatchPage page = MatchPage.parse(query, results(query.target(), max, continuation));
+    MatchPage page = MatchPage.parse(query, results(query, "", max, continuation));
     advanced(continuation, page.continuation());
     return page;
   }
@@ -33,8 +34,7 @@ record BucketListings(RequestExecutor requests, Limits limits, BucketName name, 
       BucketOperations<T> bucket, Query query, int max, String continuation) {
     JsonNode page =
         new KeysDocument(
-                results(
-                    query.target() + "&values=true", Math.min(max, Batches.MAX_KEYS), continuation))
+                results(query, "&values=true", Math.min(max, Batches.MAX_KEYS), continuation))
             .results();
     // An earlier version ignores the parameter.
     if (!page.path("results").isArray()) throw withoutRecords();
@@ -57,8 +57,7 @@ record BucketListings(RequestExecutor requests, Limits limits, BucketName name, 
     String continuation = "";
     do {
       JsonNode page =
-          new KeysDocument(
-                  results(query.target() + "&count=true", MatchPage.MAX_MATCHES, continuation))
+          new KeysDocument(results(query, "&count=true", MatchPage.MAX_MATCHES, continuation))
               .results();
       if (!page.has("count")) throw withoutRecords();
       count += page.path("count").asLong();
@@ -71,14 +70,18 @@ record BucketListings(RequestExecutor requests, Limits limits, BucketName name, 
     return new UnsupportedRequestException("the node has no queries with values or counts");
   }
 
-  private byte[] results(String query, int max, String continuation) {
-    StringBuilder target = new StringBuilder(query).append("&max_results=").append(max);
+  private byte[] results(Query query, String form, int max, String continuation) {
+    StringBuilder target =
+        new StringBuilder(query.target() + form).append("&max_results=").append(max);
+    Map<String, String> reading = options.readingAtLeastQuorum().reading();
     for (String option : QUERY_OPTIONS)
-      if (options.reading().containsKey(option))
-        target.append('&').append(option).append('=').append(options.reading().get(option));
+      if (reading.containsKey(option))
+        target.append('&').append(option).append('=').append(reading.get(option));
     Response response = page(target.toString(), continuation);
     if (response.isNotFound()) throw new UnsupportedRequestException("the node has no indexes");
     if (response.status() != HttpStatus.SC_OK) throw response.problem();
+    if (query.isDescending() && response.header("x-gramme-order").isEmpty())
+      throw new UnsupportedRequestException("the node has no queries in descending order");
     return response.body();
   }
 

@@ -142,6 +142,22 @@ final class BucketOperations<T> {
         isRepeatable(seen));
   }
 
+  /** The request that deletes a key only if it still has the versions of a read. */
+  PreparedRequest deletingUnchanged(Name key, Found<T> read) {
+    return new PreparedRequest(
+        "DELETE",
+        path(key, writeQuery),
+        Condition.unchanged(read).headers(),
+        PreparedRequest.NO_BODY,
+        limits.answerBytes(),
+        true);
+  }
+
+  /** See {@link Options#readingAtLeastQuorum}. */
+  BucketOperations<T> readingAtLeastQuorum() {
+    return with(options.readingAtLeastQuorum());
+  }
+
   private boolean isRepeatable(Context seen) {
     return !seen.isNone() || options.repeatsBlindWrites();
   }

@@ -13,6 +13,7 @@ import org.apache.hc.core5.http.message.BasicHeader;
  */
 record Condition(List<Header> headers, boolean isOnExpiringValue) {
 
+  static final String NOT_MODIFIED = "X-Riak-If-Not-Modified";
   static final Header ABSENT = new BasicHeader("If-None-Match", "*");
 
   /** The key has no value. */
@@ -27,7 +28,7 @@ record Condition(List<Header> headers, boolean isOnExpiringValue) {
     if (!read.context().isNone()) headers.add(new BasicHeader("X-Riak-Vclock", seen));
     // The context of a tombstone does not work here, because the tombstone may be reaped.
     if (read.isEmpty()) headers.add(ABSENT);
-    else headers.add(new BasicHeader("X-Riak-If-Not-Modified", seen));
+    else headers.add(new BasicHeader(NOT_MODIFIED, seen));
     return new Condition(headers, read.expiresIn().isPresent());
   }
 }

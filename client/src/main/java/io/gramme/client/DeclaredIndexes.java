@@ -23,7 +23,9 @@ record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name)
   boolean declare(String index, String field, Duration wait) {
     long beginNanos = System.nanoTime();
     Map<String, String> all = fields();
-    if (!field.equals(all.put(index, field))) store(all);
+    if (!field.equals(all.put(index, field)))
+      change(
+          "PUT", index, JsonNodeFactory.instance.objectNode().put("field", field).toString(), all);
     while (!field.equals(fields(it -> it.path("built").asBoolean()).get(index))) {
       if (wait.minusNanos(System.nanoTime() - beginNanos).isNegative()) return false;
       requests.sleep(POLL);
@@ -34,7 +36,7 @@ record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name)
   boolean remove(String index) {
     Map<String, String> all = fields();
     if (all.remove(index) == null) return false;
-    store(all);
+    change("DELETE", index, "", all);
     return true;
   }
 
@@ -55,18 +57,30 @@ record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name)
     return fields;
   }
 
-  private void store(Map<String, String> fields) {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    fields.forEach(body.putObject("props").putObject("gramme_indexes")::put);
-    Response response =
-        requests.sendAnywhere(
-            new PreparedRequest(
-                "PUT",
-                name.path() + "/props",
-                PreparedRequest.JSON_BODY,
-                body.toString().getBytes(StandardCharsets.UTF_8),
-                limits.answerBytes(),
-                true));
-    if (response.status() != HttpStatus.SC_NO_CONTENT) throw response.problem();
+  /**
+   * Changes one index, so that a repeat undoes nothing else.
+   *
+   * @param all the declarations afterwards, which a node of 0.3.0 needs
+   */
+  private void change(String method, String index, String body, Map<String, String> all) {
+    Response response = send(method, "/indexes/" + Name.of(index).encoded(), body);
+    if (response.has(Reason.UNKNOWN_ROUTE)) {
+      ObjectNode properties = JsonNodeFactory.instance.objectNode();
+      all.forEach(properties.putObject("props").putObject("gramme_indexes")::put);
+      response = send("PUT", "/props", properties.toString());
+    }
+    boolean isRemoved = response.isRepeated() && response.isNotFound();
+    if (response.status() != HttpStatus.SC_NO_CONTENT && !isRemoved) throw response.problem();
+  }
+
+  private Response send(String method, String path, String body) {
+    return requests.sendAnywhere(
+        new PreparedRequest(
+            method,
+            name.path() + path,
+            PreparedRequest.JSON_BODY,
+            body.getBytes(StandardCharsets.UTF_8),
+            limits.answerBytes(),
+            true));
   }
 }

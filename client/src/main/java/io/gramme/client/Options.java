@@ -136,6 +136,16 @@ public record Options(
     return new Options(majorities, writing, saying, repeatsBlindWrites);
   }
 
+  /**
+   * Without an R of their own, queries and the reads before deletes use a quorum, also if the
+   * bucket's R is lower.
+   */
+  Options readingAtLeastQuorum() {
+    SortedMap<String, String> queries =
+        reading.containsKey("r") ? reading : plus(plus(reading, "r", "quorum"), "quorum", "true");
+    return new Options(queries, plus(writing, "r", queries.get("r")), saying, repeatsBlindWrites);
+  }
+
   private Options read(String name, int replicas) {
     return new Options(plus(reading, name, text(replicas)), writing, saying, repeatsBlindWrites);
   }

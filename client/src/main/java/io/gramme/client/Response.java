@@ -17,19 +17,6 @@ import org.apache.hc.core5.http.MessageHeaders;
  */
 record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated) {
 
-  private static final String NOT_FOUND = "not found";
-  private static final String OVERLOADED = "overloaded: ";
-  private static final String DISK_ERROR = "disk error: ";
-  private static final String PERMISSION_DENIED = "Permission denied";
-  private static final String OTHER_DATA_TYPE = "the key contains another datatype";
-  private static final String NOT_READY = "not ready: ";
-
-  /** The only "not ready" response after which another node may have performed the request. */
-  private static final String NOT_REACHED = "not ready: no node that may coordinate";
-
-  private static final String TOKEN_UNSATISFIED = "token unsatisfied: ";
-  private static final String NOT_REPEATED = "not repeated: ";
-
   private static final int MAX_TEXT_CHARACTERS = 300;
   private static final int MAX_PAUSE_SECONDS = 60;
 
@@ -47,6 +34,11 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
   Optional<String> header(String name) {
     Header first = head.getFirstHeader(name);
     return first == null ? Optional.empty() : Optional.of(first.getValue());
+  }
+
+  /** Whether the response is an error with this reason. */
+  boolean has(Reason reason) {
+    return Reason.of(this) == reason;
   }
 
   /** The context in the response; {@link Context#NONE} if there is none. */
@@ -78,12 +70,12 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
    * attempt. Every node would do so.
    */
   boolean isRejectedRepeat() {
-    return status == HttpStatus.SC_SERVICE_UNAVAILABLE && text().startsWith(NOT_REPEATED);
+    return has(Reason.NOT_REPEATED);
   }
 
   /** Whether the path names nothing. An unknown bucket type has the same status. */
   boolean isNotFound() {
-    return status == HttpStatus.SC_NOT_FOUND && text().equals(NOT_FOUND);
+    return has(Reason.NOT_FOUND);
   }
 
   /** Whether the node could not perform the request, so that another attempt can succeed. */
@@ -97,21 +89,19 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
   boolean isRefusal() {
     if (status != HttpStatus.SC_SERVICE_UNAVAILABLE) return false;
     if (isConsistent()) return head.containsHeader("retry-after");
-    String text = text();
-    return isOverloaded() || text.startsWith(NOT_READY) && !text.startsWith(NOT_REACHED);
+    return isOverloaded() || has(Reason.NOT_READY);
   }
 
   /**
    * Whether a read has not found the client's own write. Nothing has changed, and the node works.
    */
   boolean missesOwnWrite() {
-    return status == HttpStatus.SC_SERVICE_UNAVAILABLE && text().startsWith(TOKEN_UNSATISFIED);
+    return has(Reason.TOKEN_UNSATISFIED);
   }
 
   /** Whether the node has no capacity for the request, also because of a full or failing disk. */
   boolean isOverloaded() {
-    return status == HttpStatus.SC_SERVICE_UNAVAILABLE
-        && (text().startsWith(OVERLOADED) || text().startsWith(DISK_ERROR));
+    return has(Reason.OVERLOADED) || has(Reason.DISK_ERROR);
   }
 
   /** Whether the node does not know the user, or the user has no permission. */
@@ -121,7 +111,7 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
 
   /** As in Riak, 403 also means that a request does not fit the datatype of its bucket type. */
   private boolean lacksPermission() {
-    return status == HttpStatus.SC_FORBIDDEN && text().contains(PERMISSION_DENIED);
+    return has(Reason.PERMISSION_DENIED);
   }
 
   /** The pause that the node requests, up to one minute; zero if it requests none. */
@@ -145,8 +135,10 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
       case HttpStatus.SC_UNAUTHORIZED -> new InvalidCredentialsException(text());
       case HttpStatus.SC_FORBIDDEN ->
           lacksPermission() ? new MissingPermissionException(text()) : refused();
-      case HttpStatus.SC_CONFLICT ->
-          text().contains(OTHER_DATA_TYPE) ? refused() : new TooManySiblingsException(text());
+      case HttpStatus.SC_CONFLICT -> {
+        if (has(Reason.NEEDS_UPGRADE)) yield new UnsupportedRequestException(text());
+        yield has(Reason.TOO_MANY_SIBLINGS) ? new TooManySiblingsException(text()) : refused();
+      }
       case HttpStatus.SC_PRECONDITION_FAILED ->
           isConsistent() ? new ConflictException("the key has changed since the read") : refused();
       case HttpStatus.SC_REQUEST_TOO_LONG, HttpStatus.SC_REQUEST_HEADER_FIELDS_TOO_LARGE ->
@@ -165,6 +157,6 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
 
   /** Whether the version of the node lacks a route that names no key. */
   boolean isUnknownRoute() {
-    return isNotFound() || status() == HttpStatus.SC_NOT_FOUND && text().equals("no such resource");
+    return isNotFound() || has(Reason.UNKNOWN_ROUTE);
   }
 }

@@ -1,5 +1,6 @@
 package io.gramme.client;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -31,6 +32,11 @@ public final class Term {
     return of(integer.toString());
   }
 
+  /** A term with a decimal number, for an index whose name ends in {@code _num}. */
+  public static Term of(BigDecimal number) {
+    return of(number.toString());
+  }
+
   /** A term with these bytes. */
   public static Term ofBytes(byte[] bytes) {
     return new Term(bytes.clone());
@@ -53,6 +59,15 @@ public final class Term {
    */
   public BigInteger integer() {
     return new BigInteger(text());
+  }
+
+  /**
+   * The term as a decimal number.
+   *
+   * @throws NumberFormatException if it is none
+   */
+  public BigDecimal decimal() {
+    return new BigDecimal(text());
   }
 
   @Override

@@ -29,6 +29,8 @@ final class WriteBatches {
    */
   private long failedNanos;
 
+  private int done;
+
   WriteBatches(Batches<?> batches, List<BatchedWrite> writes) {
     this.batches = batches;
     this.waiting = new ArrayDeque<>(writes);
@@ -36,12 +38,13 @@ final class WriteBatches {
   }
 
   /**
+   * @return the number of keys that are written or deleted
    * @throws IncompleteBatchException if a key has failed
    */
-  void run() {
+  int run() {
     int keys = waiting.size();
     while (!waiting.isEmpty() && mayContinue()) sendNext();
-    if (failures.isEmpty() && waiting.isEmpty()) return;
+    if (failures.isEmpty() && waiting.isEmpty()) return done;
     var unsent = new UnavailableException("not sent, after the failures of other keys", false);
     for (BatchedWrite write : waiting) failures.put(write.key(), unsent);
     throw new IncompleteBatchException(failures, keys);
@@ -59,7 +62,7 @@ final class WriteBatches {
       Optional<String> json = batches.hasTokens() ? Optional.empty() : write.json();
       if (json.isEmpty()) {
         attempt(
-            List.of(write), () -> write.check(batches.bucket().send(write.key(), write.single())));
+            List.of(write), () -> end(write, batches.bucket().send(write.key(), write.single())));
         continue;
       }
       writes.add(write);
@@ -84,8 +87,12 @@ final class WriteBatches {
           new RequestExecutor.Sent(
               BatchedWrite.response(results.get(i), isRepeated), sent.identity());
       if (i > 0 && !isRepeated && !Batches.isBegun(results.get(i))) waiting.add(write);
-      else attempt(List.of(write), () -> write.check(lastResponse(write, first)));
+      else attempt(List.of(write), () -> end(write, lastResponse(write, first)));
     }
+  }
+
+  private void end(BatchedWrite write, Response response) {
+    if (write.check(response)) done++;
   }
 
   private Response lastResponse(BatchedWrite write, RequestExecutor.Sent first) {

@@ -25,14 +25,17 @@ class DeclaredIndexesTest {
   void keepsOtherIndexesAndWaitsForItsOwnField() {
     node.answering(
         index("a_int", "/a", true),
+        Answer.of(404, "no such resource"),
         Answer.of(204, ""),
         index("c_bin", "/old", true),
         index("c_bin", "/c", false),
         index("c_bin", "/c", true));
 
     assertThat(bucket.declareIndex("C_bin", "/c", Duration.ofMinutes(1))).isTrue();
-    assertThat(node.asked).hasSize(5);
-    assertThat(node.asked.get(1).body())
+    assertThat(node.asked).hasSize(6);
+    assertThat(node.asked.get(1).body()).isEqualTo("{\"field\":\"/c\"}");
+    assertThat(node.asked.get(2).body())
+        .as("for a node of 0.3.0")
         .isEqualTo("{\"props\":{\"gramme_indexes\":{\"a_int\":\"/a\",\"c_bin\":\"/c\"}}}");
   }
 

@@ -78,7 +78,7 @@ class QueryTest {
 
   @Test
   void readsSmallerPagesWhenOneIsTooLarge() {
-    ann.answering(asked -> asked.path().endsWith("=250") ? LAST : Answer.of(413, "too large"));
+    ann.answering(asked -> asked.path().contains("=250&") ? LAST : Answer.of(413, "too large"));
     assertThat(notes.query(SIZES).toList()).containsExactly(match("3", "d"));
     ann.answering(Answer.of(413, "too large"));
     assertThatExceptionOfType(TooLargeException.class)
@@ -111,7 +111,6 @@ class QueryTest {
   @Test
   void rejectsInvalidQuery() {
     assertThatIllegalArgumentException().isThrownBy(() -> Query.exact("size", 1));
-    assertThatIllegalArgumentException().isThrownBy(() -> Query.range("a_bin", "", "z"));
     assertThatIllegalArgumentException().isThrownBy(() -> notes.query(SIZES, 0, ""));
   }
 

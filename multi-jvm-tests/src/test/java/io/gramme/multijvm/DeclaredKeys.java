@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 
-/** Values with a declared index, which a release before 0.3.0 changes without its entries. */
+/** Values with a declared index. */
 final class DeclaredKeys {
 
   private static final String BUCKET = "declared";
@@ -15,6 +15,22 @@ final class DeclaredKeys {
 
   static NodeResponse declare(StoreClient client) {
     return client.putProperties(BUCKET, "{\"gramme_indexes\":{\"round_int\":\"/round\"}}");
+  }
+
+  static NodeResponse declareNumbers(StoreClient client) {
+    return client.send(
+        client
+            .request("/buckets/" + BUCKET + "/indexes/round_num")
+            .header("Content-Type", "application/json")
+            .PUT(BodyPublishers.ofString("{\"field\":\"/round\"}")));
+  }
+
+  /** A release would misread the later kinds, and scan in the wrong order. */
+  static void assertRefusesLaterFunctions(StoreClient client) {
+    NodeResponse descending =
+        client.send(client.request("/buckets/" + BUCKET + "/index/$bucket/_?order=desc"));
+    assertThat(List.of(declareNumbers(client), descending))
+        .allMatch(it -> it.status() == 409 && it.body().contains("n2, n3"));
   }
 
   /** Gives each key a new term, at all replicas. */

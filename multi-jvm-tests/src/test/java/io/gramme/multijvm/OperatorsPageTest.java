@@ -262,11 +262,12 @@ class OperatorsPageTest {
     awaitNames("ann");
     assertThat(browser.texts(".records thead th")).containsExactly("Key", "age", "city");
     browser.element(".records button").click();
+    browser.savePictures("declaration");
     browser.click("Declare the index");
     browser.awaitText("/age, built");
     assertFitsOnPhone();
     browser.savePictures("records");
-    browser.follow("age_int");
+    browser.follow("age_num");
     browser.awaitText("Up to");
     browser.type("Term", "34", Keys.ENTER);
     awaitNames("ann");

@@ -65,7 +65,8 @@ class ReadmeTest {
     List<String> lines = run.markAsTyped(README.block("scripts/demo"));
     List<Outcome> outcomes = lines.stream().limit(3).map(run::typed).toList();
     assertThat(outcomes.get(0).text())
-        .contains("200 invoices", "mismatches   0", address(0) + "/ui", address(1), address(2));
+        .contains("200 invoices", "mismatches   0", address(0) + "/ui", address(1), address(2))
+        .containsPattern("ten largest orders.*\\n.*\\n(\\d+\\t\\d+\\n){10}\\n");
     assertThat(outcomes.get(2).text().lines())
         .allMatch(line -> line.contains("\"customer\":\"13047\""))
         .map(ReadmeTest::keyOf)

@@ -2,6 +2,7 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Lists;
 import io.gramme.client.Bucket;
 import io.gramme.client.BucketName;
 import io.gramme.client.ClientSettings;
@@ -59,6 +60,11 @@ class RecordsOnFiveNodesTest {
         .map(it -> it.key().text())
         .isEqualTo(moved);
     assertThat(count("only-once", "").status()).isEqualTo(503);
+    assertThat(people.declareIndex("city_text", "/city", Duration.ofMinutes(2))).isTrue();
+    assertThat(people.queryValues(Query.exact("city_text", "OSLO").descending()))
+        .map(it -> it.key().text())
+        .isEqualTo(Lists.reverse(moved));
+    assertThat(people.removeIndex("city_text")).isTrue();
     people.deleteAll(moved.subList(0, 10));
     assertThat(operator.run("empty", "residents", "--prefix", "p2", "--yes"))
         .startsWith("Deleted 100 keys");

@@ -32,12 +32,12 @@ class SecondReleaseUpgradeTest extends UpgradeAndReturn {
   }
 
   @Override
-  void checkDeclaration(DeclaredKeys declared) {
-    assertThat(DeclaredKeys.declare(first.client()).status()).isEqualTo(409);
+  boolean hasDeclarations() {
+    return false;
   }
 
   @Override
-  void checkWithSecondBack(IndexedKeys indexed, DeclaredKeys declared) {
+  void checkWithSecondBack(IndexedKeys indexed) {
     indexed.assertRefusedBy(first.client(), "all", second);
   }
 

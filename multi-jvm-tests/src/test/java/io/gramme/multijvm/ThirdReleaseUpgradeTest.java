@@ -1,7 +1,5 @@
 package io.gramme.multijvm;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,7 +18,7 @@ class ThirdReleaseUpgradeTest extends UpgradeAndReturn {
   }
 
   @Override
-  void checkDeclaration(DeclaredKeys declared) {
-    assertThat(DeclaredKeys.declare(first.client()).status()).isEqualTo(409);
+  boolean hasDeclarations() {
+    return false;
   }
 }

@@ -73,11 +73,11 @@ abstract class UpgradeAndReturn {
     FollowedKey.assertWatched(first.client(), second.client());
   }
 
-  /** Declares an index while only the first node has this version. */
-  abstract void checkDeclaration(DeclaredKeys declared);
+  /** Whether the release has declared indexes. */
+  abstract boolean hasDeclarations();
 
   /** Runs while only the second node has the release again. */
-  void checkWithSecondBack(IndexedKeys indexed, DeclaredKeys declared) {
+  void checkWithSecondBack(IndexedKeys indexed) {
     indexed.assertFoundBy(first.client(), "all");
     indexed.assertFoundBy(second.client(), "all");
   }
@@ -110,7 +110,10 @@ abstract class UpgradeAndReturn {
       indexed.assertFoundBy(first.client(), "1");
       checkWithFirstUpgraded(indexed);
       declared.change(second.client());
-      checkDeclaration(declared);
+      assertThat(DeclaredKeys.declare(first.client()).status())
+          .isEqualTo(hasDeclarations() ? 204 : 409);
+      assertFindsDeclared(second.client(), 3);
+      DeclaredKeys.assertRefusesLaterFunctions(first.client());
 
       program.acceptResetsBy(second);
       upgrade.replace(second, thisVersion, registers, program);
@@ -122,8 +125,10 @@ abstract class UpgradeAndReturn {
       updateEverywhere();
       indexed.change(second.client());
       indexed.assertFoundBy(third.client(), "all");
-      assertThat(DeclaredKeys.declare(first.client()).status()).isEqualTo(204);
-      declared.assertFoundBy(first.client(), 3);
+      // A program declares its indexes at each start. That must not end the way back.
+      if (hasDeclarations())
+        assertThat(DeclaredKeys.declare(first.client()).status()).isEqualTo(204);
+      assertFindsDeclared(first.client(), 3);
 
       upgrade.replace(second, released, registers, program);
       write("released-again", second);
@@ -131,8 +136,9 @@ abstract class UpgradeAndReturn {
       indexed.change(second.client());
       indexed.assertFoundBy(first.client(), "quorum");
       declared.change(second.client());
-      declared.assertFoundBy(first.client(), 2);
-      checkWithSecondBack(indexed, declared);
+      assertFindsDeclared(first.client(), 2);
+      assertFindsDeclared(second.client(), 3);
+      checkWithSecondBack(indexed);
       program.closeAndCheck(jvms.all());
       registers.closeAndCheck(jvms);
     }
@@ -140,6 +146,23 @@ abstract class UpgradeAndReturn {
     goBackWhileGrantsAreEnforced();
     for (NodeProcess node : jvms.all()) node.assertReadsAllMessages();
     goBackWithFeed();
+    if (hasDeclarations()) endWayBack();
+  }
+
+  private void assertFindsDeclared(StoreClient client, int r) {
+    if (hasDeclarations()) declared.assertFoundBy(client, r);
+  }
+
+  /** An index that is declared alone raises the format, and the earlier declaration stays. */
+  private void endWayBack() {
+    RingUser designer = operator.add(third, "designer", "\"index\",\"set_bucket\"");
+    restart(first, thisVersion);
+    assertThat(DeclaredKeys.declareNumbers(designer.at(first)).status()).isEqualTo(204);
+    declared.assertFoundBy(designer.at(first), 3);
+    install(first, released);
+    first.start();
+    assertThat(first.jvm().exitCode()).as("exit code of %s", first).isNotZero();
+    assertThat(first.jvm().output()).contains("has the disk format 5");
   }
 
   /** Creates objects, data types and users through one node. */
@@ -203,7 +226,7 @@ abstract class UpgradeAndReturn {
     declared.change(developer.at(third));
     restart(third, thisVersion);
     indexed.assertFoundBy(developer.at(third), "1");
-    declared.assertFoundBy(developer.at(third), 1);
+    assertFindsDeclared(developer.at(third), 1);
   }
 
   /** The first feed raises the format. */

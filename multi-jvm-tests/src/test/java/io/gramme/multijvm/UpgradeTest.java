@@ -1,7 +1,5 @@
 package io.gramme.multijvm;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -23,15 +21,7 @@ class UpgradeTest extends UpgradeAndReturn {
   }
 
   @Override
-  void checkDeclaration(DeclaredKeys declared) {
-    assertThat(DeclaredKeys.declare(first.client()).status()).isEqualTo(204);
-    declared.assertFoundBy(first.client(), 3);
-    declared.assertFoundBy(second.client(), 3);
-  }
-
-  @Override
-  void checkWithSecondBack(IndexedKeys indexed, DeclaredKeys declared) {
-    super.checkWithSecondBack(indexed, declared);
-    declared.assertFoundBy(second.client(), 3);
+  boolean hasDeclarations() {
+    return true;
   }
 }

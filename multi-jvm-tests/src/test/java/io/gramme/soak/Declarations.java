@@ -14,7 +14,7 @@ record Declarations(Nodes nodes, int node, KeyRange bucket) {
   /** Adds an index, changes one, keeps one, and removes one. A failure leaves an earlier step. */
   void declare(long step) throws InterruptedException {
     String json =
-        "{\"props\":{\"gramme_indexes\":{\"f%d_bin\":\"\",\"f%d_bin\":\"\",\"f%d_bin\":\"/other\"}}}"
+        "{\"props\":{\"gramme_indexes\":{\"f%d_text\":\"\",\"f%d_text\":\"\",\"f%d_text\":\"/other\"}}}"
             .formatted(step, step + 1, step + 2);
     nodes.send(Nodes.withJson(nodes.request(node, path()), "PUT", json));
   }

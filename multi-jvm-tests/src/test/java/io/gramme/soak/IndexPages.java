@@ -1,6 +1,7 @@
 package io.gramme.soak;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Lists;
 import io.gramme.soak.history.Key;
 import io.gramme.soak.history.KeyRange;
 import io.gramme.soak.history.Match;
@@ -23,7 +24,8 @@ record IndexPages(Nodes nodes, int node, KeyRange range, String index) {
    * The end of a query.
    *
    * @param last the response for the last page, or the first failure
-   * @param matches the results of all pages; none after a failure
+   * @param matches the results of all pages, reversed after a descending query; none after a
+   *     failure
    */
   record Result(Response last, List<Match> matches) {}
 
@@ -40,7 +42,8 @@ record IndexPages(Nodes nodes, int node, KeyRange range, String index) {
             .fieldNames()
             .forEachRemaining(term -> matches.add(match(term, result.get(term).asText())));
       String next = "&continuation=" + page.path("continuation").asText();
-      if (!page.has("continuation") || next.equals(from)) return new Result(response, matches);
+      if (!page.has("continuation") || next.equals(from))
+        return new Result(response, isDescending() ? Lists.reverse(matches) : matches);
       from = next;
     }
   }
@@ -56,12 +59,17 @@ record IndexPages(Nodes nodes, int node, KeyRange range, String index) {
   }
 
   private String path() {
-    return "%s/index/%s/%s/%s?return_terms=true&max_results=%d"
+    return "%s/index/%s/%s/%s?return_terms=true&max_results=%d&order=%s"
         .formatted(
             Buckets.path(range.kind(), range.replicas()),
             index,
             range.prefix(),
             range.prefix() + LAST,
-            PAGE_RESULTS);
+            PAGE_RESULTS,
+            isDescending() ? "desc" : "asc");
+  }
+
+  private boolean isDescending() {
+    return node % 2 == 0;
   }
 }

@@ -26,7 +26,10 @@ public record Plan(
     List<String> risks,
     List<String> warnings) {
 
-  /** The first words of each sentence about the guarantee of consistent types. */
+  /**
+   * The first words of each sentence about the guarantee of consistent types. Released commands
+   * look for them.
+   */
   public static final String CONSISTENT_TYPES = "consistent types";
 
   /** The transfer of one replica. */

@@ -254,6 +254,7 @@ final class ActorFactory {
             node.clock(),
             this::isJournalFull,
             dependencies.isJournalWhole(),
+            isBehind -> dependencies.view().publishBehind(BucketKeeper.PATH, isBehind),
             catalog -> {
               onBucketsStored(catalog);
               fences.acceptRecords();
@@ -270,6 +271,7 @@ final class ActorFactory {
   /** The vnodes store records before a member has confirmed the catalog of a whole journal. */
   private void onBucketsStored(BucketCatalog catalog) {
     if (catalog.hasHadFeeds()) use(Feature.CHANGE_FEEDS);
+    if (catalog.hasSingleIndexes()) use(Feature.SINGLE_INDEXES);
     DataDirectory directory = dependencies.directory();
     directory.declaredIndexes().follow(catalog.declarations());
     if (directory.format() >= Feature.CHANGE_FEEDS.format())
@@ -291,6 +293,7 @@ final class ActorFactory {
             isInUse -> dependencies.view().membersLacking(Feature.USERS, isInUse),
             this::isJournalFull,
             dependencies.isJournalWhole(),
+            isBehind -> dependencies.view().publishBehind(AccessKeeper.PATH, isBehind),
             new AccessPublisher(
                     dependencies.view(),
                     LevelFile.in(dependencies.settings().dataDirectory()),

@@ -76,8 +76,8 @@ public final class NodeServices {
     view = node.view();
     keyValue = services.keyValue();
     buckets = services.buckets();
-    listing = services.listing();
     queries = services.queries();
+    listing = services.listing(queries);
     indexBuilds = services.indexBuilds();
     feeds = services.feeds(keyValue);
     access = services.access();

@@ -22,6 +22,7 @@ import io.gramme.service.feed.CoordinatedFeeds;
 import io.gramme.service.feed.Feeds;
 import io.gramme.service.listing.CoveringListing;
 import io.gramme.service.listing.Listing;
+import io.gramme.service.listing.QuorumListing;
 import io.gramme.service.metrics.MetricSource;
 import io.gramme.service.metrics.NodeMetrics;
 import io.gramme.service.overview.ClientReport;
@@ -101,8 +102,11 @@ final class ServiceFactory {
     return new GossipedBuckets(view, actors.buckets(), scheduler);
   }
 
-  Listing listing() {
-    return new CoveringListing(view, vnodes, actors.admission(), system, node.stats().failed());
+  Listing listing(Queries queries) {
+    return new QuorumListing(
+        new CoveringListing(view, vnodes, actors.admission(), system, node.stats().failed()),
+        queries,
+        view);
   }
 
   Queries queries() {

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The current state of the node for code outside of actors. Each part is published by the actor
@@ -48,6 +49,7 @@ public final class NodeView {
   private volatile String waitingFor = "";
   private volatile SortedMap<NodeId, ProbeAnswer> probeAnswers = Collections.emptySortedMap();
   private volatile BucketCatalog catalog;
+  private final Set<String> behind = ConcurrentHashMap.newKeySet();
   private volatile FormatVersions formats = FormatVersions.OURS;
   private volatile AccessCatalog access = AccessCatalog.EMPTY;
   private volatile boolean isAccessKnown = true;
@@ -179,6 +181,20 @@ public final class NodeView {
         stored.support().merge(MemberSupport.of(probeAnswers.values(), stored.root()));
     if (isInUse) others.removeIf(member -> support.staysOut(member, formats));
     return support.lacking(feature, others, isInUse);
+  }
+
+  /**
+   * Whether a majority may have changed a catalog without this node. The argument is the path of
+   * its keeper.
+   */
+  public boolean isBehind(String keeper) {
+    return behind.contains(keeper);
+  }
+
+  /** See {@link #isBehind}. */
+  public void publishBehind(String keeper, boolean isBehind) {
+    if (isBehind) behind.add(keeper);
+    else behind.remove(keeper);
   }
 
   public void publishCatalog(BucketCatalog now) {

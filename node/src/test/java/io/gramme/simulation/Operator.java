@@ -2,6 +2,7 @@ package io.gramme.simulation;
 
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
+import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Member;
@@ -15,7 +16,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -115,17 +118,25 @@ public final class Operator {
 
   /** Sets a property of a bucket at a machine, if it runs. */
   public void set(Machine machine, Bucket bucket, String name, Object value) {
+    change(machine, bucket, before -> Map.of(name, value));
+  }
+
+  /**
+   * Changes a bucket at a machine, if it runs. The change follows from the properties that it has
+   * then.
+   */
+  public void change(
+      Machine machine, Bucket bucket, Function<BucketProperties, Map<String, Object>> changing) {
     machine.deliver(
         process -> {
+          BucketCatalog before = machine.catalog();
+          Map<String, Object> change = changing.apply(before.of(bucket).orElseThrow());
           world.note(
               () ->
-                  "%s sets %s of %s to %s"
-                      .formatted(machine.id, name, bucket.name().text(), value));
-          BucketCatalog before = machine.catalog();
+                  "%s sets %s of %s"
+                      .formatted(machine.id, new TreeMap<>(change), bucket.name().text()));
           Scope scope = Scope.of(bucket);
-          var entry =
-              before.changed(
-                  scope, Map.of(name, value), process.node.clock().now(), machine.id.value());
+          var entry = before.changed(scope, change, process.node.clock().now(), machine.id.value());
           machine.journal.learn(before.with(scope, entry));
         });
   }

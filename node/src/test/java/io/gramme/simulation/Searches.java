@@ -55,7 +55,11 @@ final class Searches {
     if (!world.has(PlantedFault.UNBUILT_INDEX_ANSWERS)) return it;
     FieldIndexes own = process.replica.declared.of(it.search().query().bucket());
     return new SearchPartitions(
-        it.search().declaring(own), it.targets(), it.isShared(), it.deadlineMillis(), it.replyTo());
+        it.search().of(it.search().query().declaring(own)),
+        it.targets(),
+        it.isShared(),
+        it.deadlineMillis(),
+        it.replyTo());
   }
 
   private void hold(Runnable finish) {

@@ -313,11 +313,11 @@ class DataDirectoryTest {
   void refusesOtherDiskFormat() throws IOException {
     open(data, SETTINGS).close();
     Path identity = data.resolve("identity");
-    Files.writeString(identity, Files.readString(identity).replace("format=1", "format=5"));
+    Files.writeString(identity, Files.readString(identity).replace("format=1", "format=99"));
     assertThatThrownBy(() -> open(data, SETTINGS))
         .isInstanceOf(DirectoryRefusedException.class)
-        .hasMessageContaining("format 5")
-        .hasMessageContaining("supports only formats 1 to 4");
+        .hasMessageContaining("format 99")
+        .hasMessageContaining("supports only formats 1 to " + Feature.LATEST_FORMAT);
   }
 
   /** Released versions support only format 1. */

@@ -3,6 +3,7 @@ package io.gramme.http.access;
 import io.gramme.api.access.AccessCheck;
 import io.gramme.api.access.Decision;
 import io.gramme.api.access.Requirement;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
@@ -74,8 +75,9 @@ public record RequestCheck(AccessCheck access) {
       case NOT_ENCRYPTED -> Response.text(status, TRY_HTTPS).with("Upgrade", "TLS/1.2");
       case UNKNOWN -> Response.text(status, line).with(CHALLENGE, REALM);
       case NOT_UTF8 -> Response.text(status, line).with(CHALLENGE, REALM + ", charset=\"UTF-8\"");
-      case FORBIDDEN -> Response.text(status, line);
-      case BUSY, CLOSED -> Response.overloaded(refused.sentence());
+      case FORBIDDEN -> Response.text(status, line).because(ErrorReason.PERMISSION_DENIED);
+      case BUSY -> Response.overloaded(refused.sentence());
+      case CLOSED -> Response.unavailable(ErrorReason.NOT_READY, refused.sentence());
     };
   }
 }

@@ -1,6 +1,7 @@
 package io.gramme.http.access;
 
 import io.gramme.api.waiting.Waiter;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import java.util.Optional;
@@ -23,6 +24,12 @@ public record WaitingClient(Request request, RequestCheck access)
 
   @Override
   public Supplier<Response> response(Interruption why) {
-    return () -> Response.overloaded(why.sentence());
+    ErrorReason reason =
+        switch (why) {
+          case LIMIT -> ErrorReason.OVERLOADED;
+          case STOP -> ErrorReason.NOT_READY;
+          case DISCONNECTED -> ErrorReason.OTHER;
+        };
+    return () -> Response.unavailable(reason, why.sentence());
   }
 }

@@ -1,5 +1,6 @@
 package io.gramme.http.batch;
 
+import com.google.common.base.CharMatcher;
 import io.gramme.api.access.Requirement;
 import io.gramme.api.keys.KeyRules;
 import io.gramme.api.metrics.Operation;
@@ -65,7 +66,7 @@ final class Batch {
   private Optional<String> mistakeIn(BatchWrite write) {
     return new ObjectResource(node.store(), node.limits())
         .mistakeIn(write.in(request, path, reading.timeout()), path, write.key())
-        .map(WriteReader::withFieldNames);
+        .map(CharMatcher.is('.')::trimTrailingFrom);
   }
 
   /** Checks each permission once, so that a batch has at most two entries in the audit log. */

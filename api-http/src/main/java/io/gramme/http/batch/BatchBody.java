@@ -124,7 +124,8 @@ final class BatchBody {
         require(isRead() || written.add(key), "an earlier write has the same key");
         keys.add(key);
       } catch (InvalidBatchException e) {
-        throw new InvalidBatchException(kind + "[" + keys.size() + "]: " + e.getMessage());
+        throw new InvalidBatchException(
+            e.reason(), kind + "[" + keys.size() + "]: " + e.getMessage());
       }
     }
     require(!keys.isEmpty(), size);

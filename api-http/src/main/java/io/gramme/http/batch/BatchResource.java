@@ -61,7 +61,8 @@ public record BatchResource(
       rejectPartsOfOneKey(request);
       return new Batch(this, request, keys, reading, single).deferred();
     } catch (InvalidBatchException e) {
-      return DeferredResponse.now(Response.text(400, e.getMessage() + "; nothing was changed\n"));
+      return DeferredResponse.now(
+          Response.text(400, e.getMessage() + "; nothing was changed\n").because(e.reason()));
     }
   }
 

@@ -3,6 +3,7 @@ package io.gramme.http.batch;
 import io.gramme.cluster.access.Permission;
 import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.BucketPath;
+import io.gramme.http.exchange.Client;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Query;
 import io.gramme.http.exchange.Request;
@@ -38,6 +39,8 @@ record BatchWrite(Blob key, List<Header> headers, Optional<Blob> value, boolean 
         value.isPresent() ? "PUT" : "DELETE",
         new RequestTarget(batch.target().segments(), route, false, new Query(parameters)),
         all,
-        value.orElse(Blob.EMPTY));
+        value.orElse(Blob.EMPTY),
+        Client.ALWAYS_CONNECTED,
+        WriteReader.HEADERS.inverse());
   }
 }

@@ -2,6 +2,7 @@ package io.gramme.http.batch;
 
 import io.gramme.core.causality.Context;
 import io.gramme.core.model.Blob;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Body;
 import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Response;
@@ -14,7 +15,7 @@ import java.util.Map;
 /** The results of single keys in a batch or a query: their responses as JSON. */
 public record KeyResults(KeyDocument keys) {
 
-  /** Clients treat a text with this beginning as a request that has changed nothing. */
+  /** Released clients treat a text with this beginning as a request that has changed nothing. */
   private static final Response NOT_BEGUN =
       Response.overloaded("overloaded: the batch has ended before this key; send the key again");
 
@@ -50,8 +51,10 @@ public record KeyResults(KeyDocument keys) {
 
   private static Body of(Map<String, Object> result, Response response) {
     result.put("status", response.status());
-    if (response.isProblem() && response.status() != Status.NOT_FOUND)
+    if (response.isProblem() && response.status() != Status.NOT_FOUND) {
       result.put("error", response.body().text().strip());
+      result.put("reason", response.withAnyReason().header(ErrorReason.HEADER).orElseThrow());
+    }
     response.header("X-Riak-Vclock").ifPresent(it -> result.put("context", it));
     response.header("X-Gramme-Consistent").ifPresent(it -> result.put("consistent", true));
     response.header("X-Gramme-Revision").ifPresent(it -> result.put("revision", Long.valueOf(it)));

@@ -2,12 +2,13 @@ package io.gramme.http.batch;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.google.common.base.CharMatcher;
+import com.google.common.collect.ImmutableBiMap;
 import com.google.common.primitives.Ints;
 import io.gramme.api.metadata.HeaderSyntax;
 import io.gramme.core.model.Attributes;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.SiblingsDocument;
@@ -34,9 +35,11 @@ final class WriteReader {
 
   private static final int MAX_HEADER_CHARACTERS = 256 << 10;
 
-  private static final String EXPIRY = "X-Gramme-Expires-In";
-  private static final Map<String, String> CONDITIONS =
-      Map.of(
+  /** The header of a single request for some fields. */
+  static final ImmutableBiMap<String, String> HEADERS =
+      ImmutableBiMap.of(
+          "expires_in",
+          "X-Gramme-Expires-In",
           "context",
           "X-Riak-Vclock",
           "if_not_modified",
@@ -47,6 +50,7 @@ final class WriteReader {
           "If-Match",
           "if_none_match",
           "If-None-Match");
+
   private static final List<String> OF_VALUES =
       List.of(
           "value",
@@ -109,15 +113,16 @@ final class WriteReader {
       }
       case "value" -> skipValue();
       case "context", "if_not_modified", "if_unmodified_since" ->
-          add(CONDITIONS.get(name), text(parser, name));
-      case "if_match", "if_none_match" -> add(CONDITIONS.get(name), tag(textOrInteger(name)));
+          add(HEADERS.get(name), text(parser, name));
+      case "if_match", "if_none_match" -> add(HEADERS.get(name), tag(textOrInteger(name)));
       case "content_encoding" -> add(Attributes.ENCODING, text(parser, name));
-      case "expires_in" -> add(EXPIRY, textOrInteger(name));
+      case "expires_in" -> add(HEADERS.get(name), textOrInteger(name));
       case "metadata" -> metadata();
       case "indexes" -> indexes();
       case "links" -> links();
       case SiblingsDocument.OMITS_ENTRIES ->
           throw new InvalidBatchException(
+              ErrorReason.UNSUPPORTED_METADATA,
               "the value has metadata or terms that only Protocol Buffers can store; a write without the field "
                   + name
                   + " drops them");
@@ -201,6 +206,7 @@ final class WriteReader {
         && HeaderSyntax.isTrimmedValue(Blob.utf8(term))
         && Attributes.terms(index, term).equals(List.of(term))) return term;
     throw new InvalidBatchException(
+        ErrorReason.UNSUPPORTED_METADATA,
         "HTTP cannot store the term '"
             + new Excerpt(term)
             + "': it is empty or too long, or has a control character, a space at an end, or a space after a comma");
@@ -217,14 +223,6 @@ final class WriteReader {
       if (!link.keySet().equals(Set.of("url", "tag"))) throw new InvalidBatchException(form);
       add(Attributes.LINK, "<" + link.get("url") + ">; riaktag=\"" + link.get("tag") + '"');
     }
-  }
-
-  /** Names the fields of a write in a sentence about the headers of a single request. */
-  static String withFieldNames(String sentence) {
-    String text = sentence.strip().replace(EXPIRY, "expires_in").replace("the header", "the field");
-    for (Map.Entry<String, String> each : CONDITIONS.entrySet())
-      text = text.replace(each.getValue(), each.getKey());
-    return CharMatcher.is('.').trimTrailingFrom(text);
   }
 
   /** Results show a tag or a revision without the quotes of its header. */

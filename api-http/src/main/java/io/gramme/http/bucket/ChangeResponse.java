@@ -2,16 +2,17 @@ package io.gramme.http.bucket;
 
 import io.gramme.api.buckets.PropertyOutcome;
 import io.gramme.core.model.Excerpt;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Warnings;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Converts the outcome of a change of properties into a response. */
-record ChangeResponse(PropertyOutcome outcome) {
+public record ChangeResponse(PropertyOutcome outcome) {
 
   /** Riak's clients need the status 204, so a header names the parts that have no effect. */
-  Response response() {
+  public Response response() {
     if (outcome instanceof PropertyOutcome.Stored stored)
       return new Warnings(stored.warnings()).addedTo(Response.noContent(Response.JSON));
     return outcome instanceof PropertyOutcome.Invalid invalid
@@ -31,6 +32,7 @@ record ChangeResponse(PropertyOutcome outcome) {
     String text = notStored.sentence() + "\n";
     return switch (notStored.reason()) {
       case CONFLICT -> Response.text(409, text);
+      case NEEDS_UPGRADE -> Response.text(409, text).because(ErrorReason.NEEDS_UPGRADE);
       case TOO_LARGE -> Response.text(413, text);
       case NOT_ENCODABLE -> Response.text(400, text);
       case DISK_FULL -> Response.text(507, text);

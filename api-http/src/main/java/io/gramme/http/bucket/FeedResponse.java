@@ -2,8 +2,10 @@ package io.gramme.http.bucket;
 
 import io.gramme.api.keys.RefusalText;
 import io.gramme.core.model.Excerpt;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.KeyDocument;
+import io.gramme.http.object.RefusalResponse;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.service.feed.Feeds;
 import io.gramme.service.feed.Feeds.Change;
@@ -25,12 +27,14 @@ record FeedResponse(KeyDocument keys) {
     if (outcome instanceof Feeds.NoFeed) return Response.text(409, NO_FEED);
     if (outcome instanceof Feeds.Gone gone) return Response.text(410, gone.why() + "\n");
     if (outcome instanceof Feeds.Unreadable unreadable) return response(unreadable);
-    return Response.overloaded(sentence(((Feeds.Refused) outcome).why()));
+    Refusal why = ((Feeds.Refused) outcome).why();
+    return Response.unavailable(new RefusalResponse(why).reason(), sentence(why));
   }
 
   /** Always 503, also where a GET of the key has another status: the cursor stays valid. */
   private static Response response(Feeds.Unreadable unreadable) {
-    return Response.overloaded(
+    return Response.unavailable(
+        ErrorReason.NO_QUORUM,
         "the feed cannot continue before the key "
             + new Excerpt(ListingResource.encoded(unreadable.key()))
             + " is readable ("

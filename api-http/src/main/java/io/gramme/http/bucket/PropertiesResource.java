@@ -5,12 +5,14 @@ import io.gramme.api.buckets.PropertyChanges;
 import io.gramme.api.buckets.PropertyOutcome;
 import io.gramme.api.limits.Limits;
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.core.model.Excerpt;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Warnings;
 import io.gramme.service.data.Buckets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -50,7 +52,7 @@ public final class PropertiesResource {
    */
   public DeferredResponse deferred(Request request, BucketPath path, BucketProperties properties) {
     return switch (request.method()) {
-      case "GET", "HEAD" -> DeferredResponse.now(shown(path, properties));
+      case "GET", "HEAD" -> read(shown(path, properties));
       case "PUT" -> change(request, path, properties);
       case "DELETE" -> response(changes.reset(path.toBucket()));
       default -> DeferredResponse.now(Response.notAllowed(request, METHODS));
@@ -67,7 +69,13 @@ public final class PropertiesResource {
     if (request.method().equals("PUT"))
       return change(request, change -> changes.changeType(type, properties, change));
     if (!request.isRead()) return DeferredResponse.now(Response.notAllowed(request, TYPE_METHODS));
-    return DeferredResponse.now(Response.json(200, Map.of("props", properties.asMap())));
+    return read(Response.json(200, Map.of("props", properties.asMap())));
+  }
+
+  private DeferredResponse read(Response properties) {
+    List<String> warnings =
+        changes.buckets().isBehind() ? List.of(CatalogKeeper.CUT_OFF) : List.of();
+    return DeferredResponse.now(new Warnings(warnings).addedTo(properties));
   }
 
   DeferredResponse createType(Request request, String type) {

@@ -62,6 +62,7 @@ final class WholeListResponse {
     if (outcome instanceof WholeList.Incomplete incomplete)
       return Response.text(
               503, incomplete.sentence() + "; ?max= lists the " + form.name() + " of the others\n")
+          .because(incomplete.reason())
           .with("Retry-After", "1");
     if (outcome instanceof WholeList.TooLong tooLong)
       return Response.text(

@@ -85,6 +85,6 @@ public record CounterResource(KeyValue store, Buckets buckets, Limits limits) {
       return new RefusalResponse(refused.why()).responseToRead();
     return read instanceof DataTypeRead.Found found
         ? Response.text(200, ((DataValue.Number) found.value()).value().toString())
-        : Response.text(404, "not found\n");
+        : Response.notFound();
   }
 }

@@ -5,6 +5,7 @@ import io.gramme.api.datatypes.DataTypeRead;
 import io.gramme.api.datatypes.DataTypeRules;
 import io.gramme.api.datatypes.UpdateOutcome;
 import io.gramme.core.model.DataType;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.RefusalResponse;
 import java.util.LinkedHashMap;
@@ -49,6 +50,6 @@ record DataTypeResponse(DataType type, boolean hasContext) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("type", type.text());
     document.put("error", "notfound");
-    return Response.json(404, document);
+    return Response.json(404, document).because(ErrorReason.NOT_FOUND);
   }
 }

@@ -3,6 +3,7 @@ package io.gramme.http.exchange;
 import io.gramme.api.waiting.Attempts;
 import io.gramme.core.model.Blob;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -49,7 +50,12 @@ public sealed interface DeferredResponse {
    * @param contentType the content type, as in {@link Response}
    * @param source the source of the chunks; not used if the client requests no body
    */
-  record Chunked(String contentType, ChunkSource source) implements DeferredResponse {}
+  record Chunked(String contentType, List<Header> headers, ChunkSource source)
+      implements DeferredResponse {
+    public Chunked(String contentType, ChunkSource source) {
+      this(contentType, List.of(), source);
+    }
+  }
 
   /** The source of the chunks of one response. */
   interface ChunkSource {
@@ -76,6 +82,21 @@ public sealed interface DeferredResponse {
    * @param isLast whether the response ends with this chunk
    */
   record Chunk(Blob bytes, boolean isLast) {}
+
+  /**
+   * This response with a further step before it is sent. The step may add headers, and receives a
+   * stream without its body. A response that waits for a change stays as it is.
+   */
+  default DeferredResponse beforeSending(Function<Response, CompletionStage<Response>> step) {
+    if (this instanceof Now now) return later(step.apply(now.response()), it -> it);
+    if (this instanceof Later<?> later) return later(later.response().thenCompose(step), it -> it);
+    if (this instanceof LaterAny any)
+      return new LaterAny(any.stage().thenApply(it -> it.beforeSending(step)));
+    if (!(this instanceof Chunked stream)) return this;
+    return new LaterAny(
+        step.apply(new Response(Status.OK, stream.contentType(), stream.headers(), Blob.EMPTY))
+            .thenApply(head -> new Chunked(stream.contentType(), head.headers(), stream.source())));
+  }
 
   static DeferredResponse now(Response response) {
     return new Now(response);

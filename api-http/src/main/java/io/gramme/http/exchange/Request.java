@@ -4,6 +4,7 @@ import io.gramme.core.model.Blob;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,9 +15,15 @@ import java.util.Optional;
  * @param headers the headers in their order
  * @param body the body; empty if there is none
  * @param client the client that waits for the response
+ * @param fieldNames for a write of a batch, the field that stands for each header
  */
 public record Request(
-    String method, RequestTarget target, List<Header> headers, Blob body, Client client) {
+    String method,
+    RequestTarget target,
+    List<Header> headers,
+    Blob body,
+    Client client,
+    Map<String, String> fieldNames) {
 
   public Request {
     headers = List.copyOf(headers);
@@ -27,14 +34,25 @@ public record Request(
     this(method, target, headers, body, Client.ALWAYS_CONNECTED);
   }
 
+  /** A request that is no part of a batch. */
+  public Request(
+      String method, RequestTarget target, List<Header> headers, Blob body, Client client) {
+    this(method, target, headers, body, client, Map.of());
+  }
+
+  /** The name under which the client has sent a header, for an error text. */
+  public String nameOf(String header) {
+    return fieldNames.getOrDefault(header, header);
+  }
+
   /** This request with another body. */
   public Request with(Blob newBody) {
-    return new Request(method, target, headers, newBody, client);
+    return new Request(method, target, headers, newBody, client, fieldNames);
   }
 
   /** This request with another body and client. */
   public Request with(Blob newBody, Client newClient) {
-    return new Request(method, target, headers, newBody, newClient);
+    return new Request(method, target, headers, newBody, newClient, fieldNames);
   }
 
   /** The first header with this name. */

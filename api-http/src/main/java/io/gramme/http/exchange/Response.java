@@ -3,6 +3,7 @@ package io.gramme.http.exchange;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
 import io.gramme.documents.Documents;
+import io.gramme.documents.ErrorReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ public record Response(int status, String contentType, List<Header> headers, Bod
   public static final String JSON = "application/json";
 
   private static final String VARY = "Vary";
+  private static final Response NOT_FOUND = text(404, "not found\n").because(ErrorReason.NOT_FOUND);
 
   public Response {
     headers = List.copyOf(headers);
@@ -53,8 +55,18 @@ public record Response(int status, String contentType, List<Header> headers, Bod
   }
 
   /** 503 for a request that can succeed in a moment. */
+  public static Response unavailable(ErrorReason reason, String sentence) {
+    return text(503, sentence + "\n").with("Retry-After", "1").because(reason);
+  }
+
+  /** 503 for a request that a limit has prevented. */
   public static Response overloaded(String sentence) {
-    return text(503, sentence + "\n").with("Retry-After", "1");
+    return unavailable(ErrorReason.OVERLOADED, sentence);
+  }
+
+  /** 404 for a key without a value. */
+  public static Response notFound() {
+    return NOT_FOUND;
   }
 
   /** 503 for a request whose work has ended because its client has disconnected. */
@@ -64,7 +76,7 @@ public record Response(int status, String contentType, List<Header> headers, Bod
 
   /** 404 for an unknown path. */
   public static Response noSuchResource() {
-    return text(404, "no such resource\n");
+    return text(404, "no such resource\n").because(ErrorReason.UNKNOWN_ROUTE);
   }
 
   /**
@@ -110,6 +122,18 @@ public record Response(int status, String contentType, List<Header> headers, Bod
     List<Header> more = new ArrayList<>(headers);
     more.add(new Header(name, text));
     return new Response(status, contentType, more, body);
+  }
+
+  /** This error with its reason for programs. */
+  public Response because(ErrorReason reason) {
+    return with(ErrorReason.HEADER, reason.text());
+  }
+
+  /**
+   * This response as it is sent. Every error has a reason, so that no client reads its sentence.
+   */
+  public Response withAnyReason() {
+    return isProblem() && header(ErrorReason.HEADER).isEmpty() ? because(ErrorReason.OTHER) : this;
   }
 
   /** This response with a header that replaces all others of its name. */

@@ -99,6 +99,9 @@ public sealed interface Route {
     }
   }
 
+  /** One declared index of a bucket: {@code .../indexes/NAME}. */
+  record OfDeclaration(BucketPath bucket, Segment index) implements Route {}
+
   /** Whether the path begins with {@code /types}, {@code /buckets} or {@code /riak}. */
   default boolean isData() {
     return !(this instanceof Server || this instanceof Named);
@@ -153,7 +156,10 @@ public sealed interface Route {
       case "props" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.PROPERTIES);
       case "records" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.RECORDS);
       case "batch" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.BATCH);
-      case "indexes" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.INDEXES);
+      case "indexes" ->
+          hasKey
+              ? new OfDeclaration(bucket, rest.get(2))
+              : new OfBucket(bucket, OfBucket.Part.INDEXES);
       case "permissions" ->
           hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.PERMISSIONS);
       case "changes" -> hasKey ? new Nothing(true) : new OfBucket(bucket, OfBucket.Part.CHANGES);

@@ -2,6 +2,8 @@ package io.gramme.http.exchange;
 
 import io.gramme.api.text.WarningText;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * The parts of a successful request that have no effect.
@@ -18,8 +20,18 @@ public record Warnings(List<String> sentences) {
   /** The response with a header for the warnings. An error gets none: nothing had an effect. */
   public Response addedTo(Response response) {
     if (sentences.isEmpty() || response.isProblem()) return response;
-    WarningText text = new WarningText(sentences.stream().map(Warnings::ascii).toList());
-    return response.with(HEADER, text.upTo(MAX_HEADER_BYTES));
+    WarningText text =
+        new WarningText(
+            Stream.concat(response.header(HEADER).stream(), sentences.stream().map(Warnings::ascii))
+                .toList());
+    return response.replacing(HEADER, text.upTo(MAX_HEADER_BYTES));
+  }
+
+  /** The same for a response that may not exist yet. */
+  public DeferredResponse addedTo(DeferredResponse deferred) {
+    return sentences.isEmpty()
+        ? deferred
+        : deferred.beforeSending(it -> CompletableFuture.completedStage(addedTo(it)));
   }
 
   /** Clients decode headers in different ways. A name must also not contain the separator. */

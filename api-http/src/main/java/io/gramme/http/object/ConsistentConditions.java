@@ -36,7 +36,9 @@ record ConsistentConditions(Request request, Conditions conditions) {
       return Optional.of(unreadable.response());
     for (Field field : List.of(Field.IF_MATCH, Field.IF_NONE_MATCH))
       if (conditions.tags(field).tags().size() > MAX_TAGS)
-        return Optional.of(Response.text(400, field + " has at most " + MAX_TAGS + " ETags\n"));
+        return Optional.of(
+            Response.text(
+                400, request.nameOf(field.toString()) + " has at most " + MAX_TAGS + " ETags\n"));
     return new WriteConditions(request, conditions).problem();
   }
 

@@ -9,6 +9,7 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
@@ -56,7 +57,7 @@ record ConsistentObject(
     if (outcome instanceof ReadOutcome.Refused refused)
       return new RefusalResponse(refused.why()).responseToRead();
     if (!(outcome instanceof ReadOutcome.Found found))
-      return ObjectResource.notFound().with(ParsedWrite.CONTEXT, Context.NONE.encoded());
+      return Response.notFound().with(ParsedWrite.CONTEXT, Context.NONE.encoded());
     Representation shown = shown(found.siblings(), found.context());
     if (found.siblings().isDeleted()) return shown.deleted();
     Response full = ObjectResource.single(request, shown, only(found.siblings()));
@@ -115,11 +116,11 @@ record ConsistentObject(
   private static Response failure(Outcome<String> outcome) {
     if (outcome instanceof ConsistentChange.Failed<String> failed)
       return WriteConditions.failed(failed.failure());
-    if (outcome instanceof ConsistentChange.Absent<String>) return ObjectResource.notFound();
+    if (outcome instanceof ConsistentChange.Absent<String>) return Response.notFound();
     if (outcome instanceof ConsistentChange.Unchanged<String> unchanged)
       return new RefusalResponse(unchanged.why()).response();
     return outcome instanceof ConsistentChange.NotRepeated<String>
-        ? Response.text(503, NOT_REPEATED)
+        ? Response.text(503, NOT_REPEATED).because(ErrorReason.NOT_REPEATED)
         : new RefusalResponse(new Refusal.OutcomeUnknown()).response();
   }
 

@@ -137,7 +137,7 @@ public final class ObjectResource {
   private Response fetched(Request request, BucketPath path, ReadOutcome outcome) {
     if (outcome instanceof ReadOutcome.Refused refused)
       return new RefusalResponse(refused.why()).responseToRead();
-    if (!(outcome instanceof ReadOutcome.Found found)) return notFound();
+    if (!(outcome instanceof ReadOutcome.Found found)) return Response.notFound();
     Representation shown = shown(path, found.siblings(), found.context());
     if (found.siblings().isDeleted()) return shown.deleted();
     Response full = chosen(request, shown);
@@ -161,7 +161,7 @@ public final class ObjectResource {
     Optional<String> tag = request.query().first("vtag");
     Optional<Version> version = shown.chosen(tag);
     if (version.isPresent()) return single(request, shown, version.get());
-    if (tag.isPresent()) return notFound();
+    if (tag.isPresent()) return Response.notFound();
     Accept accept = request.accept();
     Optional<String> form = accept.choose(Response.TEXT, Representation.MULTIPART);
     if (form.isPresent())
@@ -261,11 +261,7 @@ public final class ObjectResource {
     if (outcome instanceof WriteOutcome.Refused refused)
       return new RefusalResponse(refused.why()).response();
     return outcome instanceof WriteOutcome.NothingToDelete
-        ? notFound()
+        ? Response.notFound()
         : Response.noContent(Response.HTML);
-  }
-
-  static Response notFound() {
-    return Response.text(404, "not found\n");
   }
 }

@@ -25,8 +25,7 @@ sealed interface ParsedWrite {
   String CONTEXT = "X-Riak-Vclock";
 
   String BAD_LIFETIME =
-      EXPIRES_IN
-          + " is a number of seconds, 0 for never, at most "
+      " is a number of seconds, 0 for never, at most "
           + Lifetime.MAX_SECONDS
           + ", and occurs only once\n";
 
@@ -49,7 +48,8 @@ sealed interface ParsedWrite {
     CausalContext context = context(request);
     if (context instanceof Unreadable unreadable) return new Invalid(unreadable.response());
     Optional<Lifetime> lifetime = lifetime(request);
-    if (lifetime.isEmpty()) return new Invalid(Response.text(400, BAD_LIFETIME));
+    if (lifetime.isEmpty())
+      return new Invalid(Response.text(400, request.nameOf(EXPIRES_IN) + BAD_LIFETIME));
     ObjectMetadata metadata = ObjectMetadata.of(request, path);
     if (metadata.problem().isPresent())
       return new Invalid(Response.text(400, metadata.problem().get()));
@@ -106,25 +106,25 @@ sealed interface ParsedWrite {
   static CausalContext context(Request request, String name) {
     List<String> lines = request.headerLines(name);
     if (lines.isEmpty()) return new Known(Context.NONE);
-    if (lines.size() > 1) return unreadable(name, "is there " + lines.size() + " times");
+    if (lines.size() > 1) return unreadable(request, name, "is there " + lines.size() + " times");
     String text = lines.get(0).strip();
-    if (text.isEmpty()) return unreadable(name, "is empty");
+    if (text.isEmpty()) return unreadable(request, name, "is empty");
     try {
       return new Known(Context.decode(text));
     } catch (MalformedBytesException e) {
-      return unreadable(name, "is invalid: " + e.getMessage());
+      return unreadable(request, name, "is invalid: " + e.getMessage());
     }
   }
 
-  private static Unreadable unreadable(String name, String problem) {
+  private static Unreadable unreadable(Request request, String name, String problem) {
     return new Unreadable(
         Response.text(
             400,
-            name
+            request.nameOf(name)
                 + " "
                 + problem
                 + "; read the key again and send the "
-                + CONTEXT
-                + " of that answer, or leave the header out\n"));
+                + request.nameOf(CONTEXT)
+                + " of that answer, or leave it out\n"));
   }
 }

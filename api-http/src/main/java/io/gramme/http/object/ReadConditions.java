@@ -1,6 +1,7 @@
 package io.gramme.http.object;
 
 import io.gramme.core.model.Blob;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.GzipEncoding;
 import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.HttpDate;
@@ -60,7 +61,7 @@ record ReadConditions(Request request, Conditions conditions) {
   }
 
   private static Response failed(Field field) {
-    return Response.text(412, field + " does not hold\n");
+    return Response.text(412, field + " does not hold\n").because(ErrorReason.CHANGED);
   }
 
   /**

@@ -9,6 +9,7 @@ import io.gramme.core.model.Attributes;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Value;
 import io.gramme.core.model.Value.Attribute;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Body;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.Header;
@@ -120,10 +121,11 @@ record Representation(
   /** 404 for a key that has only tombstones. */
   Response deleted() {
     return new Response(
-        404,
-        Response.TEXT,
-        List.of(contextHeader(), new Header(DELETED, "true")),
-        Blob.utf8("not found\n"));
+            404,
+            Response.TEXT,
+            List.of(contextHeader(), new Header(DELETED, "true")),
+            Blob.utf8("not found\n"))
+        .because(ErrorReason.NOT_FOUND);
   }
 
   private Response choices(Form form, String contentType, Body body) {

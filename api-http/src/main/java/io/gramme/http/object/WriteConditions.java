@@ -2,6 +2,7 @@ package io.gramme.http.object;
 
 import io.gramme.api.keys.KeyChange;
 import io.gramme.core.causality.Context;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.object.Conditions.Field;
@@ -48,8 +49,9 @@ record WriteConditions(Request request, Conditions conditions) {
         : Optional.empty();
   }
 
-  private static Optional<Response> problem(Field field, String form) {
-    return Optional.of(Response.text(400, field + " must be " + form + "\n"));
+  private Optional<Response> problem(Field field, String form) {
+    return Optional.of(
+        Response.text(400, request.nameOf(field.toString()) + " must be " + form + "\n"));
   }
 
   /**
@@ -105,6 +107,10 @@ record WriteConditions(Request request, Conditions conditions) {
 
   /** 412 for the condition in a header. */
   static Response failed(String header) {
-    return Response.text(412, header + " does not hold; nothing was changed\n");
+    return Response.text(412, header + " does not hold; nothing was changed\n")
+        .because(
+            header.equals(Field.IF_NONE_MATCH.toString())
+                ? ErrorReason.EXISTS
+                : ErrorReason.CHANGED);
   }
 }

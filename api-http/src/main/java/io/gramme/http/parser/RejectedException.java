@@ -1,5 +1,6 @@
 package io.gramme.http.parser;
 
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Response;
 
 /**
@@ -23,14 +24,14 @@ public final class RejectedException extends Exception {
 
   /** A rejection at a limit of this node. The client may retry, here or at another node. */
   public static RejectedException overloaded(String cause) {
-    String text = "overloaded: " + cause + "; try again, or at another node\n";
-    return new RejectedException(Response.text(503, text).with("Retry-After", "1"));
+    return new RejectedException(
+        Response.overloaded("overloaded: " + cause + "; try again, or at another node"));
   }
 
   /** A rejection while the node has no actor system. The request has had no effect. */
   public static RejectedException restarting() {
-    String text = "not ready: this node restarts its actors; try again, or at another node\n";
-    return new RejectedException(Response.text(503, text).with("Retry-After", "1"));
+    String text = "not ready: this node restarts its actors; try again, or at another node";
+    return new RejectedException(Response.unavailable(ErrorReason.NOT_READY, text));
   }
 
   /** The end of a request that outlasts its node. It may have had its effect. */

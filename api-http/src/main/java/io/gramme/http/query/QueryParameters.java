@@ -3,6 +3,7 @@ package io.gramme.http.query;
 import io.gramme.api.limits.Limits;
 import io.gramme.api.query.InvalidQueryException;
 import io.gramme.api.query.QueryFields;
+import io.gramme.core.index.TermOrder;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
 import io.gramme.http.exchange.Query;
@@ -29,7 +30,15 @@ record QueryParameters(Query parameters) {
         parameters.bytes("term_regex").orElse(Blob.EMPTY),
         parameters.first("continuation").orElse(""),
         number("max_results").orElse(QueryFields.UNLIMITED),
-        isSet("return_terms"));
+        isSet("return_terms"),
+        order());
+  }
+
+  private TermOrder order() throws InvalidQueryException {
+    String text = parameters.first("order").orElse("asc");
+    if (text.equalsIgnoreCase("asc")) return TermOrder.ASCENDING;
+    if (text.equalsIgnoreCase("desc")) return TermOrder.DESCENDING;
+    throw invalid("order", text, "asc or desc");
   }
 
   /** Whether a parameter is {@code true}, in any case. */

@@ -1,5 +1,6 @@
 package io.gramme.http.query;
 
+import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.limits.Limits;
 import io.gramme.api.query.ClientQuery;
@@ -7,6 +8,7 @@ import io.gramme.api.query.InvalidQueryException;
 import io.gramme.api.query.QueryPages;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.quorum.Quorum;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.batch.KeyResults;
 import io.gramme.http.batch.KeyWindows;
 import io.gramme.http.exchange.DeferredResponse;
@@ -16,8 +18,10 @@ import io.gramme.http.exchange.Route;
 import io.gramme.http.object.KeyDocument;
 import io.gramme.http.object.Parameters;
 import io.gramme.http.object.RefusalResponse;
+import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 import io.gramme.service.query.Queries;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -27,7 +31,12 @@ public final class QueryResource {
 
   private static final String METHODS = "GET, HEAD";
 
+  /** Earlier versions ignore the order, so a client needs this confirmation. */
+  private static final String ORDER = "X-Gramme-Order";
+
   private final Queries queries;
+  private final EmptyResults empty;
+  private final Buckets buckets;
   private final KeyValue store;
   private final KeyWindows windows;
   private final Limits limits;
@@ -37,8 +46,15 @@ public final class QueryResource {
    * @param responses the memory budget for responses
    */
   public QueryResource(
-      Queries queries, KeyValue store, KeyWindows windows, Limits limits, ByteBudget responses) {
+      Queries queries,
+      Buckets buckets,
+      KeyValue store,
+      KeyWindows windows,
+      Limits limits,
+      ByteBudget responses) {
     this.queries = queries;
+    this.empty = new EmptyResults(queries);
+    this.buckets = buckets;
     this.store = store;
     this.windows = windows;
     this.limits = limits;
@@ -54,7 +70,10 @@ public final class QueryResource {
   public DeferredResponse deferred(Request request, Route.OfIndex route, BucketProperties props) {
     if (!request.isRead()) return DeferredResponse.now(Response.notAllowed(request, METHODS));
     Parameters ofRead = new Parameters(request, props.replicas(), limits);
-    Quorum readQuorum = ofRead.readQuorum();
+    Quorum readQuorum =
+        ofRead.isSet("quorum", false)
+            ? props.atLeastQuorum(ofRead.readQuorum())
+            : ofRead.readQuorum();
     if (ofRead.problem().isPresent()) return DeferredResponse.now(ofRead.problem().get());
     try {
       return query(request, route, props, readQuorum);
@@ -69,7 +88,26 @@ public final class QueryResource {
     QueryParameters parameters = new QueryParameters(request.query());
     ClientQuery query = parameters.fields(route).in(route.bucket().toBucket(), props.indexes());
     QueryPages pages = new QueryPages(queries, query, readQuorum, parameters.timeout(limits));
+    boolean isDescending = query.query().range().isDescending();
+    List<String> lacking = isDescending ? buckets.membersWithoutDescendingQueries() : List.of();
+    if (!lacking.isEmpty())
+      return DeferredResponse.now(
+          Response.text(409, RefusalText.lacking("order=desc", lacking) + "\n")
+              .because(ErrorReason.NEEDS_UPGRADE));
     ResultForm form = new ResultForm(query, parameters.isSet("encoded"));
+    return results(request, route, props, pages, form)
+        .beforeSending(
+            it -> empty.explained(isDescending ? it.with(ORDER, "desc") : it, query, pages));
+  }
+
+  private DeferredResponse results(
+      Request request,
+      Route.OfIndex route,
+      BucketProperties props,
+      QueryPages pages,
+      ResultForm form)
+      throws InvalidQueryException {
+    QueryParameters parameters = new QueryParameters(request.query());
     parameters.requireAtMostOneOf("stream", "values", "count");
     if (returnsValues(request)) {
       var results =
@@ -82,7 +120,7 @@ public final class QueryResource {
               new ValuePage(
                       store,
                       pages,
-                      ValuePage.reading(readQuorum, props, pages.timeLeft()),
+                      ValuePage.reading(pages.readQuorum(), props, pages.timeLeft()),
                       form,
                       results)
                   .deferred(
@@ -119,7 +157,7 @@ public final class QueryResource {
     if (first instanceof Queries.Refused refused)
       return DeferredResponse.now(new RefusalResponse(refused.why()).response());
     if (first instanceof Queries.Insufficient insufficient)
-      return DeferredResponse.now(Response.overloaded(insufficient.text()));
+      return DeferredResponse.now(Response.unavailable(insufficient.reason(), insufficient.text()));
     if (first instanceof Queries.TooCostly costly)
       return DeferredResponse.now(Response.text(400, costly.text() + "\n"));
     return then.apply((Queries.Page) first);

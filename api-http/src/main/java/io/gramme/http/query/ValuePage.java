@@ -2,10 +2,10 @@ package io.gramme.http.query;
 
 import io.gramme.api.query.QueryPages;
 import io.gramme.cluster.buckets.BucketProperties;
-import io.gramme.core.index.Continuation;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.Key;
 import io.gramme.core.quorum.Quorum;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.batch.KeyResults;
 import io.gramme.http.batch.KeyWindows;
 import io.gramme.http.batch.ResultList;
@@ -120,9 +120,10 @@ record ValuePage(
         .thenApply(again -> response(first, mayContinue, entry -> excludes(again, entry)));
   }
 
-  private static boolean excludes(Queries.Outcome outcome, TermEntry entry) {
+  private boolean excludes(Queries.Outcome outcome, TermEntry entry) {
     if (!(outcome instanceof Queries.Page page)) return false;
-    int found = Collections.binarySearch(page.entries(), entry);
+    int found =
+        Collections.binarySearch(page.entries(), entry, form.query().query().range().order());
     boolean isBeyond = -found - 1 == page.entries().size();
     return found < 0 && (page.isEnd() || !isBeyond);
   }
@@ -130,8 +131,7 @@ record ValuePage(
   /**
    * Ends before a result on which the index and the read disagree. That read repairs its replicas.
    */
-  private static Response response(
-      Queue<Result> first, boolean mayContinue, Predicate<TermEntry> isGone) {
+  private Response response(Queue<Result> first, boolean mayContinue, Predicate<TermEntry> isGone) {
     ResultList list = new ResultList();
     Optional<TermEntry> last = Optional.empty();
     while (!first.isEmpty() && (!first.peek().isOmitted() || isGone.test(first.peek().entry()))) {
@@ -141,7 +141,8 @@ record ValuePage(
     }
     boolean isCut = !first.isEmpty();
     if (isCut && last.isEmpty())
-      return Response.overloaded("the index and the value of the next result disagree; try again");
-    return list.end(last.filter(it -> mayContinue || isCut).map(it -> new Continuation(it).text()));
+      return Response.unavailable(
+          ErrorReason.NO_QUORUM, "the index and the value of the next result disagree; try again");
+    return list.end(last.filter(it -> mayContinue || isCut).map(form.query()::continuationAfter));
   }
 }

@@ -87,7 +87,7 @@ final class WholeResult {
     if (outcome instanceof WholeList.Refused refused)
       return new RefusalResponse(refused.why()).response();
     if (outcome instanceof WholeList.Incomplete incomplete)
-      return Response.overloaded(incomplete.sentence());
+      return Response.unavailable(incomplete.reason(), incomplete.sentence());
     if (outcome instanceof WholeList.Invalid invalid)
       return Response.text(400, invalid.sentence() + "\n");
     if (outcome instanceof WholeList.TooLong tooLong)

@@ -41,6 +41,8 @@ final class DataPermissions {
       return Optional.of(
           Requirement.of(scope(index.bucket()), Permission.INDEX)
               .withReadIf(QueryResource.returnsValues(head)));
+    if (route instanceof Route.OfDeclaration one)
+      return Optional.of(properties(head, scope(one.bucket())));
     if (route instanceof Route.OfType type) return Optional.of(ofType(head, type));
     if (route instanceof Route.Types) return Optional.of(typeProperties(head, GrantScope.ANY));
     return Optional.empty();

@@ -1,5 +1,6 @@
 package io.gramme.http.route;
 
+import io.gramme.api.buckets.PropertyChanges;
 import io.gramme.api.keys.KeyRules;
 import io.gramme.api.metrics.Operation;
 import io.gramme.cluster.buckets.BucketProperties;
@@ -38,6 +39,10 @@ record DataRequest(Request request, Resources to, AuditedRequests audited) {
       return in(part.bucket(), props -> ofBucket(part, props));
     if (route instanceof Route.OfIndex index)
       return in(index.bucket(), props -> query(index, props));
+    if (route instanceof Route.OfDeclaration one)
+      return in(
+          one.bucket(),
+          props -> properties(one.bucket(), () -> indexes().deferred(request, one, props)));
     if (route instanceof Route.OfType type) return ofType(type);
     return route instanceof Route.Types ? to.types().names(request) : notFound();
   }
@@ -136,8 +141,7 @@ record DataRequest(Request request, Resources to, AuditedRequests audited) {
           to.batches()
               .deferred(
                   request, path, props, single -> new DataRequest(single, to, audited).deferred());
-      case INDEXES ->
-          new IndexesResource(to.services().indexBuilds()).deferred(request, path, props);
+      case INDEXES -> indexes().deferred(request, path, props);
       case PERMISSIONS -> DeferredResponse.now(DataPermissions.shown(request, path));
       case RECORDS -> to.records().deferred(request, path);
       case CHANGES ->
@@ -147,6 +151,12 @@ record DataRequest(Request request, Resources to, AuditedRequests audited) {
           measuredByMethod(
               path, () -> ofNewKey(props, keys -> keys.dataTypes().create(request, path, props)));
     };
+  }
+
+  private IndexesResource indexes() {
+    return new IndexesResource(
+        to.services().indexBuilds(),
+        new PropertyChanges(to.services().buckets(), to.keys().limits()));
   }
 
   private DeferredResponse oldBucket(BucketPath path, BucketProperties props) {
@@ -174,7 +184,12 @@ record DataRequest(Request request, Resources to, AuditedRequests audited) {
     return measured(
         Operation.LIST,
         path.type(),
-        () -> to.listing().deferred(request, new Listing.Keys(path.toBucket()), fields));
+        () ->
+            to.listing()
+                .deferred(
+                    request,
+                    new Listing.Keys(path.toBucket(), request.query().has("quorum", "true")),
+                    fields));
   }
 
   private DeferredResponse query(Route.OfIndex route, BucketProperties props) {

@@ -72,7 +72,12 @@ public record Resources(
         KeyResources.of(services.store(), services.buckets(), limits),
         new ListingResource(services.listing(), limits, memory.responses()),
         new QueryResource(
-            services.queries(), services.store(), windows, limits, memory.responses()),
+            services.queries(),
+            services.buckets(),
+            services.store(),
+            windows,
+            limits,
+            memory.responses()),
         new ChangesResource(services.feeds(), services.store()::nowMillis, limits),
         new RecordsResource(services.store(), services.admin(), limits, windows),
         new BatchResource(services.store(), windows, services.metrics().requests(), limits),

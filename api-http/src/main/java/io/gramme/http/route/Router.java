@@ -58,7 +58,9 @@ public final class Router {
             .or(() -> route.isData() ? resources.incomplete() : Optional.empty())
             .or(() -> row.flatMap(it -> it.obstacle().apply(resources)));
     if (obstacle.isPresent()) return DeferredResponse.now(obstacle.get());
-    if (route.isData()) return new DataRequest(request, resources, audited).deferred();
+    if (route.isData())
+      return DataParameters.unknownIn(request)
+          .addedTo(new DataRequest(request, resources, audited).deferred());
     if (route instanceof Route.Server) return resources.system().server(request);
     return row.map(it -> audited.changed(request, it.path(), it.deferred(request, resources)))
         .orElseGet(() -> DeferredResponse.now(Response.noSuchResource()));

@@ -19,6 +19,7 @@ const OPTIONS = /** @type {const} */ ([
   'term',
   'to',
   'expression',
+  'order',
   'r',
   'continuation',
 ]);

@@ -27,7 +27,7 @@ export async function readAll(address, keys) {
 /** The state of the key of an address. Throws a `Failure`. @param {Address} address */
 export async function readOne(address) {
   const [stored] = await readAll(address, [address.key ?? '']);
-  if (stored.error) throw explained(stored.status, stored.error, 'get');
+  if (stored.error) throw explained(stored, 'get');
   return stored;
 }
 
@@ -45,10 +45,10 @@ export async function write(address, context, change) {
   const batch = { write: [{ key: address.key, ...change, ...condition }] };
   try {
     /** @type {KeyResult[]} */
-    const [{ status, error }] = JSON.parse(
+    const [{ status, error, reason }] = JSON.parse(
       await read(pathOf(address), permission, sending('POST', batch)),
     ).results;
-    if (error && status !== 412) throw explained(status, error, permission);
+    if (error && status !== 412) throw explained({ status, error, reason }, permission);
     return status !== 412;
   } catch (failure) {
     if (!(failure instanceof Failure) || (failure.status > 0 && failure.status < 500))

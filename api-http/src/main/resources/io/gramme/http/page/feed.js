@@ -17,16 +17,14 @@ const TIMEOUT = 20000;
 const PAUSE = 250;
 const RETRY_PAUSE = 2000; // milliseconds
 
-/** The failures that only a feed has, by their status and text. @type {[RegExp, string][]} */
-const SENTENCES = [
-  [
-    /^403 Permission denied/,
+/** The sentences of this view, by the reason or the status of a failure. @type {Record<string, string>} */
+const SENTENCES = {
+  permission_denied:
     'You need the permissions “list_keys” and “get” to see the changes of this bucket.',
-  ],
-  [/^409/, 'This bucket has no change feed.'],
-  [/^410/, 'Changes may be missing, so this list cannot continue.'],
-  [/^503.*change logs/, 'Too few members respond, so changes could be missing.'],
-];
+  not_ready: 'Too few members respond, so changes could be missing.',
+  409: 'This bucket has no change feed.',
+  410: 'Changes may be missing, so this list cannot continue.',
+};
 
 /**
  * @typedef {object} Excerpt - the beginning of a value
@@ -124,9 +122,9 @@ export class Feed {
 
 /** @param {Failure} failure */
 function explained(failure) {
-  const { status, detail } = failure;
-  const known = SENTENCES.find(([pattern]) => pattern.test(`${status} ${detail}`));
-  return known ? new Failure(known[1], status, detail) : failure;
+  const { status, detail, reason } = failure;
+  const known = SENTENCES[reason] ?? SENTENCES[status];
+  return known ? new Failure(known, status, detail, reason) : failure;
 }
 
 /**

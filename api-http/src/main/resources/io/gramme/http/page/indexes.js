@@ -3,8 +3,7 @@ import { Action } from './action.js';
 import { link, open } from './address.js';
 import { html } from './html.js';
 import { typed } from './names.js';
-import { setProperties } from './properties.js';
-import { attempt, bucketPath, Failure, read } from './requests.js';
+import { attempt, bucketPath, Failure, read, sending } from './requests.js';
 import { Component } from './vendor/preact.mjs';
 import { count } from './words.js';
 
@@ -25,7 +24,7 @@ export class KeyCount extends Component {
   text = 'Counting the keys…';
 
   async componentDidMount() {
-    const path = `${bucketPath(this.props.address)}/index/$bucket/_?count=true&max_results=${MAX_COUNT + 1}`;
+    const path = `${bucketPath(this.props.address)}/index/$bucket/_?count=true&quorum=true&max_results=${MAX_COUNT + 1}`;
     const body = await attempt(read(path, 'index'));
     const keys = body instanceof Failure ? 0 : JSON.parse(body).count;
     this.text =
@@ -72,31 +71,77 @@ export class Indexes extends Component {
         ${this.indexes && !all.length && html`<small>${note}</small>`}
         <dl class="facts">
           ${all.map(
-            ({ name, field, built, building }) => html`
-            <dt><a href=${link({ type, bucket, tab: 'index', options: { name: typed(name) } })}>${name}</a></dt>
-            <dd>${field}, ${built ? 'built' : `building at ${building.join(', ')}`}</dd>`,
+            (index) => html`
+            <dt><a href=${link({ type, bucket, tab: 'index', options: { name: typed(index.name) } })}>${index.name}</a></dt>
+            <dd>${index.field}, ${stateOf(index)}</dd>`,
           )}
         </dl>
       </section>`;
   }
 }
 
-/** Declares an index on a top-level field. @param {Props & { column: string, hasIntegers: boolean }} props */
-export function Declare({ address, may, column, hasIntegers }) {
-  const name = `${column.toLowerCase().replace(/[^\p{L}\p{N}_.-]/gu, '_')}_${hasIntegers ? 'int' : 'bin'}`;
-  const field = `/${column.replaceAll('~', '~0').replaceAll('/', '~1')}`;
-  const run = async () => {
-    const declared = new Map(
-      (await readIndexes(address)).map((index) => [index.name, index.field]),
-    );
-    if (declared.has(name))
-      throw new Failure(`The bucket has an index ${name} already, on ${declared.get(name)}.`);
-    await setProperties(address, { gramme_indexes: Object.fromEntries(declared.set(name, field)) });
-    open(address);
-  };
-  return html`
-    <div class="actions" role="status">
-      <p>An index <code>${name}</code> finds keys by the field <code>${field}</code>. The members build it from all values of the bucket.</p>
-      <${Action} title="Declare the index" may=${may} needs="set_bucket" run=${run} />
-    </div>`;
+/** @param {DeclaredIndex} index */
+function stateOf({ built, building, unreachable }) {
+  if (built) return 'built';
+  return building.length
+    ? `building at ${building.join(', ')}`
+    : `unknown while these members are unreachable: ${unreachable.join(', ')}`;
+}
+
+/** How each kind of index compares its terms. @type {Record<string, string>} */
+const KINDS = {
+  num: 'as numbers',
+  text: 'as texts, in any case',
+  bin: 'as exact texts',
+  int: 'as integers only',
+};
+
+/**
+ * The kind that fits a column. Whole numbers get decimals too, because a later price can have a fraction. A leading zero
+ * shows a code.
+ *
+ * @param {string[]} cells - as JSON
+ */
+function kindFor(cells) {
+  const terms = cells
+    .flatMap((json) => [JSON.parse(json)].flat(Infinity))
+    .filter((term) => typeof term !== 'object' && term !== '');
+  if (terms.length && terms.every((term) => /^-?(0|[1-9]\d*)(\.\d+)?(e[-+]?\d+)?$/i.test(term)))
+    return 'num';
+  return terms.some((term) => typeof term === 'string' && /\p{L}{2}/u.test(term)) ? 'text' : 'bin';
+}
+
+/** @typedef {Props & { column: string, cells: string[] }} OfColumn */
+
+/** Declares an index on a top-level field. @extends {Component<OfColumn>} */
+export class Declare extends Component {
+  kind = kindFor(this.props.cells);
+
+  render() {
+    const { address, may, column } = this.props;
+    const name = `${column.toLowerCase().replace(/[^\p{L}\p{N}_.-]/gu, '_')}_${this.kind}`;
+    const field = `/${column.replaceAll('~', '~0').replaceAll('/', '~1')}`;
+    const run = async () => {
+      const other = (await readIndexes(address)).find((index) => index.name === name);
+      if (other) throw new Failure(`The bucket has an index ${name} already, on ${other.field}.`);
+      await read(
+        `${bucketPath(address)}/indexes/${typed(name)}`,
+        'set_bucket',
+        sending('PUT', { field }),
+      );
+      open(address);
+    };
+    const choose = (/** @type {Event} */ event) => {
+      this.kind = /** @type {HTMLSelectElement} */ (event.target).value;
+      this.forceUpdate();
+    };
+    return html`
+      <div class="actions" role="status">
+        <p>An index <code>${name}</code> finds keys by the field <code>${field}</code>. The members build it from all values of the bucket.</p>
+        <select aria-label="Kind of the index" value=${this.kind} onChange=${choose}>
+          ${Object.entries(KINDS).map(([kind, text]) => html`<option value=${kind}>Compare ${text}</option>`)}
+        </select>
+        <${Action} title="Declare the index" may=${may} needs="set_bucket" run=${run} />
+      </div>`;
+  }
 }

@@ -1,8 +1,10 @@
 /** The page: requests the overview every few seconds and shows it, problems first, or a view of the data. */
+
 import { Charts } from './charts.js';
 import { followAddress } from './data.js';
 import { html, render } from './html.js';
 import { Members, pageOf } from './members.js';
+import { reasonOf } from './requests.js';
 import { Ring } from './ring.js';
 import { Backups, Imports, IndexBuilds, Transfers } from './transfers.js';
 import { duration } from './words.js';
@@ -10,6 +12,7 @@ import { duration } from './words.js';
 const REFRESH = 2000; // milliseconds
 // Each refresh costs all members CPU time, and a healthy cluster has only curves to show.
 const HEALTHY_REFRESH = 4000;
+const DENIED = 'permission_denied';
 const TIMEOUT = 5000;
 
 /**
@@ -53,7 +56,7 @@ async function refresh() {
 
 /** @param {string | null} failure */
 function isDenied(failure) {
-  return Boolean(failure?.startsWith('403: Permission denied'));
+  return failure === DENIED;
 }
 
 /** Whether there is neither a problem nor progress to follow. */
@@ -76,6 +79,7 @@ async function load() {
       cache: 'no-store',
       signal: AbortSignal.timeout(TIMEOUT),
     });
+    if (reasonOf(response) === DENIED) return { failure: DENIED };
     if (!response.ok) return { failure: `${response.status}: ${await response.text()}` };
     return { overview: await response.json(), loadedAt: Date.now(), failure: null };
   } catch {

@@ -20,7 +20,7 @@ export async function queryView(address, may) {
 
 /** @param {{ address: Address }} props */
 function Form({ address }) {
-  const { name, term, to, expression } = address.options ?? {};
+  const { name, term, to, expression, order } = address.options ?? {};
   const run = submitted((nameIn, form) => {
     const options = {
       name: nameIn('Index'),
@@ -28,18 +28,26 @@ function Form({ address }) {
       to: nameIn('Up to'),
       // An expression has escapes of its own.
       expression: encodeURIComponent(String(form.get('Expression'))),
+      order: nameIn('Order'),
     };
     open({ ...address, options });
   });
   return html`
     <form class="query" role="search" aria-label="Index query" onSubmit=${run}>
-      <${Field} title="Index" name=${name} hint="…_bin or …_int" isRequired />
+      <${Field} title="Index" name=${name} hint="such as city_text" isRequired />
       <${Field} title="Term" name=${term} isRequired />
       <${Field} title="Up to" name=${to} hint="only this term" />
       <label>
         Expression
         <input name="Expression" defaultValue=${new URLSearchParams(`e=${expression ?? ''}`).get('e')} placeholder="any term"
                spellcheck=${false} autocapitalize="off" autocomplete="off" />
+      </label>
+      <label>
+        Order
+        <select name="Order">
+          <option value="">lowest first</option>
+          <option value="desc" defaultSelected=${order === 'desc'}>highest first</option>
+        </select>
       </label>
       <button>Find</button>
     </form>`;
@@ -97,12 +105,13 @@ async function results(address, may) {
 
 /** @param {Address} address */
 function pathOf(address) {
-  const { name, term, to, expression, r } = address.options ?? {};
+  const { name, term, to, expression, order, r } = address.options ?? {};
   return [
     `${bucketPath(address)}/index/${name}/${term}${to ? `/${to}` : ''}`,
     `?max_results=${PAGE}&encoded=true&return_terms=true`,
     expression ? `&term_regex=${expression}` : '',
-    r ? `&r=${r}` : '',
+    order ? `&order=${order}` : '',
+    r ? `&r=${r}` : '&quorum=true',
     position(address),
   ].join('');
 }

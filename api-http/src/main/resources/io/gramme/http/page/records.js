@@ -76,10 +76,9 @@ class Records extends Component {
     const cells = this.props.rows
       .map((row) => row.cells?.get(column) ?? 'null')
       .filter((json) => json !== 'null');
-    const hasIntegers = cells.length > 0 && cells.every((json) => /^-?\d+$/.test(json));
     if (cells.length > 0 && cells.every((json) => json.startsWith('{')))
       return html`<p role="status">An object has no term. The command “index add” declares an index on a field inside it.</p>`;
-    return html`<${Declare} key=${column} ...${this.props} column=${column} hasIntegers=${hasIntegers} />`;
+    return html`<${Declare} key=${column} ...${this.props} column=${column} cells=${cells} />`;
   }
 
   render() {

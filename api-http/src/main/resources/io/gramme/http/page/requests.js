@@ -11,11 +11,13 @@ export class Failure extends Error {
    * @param {string} sentence
    * @param {number} [status] - 0 without a response
    * @param {string} [detail] - the words of the node
+   * @param {string} [reason] - the same for programs
    */
-  constructor(sentence, status = 0, detail = '') {
+  constructor(sentence, status = 0, detail = '', reason = '') {
     super(sentence);
     this.status = status;
     this.detail = detail;
+    this.reason = reason;
   }
 }
 
@@ -34,18 +36,19 @@ const ACTIONS = {
 
 /** @typedef {keyof typeof ACTIONS} Permission */
 
-/** The first pattern that the status and the text of a response match. @type {[RegExp, string][]} */
-const SENTENCES = [
-  [/^400.*(only Protocol Buffers|cannot store the term)/, 'A save would lose metadata or terms.'],
-  [/^400/, 'The node rejected the request as invalid.'],
-  [/^401/, 'The node does not accept your user and secret. Load the page again.'],
-  [/^404 Unknown bucket type/, 'This bucket type does not exist.'],
-  [/^503.*timed out/, 'The replicas did not respond in time. Try again.'],
-  [/^503 overload/, 'The node is overloaded. Try again.'],
-  [/^503 not ready/, 'The node is not ready. Try again, or use another member.'],
-  [/^503.*building/, 'Members are still building their indexes. Try again when they are done.'],
-  [/^503/, 'Too few replicas can respond, so the result could be incomplete.'],
-];
+/** The sentence for the reason of a failure, or else for its status. @type {Record<string, string>} */
+const SENTENCES = {
+  unsupported_metadata: 'A save would lose metadata or terms.',
+  unknown_type: 'This bucket type does not exist.',
+  needs_upgrade: 'Not all members have a version with this function.',
+  timed_out: 'The replicas did not respond in time. Try again.',
+  overloaded: 'The node is overloaded. Try again.',
+  not_ready: 'The node is not ready. Try again, or use another member.',
+  index_building: 'Members are still building their indexes. Try again when they are done.',
+  400: 'The node rejected the request as invalid.',
+  401: 'The node does not accept your user and secret. Load the page again.',
+  503: 'Too few replicas can respond, so the result could be incomplete.',
+};
 
 let requests = new AbortController();
 
@@ -90,7 +93,10 @@ export async function read(path, permission, options) {
 /** @param {Response} response @param {Permission} permission */
 export async function failureOf(response, permission) {
   const detail = (await response.text().catch(noResponse)).trim().slice(0, MAX_DETAIL);
-  return explained(response.status, detail, permission);
+  return explained(
+    { status: response.status, error: detail, reason: reasonOf(response) },
+    permission,
+  );
 }
 
 /** @param {Permission} permission */
@@ -107,12 +113,16 @@ export function sending(method, document) {
   };
 }
 
-/** @param {number} status @param {string} detail @param {Permission} permission */
-export function explained(status, detail, permission) {
-  if (status === 403 && detail.startsWith('Permission denied'))
-    return new Failure(denial(permission), status, detail);
-  const known = SENTENCES.find(([pattern]) => pattern.test(`${status} ${detail}`));
-  return new Failure(known?.[1] ?? `The request failed with status ${status}.`, status, detail);
+/** @param {Pick<KeyResult, 'status' | 'error' | 'reason'>} failed @param {Permission} permission */
+export function explained({ status, error, reason = '' }, permission) {
+  const known =
+    reason === 'permission_denied' ? denial(permission) : (SENTENCES[reason] ?? SENTENCES[status]);
+  return new Failure(known ?? `The request failed with status ${status}.`, status, error, reason);
+}
+
+/** @param {Response} response */
+export function reasonOf(response) {
+  return response.headers.get('X-Gramme-Reason') ?? '';
 }
 
 /**

@@ -6,6 +6,7 @@ import io.gramme.api.query.InvalidQueryException;
 import io.gramme.api.query.QueryFields;
 import io.gramme.api.query.QueryPages;
 import io.gramme.cluster.access.Permission;
+import io.gramme.core.index.TermOrder;
 import io.gramme.core.model.Blob;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.pb.exchange.Call;
@@ -55,7 +56,8 @@ public final class QueryRequests {
             request.hasMaxResults()
                 ? Integer.toUnsignedLong(request.getMaxResults())
                 : QueryFields.UNLIMITED,
-            request.getReturnTerms());
+            request.getReturnTerms(),
+            TermOrder.ASCENDING);
     try {
       return fields.in(bucket.bucket(), bucket.properties().indexes());
     } catch (InvalidQueryException e) {

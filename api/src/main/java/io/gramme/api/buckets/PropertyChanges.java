@@ -6,6 +6,7 @@ import io.gramme.api.buckets.PropertyOutcome.Invalid;
 import io.gramme.api.buckets.PropertyOutcome.NotStored;
 import io.gramme.api.buckets.PropertyOutcome.Reason;
 import io.gramme.api.buckets.PropertyOutcome.Stored;
+import io.gramme.api.keys.RefusalText;
 import io.gramme.api.limits.Limits;
 import io.gramme.api.text.WarningText;
 import io.gramme.cluster.buckets.BucketProperties;
@@ -13,6 +14,10 @@ import io.gramme.cluster.buckets.ChangeFeeds;
 import io.gramme.cluster.buckets.IneffectiveProperty;
 import io.gramme.cluster.buckets.PropertyRules;
 import io.gramme.cluster.buckets.PropertyRules.Problem;
+import io.gramme.cluster.buckets.StoredIndexes;
+import io.gramme.cluster.catalog.CatalogKeeper;
+import io.gramme.core.index.FieldIndexes;
+import io.gramme.core.index.IndexName;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Excerpt;
@@ -53,13 +58,29 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
         subject(bucket), before, change, values -> stored(buckets.change(bucket, values)));
   }
 
+  /** Declares one index of a bucket, or changes its field. */
+  public CompletionStage<PropertyOutcome> declare(
+      Bucket bucket, BucketProperties before, String index, String field) {
+    Map<String, String> all = before.indexes().toProperty();
+    all.put(index, field);
+    return change(
+        bucket, before, new PropertyChange(Map.of(BucketProperties.INDEXES, all), List.of()));
+  }
+
+  /** Removes one declared index of a bucket. */
+  public CompletionStage<PropertyOutcome> removeIndex(
+      Bucket bucket, BucketProperties before, String index) {
+    Map<String, String> all = before.indexes().toProperty();
+    all.remove(index);
+    Map<String, Object> change = toStore(Map.of(BucketProperties.INDEXES, all), before);
+    return warned(stored(buckets.change(bucket, change)), subject(bucket), List.of());
+  }
+
   /** Resets a bucket to the properties of its type. */
   public CompletionStage<PropertyOutcome> reset(Bucket bucket) {
-    boolean endsFeed =
-        buckets.of(bucket).filter(BucketProperties::hasFeed).isPresent()
-            && buckets.ofType(bucket.type()).filter(BucketProperties::hasFeed).isEmpty();
-    return warned(
-        stored(buckets.reset(bucket)), subject(bucket), endsFeed ? List.of(FEED_ENDS) : List.of());
+    List<String> losses =
+        losses(buckets.of(bucket).orElseThrow(), buckets.ofType(bucket.type()).orElseThrow());
+    return warned(stored(buckets.reset(bucket)), subject(bucket), losses);
   }
 
   /**
@@ -141,9 +162,8 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
   }
 
   private static CompletionStage<PropertyOutcome> lacking(String feature, List<String> members) {
-    return conflict(
-        "these members have a version without %s, or an unknown one; upgrade or start them: %s"
-            .formatted(feature, String.join(", ", members)));
+    return CompletableFuture.completedStage(
+        new NotStored(Reason.NEEDS_UPGRADE, RefusalText.lacking(feature, members)));
   }
 
   private static CompletionStage<PropertyOutcome> conflict(String sentence) {
@@ -182,6 +202,10 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
       List<String> others = buckets.membersWithoutFieldIndexes();
       if (!others.isEmpty()) return lacking("indexes on fields", others);
     }
+    if (after.indexes().hasLaterKinds() && values.containsKey(BucketProperties.INDEXES)) {
+      List<String> others = buckets.membersWithoutSingleIndexes();
+      if (!others.isEmpty()) return lacking("indexes of the kinds _num and _text", others);
+    }
     if (after.hasFeed() && !before.hasFeed()) {
       List<String> others = buckets.membersWithoutFeeds();
       if (!others.isEmpty()) return lacking("change feeds", others);
@@ -190,21 +214,48 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
             "a change feed needs a ring of at most %d members, and this one has %d"
                 .formatted(ChangeFeeds.MAX_MEMBERS, buckets.members()));
     }
-    return warned(store.apply(values), subject, warnings(change, before, after));
+    return warned(store.apply(toStore(values, before)), subject, warnings(change, before, after));
+  }
+
+  /**
+   * The values with only the indexes that change, if all members can read that. The change then
+   * undoes no other.
+   */
+  private Map<String, Object> toStore(Map<String, Object> values, BucketProperties before) {
+    if (!values.containsKey(BucketProperties.INDEXES)
+        || !buckets.membersWithoutSingleIndexes().isEmpty()) return values;
+    Map<String, Object> stored = new HashMap<>(values);
+    FieldIndexes after = FieldIndexes.of(stored.remove(BucketProperties.INDEXES));
+    stored.putAll(StoredIndexes.change(before.indexes(), after));
+    return stored;
+  }
+
+  /** A sentence for each function that a change ends. */
+  private static List<String> losses(BucketProperties before, BucketProperties after) {
+    List<String> losses = new ArrayList<>();
+    if (before.hasFeed() && !after.hasFeed()) losses.add(FEED_ENDS);
+    for (IndexName index : before.indexes().fields().keySet())
+      if (!after.indexes().fields().containsKey(index))
+        losses.add(
+            "the index "
+                + new Excerpt(index.bytes().text())
+                + " is removed, and its queries no longer find values by their field");
+    return losses;
   }
 
   private static List<String> warnings(
       PropertyChange change, BucketProperties before, BucketProperties after) {
-    List<String> warnings = new ArrayList<>();
-    if (before.hasFeed() && !after.hasFeed()) warnings.add(FEED_ENDS);
+    List<String> warnings = losses(before, after);
     for (IneffectiveProperty each : IneffectiveProperty.among(change.values(), after))
       warnings.add(each.sentence());
     warnings.addAll(change.warnings());
     return List.copyOf(warnings);
   }
 
-  private static CompletionStage<PropertyOutcome> warned(
-      CompletionStage<PropertyOutcome> change, String subject, List<String> warnings) {
+  private CompletionStage<PropertyOutcome> warned(
+      CompletionStage<PropertyOutcome> change, String subject, List<String> ofChange) {
+    List<String> warnings = new ArrayList<>(ofChange);
+    if (buckets.isBehind()) warnings.add(CatalogKeeper.CUT_OFF);
     return change.thenApply(
         outcome -> outcome instanceof Stored ? logged(subject, warnings) : outcome);
   }

@@ -12,6 +12,7 @@ public sealed interface PropertyOutcome {
    * The change is stored.
    *
    * @param warnings a sentence for each part that has no effect, and for the end of a change feed
+   *     or an index
    */
   record Stored(List<String> warnings) implements PropertyOutcome {}
 
@@ -47,6 +48,8 @@ public sealed interface PropertyOutcome {
   enum Reason {
     /** The state of the ring prevents the creation of the type, or a change feed. */
     CONFLICT,
+    /** A member lacks the function. */
+    NEEDS_UPGRADE,
     /** The properties of the bucket, or of all buckets, would exceed a limit. */
     TOO_LARGE,
     /** The journal cannot encode the values. */

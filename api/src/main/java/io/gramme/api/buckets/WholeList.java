@@ -1,6 +1,7 @@
 package io.gramme.api.buckets;
 
 import io.gramme.api.limits.ByteBudget;
+import io.gramme.documents.ErrorReason;
 import io.gramme.request.coordination.Refusal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -66,11 +67,12 @@ public final class WholeList {
   public record Refused(Refusal why) implements Outcome {}
 
   /** Some partitions cannot be read. The client requests the whole list, so a part is wrong. */
-  public record Incomplete(String sentence) implements Outcome {
+  public record Incomplete(ErrorReason reason, String sentence) implements Outcome {
 
     /** The outcome for partitions without a verified replica. */
     public static Incomplete of(List<Integer> uncovered) {
-      return new Incomplete("no verified replica responded for the partitions " + uncovered);
+      return new Incomplete(
+          ErrorReason.NO_QUORUM, "no verified replica responded for the partitions " + uncovered);
     }
   }
 

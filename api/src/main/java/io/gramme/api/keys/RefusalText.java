@@ -28,6 +28,12 @@ public record RefusalText(Refusal refusal) {
     return "Specified " + name + " invalid for bucket n value of " + replicas;
   }
 
+  /** The sentence for a function that some members lack. */
+  public static String lacking(String function, List<String> members) {
+    return "these members have a version without %s, or an unknown one; upgrade or start them: %s"
+        .formatted(function, String.join(", ", members));
+  }
+
   /** The sentence for a read. */
   public String ofRead() {
     return refusal instanceof Refusal.QuorumExceedsReplicas exceeds
@@ -97,7 +103,9 @@ public record RefusalText(Refusal refusal) {
     throw new IllegalStateException("no sentence exists for this refusal: " + refusal);
   }
 
-  /** Clients repeat a request whose text begins with "disk error", so the cause comes last. */
+  /**
+   * Released clients repeat a request whose text begins with "disk error", so the cause comes last.
+   */
   private String mayBeApplied(String request) {
     String cause =
         refusal instanceof Refusal.FailedOnDisk
@@ -106,7 +114,7 @@ public record RefusalText(Refusal refusal) {
     return "the " + request + " may have been applied; read the value before you retry" + cause;
   }
 
-  /** Clients recognize this refusal by its first words. */
+  /** Released clients recognize this refusal by its first words. */
   private static String tokenUnsatisfied(List<NodeId> silent) {
     if (silent.isEmpty())
       return "token unsatisfied: all replicas have responded, and none has the write; if the ring has lost it, read without the token, which passes after gramme.tombstones.grace";

@@ -1,5 +1,6 @@
 package io.gramme.api.query;
 
+import io.gramme.core.index.Continuation;
 import io.gramme.core.index.Query;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.Blob;
@@ -16,6 +17,11 @@ public record ClientQuery(Query query, TermEntry after, long maxResults, boolean
   /** The term of a result as the client receives it: its bytes, or decimal digits. */
   public Blob termOf(TermEntry result) {
     return query.range().index().text(result.term());
+  }
+
+  /** The continuation for the results after this one. */
+  public String continuationAfter(TermEntry result) {
+    return new Continuation(result, query.range().order()).text();
   }
 
   /** The size of a result without its separators. */

@@ -8,9 +8,11 @@ import io.gramme.core.index.Query;
 import io.gramme.core.index.Term;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.index.TermExpression;
+import io.gramme.core.index.TermOrder;
 import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Excerpt;
 import java.util.List;
 
 /**
@@ -29,7 +31,8 @@ public record QueryFields(
     Blob expression,
     String continuation,
     long maxResults,
-    boolean asksForTerms) {
+    boolean asksForTerms,
+    TermOrder order) {
 
   /** The {@code maxResults} of a query without pages. */
   public static final long UNLIMITED = Long.MAX_VALUE;
@@ -44,9 +47,14 @@ public record QueryFields(
     if (maxResults < 1) throw new InvalidQueryException("max_results must be 1 or more");
     IndexName name =
         IndexName.parse(index).orElseThrow(() -> invalid(KeyRules.unknownIndexType(index.text())));
+    if (name.needsDeclaration() && declared.only(name).isEmpty())
+      throw invalid(
+          "the bucket declares no index "
+              + new Excerpt(index.text())
+              + "; check its name and the bucket type");
     boolean hasTerms = asksForTerms && terms.size() == 2 && name.hasEntries();
     return new ClientQuery(
-        query(bucket, range(name)).declaring(declared), after(), maxResults, hasTerms);
+        query(bucket, range(name).in(order)).declaring(declared), after(), maxResults, hasTerms);
   }
 
   private TermRange range(IndexName name) throws InvalidQueryException {
@@ -71,6 +79,7 @@ public record QueryFields(
   private TermEntry after() throws InvalidQueryException {
     if (continuation.isEmpty()) return TermEntry.START;
     return Continuation.parse(continuation)
+        .filter(it -> it.order() == order)
         .orElseThrow(() -> invalid("the continuation must be that of the page before"))
         .after();
   }

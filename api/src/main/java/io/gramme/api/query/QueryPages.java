@@ -2,7 +2,6 @@ package io.gramme.api.query;
 
 import io.gramme.api.buckets.PageInProgress;
 import io.gramme.api.buckets.WholeList;
-import io.gramme.core.index.Continuation;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.request.coordination.Refusal;
@@ -34,6 +33,7 @@ public final class QueryPages {
   private final PageInProgress<Outcome> page = new PageInProgress<>(TIMED_OUT);
   private volatile TermEntry after;
   private volatile long count;
+  private volatile boolean isEmpty;
 
   /**
    * @param timeout the time for each page of a stream, or for all pages of a result in one piece
@@ -76,7 +76,16 @@ public final class QueryPages {
    * {@code max_results}, also if nothing follows.
    */
   public Optional<String> continuation() {
-    return isFull() ? Optional.of(new Continuation(after).text()) : Optional.empty();
+    return isFull() ? Optional.of(query.continuationAfter(after)) : Optional.empty();
+  }
+
+  public Quorum readQuorum() {
+    return readQuorum;
+  }
+
+  /** Whether a page has shown that the query has no result at all. */
+  public boolean isEmpty() {
+    return isEmpty;
   }
 
   /** The number of results so far. */
@@ -110,6 +119,7 @@ public final class QueryPages {
   }
 
   private Outcome onPage(Outcome outcome) {
+    isEmpty = after.isStart() && outcome instanceof Page first && first.entries().isEmpty();
     if (!(outcome instanceof Page read) || read.entries().isEmpty()) return outcome;
     List<TermEntry> entries = read.entries();
     after = entries.get(entries.size() - 1);
@@ -124,7 +134,7 @@ public final class QueryPages {
   private WholeList.Step add(Outcome outcome, WholeList.Document<TermEntry> document) {
     if (outcome instanceof Queries.Refused refused) return new WholeList.Refused(refused.why());
     if (outcome instanceof Queries.Insufficient insufficient)
-      return new WholeList.Incomplete(insufficient.text());
+      return new WholeList.Incomplete(insufficient.reason(), insufficient.text());
     if (outcome instanceof Queries.TooCostly costly) return new WholeList.Invalid(costly.text());
     Page read = (Page) outcome;
     return WholeList.Added.to(document, read.entries(), query::sizeOf, read.isEnd());

@@ -128,7 +128,9 @@ public final class NodeConsole {
     for (int attempt = 1; ; attempt++) {
       HttpResponse<byte[]> answer = answer(create);
       String text = new String(answer.body(), StandardCharsets.UTF_8).strip();
-      if (answer.statusCode() == 204 || text.contains("the bucket type exists")) return;
+      if (answer.statusCode() == 204
+          || answer.statusCode() == 409
+              && answer(request("/types/" + name).build()).statusCode() == 200) return;
       if (attempt == MAX_ATTEMPTS) throw new OperationFailedException(create.uri() + ": " + text);
       Thread.sleep(PAUSE_MILLIS);
     }

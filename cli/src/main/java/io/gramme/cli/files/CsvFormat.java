@@ -5,6 +5,7 @@ import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import com.google.common.base.Utf8;
 import io.gramme.cli.importing.RejectedKeyException;
+import io.gramme.cli.input.Formulas;
 import io.gramme.cli.records.Content;
 import io.gramme.core.model.Key;
 import java.io.IOException;
@@ -38,13 +39,6 @@ final class CsvFormat implements ExportFormat {
       boolean hasByteOrderMark) {}
 
   private static final CsvFactory CSV = new CsvFactory();
-
-  /** Some spreadsheets skip spaces, and accept the full-width forms of the signs. */
-  private static final Pattern FORMULA =
-      Pattern.compile("[\\s\\h]*+[-=+@\\uFF0D\\uFF1D\\uFF0B\\uFF20]\\s*+\\S");
-
-  private static final Pattern NUMBER =
-      Pattern.compile("\\s*+[-+][.,]?\\d[\\d.,]*+([eE][-+]?\\d++)?%?\\s*+");
 
   /**
    * Readers trim such a cell, split it at another separator, or find a line end, an escape or a
@@ -155,8 +149,7 @@ final class CsvFormat implements ExportFormat {
 
   /** An apostrophe makes a spreadsheet take a cell as text. */
   private String harmless(String text) {
-    boolean isFormula = FORMULA.matcher(text).lookingAt() && !NUMBER.matcher(text).matches();
-    if (!isFormula || options.keepsFormulas()) return text;
+    if (!Formulas.isFormula(text) || options.keepsFormulas()) return text;
     hasChangedFormulas = true;
     return "'" + text;
   }

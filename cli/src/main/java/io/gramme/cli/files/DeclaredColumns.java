@@ -5,10 +5,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gramme.cli.input.ColumnNames;
 import io.gramme.cli.input.Row;
+import io.gramme.cli.keys.SurveyText;
 import io.gramme.core.index.FieldIndexes;
+import io.gramme.core.index.FieldSurvey;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Excerpt;
+import io.gramme.core.model.Key;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -25,8 +28,7 @@ final class DeclaredColumns {
 
   private final Bucket bucket;
   private final Map<String, String> fields = new TreeMap<>();
-  private final FieldIndexes indexes;
-  private final Map<IndexName, Long> withoutTerm = new TreeMap<>();
+  private final List<FieldSurvey> surveys = new ArrayList<>();
 
   /**
    * Finds the field of each column, in the first row that has it.
@@ -39,10 +41,10 @@ final class DeclaredColumns {
     for (IndexColumn index : mapping.declared())
       if (fields.put(index.name(), fieldOf(index.column(), passes.get())) != null)
         throw new IllegalArgumentException("--declare names the index " + index.name() + " twice");
-    Optional<String> permitted = FieldIndexes.problemIn(fields);
+    Optional<String> permitted = FieldIndexes.NONE.problemIn(fields);
     if (permitted.isPresent())
       throw new IllegalArgumentException("--declare permits " + permitted.get());
-    this.indexes = FieldIndexes.of(fields);
+    fields.forEach((name, field) -> surveys.add(new FieldSurvey(IndexName.of(name), field)));
   }
 
   private static String fieldOf(String column, Row.Reader rows) {
@@ -66,7 +68,7 @@ final class DeclaredColumns {
   }
 
   /** A dot can be a part of a name, or separate two. */
-  private static Optional<JsonPointer> find(JsonNode object, String path, JsonPointer above) {
+  static Optional<JsonPointer> find(JsonNode object, String path, JsonPointer above) {
     if (object.has(path)) return Optional.of(above.appendProperty(path));
     List<String> names = object.properties().stream().map(Map.Entry::getKey).toList();
     return names.stream()
@@ -86,10 +88,8 @@ final class DeclaredColumns {
   }
 
   /** Applies the rules of the replicas to a row that the import stores. */
-  void add(Row.Valid row) {
-    if (fields.isEmpty()) return;
-    for (IndexName index : indexes.withoutTermIn(row.json()))
-      withoutTerm.merge(index, 1L, Long::sum);
+  void add(Key key, Row.Valid row) {
+    for (FieldSurvey survey : surveys) survey.add(key, row.json());
   }
 
   Map<Bucket, Map<String, String>> declarations() {
@@ -98,16 +98,11 @@ final class DeclaredColumns {
 
   List<String> notes() {
     List<String> notes = new ArrayList<>();
-    withoutTerm.forEach(
-        (index, rows) ->
-            notes.add(
-                "%d %s no %s at '%s', and so no entry in the index %s."
-                    .formatted(
-                        rows,
-                        rows == 1 ? "row has" : "rows have",
-                        index.kind() == IndexName.Kind.INTEGER ? "plain integer" : "value",
-                        indexes.fields().get(index),
-                        index.bytes().text())));
+    for (FieldSurvey survey : surveys) {
+      SurveyText text = new SurveyText(survey);
+      notes.addAll(text.counts());
+      text.warning().ifPresent(notes::add);
+    }
     return notes;
   }
 }

@@ -88,12 +88,7 @@ final class Export {
   }
 
   private void addKeys(Bucket bucket, Optional<Blob> after, KeyCount total) {
-    ring.records()
-        .forEach(
-            bucket,
-            ring.readsLessThanQuorum(bucket),
-            after,
-            (key, content) -> addKey(key, content, total));
+    ring.records().forEach(bucket, after, (key, content) -> addKey(key, content, total));
   }
 
   private void addKey(Key key, Content content, KeyCount total) {

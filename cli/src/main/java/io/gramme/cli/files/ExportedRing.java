@@ -7,24 +7,29 @@ import io.gramme.cli.records.RingRecords;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.codec.PercentCode;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
-import io.gramme.core.quorum.Quorum;
 import io.gramme.documents.Documents;
 import io.gramme.documents.RingStatus;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The selected types and buckets of a ring, in the order of an export. It uses only the routes of
+ * The selected types and buckets of a ring, in the order of an export. It needs only the routes of
  * clients. Each method throws {@link StoppedException} if a request fails.
  */
 final class ExportedRing {
@@ -39,8 +44,9 @@ final class ExportedRing {
   private final NodeSession session;
   private final RingRecords records;
   private final boolean hasNamedBuckets;
+  private final Set<String> shownWarnings = new HashSet<>();
   private final SortedMap<String, Map<String, Object>> types = new TreeMap<>();
-  private final List<Bucket> buckets = new ArrayList<>();
+  private final SortedSet<Bucket> buckets = new TreeSet<>(ORDER);
 
   /** Reads the types, and lists their buckets. */
   ExportedRing(NodeSession session, Selection selection) {
@@ -52,7 +58,32 @@ final class ExportedRing {
       if (!hasNamedBuckets) records.forEachBucket(type, buckets::add);
       for (String name : selection.buckets()) buckets.add(new Bucket(type, Blob.utf8(name)));
     }
-    buckets.sort(ORDER);
+    if (!hasNamedBuckets) addBucketsWithProperties();
+  }
+
+  /** A list has only buckets with keys, but an empty one can have an index or an expiry. */
+  private void addBucketsWithProperties() {
+    NodeResponse response;
+    try {
+      response = session.get("/admin/bucket-types");
+    } catch (NodeUnreachableException e) {
+      response = NodeResponse.failed(e);
+    }
+    JsonNode all = response.tree().path("types");
+    if (!all.path(0).has("buckets"))
+      session
+          .console()
+          .errorLine(
+              "Warning: the export lacks the properties of buckets without keys, because the node does not list them: "
+                  + (response.isDone()
+                      ? "it has an earlier version"
+                      : String.join("; ", response.reasons())));
+    for (JsonNode type : all) {
+      String name = type.path("name").asText();
+      if (!types.containsKey(name)) continue;
+      for (JsonNode bucket : type.path("buckets"))
+        buckets.add(new Bucket(name, PercentCode.decode(bucket.path("encoded_name").asText())));
+    }
   }
 
   private List<String> allTypes() {
@@ -69,7 +100,7 @@ final class ExportedRing {
   }
 
   List<Bucket> buckets() {
-    return buckets;
+    return List.copyOf(buckets);
   }
 
   /** Whether the operator has named the buckets, so that one can be a typo. */
@@ -82,13 +113,6 @@ final class ExportedRing {
     Map<String, Object> properties = read(Scope.of(bucket));
     properties.entrySet().removeAll(types.get(bucket.type()).entrySet());
     return properties;
-  }
-
-  /** Whether the {@code r} of a bucket is so low that a query can miss keys. */
-  boolean readsLessThanQuorum(Bucket bucket) {
-    BucketProperties properties = BucketProperties.DEFAULT_TYPE.with(read(Scope.of(bucket)));
-    int replicas = properties.replicas();
-    return properties.quorum("r").among(replicas) < Quorum.QUORUM.among(replicas);
   }
 
   /** The ids of the ring's versions, the current one first. They identify the ring. */
@@ -115,7 +139,10 @@ final class ExportedRing {
 
   private JsonNode get(String path, String what) {
     try {
-      NodeResponse response = session.get(path);
+      ObjectResponse read = session.exchange(ObjectRequest.of("GET", path));
+      for (String warning : read.warnings())
+        if (shownWarnings.add(warning)) session.console().errorLine("Warning: " + warning + ".");
+      NodeResponse response = NodeResponse.of(read);
       if (response.isDone()) return response.tree();
       throw StoppedException.of("The node at " + session.node() + " cannot " + what, response);
     } catch (NodeUnreachableException e) {

@@ -30,11 +30,19 @@ public final class FileCommands {
           "COLUMN[:KIND]",
           "Index the rows by this column. KIND is bin (default), int, or the name of the"
               + " index, such as age_int.");
+  static final Option NUMBER =
+      Option.repeated(
+          "--number", "COLUMN", "Store this column as a number, and an empty cell as null.");
+  static final Option BOOLEAN =
+      Option.repeated(
+          "--boolean",
+          "COLUMN",
+          "Store this column as true or false; also from yes, no, t, f, 1 and 0.");
   static final Option DECLARE =
       Option.repeated(
           "--declare",
           "COLUMN[:KIND]",
-          "Like --index, but the bucket declares the index, so later writes need no entries.");
+          "Like --index, but the bucket declares the index, so later writes need no entries. KIND can also be num or text.");
   static final Option FORMAT = new Option("--format", "csv|json", "Default: by name and content.");
   static final Option ENCODING =
       new Option("--encoding", "NAME", "For example windows-1252 (default: UTF-8 or UTF-16).");
@@ -117,7 +125,7 @@ public final class FileCommands {
             (session, parsed) -> new ImportCommand(session, parsed).run())
         .withExample("import all.jsonl.gz --verify")
         .withExample("import --from-riak riak1:8087 --type carts")
-        .with(BUCKETS, TYPES, KEY, NUMBER_ROWS, DECLARE, INDEX, INTO)
+        .with(BUCKETS, TYPES, KEY, NUMBER_ROWS, NUMBER, BOOLEAN, DECLARE, INDEX, INTO)
         .with(DRY_RUN, ADD_MISSING, OVERWRITE, VERIFY, STATE, RATE)
         .with(FORMAT, ENCODING, SEPARATOR, HEADER_LINE, COLUMNS, RAGGED)
         .with(QUOTES, ESCAPE, SPACES, NULL, ROWS, UNWRAP)

@@ -1,5 +1,6 @@
 package io.gramme.cli.files;
 
+import static io.gramme.cli.files.FileCommands.BOOLEAN;
 import static io.gramme.cli.files.FileCommands.BUCKETS;
 import static io.gramme.cli.files.FileCommands.COLUMNS;
 import static io.gramme.cli.files.FileCommands.DECLARE;
@@ -11,6 +12,7 @@ import static io.gramme.cli.files.FileCommands.INDEX;
 import static io.gramme.cli.files.FileCommands.INTO;
 import static io.gramme.cli.files.FileCommands.KEY;
 import static io.gramme.cli.files.FileCommands.NULL;
+import static io.gramme.cli.files.FileCommands.NUMBER;
 import static io.gramme.cli.files.FileCommands.NUMBER_ROWS;
 import static io.gramme.cli.files.FileCommands.QUOTES;
 import static io.gramme.cli.files.FileCommands.RAGGED;
@@ -70,7 +72,9 @@ record FileFormats(GivenOptions given, Console console) {
           UNWRAP,
           NUMBER_ROWS,
           INTO,
-          DECLARE);
+          DECLARE,
+          NUMBER,
+          BOOLEAN);
 
   private static final int HEAD_CHARACTERS = 4_096;
   private static final int ROWS_PER_REPORT = 1_000;
@@ -93,7 +97,7 @@ record FileFormats(GivenOptions given, Console console) {
     if (!isJson(file)) return csvItems(file);
     given.reject("JSON", SEPARATOR, HEADER_LINE, COLUMNS, RAGGED, QUOTES, ESCAPE, SPACES, NULL);
     if (Stream.of(KEY, NUMBER_ROWS, ROWS).noneMatch(given::has) && ExportReader.isExport(file)) {
-      given.reject("an export", INDEX, DECLARE, UNWRAP);
+      given.reject("an export", INDEX, DECLARE, NUMBER, BOOLEAN, UNWRAP);
       Selection selection = new Selection(given.all(TYPES), given.all(BUCKETS));
       if (given.all(INTO).contains("")) throw given.invalid(INTO, "the name of a bucket");
       return checked(
@@ -174,13 +178,16 @@ record FileFormats(GivenOptions given, Console console) {
             given.text(TYPES).orElse(Bucket.DEFAULT_TYPE),
             Blob.utf8(given.text(BUCKETS).orElseThrow())),
         given.all(KEY),
-        columns(INDEX),
-        columns(DECLARE),
+        columns(INDEX, "bin", "int"),
+        columns(DECLARE, "bin", "int", "num", "text"),
+        new ColumnTypes(given.all(NUMBER), given.all(BOOLEAN)),
         isCsv && !given.has(NULL));
   }
 
-  private List<IndexColumn> columns(Option option) {
-    return given.all(option).stream().map(it -> IndexColumn.parse(option.name(), it)).toList();
+  private List<IndexColumn> columns(Option option, String... kinds) {
+    return given.all(option).stream()
+        .map(it -> IndexColumn.parse(option.name(), it, List.of(kinds)))
+        .toList();
   }
 
   private CsvOptions csvOptions() {

@@ -115,7 +115,6 @@ final class FormatChoice {
       ring.records()
           .forEach(
               bucket,
-              ring.readsLessThanQuorum(bucket),
               Optional.empty(),
               (key, content) -> {
                 fields.add(content);

@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import io.gramme.core.model.Attributes;
 import io.gramme.core.model.Excerpt;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,18 +22,21 @@ record IndexColumn(String column, String name) {
   private static final Pattern WITH_EXPONENT =
       Pattern.compile("-?[0-9]\\.[0-9]{1,40}[eE]\\+?[0-9]{1,2}");
 
-  /** Parses {@code COLUMN}, {@code COLUMN:bin}, {@code COLUMN:int} or {@code COLUMN:NAME_int}. */
-  static IndexColumn parse(String option, String text) {
+  /**
+   * Parses {@code COLUMN}, {@code COLUMN:KIND} or {@code COLUMN:NAME_KIND}.
+   *
+   * @param kinds those that the option permits, such as {@code bin}
+   */
+  static IndexColumn parse(String option, String text, List<String> kinds) {
     int colon = text.lastIndexOf(':');
     String column = colon < 0 ? text : text.substring(0, colon);
     String kind = colon < 0 ? "bin" : Ascii.toLowerCase(text.substring(colon + 1));
-    boolean isNamed = !kind.equals("bin") && !kind.equals("int");
+    boolean isNamed = !kinds.contains(kind);
     String name = isNamed ? kind : Ascii.toLowerCase(column.strip()).replace(' ', '_') + "_" + kind;
-    if (column.isBlank() || !Attributes.isIndexName(name))
+    if (column.isBlank() || kinds.stream().noneMatch(it -> name.endsWith("_" + it)))
       throw new IllegalArgumentException(
-          ("%s needs COLUMN, COLUMN:bin, COLUMN:int, COLUMN:NAME_bin or"
-                  + " COLUMN:NAME_int, not '%s'")
-              .formatted(option, new Excerpt(text)));
+          "%s needs COLUMN, COLUMN:KIND or COLUMN:NAME_KIND, not '%s'. Its kinds are %s"
+              .formatted(option, new Excerpt(text), String.join(", ", kinds)));
     if (!name.matches("[a-z0-9_.-]+"))
       throw new IllegalArgumentException(
           "the name of an index has only a-z, 0-9, _, - and dots. Choose one: %s '%s:NAME%s'"

@@ -28,6 +28,7 @@ record RowMapping(
     List<String> keyColumns,
     List<IndexColumn> indexes,
     List<IndexColumn> declared,
+    ColumnTypes types,
     boolean canNameMissing) {
 
   private static final String KEY_SEPARATOR = ":";
@@ -37,7 +38,7 @@ record RowMapping(
   /** All columns that the rule reads. */
   List<String> columns() {
     return Stream.concat(
-            keyColumns.stream(),
+            Stream.concat(keyColumns.stream(), types.columns()),
             Stream.concat(indexes.stream(), declared.stream()).map(IndexColumn::column))
         .distinct()
         .toList();

@@ -14,6 +14,7 @@ import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -109,7 +110,7 @@ public final class Import {
   private void declare(Bucket bucket, Map<String, String> fields) {
     try {
       new BucketIndexes(session, RingProperties.path(Scope.of(bucket)))
-          .add(fields)
+          .add(fields, Deadline.after(BucketIndexes.WAIT, System::nanoTime))
           .forEach(report::note);
     } catch (NodeUnreachableException e) {
       throw new StoppedException(Exit.UNREACHABLE, e.getMessage());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.gramme.core.model.Blob;
+import io.gramme.core.model.Excerpt;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.HashMap;
@@ -63,6 +64,7 @@ final class CsvRows implements Row.Reader {
   private long lineBelowHeader;
   private long line;
   private long nextLine;
+  private Optional<String> guardedFormula = Optional.empty();
   private int width;
 
   /**
@@ -131,9 +133,16 @@ final class CsvRows implements Row.Reader {
 
   @Override
   public List<String> notes() {
-    return Stream.of(rules, repeatedHeaders, rowCounts, emptyRows)
-        .flatMap(it -> it.sentence().stream())
-        .toList();
+    Stream<String> skipped =
+        Stream.of(rules, repeatedHeaders, rowCounts, emptyRows)
+            .flatMap(it -> it.sentence().stream());
+    Optional<String> warning =
+        guardedFormula.map(
+            cell ->
+                "Warning: cells such as "
+                    + new Excerpt(cell)
+                    + " keep their apostrophe. If an export has added it, repeat that with --keep-formulas.");
+    return Stream.concat(skipped, warning.stream()).toList();
   }
 
   /** Whether it has left out a rule or a count of rows. */
@@ -238,6 +247,8 @@ final class CsvRows implements Row.Reader {
     for (int column = 0; column < columns.names().size(); column++) {
       String cell = cells.text(column);
       if (!columns.isNamed(column) && cell.isBlank()) continue;
+      if (guardedFormula.isEmpty() && cell.startsWith("'") && Formulas.isFormula(cell.substring(1)))
+        guardedFormula = Optional.of(cell);
       json.append(json.length() == 1 ? "\"" : ",\"");
       ENCODER.quoteAsString(columns.nameOf(column), json);
       if (cells.missing().get(column)) {

@@ -45,7 +45,7 @@ public sealed interface Row {
      */
     Optional<Row> next();
 
-    /** Sentences about the lines that the reader has left out so far. */
+    /** Sentences about the lines that the reader has left out so far, and about doubtful cells. */
     default List<String> notes() {
       return List.of();
     }

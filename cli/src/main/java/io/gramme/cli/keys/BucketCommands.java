@@ -12,6 +12,7 @@ import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.terminal.Console;
 import io.gramme.core.codec.PercentCode;
+import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.Key;
 import java.util.List;
 import org.apache.hc.core5.http.HttpStatus;
@@ -73,7 +74,15 @@ public final class BucketCommands {
     FailoverSession ring = new FailoverSession(session, false);
     Console console = session.console();
     long total = keys(ring, bucket, parsed).count(Long.MAX_VALUE, console.meter());
-    String subject = "the bucket " + bucket + " of the type " + bucket.type();
+    String subject =
+        "the bucket "
+            + bucket
+            + " of the type "
+            + bucket.type()
+            + parsed
+                .option(PREFIX.name())
+                .map(it -> " with the prefix '" + new Excerpt(it) + "'")
+                .orElse("");
     String question =
         "Delete "
             + keysText(total)
@@ -88,11 +97,11 @@ public final class BucketCommands {
     long deleted =
         total == 0
             ? 0
-            : new Emptying(new BatchRequests(ring, bucket, "?encoded=true"), console)
+            : new Emptying(new BatchRequests(ring, bucket, "?encoded=true&pr=quorum"), console)
                 .run(keys(ring, bucket, parsed), total);
     String done = "Deleted " + keysText(deleted) + " of " + subject;
     if (parsed.has(RESET.name())) {
-      NodeResponse reset = session.delete(bucket.propertiesPath());
+      NodeResponse reset = TypeCommands.reset(session, bucket.propertiesPath());
       if (!reset.isDone()) throw StoppedException.of(done + ", but its properties stay", reset);
     }
     return NodeResponse.of(NodeSession.document("done", done + ".").put("deleted", deleted));
@@ -113,7 +122,9 @@ public final class BucketCommands {
                         + rangeOf(ObjectPath.encoded(it, parsed.has(KeyCommands.ENCODED.name()))))
             .orElse(bucket.allKeysPath());
     return new QueryResults(
-        ring, path + KeyCommands.query(parsed, ""), "The keys of " + bucket + " cannot be listed");
+        ring,
+        path + KeyCommands.queryOfQuorum(parsed, ""),
+        "The keys of " + bucket + " cannot be listed");
   }
 
   /** An empty prefix is probably a variable that is not set, and would select all keys. */

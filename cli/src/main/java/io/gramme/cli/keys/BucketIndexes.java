@@ -9,8 +9,10 @@ import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.session.StoppedException;
-import io.gramme.cli.terminal.ProgressMeter;
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.model.Deadline;
+import io.gramme.documents.ErrorReason;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +26,8 @@ import java.util.stream.Collectors;
  */
 public record BucketIndexes(NodeSession session, ObjectPath bucket) {
 
-  private static final Duration POLL = Duration.ofMillis(250);
+  /** The default of the time for a build. */
+  public static final Duration WAIT = Duration.ofHours(1);
 
   /** Returns the document with all indexes and their builds. */
   JsonNode list() throws NodeUnreachableException {
@@ -38,28 +41,27 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
   }
 
   /**
-   * Declares indexes, and waits until all reachable members have built them.
+   * Declares indexes, and waits until every later query is complete or fails.
    *
    * @param fields the JSON Pointer of each index
    * @return a sentence for each index
    */
-  public List<String> add(Map<String, String> fields) throws NodeUnreachableException {
+  public List<String> add(Map<String, String> fields, Deadline deadline)
+      throws NodeUnreachableException {
     Map<String, String> all = fields();
-    if (!all.entrySet().containsAll(fields.entrySet())) {
-      all.putAll(fields);
-      store(all);
-    }
+    for (var each : fields.entrySet())
+      if (!each.getValue().equals(all.put(each.getKey(), each.getValue())))
+        change(
+            request("PUT", each.getKey())
+                .with("Content-Type", "application/json")
+                .with(
+                    NodeSession.document("field", each.getValue())
+                        .toString()
+                        .getBytes(StandardCharsets.UTF_8)),
+            all);
     List<String> sentences = new ArrayList<>();
-    for (var each : new TreeMap<>(fields).entrySet()) {
-      String others = names(awaitBuild(each.getKey(), each.getValue()).path("unreachable"));
-      sentences.add(
-          "The index %s on '%s' is built.".formatted(each.getKey(), each.getValue())
-              + (others.isEmpty()
-                  ? ""
-                  : " These members are unreachable, and build it when they return: "
-                      + others
-                      + ". Queries that need them fail until then."));
-    }
+    for (var each : new TreeMap<>(fields).entrySet())
+      sentences.add(new BuildWait(this, each.getKey(), each.getValue()).run(deadline));
     return sentences;
   }
 
@@ -68,7 +70,7 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
     if (all.remove(name) == null)
       throw new StoppedException(
           Exit.REFUSED, "The bucket " + bucket + " declares no index " + name + ".");
-    store(all);
+    change(request("DELETE", name), all);
   }
 
   static String names(JsonNode members) {
@@ -82,44 +84,25 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
     return fields;
   }
 
-  private void store(Map<String, String> fields) throws NodeUnreachableException {
-    ObjectNode body = NodeSession.document();
-    fields.forEach(body.putObject("props").putObject(BucketProperties.INDEXES)::put);
-    NodeResponse response = session.put(bucket.propertiesPath(), body);
-    if (!response.isDone())
-      throw StoppedException.of("The indexes of " + bucket + " cannot be changed", response);
+  private ObjectRequest request(String method, String index) {
+    return ObjectRequest.of(
+        method, bucket.declarationsPath() + "/" + ObjectPath.encoded(index, false));
   }
 
-  private JsonNode awaitBuild(String name, String field) throws NodeUnreachableException {
-    ProgressMeter meter = session.console().meter();
-    try {
-      while (!Thread.currentThread().isInterrupted()) {
-        JsonNode index =
-            list()
-                .path("indexes")
-                .valueStream()
-                .filter(
-                    it ->
-                        it.path("name").asText().equals(name)
-                            && it.path("field").asText().equals(field))
-                .findAny()
-                .orElseThrow(
-                    () ->
-                        new StoppedException(
-                            Exit.REFUSED,
-                            "Another client has changed the indexes of "
-                                + bucket
-                                + " meanwhile. Repeat the command."));
-        if (index.path("built").asBoolean()) return index;
-        meter.count(
-            "building " + name,
-            index.path("building").size(),
-            "left: " + names(index.path("building")));
-        session.console().pause(POLL);
-      }
-      throw new StoppedException(Exit.REFUSED, "The command was interrupted. The build continues.");
-    } finally {
-      meter.end();
+  /**
+   * @param all the declarations afterwards, which a node of 0.3.0 needs
+   */
+  private void change(ObjectRequest ofOne, Map<String, String> all)
+      throws NodeUnreachableException {
+    ObjectResponse changed = session.exchange(ofOne);
+    changed.warnings().forEach(it -> session.console().errorLine("Warning: " + it + "."));
+    NodeResponse response = NodeResponse.of(changed);
+    if (response.reason() == ErrorReason.UNKNOWN_ROUTE) {
+      ObjectNode body = NodeSession.document();
+      all.forEach(body.putObject("props").putObject(BucketProperties.INDEXES)::put);
+      response = session.put(bucket.propertiesPath(), body);
     }
+    if (!response.isDone())
+      throw StoppedException.of("The indexes of " + bucket + " cannot be changed", response);
   }
 }

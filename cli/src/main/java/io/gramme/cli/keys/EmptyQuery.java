@@ -3,17 +3,20 @@ package io.gramme.cli.keys;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.ObjectRequest;
-import java.util.Locale;
+import io.gramme.core.codec.PercentCode;
+import io.gramme.core.index.IndexName;
+import io.gramme.core.index.Term;
+import io.gramme.core.model.Blob;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The explanation of a query without results. Buckets and indexes need no declaration, so a node
  * does not reject a misspelled name.
  *
- * @param index percent-encoded
  * @param parameters the query of a request for one result
  */
-record EmptyQuery(AdvisoryReads reads, ObjectPath bucket, String index, String parameters) {
+record EmptyQuery(AdvisoryReads reads, ObjectPath bucket, IndexName index, String parameters) {
 
   private static final String ALL_KEYS = "%24bucket/_";
 
@@ -21,20 +24,25 @@ record EmptyQuery(AdvisoryReads reads, ObjectPath bucket, String index, String p
   private static final String ALL_TEXTS = "%00/" + "%FF".repeat(32);
   private static final String ALL_INTEGERS = "-" + "9".repeat(100) + "/" + "9".repeat(100);
 
-  /** Returns a note if the index or the bucket is certainly empty. */
-  Optional<String> note() {
-    String name = index.toLowerCase(Locale.ROOT);
-    boolean hasEntries = name.endsWith("_bin") || name.endsWith("_int");
-    if (hasEntries && !isEmpty(index + "/" + (name.endsWith("_int") ? ALL_INTEGERS : ALL_TEXTS)))
+  /** Returns a note if the range, the index or the bucket is certainly empty. */
+  Optional<String> note(List<Blob> ends) {
+    List<Term> terms = ends.stream().flatMap(it -> index.term(it).stream()).toList();
+    if (terms.size() == 2 && terms.get(0).compareTo(terms.get(1)) > 0)
+      return Optional.of(
+          "The range is empty, because its first end is above its second"
+              + (index.hasNumbers() ? "." : " as a text. An index NAME_num compares numbers."));
+    String name = PercentCode.encode(index.bytes());
+    if (index.hasEntries()
+        && !isEmpty(name + "/" + (index.hasNumbers() ? ALL_INTEGERS : ALL_TEXTS)))
       return Optional.empty();
     if (isEmpty(ALL_KEYS))
       return Optional.of(
           "The bucket %s of the type %s has no keys. Check its name and --type; ls lists the buckets."
               .formatted(bucket, bucket.type()));
-    if (!hasEntries) return Optional.empty();
+    if (!index.hasEntries()) return Optional.empty();
     return Optional.of(
         "The bucket %s has no entries in an index %s. get --siblings shows the entries of a key, and index add declares an index on a field."
-            .formatted(bucket, index));
+            .formatted(bucket, name));
   }
 
   private boolean isEmpty(String indexAndTerms) {

@@ -1,5 +1,6 @@
 package io.gramme.cli.keys;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeResponse.Exit;
@@ -13,7 +14,8 @@ import java.util.List;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
- * Deletes the results of a query, each with the context of its read. It holds one page. Used once.
+ * Deletes the results of a query, each only if it has not changed since its read. It holds one
+ * page. Used once.
  */
 final class Emptying {
 
@@ -45,15 +47,19 @@ final class Emptying {
         meter.show("deleting", deleted, total, "keys");
         delete(
             keys.nextValues(Long.MAX_VALUE).stream()
-                .map(it -> it.retain("key", "context").put("delete", true))
+                .map(
+                    it ->
+                        it.retain("key", "context")
+                            .put("delete", true)
+                            .put("if_not_modified", it.path("context").asText()))
                 .toList());
       }
       if (changed > 0)
         throw new StoppedException(
             Exit.REFUSED,
-            "The deletes of "
+            "The bucket keeps "
                 + BucketCommands.keysText(changed)
-                + " have found another version than the list.");
+                + " that a client has written since the list.");
       return deleted;
     } catch (StoppedException e) {
       throw new StoppedException(
@@ -67,23 +73,36 @@ final class Emptying {
 
   private void delete(List<ObjectNode> page) {
     List<ObjectNode> left = page;
+    List<JsonNode> differing = new ArrayList<>();
     for (int failures = 0; !left.isEmpty(); ) {
       List<ObjectNode> results = batches.send("write", left);
       List<ObjectNode> again = new ArrayList<>();
-      for (int i = 0; i < results.size(); i++)
-        if (!hasEnded(results.get(i), failures + 1 < ATTEMPTS)) again.add(left.get(i));
+      for (int i = 0; i < results.size(); i++) {
+        if (results.get(i).path("status").asInt() == HttpStatus.SC_PRECONDITION_FAILED)
+          differing.add(left.get(i).get("key"));
+        else if (!hasEnded(results.get(i), failures + 1 < ATTEMPTS)) again.add(left.get(i));
+      }
       if (!again.isEmpty()) console.pause(PAUSE_STEP.multipliedBy(++failures));
       again.addAll(left.subList(results.size(), left.size()));
       left = again;
     }
+    count(differing);
   }
 
-  /** Only a consistent type reports that a key has changed. */
+  /** A key also fails its condition after a delete, such as an earlier attempt of this one. */
+  private void count(List<JsonNode> differing) {
+    for (int read = 0; read < differing.size(); )
+      for (ObjectNode result : batches.send("get", differing.subList(read, differing.size()))) {
+        read++;
+        if (result.path("status").asInt() == HttpStatus.SC_NOT_FOUND) deleted++;
+        else changed++;
+      }
+  }
+
   private boolean hasEnded(ObjectNode result, boolean mayRepeat) {
     int status = result.path("status").asInt();
     if (status == HttpStatus.SC_SERVICE_UNAVAILABLE && mayRepeat) return false;
     if (status == HttpStatus.SC_NO_CONTENT || status == HttpStatus.SC_NOT_FOUND) deleted++;
-    else if (status == HttpStatus.SC_PRECONDITION_FAILED) changed++;
     else
       throw StoppedException.of(
           "The key " + new Excerpt(result.path("key").asText()) + " cannot be deleted",

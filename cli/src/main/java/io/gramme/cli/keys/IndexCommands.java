@@ -1,15 +1,23 @@
 package io.gramme.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Argument;
+import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
+import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.terminal.Table;
+import io.gramme.core.index.FieldSurvey;
+import io.gramme.core.index.IndexName;
+import io.gramme.core.model.Deadline;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The commands for indexes on fields of JSON values. */
@@ -17,7 +25,13 @@ public final class IndexCommands {
 
   private static final Argument BUCKET = Argument.one("BUCKET", "The bucket of the values.");
   private static final Argument INDEX =
-      Argument.one("INDEX", "NAME_bin for strings, or NAME_int for integers.");
+      Argument.one(
+          "INDEX",
+          "NAME_bin for exact strings, NAME_text for strings in any case, NAME_num for numbers, or NAME_int for integers.");
+  private static final Option WAIT =
+      new Option("--wait", "SECONDS", "Time for the build and the count (3600).");
+  private static final Option SAMPLE =
+      new Option("--sample", "N", "Count the terms of only N values (default: all).");
 
   private IndexCommands() {}
 
@@ -39,17 +53,65 @@ public final class IndexCommands {
 
   private static Action add() {
     return Action.of(
-        "add",
-        "Declares an index, or changes its field. It includes the values that exist. The command returns when all reachable members have built it.",
-        "index add people city_bin /address/city",
-        List.of(
-            BUCKET, INDEX, Argument.one("FIELD", "A JSON Pointer, such as /age or /address/city.")),
-        (session, parsed) ->
-            done(
-                indexes(session, parsed)
-                    .add(Map.of(nameOf(parsed), parsed.arguments().get(2)))
-                    .get(0)),
-        Action::confirmation);
+            "add",
+            "Declares an index, or changes its field. It includes the values that exist. The command waits for the build, and counts the values with a term.",
+            "index add people city_bin /address/city",
+            List.of(
+                BUCKET,
+                INDEX,
+                Argument.one("FIELD", "A JSON Pointer, such as /age or /address/city.")),
+            IndexCommands::declare,
+            IndexCommands::declared)
+        .withExample("index add articles price_num /price")
+        .with(WAIT, SAMPLE);
+  }
+
+  private static NodeResponse declare(NodeSession session, ParsedArguments parsed)
+      throws NodeUnreachableException {
+    String field = parsed.arguments().get(2);
+    long maxValues = number(parsed, SAMPLE).orElse(Long.MAX_VALUE);
+    Deadline deadline =
+        Deadline.after(
+            number(parsed, WAIT).map(Duration::ofSeconds).orElse(BucketIndexes.WAIT),
+            System::nanoTime);
+    BucketIndexes indexes = indexes(session, parsed);
+    ObjectNode result =
+        NodeSession.document("done", indexes.add(Map.of(nameOf(parsed), field), deadline).get(0));
+    if (maxValues == 0) return NodeResponse.of(result);
+
+    FieldSurvey survey = new FieldSurvey(IndexName.of(nameOf(parsed)), field);
+    Optional<String> gap =
+        new BucketSurvey(session, indexes.bucket(), survey).run(maxValues, deadline);
+    gap.ifPresent(
+        why -> session.console().errorLine("Warning: not all values are counted: " + why));
+    result
+        .put("counted_all", gap.isEmpty())
+        .put("values", survey.values())
+        .put("with_term", survey.withTerm());
+    survey
+        .withoutTerm()
+        .forEach(
+            (why, count) ->
+                result
+                    .withObjectProperty("without_term")
+                    .put(Ascii.toLowerCase(why.name()), count));
+    SurveyText text = new SurveyText(survey);
+    if (gap.isEmpty() || survey.values() > 0) text.counts().forEach(result.putArray("notes")::add);
+    text.warning().ifPresent(session.console()::errorLine);
+    return NodeResponse.of(result);
+  }
+
+  private static List<String> declared(JsonNode result) {
+    return Stream.concat(
+            Action.confirmation(result).stream(),
+            result.path("notes").valueStream().map(JsonNode::asText))
+        .toList();
+  }
+
+  private static Optional<Long> number(ParsedArguments parsed, Option option) {
+    Optional<String> text = parsed.option(option.name());
+    if (text.isEmpty() || text.get().matches("[0-9]{1,9}")) return text.map(Long::valueOf);
+    throw new IllegalArgumentException(option.name() + " is a whole number, not " + text.get());
   }
 
   private static Action list() {
@@ -90,10 +152,9 @@ public final class IndexCommands {
   private static List<String> table(JsonNode tree) {
     Table table = Table.of("index", "field", "state");
     for (JsonNode each : tree.path("indexes")) {
-      String state =
-          each.path("built").asBoolean()
-              ? "built"
-              : "building at " + BucketIndexes.names(each.path("building"));
+      String building = BucketIndexes.names(each.path("building"));
+      String unbuilt = building.isEmpty() ? "unknown" : "building at " + building;
+      String state = each.path("built").asBoolean() ? "built" : unbuilt;
       String others = BucketIndexes.names(each.path("unreachable"));
       table =
           table.row(

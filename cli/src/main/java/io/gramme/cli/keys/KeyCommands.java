@@ -298,8 +298,7 @@ public final class KeyCommands {
 
   /** Keeps the text of the node if it has one, for example about an unknown bucket type. */
   private static NodeResponse notFound(ObjectResponse response, ObjectPath objectPath) {
-    String text = response.text().strip();
-    return text.isEmpty() || text.equals("not found")
+    return response.text().isBlank() || response.isNotFound()
         ? NodeResponse.text(404, "There is nothing at " + objectPath + ".")
         : response.refusal();
   }
@@ -353,6 +352,12 @@ public final class KeyCommands {
           .ifPresent(value -> parameters.add(name + "=" + checked(name, value)));
     if (!parameter.isEmpty()) parameters.add(parameter);
     return parameters.isEmpty() ? "" : "?" + String.join("&", parameters);
+  }
+
+  /** The same for a query, which reads at least a quorum unless the operator gives an R. */
+  static String queryOfQuorum(ParsedArguments parsed, String parameter) {
+    if (parsed.has(READ_QUORUM.name())) return query(parsed, parameter);
+    return query(parsed, (parameter.isEmpty() ? "" : parameter + "&") + ObjectPath.AT_LEAST_QUORUM);
   }
 
   private static String checked(String name, String value) {

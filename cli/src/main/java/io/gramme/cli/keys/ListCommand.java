@@ -28,7 +28,8 @@ public final class ListCommand {
     if (!path.key().isEmpty()) throw new IllegalArgumentException("ls needs BUCKET, not " + bucket);
     return path.bucket().isEmpty()
         ? new Listing.Source(
-            path.bucketsPath() + "?buckets=true", "max", "buckets", Listing.NO_LIMIT)
-        : new Listing.Source(path.keysPath() + "?keys=true", "max", "keys", Listing.NO_LIMIT);
+            path.bucketsPath() + "?buckets=true&quorum=true", "max", "buckets", Listing.NO_LIMIT)
+        : new Listing.Source(
+            path.keysPath() + "?keys=true&quorum=true", "max", "keys", Listing.NO_LIMIT);
   }
 }

@@ -7,6 +7,7 @@ import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.StandardOutput;
 import java.io.IOException;
@@ -32,7 +33,7 @@ final class Listing {
 
   private static final int PAGE_SIZE = 1_000;
   private static final String INCOMPLETE =
-      "The list is not complete: some partitions could not be read.";
+      "The list is not complete: some partitions could not be read from a quorum of replicas.";
   private static final String REPLACEMENT = "\uFFFD";
 
   /**
@@ -132,7 +133,8 @@ final class Listing {
   /** Returns a failure after the first page as a response, so that the JSON document is closed. */
   private NodeResponse get(String path) throws NodeUnreachableException {
     try {
-      return session.get(path);
+      return NodeResponse.of(
+          QueryResults.inOrder(path, session.exchange(ObjectRequest.of("GET", path))));
     } catch (NodeUnreachableException e) {
       if (hasPages) return NodeResponse.failed(e);
       throw e;

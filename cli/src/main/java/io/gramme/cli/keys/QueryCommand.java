@@ -8,15 +8,16 @@ import io.gramme.cli.session.FailoverSession;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.core.codec.PercentCode;
+import io.gramme.core.index.IndexName;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Excerpt;
+import io.gramme.documents.ErrorReason;
 import java.util.List;
-import org.apache.hc.core5.http.HttpStatus;
 
 /** The command that finds keys by an index. */
 public final class QueryCommand {
 
-  private static final String ALL_KEYS = "$bucket";
-  private static final String UNKNOWN_INDEX_TYPE = "Unknown field type for field";
   private static final Option TERMS =
       Option.flag("--terms", "Print the term and a tab before each key.");
   private static final Option REGEX =
@@ -26,6 +27,9 @@ public final class QueryCommand {
   private static final Option VALUES =
       Option.flag("--values", "Print each result with its values, as JSON Lines.");
   private static final Option COUNT = Option.flag("--count", "Print only the number of results.");
+
+  private static final Option ORDER =
+      new Option("--order", "asc|desc", "With desc, print the highest terms first.");
 
   private QueryCommand() {}
 
@@ -37,14 +41,17 @@ public final class QueryCommand {
             "query orders customer_bin 13047",
             List.of(
                 Argument.one("BUCKET", "The bucket of the keys."),
-                Argument.one("INDEX", "NAME_bin, NAME_int, '$key', or '$bucket' for all keys."),
+                Argument.one(
+                    "INDEX",
+                    "NAME_bin, NAME_int, NAME_num, NAME_text, '$key', or '$bucket' for all keys."),
                 Argument.optional("TERM", "The term, or the first one of a range."),
                 Argument.optional("TO", "The last term of the range.")),
             QueryCommand::query,
             BucketCommands::countLine)
         .withExample("query orders customer_bin 13047 --values")
         .withExample("query orders date_bin 2011-03-01 2011-03-31 --terms --limit 20")
-        .with(KeyCommands.TYPE, VALUES, COUNT, TERMS, REGEX, LIMIT, Listing.OUTPUT_FILE)
+        .withExample("query orders quantity_num 0 1e9 --order desc --limit 10")
+        .with(KeyCommands.TYPE, VALUES, COUNT, TERMS, REGEX, ORDER, LIMIT, Listing.OUTPUT_FILE)
         .with(KeyCommands.READ_QUORUM, KeyCommands.TIMEOUT, KeyCommands.ENCODED);
   }
 
@@ -55,15 +62,7 @@ public final class QueryCommand {
     Listing listing = new Listing(session, parsed, source(parsed));
     NodeResponse response = listing.print();
     if (response.isDone() && listing.isEmpty()) explainEmptyResult(session, parsed);
-    if (response.status() == HttpStatus.SC_BAD_REQUEST
-        && response.text().contains(UNKNOWN_INDEX_TYPE))
-      return NodeResponse.text(
-          response.status(),
-          "%s The name of an index ends in _bin or _int, as in %s_bin."
-              .formatted(String.join("; ", response.reasons()), new Excerpt(parsed.second())));
-    boolean hasNoRoute =
-        response.status() == HttpStatus.SC_NOT_FOUND && response.text().strip().equals("not found");
-    if (!hasNoRoute) return response;
+    if (response.reason() != ErrorReason.NOT_FOUND) return response;
     String reason = "The node at " + session.node() + " has no indexes. Upgrade it.";
     return new NodeResponse(response.status(), response.tree(), reason);
   }
@@ -98,9 +97,9 @@ public final class QueryCommand {
     new EmptyQuery(
             new AdvisoryReads(session),
             ObjectPath.parse(parsed.first(), KeyCommands.typeOf(parsed), isEncoded),
-            ObjectPath.encoded(parsed.second(), isEncoded),
+            index(parsed),
             KeyCommands.query(parsed, "max_results=1"))
-        .note()
+        .note(parsed.arguments().stream().skip(2).map(it -> bytes(it, parsed)).toList())
         .ifPresent(session.console()::errorLine);
   }
 
@@ -114,27 +113,50 @@ public final class QueryCommand {
             .map(it -> "&term_regex=" + ObjectPath.encoded(it, false))
             .orElse("");
     return new Listing.Source(
-        path(parsed, hasTerms) + KeyCommands.query(parsed, "return_terms=" + hasTerms + regex),
+        path(parsed, hasTerms)
+            + KeyCommands.queryOfQuorum(parsed, "return_terms=" + hasTerms + regex + order(parsed)),
         "max_results",
         hasTerms ? "results" : "keys",
         limit(parsed));
+  }
+
+  private static String order(ParsedArguments parsed) {
+    return switch (parsed.option(ORDER.name()).orElse("asc")) {
+      case "asc" -> "";
+      case "desc" -> QueryResults.DESCENDING;
+      default -> throw new IllegalArgumentException("--order is asc or desc");
+    };
+  }
+
+  private static IndexName index(ParsedArguments parsed) {
+    return IndexName.parse(bytes(parsed.second(), parsed))
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "The name of an index ends in _bin, _int, _num or _text, as in %s_bin."
+                        .formatted(new Excerpt(parsed.second()))));
+  }
+
+  private static Blob bytes(String argument, ParsedArguments parsed) {
+    return PercentCode.decode(ObjectPath.encoded(argument, parsed.has(KeyCommands.ENCODED.name())));
   }
 
   private static String path(ParsedArguments parsed, boolean hasTerms) {
     boolean isEncoded = parsed.has(KeyCommands.ENCODED.name());
     ObjectPath bucket = KeyCommands.bucketOf("query", parsed);
     StringBuilder path = new StringBuilder(bucket.indexesPath());
-    for (String part : indexAndTerms(parsed.arguments(), hasTerms)) {
-      if (part.isEmpty()) throw new IllegalArgumentException("an index or a term is empty");
+    for (String part : indexAndTerms(parsed, hasTerms)) {
       path.append('/').append(ObjectPath.encoded(part, isEncoded));
     }
-    return path.toString();
+    // A node ignores one slash at the end, which would drop an empty term.
+    return path.charAt(path.length() - 1) == '/' ? path + "/" : path.toString();
   }
 
-  private static List<String> indexAndTerms(List<String> arguments, boolean hasTerms) {
+  private static List<String> indexAndTerms(ParsedArguments parsed, boolean hasTerms) {
+    List<String> arguments = parsed.arguments();
     List<String> parts = arguments.subList(1, arguments.size());
     String index = parts.get(0);
-    if (index.equalsIgnoreCase(ALL_KEYS)) return List.of(index, "_");
+    if (index(parsed).equals(IndexName.BUCKET)) return List.of(index, "_");
     if (parts.size() == 1)
       throw new IllegalArgumentException("query needs a term after the index '" + index + "'");
     // Only a range returns its terms.

@@ -19,6 +19,8 @@ import java.util.Optional;
  */
 public final class QueryResults {
 
+  static final String DESCENDING = "&order=desc";
+
   private static final int VALUES_PER_PAGE = 1_000;
   private static final int COUNTED_PER_PAGE = 10_000;
 
@@ -86,6 +88,16 @@ public final class QueryResults {
                     + FailoverSession.TIMEOUT.toMillis()
                     + from));
     if (!response.isDone()) throw StoppedException.of(failure, response.refusal());
+    return inOrder(path, response);
+  }
+
+  /** Returns the response to a query, unless its node has ignored the order. */
+  static ObjectResponse inOrder(String path, ObjectResponse response) {
+    if (response.isDone()
+        && path.contains(DESCENDING)
+        && response.header("x-gramme-order").isEmpty())
+      throw new StoppedException(
+          Exit.REFUSED, "The version of the node has no queries in descending order. Upgrade it.");
     return response;
   }
 

@@ -44,8 +44,7 @@ final class Revisions {
    * @throws IllegalArgumentException if it does
    */
   static void requireConsistent(ObjectResponse read) {
-    boolean isOfKey =
-        read.status() <= HttpStatus.SC_MULTIPLE_CHOICES || read.text().strip().equals("not found");
+    boolean isOfKey = read.status() <= HttpStatus.SC_MULTIPLE_CHOICES || read.isNotFound();
     if (isOfKey && !read.isConsistent())
       throw new IllegalArgumentException("--revision needs a consistent type; name it with --type");
   }

@@ -15,6 +15,7 @@ import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.terminal.JsonOutline;
+import io.gramme.cli.terminal.Program;
 import io.gramme.cli.terminal.Table;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.buckets.IneffectiveProperty;
@@ -87,7 +88,7 @@ public final class TypeCommands {
 
   private static NodeResponse listOrCreate(NodeSession session, ParsedArguments parsed)
       throws NodeUnreachableException {
-    if (parsed.arguments().isEmpty()) return session.get("/admin/bucket-types");
+    if (parsed.arguments().isEmpty()) return list(session, parsed);
     if (!parsed.first().equals(CREATE) || parsed.arguments().size() < 2)
       throw new IllegalArgumentException("types, or types create TYPE NAME=VALUE");
     List<String> changes = parsed.arguments().subList(2, parsed.arguments().size());
@@ -105,6 +106,17 @@ public final class TypeCommands {
     NodeResponse created =
         store(session, request, properties, "The type " + parsed.second() + " is there");
     return created.isDone() && isConsistent(properties) ? afterEnrolment(created, wait) : created;
+  }
+
+  private static NodeResponse list(NodeSession session, ParsedArguments parsed)
+      throws NodeUnreachableException {
+    NodeResponse types = session.get("/admin/bucket-types");
+    if (types.isDone() && !parsed.has(Program.JSON))
+      session
+          .console()
+          .errorLine(
+              "The dw of a type causes no sync. gramme_durability=sync does, or the dw of a request.");
+    return types;
   }
 
   private static Duration waitOf(ParsedArguments parsed) {
@@ -163,10 +175,15 @@ public final class TypeCommands {
     if (!changes.isEmpty())
       throw new IllegalArgumentException(
           "--reset takes no NAME=VALUE; set the properties after it");
-    NodeResponse response = session.delete(path);
-    return response.isDone()
-        ? NodeResponse.of(NodeSession.document("done", "It has the properties of its type again."))
-        : response;
+    return reset(session, path);
+  }
+
+  /** Resets the properties at a path, and prints what the bucket loses. */
+  static NodeResponse reset(NodeSession session, String path) throws NodeUnreachableException {
+    return result(
+        session,
+        session.exchange(ObjectRequest.of("DELETE", path)),
+        "It has the properties of its type again");
   }
 
   /**
@@ -183,12 +200,15 @@ public final class TypeCommands {
             request
                 .with("Content-Type", "application/json")
                 .with(body.getBytes(StandardCharsets.UTF_8)));
+    return result(session, response, done);
+  }
+
+  private static NodeResponse result(NodeSession session, ObjectResponse response, String done) {
     if (!response.isDone()) return NodeResponse.of(response);
-    Optional<String> warnings = response.header("x-gramme-warning");
+    List<String> warnings = response.warnings();
     if (warnings.isEmpty()) return NodeResponse.of(NodeSession.document("done", done + "."));
-    ObjectNode result =
-        NodeSession.document("done", done + ", but not every property has an effect.");
-    for (String warning : warnings.get().split(" \\| ")) {
+    ObjectNode result = NodeSession.document("done", done + ", but see the warnings.");
+    for (String warning : warnings) {
       session.console().errorLine("Warning: " + warning + ".");
       result.withArrayProperty("warnings").add(warning);
     }

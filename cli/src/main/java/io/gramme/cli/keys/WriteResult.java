@@ -5,6 +5,7 @@ import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectResponse;
+import io.gramme.documents.ErrorReason;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
@@ -54,7 +55,7 @@ record WriteResult(ObjectPath key, ObjectResponse response) {
   }
 
   private String conflict() {
-    boolean isPresent = response.text().startsWith("If-None-Match");
+    boolean isPresent = response.reason() == ErrorReason.EXISTS;
     return key
         + (isPresent ? " has a value." : " has changed or has expired since it was read.")
         + " Nothing was changed.";

@@ -81,14 +81,13 @@ public final class RingRecords {
 
   /** Passes on the keys of a bucket in their order, page by page. */
   public void forEachKey(Bucket bucket, Consumer<List<Key>> action) {
-    forEachKey(bucket, false, Optional.empty(), action);
+    forEachKey(bucket, Optional.empty(), action);
   }
 
-  private void forEachKey(
-      Bucket bucket, boolean needsQuorum, Optional<Blob> after, Consumer<List<Key>> action) {
+  private void forEachKey(Bucket bucket, Optional<Blob> after, Consumer<List<Key>> action) {
     forEachPage(
         Scope.of(bucket),
-        path(bucket) + "/index/$bucket/_?" + (needsQuorum ? "r=quorum&" : "") + "max_results=",
+        path(bucket) + "/index/$bucket/_?" + ObjectPath.AT_LEAST_QUORUM + "&max_results=",
         after.map(name -> new Continuation(TermEntry.ofKey(name)).text()).orElse(""),
         page ->
             action.accept(names(page.path("keys")).map(name -> new Key(bucket, name)).toList()));
@@ -97,16 +96,12 @@ public final class RingRecords {
   /**
    * Passes on the keys of a bucket with their content, in their order and on this thread.
    *
-   * @param needsQuorum whether the query for the keys reads a quorum instead of the bucket's {@code
-   *     r}
    * @param after the name of the last key to leave out; empty for all keys
    */
-  public void forEach(
-      Bucket bucket, boolean needsQuorum, Optional<Blob> after, BiConsumer<Key, Content> action) {
+  public void forEach(Bucket bucket, Optional<Blob> after, BiConsumer<Key, Content> action) {
     try (OrderedWork<Begun> work = new OrderedWork<>(begun -> passOn(begun, action))) {
       forEachKey(
           bucket,
-          needsQuorum,
           after,
           page -> {
             for (int from = 0; from < page.size(); from += RecordBatch.MAX_ITEMS) {

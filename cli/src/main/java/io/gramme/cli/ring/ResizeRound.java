@@ -9,6 +9,7 @@ import io.gramme.cli.ring.ResizeStep.Renew;
 import io.gramme.cli.ring.ResizeStep.StageJoin;
 import io.gramme.cli.ring.ResizeStep.StageLeave;
 import io.gramme.cli.ring.ResizeStep.Wait;
+import io.gramme.cli.session.ReleasedSentences;
 import io.gramme.documents.MemberStatus;
 import io.gramme.documents.NodeSelf;
 import io.gramme.documents.RingStatus;
@@ -34,8 +35,8 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
   private static final Comparator<String> ID_ORDER =
       Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
-  private static final String JOINS = " joins";
-  private static final String LEAVES = " leaves";
+  private static final String JOIN = "join";
+  private static final String LEAVE = "leave";
 
   /** The node that receives the commands: a participant with the newest ring. */
   Optional<ListedNode> coordinator() {
@@ -115,7 +116,7 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
                 unlisted.stream()
                     .map(MemberStatus::id)
                     .max(ID_ORDER)
-                    .map(id -> towards(id + LEAVES, new StageLeave(id), staged)))
+                    .map(id -> towards(LEAVE, id, new StageLeave(id), staged)))
         .orElse(staged.changes().isEmpty() ? done(ring) : new Clear(textsOf(staged)));
   }
 
@@ -164,8 +165,8 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
   private static Optional<ResizeStep> foreignChange(
       StagedList staged, List<MemberStatus> unlisted) {
     return staged.changes().stream()
-        .filter(it -> !it.text().equals(it.node() + JOINS))
-        .filter(it -> unlisted.stream().noneMatch(member -> it.text().equals(member.id() + LEAVES)))
+        .filter(it -> !is(it, JOIN, it.node()))
+        .filter(it -> unlisted.stream().noneMatch(member -> is(it, LEAVE, member.id())))
         .findFirst()
         .map(it -> new Refuse("another change is staged: " + it.text() + ". Commit or clear it"));
   }
@@ -192,15 +193,22 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
   private static ResizeStep join(ListedNode node, StagedList staged) {
     String id = node.self().orElseThrow().id();
     return node.lacksRing()
-        ? towards(id + JOINS, new StageJoin(node.address()), staged)
+        ? towards(JOIN, id, new StageJoin(node.address()), staged)
         : new Renew(node.address());
   }
 
   /** With one change in each commit, consistent types and feeds continue. */
-  private static ResizeStep towards(String change, ResizeStep staging, StagedList staged) {
+  private static ResizeStep towards(
+      String kind, String node, ResizeStep staging, StagedList staged) {
     List<String> texts = textsOf(staged);
     if (texts.isEmpty()) return staging;
-    return texts.equals(List.of(change)) ? new Commit(change) : new Clear(texts);
+    return texts.size() == 1 && is(staged.changes().get(0), kind, node)
+        ? new Commit(texts.get(0))
+        : new Clear(texts);
+  }
+
+  private static boolean is(StagedList.Change change, String kind, String node) {
+    return change.node().equals(node) && ReleasedSentences.kindOf(change).equals(kind);
   }
 
   private static List<String> textsOf(StagedList staged) {

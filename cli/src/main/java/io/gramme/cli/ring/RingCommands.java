@@ -187,7 +187,7 @@ public final class RingCommands {
     NodeResponse response = session.get(PLAN);
     if (!response.isDone()) return response;
     Plan plan = Documents.read(response.tree(), Plan.class);
-    if (parsed.force()) warnOfConsistentTypes(plan, session.console());
+    if (parsed.force()) warnOfRisks(plan, session.console());
     return commit(session, plan.plan(), parsed.force());
   }
 
@@ -196,11 +196,8 @@ public final class RingCommands {
     return session.post(COMMIT, NodeSession.document("plan", id).put("force", force));
   }
 
-  private static void warnOfConsistentTypes(Plan plan, Console console) {
-    plan.risks().stream()
-        .filter(sentence -> sentence.startsWith(Plan.CONSISTENT_TYPES))
-        .findFirst()
-        .ifPresent(sentence -> console.errorLine("Warning: " + sentence + "."));
+  private static void warnOfRisks(Plan plan, Console console) {
+    plan.risks().forEach(sentence -> console.errorLine("Warning: " + sentence + "."));
     console.err().flush();
   }
 

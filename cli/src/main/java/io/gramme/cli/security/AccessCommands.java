@@ -135,7 +135,7 @@ public final class AccessCommands {
     return switch (change) {
       case "add" -> add(session, parsed, document);
       case "remove" ->
-          confirmed(post(session, USERS + "/remove", document), "Removed " + name + ".");
+          confirmed(session, post(session, USERS + "/remove", document), "Removed " + name + ".");
       case "secret" -> changeSecret(session, parsed, document);
       default -> throw new IllegalArgumentException("there is no command user " + change);
     };
@@ -157,7 +157,7 @@ public final class AccessCommands {
     Optional<String> file = parsed.option(PASSWORD_FILE.name());
     if (file.isEmpty()) return withNewSecret(session, parsed, USERS, document, done);
     document.put("password", LocalFile.secretIn(file.get(), session.console()));
-    return confirmed(post(session, USERS, document), done);
+    return confirmed(session, post(session, USERS, document), done);
   }
 
   /**
@@ -176,7 +176,7 @@ public final class AccessCommands {
     }
     NodeResponse response;
     try {
-      response = confirmed(post(session, path, document.put("secret", secret)), done);
+      response = confirmed(session, post(session, path, document.put("secret", secret)), done);
     } catch (NodeUnreachableException e) {
       response = NodeResponse.failed(e);
     }
@@ -193,6 +193,7 @@ public final class AccessCommands {
     String name = parsed.second();
     return parsed.has(REMOVE_OLDER.name())
         ? confirmed(
+            session,
             session.post(SECRETS + "/remove", document),
             "Removed the older secret of " + name + ".")
         : withNewSecret(
@@ -221,7 +222,7 @@ public final class AccessCommands {
       throw new IllegalArgumentException("USER PERMISSIONS on SCOPE, not " + arguments.get(2));
     ObjectNode document = NodeSession.document("user", parsed.first(), ON, arguments.get(3));
     List.of(parsed.second().split(",")).forEach(document.putArray("permissions")::add);
-    return confirmed(post(session, path, document), "Done.");
+    return confirmed(session, post(session, path, document), "Done.");
   }
 
   /**
@@ -243,9 +244,14 @@ public final class AccessCommands {
     return session.post(path, document);
   }
 
-  /** Adds a sentence to the document of a node. */
-  private static NodeResponse confirmed(NodeResponse response, String sentence) {
+  /** Adds a sentence to the document of a node, and prints its warning. */
+  private static NodeResponse confirmed(
+      NodeSession session, NodeResponse response, String sentence) {
     if (!response.isDone()) return response;
+    response
+        .tree()
+        .optional("warning")
+        .ifPresent(it -> session.console().errorLine("Warning: " + it.asText() + "."));
     ObjectNode document =
         response.tree().isObject() ? response.tree().deepCopy() : NodeSession.document();
     return NodeResponse.of(document.put("done", sentence));

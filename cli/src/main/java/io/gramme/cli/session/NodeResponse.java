@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gramme.documents.ErrorReason;
 import io.gramme.documents.InvalidDocumentException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -19,8 +20,9 @@ import org.apache.hc.core5.http.HttpStatus;
  * @param tree the JSON body; a missing node if the body is not JSON or the command has printed the
  *     result, a null node if the command has printed a part of it
  * @param text the body
+ * @param reason the reason of a node for its error
  */
-public record NodeResponse(int status, JsonNode tree, String text) {
+public record NodeResponse(int status, JsonNode tree, String text, ErrorReason reason) {
 
   /** The status of a write that has certainly changed nothing, and can succeed later. */
   public static final int UNCHANGED = HttpStatus.SC_TOO_EARLY;
@@ -60,10 +62,15 @@ public record NodeResponse(int status, JsonNode tree, String text) {
     }
   }
 
+  /** A result without the reason of a node. */
+  public NodeResponse(int status, JsonNode tree, String text) {
+    this(status, tree, text, ErrorReason.OTHER);
+  }
+
   /** Returns the response of a node, whose body can be JSON. */
   public static NodeResponse of(ObjectResponse response) {
     String body = response.text();
-    return new NodeResponse(response.status(), Parser.tree(body), body);
+    return new NodeResponse(response.status(), Parser.tree(body), body, response.reason());
   }
 
   /** Returns a successful result. */
@@ -120,7 +127,7 @@ public record NodeResponse(int status, JsonNode tree, String text) {
   /** Returns a copy whose JSON has another field. */
   public NodeResponse with(String name, String value) {
     ObjectNode document = tree.isObject() ? tree.deepCopy() : NodeSession.document();
-    return new NodeResponse(status, document.put(name, value), text);
+    return new NodeResponse(status, document.put(name, value), text, reason);
   }
 
   public boolean isDone() {

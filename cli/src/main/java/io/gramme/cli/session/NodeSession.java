@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.terminal.Console;
 import io.gramme.documents.Documents;
+import io.gramme.documents.ErrorReason;
 import io.gramme.documents.MemberStatus;
 import java.time.Duration;
 import org.apache.hc.core5.http.HttpStatus;
@@ -99,6 +100,7 @@ public record NodeSession(NodeClient client, String node, Console console) {
         else
           entry.put(
               "error", one.status() == HttpStatus.SC_UNAUTHORIZED ? "needs a user" : reasons(one));
+        if (one.reason() != ErrorReason.OTHER) entry.put("reason", one.reason().text());
         isComplete &= one.isDone();
         isUserMissing |= one.status() == HttpStatus.SC_UNAUTHORIZED;
       } catch (NodeUnreachableException e) {

@@ -2,7 +2,9 @@ package io.gramme.cli.session;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.gramme.core.model.Attributes;
+import io.gramme.documents.ErrorReason;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +43,20 @@ public record ObjectResponse(int status, Map<String, String> headers, byte[] bod
 
   /** Whether the path names nothing. An unknown bucket type has the same status. */
   public boolean isNotFound() {
-    return status == HttpStatus.SC_NOT_FOUND && text().strip().equals("not found");
+    return reason() == ErrorReason.NOT_FOUND;
+  }
+
+  /** Returns the reason of an error; {@link ErrorReason#OTHER} for a success. */
+  public ErrorReason reason() {
+    if (isDone()) return ErrorReason.OTHER;
+    return header("x-gramme-reason")
+        .map(ErrorReason::parse)
+        .orElseGet(() -> ReleasedSentences.reasonOf(status, text()));
+  }
+
+  /** Returns the warnings of the node. */
+  public List<String> warnings() {
+    return header("x-gramme-warning").map(it -> List.of(it.split(" \\| "))).orElse(List.of());
   }
 
   /** Returns the causal context; empty if the response has none. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.cli.terminal.Console;
 import io.gramme.cli.terminal.ProgressBar;
 import io.gramme.cli.terminal.ProgressMeter;
+import io.gramme.documents.ErrorReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -71,7 +72,7 @@ public record WatchLoop(ToLongFunction<JsonNode> remaining, String unit) {
               .tree()
               .path("nodes")
               .valueStream()
-              .anyMatch(node -> node.path("error").asText().startsWith("not ready"));
+              .anyMatch(node -> node.path("reason").asText().equals(ErrorReason.NOT_READY.text()));
       if (!isEarly || attempt == MAX_ATTEMPTS || Thread.currentThread().isInterrupted())
         return response;
       console.pause(PAUSE);

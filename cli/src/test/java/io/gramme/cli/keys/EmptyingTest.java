@@ -15,26 +15,30 @@ class EmptyingTest {
 
   @ParameterizedTest
   @CsvSource({
-    "412, have found another version",
+    "412, keeps 1 key that a client has written",
     "403, The key bob cannot be deleted",
     "500, The key bob cannot be deleted"
   })
   void failsAndKeepsPropertiesUnlessEveryKeyIsDeleted(int status, String reason) {
-    String list = "GET" + BUCKET + "index/%24bucket/_?";
+    String list = "GET" + BUCKET + "index/%24bucket/_?r=quorum&quorum=true&";
     respond(list + "count=true&encoded=true&max_results=10000", "{'count':2}");
     respond(
         list + "values=true&encoded=true&max_results=1000",
         "{'results':[{'key':'ann','context':'a'},{'key':'bob','context':'b'}]}");
     respond(
-        "POST" + BUCKET + "batch?encoded=true",
+        "POST" + BUCKET + "batch?encoded=true&pr=quorum",
         "{'results':[{'key':'ann','status':204},{'key':'bob','status':" + status + "}]}");
+
+    runner.nodes.respondLater(
+        "POST" + BUCKET + "batch?encoded=true&pr=quorum&timeout=10000",
+        "{\"results\":[{\"status\":200}]}");
 
     assertThat(runner.run("empty", "b", "--yes", "--reset-properties")).isNotZero();
     assertThat(runner.err()).contains(reason, "Deleted 1 key so far");
     assertThat(runner.nodes.requests())
-        .last()
-        .asString()
-        .endsWith("{\"key\":\"bob\",\"context\":\"b\",\"delete\":true}]}");
+        .anyMatch(
+            it -> it.endsWith("\"context\":\"b\",\"delete\":true,\"if_not_modified\":\"b\"}]}"))
+        .noneMatch(it -> it.startsWith("DELETE"));
   }
 
   private void respond(String request, String json) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ListCommandTest {
 
   private static final String KEYS =
-      "GET h1:8098/types/default/buckets/b/keys?keys=true&encoded=true&max=1000";
+      "GET h1:8098/types/default/buckets/b/keys?keys=true&quorum=true&encoded=true&max=1000";
 
   @TempDir private Path directory;
 
@@ -48,7 +48,7 @@ class ListCommandTest {
     assertThat(runner.out())
         .isEqualTo(
             "{\"keys\":[\"a 1\",\"\uFFFD\",\"c\"],\"complete\":false,\"error\":\"The list is not"
-                + " complete: some partitions could not be read.\"}\n");
+                + " complete: some partitions could not be read from a quorum of replicas.\"}\n");
     assertThat(runner.err()).contains("The list is not complete");
   }
 
@@ -74,7 +74,7 @@ class ListCommandTest {
   @Test
   void listsBucketsWhenNoneIsGiven() {
     runner.nodes.respond(
-        "GET h1:8098/types/siblings/buckets?buckets=true&encoded=true&max=1000",
+        "GET h1:8098/types/siblings/buckets?buckets=true&quorum=true&encoded=true&max=1000",
         200,
         "{\"buckets\":[\"carts\"],\"complete\":true}");
     assertThat(runner.run("ls", "--type", "siblings")).isZero();

@@ -10,8 +10,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QueryCommandTest {
 
   private static final String INDEX = "GET h1:8098/types/default/buckets/b/index/";
-  private static final String KEYS = "?return_terms=false&encoded=true&max_results=";
-  private static final String TERMS = "?return_terms=true&encoded=true&max_results=";
+  private static final String KEYS =
+      "?return_terms=false&r=quorum&quorum=true&encoded=true&max_results=";
+  private static final String TERMS =
+      "?return_terms=true&r=quorum&quorum=true&encoded=true&max_results=";
   private static final String FIRST = "{\"keys\":[\"a+1\",\"b\"],\"continuation\":\"x\"}";
 
   private final CommandRunner runner = new CommandRunner();
@@ -88,9 +90,15 @@ class QueryCommandTest {
 
   @Test
   void explainsNamesWhenIndexHasNoKind() {
-    runner.nodes.rejectAll(400, "Unknown field type for field: 'customer'.\n");
     assertThat(runner.run("query", "b", "customer", "7")).isEqualTo(2);
-    assertThat(runner.err()).contains("'customer'. The name", "_bin or _int, as in customer_bin.");
+    assertThat(runner.err()).contains("_num or _text, as in customer_bin.");
+  }
+
+  @Test
+  void failsWhenNodeIgnoresOrder() {
+    runner.nodes.rejectAll(200, "{\"keys\":[\"a\"]}");
+    assertThat(runner.run("query", "b", "c_bin", "x", "--order", "desc")).isEqualTo(1);
+    assertThat(runner.out()).isEmpty();
   }
 
   @Test

@@ -68,7 +68,7 @@ class TypeCommandsTest {
         "PUT " + PROPS,
         CommandRunner.response(204, "", "x-gramme-warning", "a has no effect | b has no effect"));
     assertThat(runner.run("props", "b", "a=1", "b=2")).isZero();
-    assertThat(runner.out()).isEqualTo("Changed, but not every property has an effect.\n");
+    assertThat(runner.out()).isEqualTo("Changed, but see the warnings.\n");
     assertThat(runner.err()).isEqualTo("Warning: a has no effect.\nWarning: b has no effect.\n");
     assertThat(runner.run("props", "b", "a=1", "b=2", "--json")).isZero();
     assertThat(runner.out())

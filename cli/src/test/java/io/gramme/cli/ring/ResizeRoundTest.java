@@ -157,7 +157,7 @@ class ResizeRoundTest {
     var changes =
         new StagedList(
             Stream.of(staged)
-                .map(text -> new StagedList.Change(text.split(" ")[0], text, "n1", 0))
+                .map(text -> new StagedList.Change(text.split(" ")[0], "", text, "n1", 0))
                 .toList());
     return round.beforeRing().orElseGet(() -> round.inRing(ring, participants, changes, withHints));
   }

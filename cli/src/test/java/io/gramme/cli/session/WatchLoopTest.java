@@ -90,13 +90,13 @@ class WatchLoopTest {
 
   @Test
   void waitsOnlyForMemberThatIsNotReady() throws NodeUnreachableException {
-    assertThat(watchAfter("not ready: this node does not have the users").isDone()).isTrue();
-    assertThat(watchAfter("The node at h4:8098 does not answer").isDone()).isFalse();
+    assertThat(watchAfter("not_ready").isDone()).isTrue();
+    assertThat(watchAfter("timeout").isDone()).isFalse();
   }
 
-  private static NodeResponse watchAfter(String error) throws NodeUnreachableException {
+  private static NodeResponse watchAfter(String reason) throws NodeUnreachableException {
     ObjectNode partial = NodeSession.document();
-    partial.putArray("nodes").addObject().put("error", error);
+    partial.putArray("nodes").addObject().put("error", "no answer").put("reason", reason);
     Iterator<NodeResponse> responses =
         List.of(new NodeResponse(503, partial, ""), NodeResponse.of(NodeSession.document()))
             .iterator();

@@ -79,6 +79,7 @@ public final class AccessKeeper
       Function<Boolean, Set<NodeId>> lacking,
       BooleanSupplier isDiskFull,
       boolean isJournalWhole,
+      Consumer<Boolean> behind,
       Consumer<AccessCatalog> published) {}
 
   private final HybridClock clock;
@@ -103,6 +104,7 @@ public final class AccessKeeper
             dependencies.self(),
             dependencies.isDiskFull(),
             dependencies.isJournalWhole(),
+            dependencies.behind(),
             entries -> dependencies.published().accept(entries.catalog())));
   }
 

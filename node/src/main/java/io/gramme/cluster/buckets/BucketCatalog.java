@@ -141,13 +141,30 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   }
 
   private BucketProperties effective(Scope scope, BucketProperties defaults) {
-    Map<String, Object> own = valuesAt(scope);
-    if (own.isEmpty()) return defaults;
+    if (valuesAt(scope).isEmpty()) return defaults;
     BucketProperties known = effective.get(scope);
     if (known != null) return known;
-    BucketProperties properties = defaults.with(ChangeFeeds.inEffect(own));
+    BucketProperties properties = defaults.with(ownProperties(scope));
     if (effective.size() < MAX_KEPT) effective.put(scope, properties);
     return properties;
+  }
+
+  /** The properties that are set for a type or bucket itself, as clients read them. */
+  public Map<String, Object> ownProperties(Scope scope) {
+    return ChangeFeeds.inEffect(indexesAt(scope).shownAbove(indexesBelow(scope)));
+  }
+
+  private StoredIndexes indexesAt(Scope scope) {
+    return new StoredIndexes(valuesAt(scope));
+  }
+
+  private StoredIndexes indexesBelow(Scope scope) {
+    return scope.isType() ? StoredIndexes.NONE : indexesAt(Scope.ofType(scope.type()));
+  }
+
+  /** Whether an entry has a declaration that 0.3.0 would ignore. */
+  public boolean hasSingleIndexes() {
+    return entries.keySet().stream().map(this::indexesAt).anyMatch(StoredIndexes::hasSingleOnes);
   }
 
   /** Whether any bucket type has a convergent data type. */
@@ -203,13 +220,11 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   /** The indexes on fields of all types and buckets. */
   public Declarations declarations() {
     Map<Declarations.Owner, FieldIndexes> all = new HashMap<>();
-    entries.forEach(
-        (scope, entry) -> {
-          Object property = entry.values().get(BucketProperties.INDEXES);
-          if (property != null)
-            all.put(
-                new Declarations.Owner(scope.type(), scope.bucket()), FieldIndexes.of(property));
-        });
+    for (Scope scope : entries.keySet())
+      if (indexesAt(scope).hasAny())
+        all.put(
+            new Declarations.Owner(scope.type(), scope.bucket()),
+            indexesAt(scope).above(indexesBelow(scope)));
     return new Declarations(all);
   }
 
@@ -289,15 +304,14 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
   public Entry changed(Scope scope, Map<String, Object> change, HybridTime now, String author) {
     HybridTime time = HybridTime.latest(now, timeAt(scope).next());
     Map<String, Object> set =
-        new HashMap<>(isConsistent(scope.type()) ? ConsistentRules.changeable(change) : change);
+        indexesAt(scope)
+            .toStore(
+                isConsistent(scope.type()) ? ConsistentRules.changeable(change) : change,
+                indexesBelow(scope));
     set.putAll(feeds.markOfChange(scope, change, time, author));
     Map<String, Object> values = new HashMap<>(valuesAt(scope));
     values.putAll(set);
-    return new Entry(
-        time,
-        author,
-        values,
-        Optional.of(timesAt(scope).with(values.keySet(), set.keySet(), time)));
+    return timesAt(scope).with(values.keySet(), set.keySet(), time).entry(time, author, values);
   }
 
   /** The entry that removes all values of a scope. */

@@ -95,6 +95,7 @@ public final class BucketKeeper
       HybridClock clock,
       BooleanSupplier isDiskFull,
       boolean isJournalWhole,
+      Consumer<Boolean> behind,
       Consumer<BucketCatalog> stored,
       Consumer<BucketCatalog> published) {}
 
@@ -105,6 +106,7 @@ public final class BucketKeeper
             dependencies.self(),
             dependencies.isDiskFull(),
             dependencies.isJournalWhole(),
+            dependencies.behind(),
             dependencies.published()));
   }
 

@@ -7,6 +7,8 @@ import io.gramme.core.model.Durability;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.quorum.Quorum;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -221,6 +223,16 @@ public final class BucketProperties {
    */
   public Quorum quorum(String name) {
     return quorums.getOrDefault(name, Quorum.QUORUM);
+  }
+
+  /**
+   * The R of a request that reports on many keys: at least a quorum, the bucket's R, and the
+   * request's own.
+   */
+  public Quorum atLeastQuorum(Quorum own) {
+    return Collections.max(
+        List.of(Quorum.QUORUM, quorum("r"), own.or(Quorum.QUORUM)),
+        Comparator.comparingInt(it -> it.among(replicas())));
   }
 
   public boolean basicQuorum() {

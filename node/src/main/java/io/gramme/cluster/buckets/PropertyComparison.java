@@ -179,6 +179,8 @@ public record PropertyComparison(Side backup, Side ring) {
     // This property has no default, so "false" and "not set" are equal.
     if (backup.effective().hasFeed() == ring.effective().hasFeed())
       differences.remove(BucketProperties.CHANGES);
+    if (backup.effective().indexes().equals(ring.effective().indexes()))
+      differences.remove(BucketProperties.INDEXES);
     for (String name : BucketProperties.QUORUMS)
       if (isEquivalentQuorum(name)) differences.remove(name);
     return differences;

@@ -90,7 +90,8 @@ public final class PropertyRules {
               "not_valid_sync_on_write",
               String.join(", ", SYNC_ON_WRITE));
       case BucketProperties.INDEXES ->
-          FieldIndexes.problemIn(value)
+          FieldIndexes.of(before.getOrDefault(name, Map.of()))
+              .problemIn(value)
               .map(permitted -> new Problem(name, "not_valid_indexes", permitted));
       case BucketProperties.DURABILITY ->
           unless(

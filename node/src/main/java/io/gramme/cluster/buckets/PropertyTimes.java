@@ -67,10 +67,17 @@ public record PropertyTimes(HybridTime reset, Map<String, HybridTime> byName) {
                 times.put(name, time);
                 values.put(name, entry.values().get(name));
               });
-    var merged = Optional.of(new PropertyTimes(reset, times));
-    return merged.equals(later.times())
-        ? later
-        : new Entry(later.time().next(), authorOf(earlier, later), values, merged);
+    Entry merged =
+        new PropertyTimes(reset, times)
+            .entry(later.time().next(), authorOf(earlier, later), values);
+    return merged.times().equals(later.times()) ? later : merged;
+  }
+
+  /** The entry of values with these times. It keeps a limited number of removed indexes. */
+  Entry entry(HybridTime time, String author, Map<String, Object> values) {
+    Map<String, Object> kept = new HashMap<>(values);
+    new StoredIndexes(values).surplus(byName).forEach(kept::remove);
+    return new Entry(time, author, kept, Optional.of(with(kept.keySet(), Set.of(), time)));
   }
 
   /** Two nodes can create different kinds of types with one name. Their properties do not mix. */

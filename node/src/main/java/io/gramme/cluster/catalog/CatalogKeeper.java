@@ -122,6 +122,13 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
     List<E> entries();
   }
 
+  /**
+   * The warning for a change at a node that may have missed others, and whose change most members
+   * lack.
+   */
+  public static final String CUT_OFF =
+      "this node is cut off from most members, or was a moment ago; it may lack their changes, and they may lack its own until both merge";
+
   private static final Duration GOSSIP_EVERY = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -142,10 +149,15 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
    * @param isDiskFull whether too little space is left for the journal
    * @param isJournalWhole whether the journal holds all changes up to the last stop. A new, damaged
    *     or restored journal does not
+   * @param behind receives whether the node is behind; see {@link CatchUp}
    * @param published receives the catalog when it is complete, and after each change
    */
   public record Dependencies<S>(
-      NodeId self, BooleanSupplier isDiskFull, boolean isJournalWhole, Consumer<S> published) {}
+      NodeId self,
+      BooleanSupplier isDiskFull,
+      boolean isJournalWhole,
+      Consumer<Boolean> behind,
+      Consumer<S> published) {}
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
@@ -165,6 +177,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   private final Set<NodeId> compared = new HashSet<>();
 
   private Completeness completeness;
+  private final CatchUp catchUp = new CatchUp();
 
   public static <C extends Change, S extends Catalog<S, E>, E> Behavior<Command> create(
       CatalogRules<C, S, E> rules, Dependencies<S> dependencies) {
@@ -347,7 +360,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
             now -> {
               publish(now);
               confirm(received);
-              if (isWaiting()) compare(now, received.from());
+              if (needsDigest()) compare(now, received.from());
             });
   }
 
@@ -386,6 +399,8 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
       transfers
           .begin(compare.replyTo().<Entries<E>>unsafeUpcast(), catalog::encoded)
           .ifPresent(this::send);
+    else if (catchUp.isBehind() && !compare.partial())
+      sender(compare).ifPresent(peer -> follow(it -> it.onEqualCatalog(peer)));
     if (compare.waiting()) compare.replyTo().unsafeUpcast().tell(digest(catalog, false));
     if (completeness.isComplete()) return Effect().none();
     return apply(
@@ -420,6 +435,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
 
   private Effect<Adopted<E>, S> onPeersChanged(S catalog, PeersChanged changed) {
     peers = changed.peers();
+    follow(it -> it.onPeers(peers.reachable()));
     compareWithNewPeers(catalog);
     return Effect().none();
   }
@@ -440,7 +456,16 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   }
 
   private void compare(S catalog, NodeId peer) {
-    ref(peer).tell(digest(catalog, isWaiting()));
+    ref(peer).tell(digest(catalog, needsDigest()));
+  }
+
+  private boolean needsDigest() {
+    return isWaiting() || catchUp.isBehind();
+  }
+
+  private void follow(Consumer<CatchUp> event) {
+    event.accept(catchUp);
+    dependencies.behind().accept(catchUp.isBehind());
   }
 
   private Compare digest(S catalog, boolean isWaiting) {
@@ -452,6 +477,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
   }
 
   private Effect<Adopted<E>, S> onRingKnown(S catalog, RingKnown ring) {
+    follow(it -> it.onRing(ring.others()));
     boolean isFirst = !completeness.hasRing();
     apply(catalog, completeness.onRing(ring.others(), catalog.digest()));
     if (isFirst && isWaiting()) {
@@ -480,6 +506,7 @@ public final class CatalogKeeper<C extends CatalogKeeper.Change, S extends Catal
                   + " confirmed them within {} s. The node rejects clients until one does",
               rules.subject(),
               CONFIRMATION_TIMEOUT.toSeconds());
+    follow(CatchUp::onAlone);
     apply(catalog, completeness.onTimeout(rules.readers(peers)));
     if (!completeness.isPartial()) awaitConfirmation();
     return Effect().none();

@@ -137,7 +137,7 @@ public record EncodedRingDelta(
       return new StagedEntry("capacity", node, "", capacity.percent(), "", time, author);
     if (change instanceof Change.Zone zone)
       return new StagedEntry("zone", node, "", 0, zone.zone(), time, author);
-    String kind = change instanceof Change.Leave ? "leave" : "force-remove";
+    String kind = change.kind();
     return new StagedEntry(kind, node, "", 0, "", time, author);
   }
 

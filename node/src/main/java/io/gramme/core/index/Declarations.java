@@ -8,8 +8,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The declared indexes of all types and buckets. As with other properties, those of a bucket
- * replace those of its type.
+ * The declared indexes of all types and buckets. Those of a bucket include what it inherits from
+ * its type.
  */
 public record Declarations(Map<Declarations.Owner, FieldIndexes> byOwner) {
 

@@ -24,7 +24,9 @@ import java.util.regex.Pattern;
  */
 public record FieldIndexes(SortedMap<IndexName, JsonPointer> fields) {
 
+  /** The limit for a request. A merge, or the indexes of its type, can give a bucket more. */
   public static final int MAX_COUNT = 16;
+
   public static final FieldIndexes NONE = new FieldIndexes(new TreeMap<>());
 
   private static final int MAX_CHARACTERS = 256;
@@ -36,7 +38,7 @@ public record FieldIndexes(SortedMap<IndexName, JsonPointer> fields) {
 
   /** The declarations in a property. An invalid one, which an earlier version stored, has none. */
   public static FieldIndexes of(Object property) {
-    if (problemIn(property).isPresent()) return NONE;
+    if (flawIn(property).isPresent()) return NONE;
     SortedMap<IndexName, JsonPointer> fields = new TreeMap<>();
     ((Map<?, ?>) property)
         .forEach(
@@ -45,14 +47,22 @@ public record FieldIndexes(SortedMap<IndexName, JsonPointer> fields) {
     return new FieldIndexes(fields);
   }
 
-  /** A description of the permitted values, if the property has another one. */
-  public static Optional<String> problemIn(Object property) {
+  /**
+   * A description of the values that may replace these declarations, if the property has another
+   * one.
+   */
+  public Optional<String> problemIn(Object property) {
+    return property instanceof Map<?, ?> next && next.size() > Math.max(MAX_COUNT, fields.size())
+        ? Optional.of("at most " + MAX_COUNT + " indexes")
+        : flawIn(property);
+  }
+
+  private static Optional<String> flawIn(Object property) {
     if (!(property instanceof Map<?, ?> declared))
       return Optional.of("an object with the field of each index, as {\"city_bin\":\"/city\"}");
-    if (declared.size() > MAX_COUNT) return Optional.of("at most " + MAX_COUNT + " indexes");
     String length = ", of at most " + MAX_CHARACTERS + " characters";
     if (!declared.keySet().stream().allMatch(FieldIndexes::isName))
-      return Optional.of("names in lower case that end in _bin or _int" + length);
+      return Optional.of("names in lower case that end in _bin, _int, _num or _text" + length);
     if (!declared.values().stream().allMatch(FieldIndexes::isPointer))
       return Optional.of("fields as JSON Pointers, such as /address/city" + length);
     return Optional.empty();
@@ -79,11 +89,16 @@ public record FieldIndexes(SortedMap<IndexName, JsonPointer> fields) {
     return field == null ? NONE : new FieldIndexes(new TreeMap<>(Map.of(index, field)));
   }
 
-  /** The indexes in which a value has no term. */
-  public SortedSet<IndexName> withoutTermIn(Blob value) {
-    SortedSet<IndexName> names = new TreeSet<>(fields.keySet());
-    FieldReader.read(value, this).terms().forEach(term -> names.remove(term.index()));
-    return names;
+  /** The declarations as the value of their property. */
+  public SortedMap<String, String> toProperty() {
+    SortedMap<String, String> property = new TreeMap<>();
+    fields.forEach((index, field) -> property.put(index.bytes().text(), field.toString()));
+    return property;
+  }
+
+  /** Whether an index has a kind that 0.3.0 lacks. */
+  public boolean hasLaterKinds() {
+    return fields.keySet().stream().anyMatch(IndexName::needsDeclaration);
   }
 
   public boolean isEmpty() {
@@ -113,7 +128,7 @@ public record FieldIndexes(SortedMap<IndexName, JsonPointer> fields) {
     Map<String, String> property = new HashMap<>();
     for (var each : in.readList(it -> Map.entry(it.readBlob().text(), it.readText())))
       property.put(each.getKey(), each.getValue());
-    if (problemIn(property).isPresent())
+    if (flawIn(property).isPresent())
       throw new MalformedBytesException("an invalid declaration of an index");
     return of(property);
   }

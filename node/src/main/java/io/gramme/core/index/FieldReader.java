@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the terms of declared indexes in one value, in one pass. All replicas must find the same
@@ -43,19 +45,22 @@ final class FieldReader {
   /**
    * The terms of a value.
    *
-   * @param isWhole false if the value is no JSON, or if a limit has excluded a term
+   * @param miss the first reason for a lacking term in any index. A missing field is none
    */
-  record Found(List<IndexTerm> terms, boolean isWhole) {
-    private static final Found NO_JSON = new Found(List.of(), false);
+  record Found(List<IndexTerm> terms, Optional<FieldMiss> miss) {
+    private static final Found NO_JSON = new Found(List.of(), Optional.of(FieldMiss.NO_JSON));
   }
+
+  /** A text, number or boolean. Unlike the string "2.0", the decimal 2.0 is an integer. */
+  private record Element(String text, boolean isDecimal) {}
 
   /** An index, and the way from the current token to its field. */
   private record Search(IndexName index, JsonPointer rest) {}
 
   private final JsonParser parser;
   private final List<IndexTerm> terms = new ArrayList<>();
-  private final Map<IndexName, Integer> elements = new HashMap<>();
-  private boolean isWhole = true;
+  private final Map<IndexName, Set<Element>> elements = new HashMap<>();
+  private Optional<FieldMiss> miss = Optional.empty();
 
   private FieldReader(JsonParser parser) {
     this.parser = parser;
@@ -71,7 +76,7 @@ final class FieldReader {
       if (parser.nextToken() == null) return Found.NO_JSON;
       FieldReader reader = new FieldReader(parser);
       reader.value(searches);
-      return parser.nextToken() == null ? new Found(reader.terms, reader.isWhole) : Found.NO_JSON;
+      return parser.nextToken() == null ? new Found(reader.terms, reader.miss) : Found.NO_JSON;
     } catch (IOException invalid) {
       return Found.NO_JSON;
     }
@@ -109,31 +114,46 @@ final class FieldReader {
   }
 
   private void add(IndexName index) throws IOException {
-    boolean hasRoom = elements.merge(index, 1, Integer::sum) <= MAX_TERMS;
-    isWhole &= hasRoom;
-    if (!hasRoom || !fits(parser.getTextLength())) return;
-    boolean isDecimal =
-        parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT) && index.kind() == IndexName.Kind.INTEGER;
-    Optional<String> text = isDecimal ? integer(parser.getText()) : Optional.of(parser.getText());
-    text.map(Blob::utf8)
-        .filter(it -> fits(it.size()))
-        .flatMap(index::term)
-        .ifPresent(term -> terms.add(new IndexTerm(index, term)));
+    Set<Element> seen = elements.computeIfAbsent(index, first -> new HashSet<>());
+    if (seen.size() > MAX_TERMS || !fits(parser.getTextLength())) return;
+    Element element = new Element(parser.getText(), parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT));
+    if (!seen.add(element) || !holds(seen.size() <= MAX_TERMS, FieldMiss.TOO_MANY)) return;
+    Optional<Term> term = termOf(index, element);
+    if (term.isPresent()) terms.add(new IndexTerm(index, term.get()));
+    else if (miss.isEmpty()) miss = Optional.of(missOfNumber(index, element.text()));
+  }
+
+  private Optional<Term> termOf(IndexName index, Element element) {
+    if (element.isDecimal() && index.kind() == IndexName.Kind.INTEGER)
+      return integer(element.text())
+          .map(Blob::utf8)
+          .filter(it -> fits(it.size()))
+          .flatMap(index::term);
+    Blob bytes = Blob.utf8(element.text());
+    if (!fits(bytes.size()) || !holds(bytes.text().equals(element.text()), FieldMiss.BROKEN_TEXT))
+      return Optional.empty();
+    // A text can grow when it is folded.
+    return index.term(bytes).filter(it -> index.hasNumbers() || fits(it.bytes().size()));
+  }
+
+  private static FieldMiss missOfNumber(IndexName index, String text) {
+    if (SortableDecimal.valueOf(text).isEmpty()) return FieldMiss.NO_NUMBER;
+    return index.kind() == IndexName.Kind.INTEGER ? FieldMiss.DECIMAL : FieldMiss.OUT_OF_RANGE;
   }
 
   /** The digits of a number such as 2.0 or 1e3. Their count is checked before they are written. */
   private Optional<String> integer(String number) {
-    try {
-      BigDecimal value = new BigDecimal(number).stripTrailingZeros();
-      boolean isTerm = value.scale() <= 0 && fits((long) value.precision() - value.scale());
-      return isTerm ? Optional.of(value.toPlainString()) : Optional.empty();
-    } catch (NumberFormatException | ArithmeticException hugeExponent) {
-      return Optional.empty();
-    }
+    return SortableDecimal.valueOf(number)
+        .filter(it -> it.scale() <= 0 && fits((long) it.precision() - it.scale()))
+        .map(BigDecimal::toPlainString);
   }
 
   private boolean fits(long bytes) {
-    isWhole &= bytes <= MAX_TERM_BYTES;
-    return bytes <= MAX_TERM_BYTES;
+    return holds(bytes <= MAX_TERM_BYTES, FieldMiss.TOO_LONG);
+  }
+
+  private boolean holds(boolean condition, FieldMiss otherwise) {
+    if (!condition && miss.isEmpty()) miss = Optional.of(otherwise);
+    return condition;
   }
 }

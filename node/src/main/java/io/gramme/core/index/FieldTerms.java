@@ -1,10 +1,11 @@
 package io.gramme.core.index;
 
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Key;
-import io.gramme.core.model.Value;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -32,7 +33,7 @@ final class FieldTerms {
    */
   private final Set<IndexName> full = new HashSet<>();
 
-  private boolean isWhole = true;
+  private Optional<FieldMiss> miss = Optional.empty();
 
   FieldTerms(Key key, FieldIndexes declared) {
     this.key = key;
@@ -40,19 +41,19 @@ final class FieldTerms {
   }
 
   /** Passes on the terms of the next sibling. */
-  void forEach(Value value, Consumer<IndexTerm> action) {
+  void forEach(Blob value, Consumer<IndexTerm> action) {
     if (full.size() == declared.fields().size()) return;
-    FieldReader.Found found = FieldReader.read(value.data(), declared);
-    isWhole &= found.isWhole();
+    FieldReader.Found found = FieldReader.read(value, declared);
+    if (miss.isEmpty()) miss = found.miss();
     for (IndexTerm term : found.terms()) {
       if (!full.contains(term.index()) && admits(term)) action.accept(term);
       else full.add(term.index());
     }
   }
 
-  /** Whether all siblings so far are JSON, and within the limits. */
-  boolean isWhole() {
-    return isWhole && full.isEmpty();
+  /** A reason why a sibling so far lacks a term. A missing field is none. */
+  Optional<FieldMiss> miss() {
+    return full.isEmpty() ? miss : Optional.of(FieldMiss.TOO_MANY);
   }
 
   private boolean admits(IndexTerm term) {

@@ -19,6 +19,10 @@ public record IndexName(Blob bytes) implements Comparable<IndexName> {
     BINARY("_bin", true),
     /** A term is a decimal integer of any size. */
     INTEGER("_int", true),
+    /** A term is a decimal number. */
+    NUMBER("_num", true),
+    /** A term is a text without its case. */
+    TEXT("_text", true),
     /** The term is the key. */
     KEY("$key", false),
     /** All keys of the bucket. */
@@ -76,18 +80,39 @@ public record IndexName(Blob bytes) implements Comparable<IndexName> {
     return kind().isSuffix;
   }
 
-  /** The term for the text of a client; empty if the index needs an integer, and this is none. */
+  /**
+   * Whether only a declaration creates entries. Clients cannot send any, and 0.3.0 lacks the kind.
+   */
+  public boolean needsDeclaration() {
+    return kind() == Kind.NUMBER || kind() == Kind.TEXT;
+  }
+
+  /** Whether the terms are numbers. */
+  public boolean hasNumbers() {
+    return kind() == Kind.INTEGER || kind() == Kind.NUMBER;
+  }
+
+  /** The term for the text of a client; empty if the kind has no such term. */
   public Optional<Term> term(Blob text) {
-    return kind() == Kind.INTEGER ? SortableInteger.parse(text) : Optional.of(new Term(text));
+    return switch (kind()) {
+      case INTEGER -> SortableInteger.parse(text);
+      case NUMBER -> SortableDecimal.parse(text);
+      case TEXT -> FoldedText.parse(text);
+      case BINARY, KEY, BUCKET -> Optional.of(new Term(text));
+    };
   }
 
   /**
-   * The text of a term for a client. An integer has no leading zeros.
+   * The text of a term for a client. A number has no needless zeros.
    *
    * @throws IllegalArgumentException if the index needs an integer, and the term is none
    */
   public Blob text(Term term) {
-    return kind() == Kind.INTEGER ? SortableInteger.text(term) : term.bytes();
+    return switch (kind()) {
+      case INTEGER -> SortableInteger.text(term);
+      case NUMBER -> SortableDecimal.text(term);
+      case BINARY, TEXT, KEY, BUCKET -> term.bytes();
+    };
   }
 
   @Override

@@ -18,8 +18,7 @@ import java.util.function.Predicate;
  *     before a longer one
  */
 public record IndexScan(
-    Bucket bucket,
-    TermRange range,
+    Query query,
     TermEntry after,
     Predicate<Blob> filter,
     int limit,
@@ -40,6 +39,20 @@ public record IndexScan(
   /** A scan without a filter, and with the largest sizes. */
   public static IndexScan of(Bucket bucket, TermRange range, TermEntry after, int limit) {
     return new IndexScan(
-        bucket, range, after, any -> true, limit, MAX_BYTES, Long.MAX_VALUE, Long.MAX_VALUE);
+        new Query(bucket, range),
+        after,
+        any -> true,
+        limit,
+        MAX_BYTES,
+        Long.MAX_VALUE,
+        Long.MAX_VALUE);
+  }
+
+  public Bucket bucket() {
+    return query.bucket();
+  }
+
+  public TermRange range() {
+    return query.range();
   }
 }

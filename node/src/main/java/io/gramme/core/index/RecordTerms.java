@@ -52,7 +52,7 @@ public final class RecordTerms {
   /**
    * The same terms.
    *
-   * @param onMiss runs if a declared index may lack terms: a value is no JSON, or exceeds a limit
+   * @param onMiss runs if a declared index may lack terms: see {@link FieldMiss}
    */
   public static SortedMap<IndexTerm, Long> of(
       Key key, Siblings siblings, FieldIndexes declared, Runnable onMiss) {
@@ -65,9 +65,9 @@ public final class RecordTerms {
       if (!(version.payload() instanceof Value value)) continue;
       Consumer<IndexTerm> add = term -> terms.merge(term, expiry, RecordTerms::later);
       forEach(value, add);
-      fields.forEach(value, add);
+      fields.forEach(value.data(), add);
     }
-    if (!fields.isWhole()) onMiss.run();
+    if (fields.miss().isPresent()) onMiss.run();
     return terms;
   }
 
@@ -135,7 +135,7 @@ public final class RecordTerms {
   }
 
   private static Optional<IndexName> index(Blob name) {
-    return IndexName.parse(name).filter(IndexName::hasEntries);
+    return IndexName.parse(name).filter(it -> it.hasEntries() && !it.needsDeclaration());
   }
 
   private static Optional<IndexTerm> term(IndexName index, Blob text) {

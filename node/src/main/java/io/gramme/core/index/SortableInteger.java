@@ -65,7 +65,7 @@ final class SortableInteger {
     return Blob.wrap(text);
   }
 
-  private static byte[] inverted(byte[] bytes) {
+  static byte[] inverted(byte[] bytes) {
     byte[] inverted = new byte[bytes.length];
     for (int i = 0; i < bytes.length; i++) inverted[i] = (byte) ~bytes[i];
     return inverted;

@@ -23,6 +23,10 @@ public record TermEntry(Term term, Blob key) implements Comparable<TermEntry> {
     return new TermEntry(Term.EMPTY, key);
   }
 
+  public boolean isStart() {
+    return size() == 0;
+  }
+
   /** The number of bytes of term and key. */
   public int size() {
     return term.bytes().size() + key.size();

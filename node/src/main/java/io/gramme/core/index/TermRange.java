@@ -12,13 +12,27 @@ import java.util.List;
  * The terms of an index between two ends. It includes both, and is empty if the first is above the
  * last. The ends are keys in {@link IndexName#KEY}, and have no effect in {@link IndexName#BUCKET}.
  */
-public record TermRange(IndexName index, Term from, Term to) {
+public record TermRange(IndexName index, Term from, Term to, TermOrder order) {
 
   /** All keys of a bucket. */
   public static final TermRange ALL_KEYS = exactly(IndexName.BUCKET, Term.EMPTY);
 
+  /** A range in ascending order. */
+  public TermRange(IndexName index, Term from, Term to) {
+    this(index, from, to, TermOrder.ASCENDING);
+  }
+
   public static TermRange exactly(IndexName index, Term term) {
     return new TermRange(index, term, term);
+  }
+
+  /** The same entries in an order. The lower end stays the first. */
+  public TermRange in(TermOrder other) {
+    return new TermRange(index, from, to, other);
+  }
+
+  public boolean isDescending() {
+    return order == TermOrder.DESCENDING;
   }
 
   /** Whether an entry of this index is between the ends. */
@@ -34,7 +48,7 @@ public record TermRange(IndexName index, Term from, Term to) {
   }
 
   /**
-   * The entries of one key in this range, in order. Deleted and expired values have none.
+   * The entries of one key in this range, in ascending order. Deleted and expired values have none.
    *
    * @param nowMillis the time for the expiry of values, in milliseconds since 1970
    */
@@ -52,6 +66,7 @@ public record TermRange(IndexName index, Term from, Term to) {
     return exists && contains(entry) ? List.of(entry) : List.of();
   }
 
+  /** Omits the order, which a message has at its end for the sake of earlier versions. */
   public void writeTo(ByteWriter out) {
     out.writeBlob(index.bytes()).writeBlob(from.bytes()).writeBlob(to.bytes());
   }

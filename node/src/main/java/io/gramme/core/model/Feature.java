@@ -26,6 +26,12 @@ public enum Feature {
   PUT_ONCE("put_once", 1, "consistent types in which a put without a context only creates"),
   /** Earlier versions would store records without logging them. */
   CHANGE_FEEDS("changes", 4, "change feeds"),
+  /** Earlier versions would ignore these declarations, and have neither _num nor _text. */
+  SINGLE_INDEXES("single_indexes", 5, "indexes that are declared one by one"),
+  /** It stores nothing, so the format stays. Earlier versions would scan upwards. */
+  DESCENDING_QUERIES("descending", 1, "queries in descending order"),
+  /** It stores nothing. Earlier versions would end such a list at its second page. */
+  QUORUM_LISTS("quorum_lists", 1, "lists of keys from a quorum"),
   /** Nodes do not name it. It follows from the reap mark in their answers to probes. */
   REAP_MARKS("reap_marks", 1, "marks that reveal outdated disks"),
   /** The only feature that depends on the settings of a node: it needs a certificate. */

@@ -1,5 +1,6 @@
 package io.gramme.replica.vnode;
 
+import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
@@ -9,6 +10,7 @@ import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.Query;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.index.TermExpression;
+import io.gramme.core.index.TermOrder;
 import io.gramme.core.index.TermRange;
 import io.gramme.core.merkle.LeafEntry;
 import io.gramme.core.merkle.TreeNode;
@@ -170,10 +172,7 @@ final class CommandFormats {
                     request, partition, in.readList(LeafEntry::readFrom), deadline, replyTo)));
   }
 
-  /**
-   * A search has several partitions, so it lacks the fields of the commands. Version 0.2 neither
-   * sends nor reads the last two fields.
-   */
+  /** A search has several partitions, so it lacks the fields of the commands. */
   Format<String, SearchPartitions> search() {
     return Format.format(
         "T",
@@ -187,9 +186,7 @@ final class CommandFormats {
                       .writeVarLong(each.partition())
                       .writeLong(each.stamp()));
           refs.write(it.replyTo(), out.writeLong(it.deadlineMillis()));
-          FieldIndexes declared = it.search().query().declared();
-          if (it.isShared() || !declared.isEmpty()) out.writeBoolean(it.isShared());
-          if (!declared.isEmpty()) declared.writeTo(out);
+          writeLaterFields(it, out);
         },
         in -> {
           TermSearch search = readSearch(in);
@@ -198,9 +195,26 @@ final class CommandFormats {
           long deadlineMillis = in.readLong();
           ActorRef<Reply> replyTo = refs.read(in);
           boolean isShared = !in.isAtEnd() && in.readBoolean();
-          if (!in.isAtEnd()) search = search.declaring(FieldIndexes.readFrom(in));
-          return new SearchPartitions(search, targets, isShared, deadlineMillis, replyTo);
+          Query query = search.query();
+          if (!in.isAtEnd()) query = query.declaring(FieldIndexes.readFrom(in));
+          if (!in.isAtEnd())
+            query =
+                query
+                    .resolving(in.readEnum(Reconciliation.values()))
+                    .in(in.readEnum(TermOrder.values()));
+          return new SearchPartitions(search.of(query), targets, isShared, deadlineMillis, replyTo);
         });
+  }
+
+  /** Version 0.2 neither sends nor reads these fields, and 0.3 only the first two. */
+  private static void writeLaterFields(SearchPartitions search, ByteWriter out) {
+    Query query = search.search().query();
+    boolean needsAll =
+        query.reconciliation() != Reconciliation.KEEP_SIBLINGS || query.range().isDescending();
+    boolean needsTwo = needsAll || !query.declared().isEmpty();
+    if (needsTwo || search.isShared()) out.writeBoolean(search.isShared());
+    if (needsTwo) query.declared().writeTo(out);
+    if (needsAll) out.writeEnum(query.reconciliation()).writeEnum(query.range().order());
   }
 
   private static void write(TermSearch search, ByteWriter out) {

@@ -1,11 +1,12 @@
 package io.gramme.replica.vnode;
 
 import io.gramme.core.causality.LocalRecord;
-import io.gramme.core.index.FieldIndexes;
+import io.gramme.core.causality.Reconciliation;
+import io.gramme.core.causality.Siblings;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.index.IndexPage;
 import io.gramme.core.index.IndexScan;
-import io.gramme.core.index.RecordTerms;
+import io.gramme.core.index.Term;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Blob;
@@ -14,7 +15,9 @@ import io.gramme.replica.vnode.VnodeProtocol.ListNames;
 import io.gramme.storage.records.NodeTerms;
 import io.gramme.storage.records.Store;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /**
@@ -52,7 +55,9 @@ final class IndexPageReader {
    */
   static IndexPage readKeys(Store store, IndexScan scan, long nowMillis) {
     IndexPageReader reader = new IndexPageReader(scan, nowMillis);
-    store.forEachIn(scan.bucket(), reader.firstKey(), reader::onRecord);
+    if (scan.range().isDescending())
+      store.forEachBefore(scan.bucket(), reader.endKey(), reader::onRecord);
+    else store.forEachIn(scan.bucket(), reader.firstKey(), reader::onRecord);
     return reader.page();
   }
 
@@ -67,9 +72,19 @@ final class IndexPageReader {
         scan.bucket(),
         scan.range(),
         scan.after(),
-        (entry, partition, expiresMillis) -> {
-          boolean exists = expiresMillis == RecordTerms.NEVER || expiresMillis > nowMillis;
-          if (!reader.add(entry, exists && isAsked.test(partition), 0)) return false;
+        (entry, partition, value) -> {
+          boolean exists = !value.hasExpired(nowMillis) && isAsked.test(partition);
+          boolean mayBeHidden =
+              exists
+                  && value.hasSiblings()
+                  && scan.query().reconciliation() != Reconciliation.KEEP_SIBLINGS;
+          Optional<Siblings> stored =
+              mayBeHidden
+                  ? terms.siblingsOf(partition, new Key(scan.bucket(), entry.key()))
+                  : Optional.empty();
+          boolean isAdded =
+              stored.isPresent() ? reader.add(entry, stored.get()) : reader.add(entry, exists, 0);
+          if (!isAdded) return false;
           if (reader.entries.size() > partitions.size()) partitions.add(partition);
           return true;
         });
@@ -88,13 +103,26 @@ final class IndexPageReader {
     return from.compareTo(next) > 0 ? from : next;
   }
 
+  /** The lowest key above those that a descending scan has left; empty if all keys are left. */
+  private Optional<Blob> endKey() {
+    List<Blob> ends = new ArrayList<>();
+    if (scan.range().index().equals(IndexName.KEY)) ends.add(scan.range().to().bytes().successor());
+    if (!scan.after().isStart() && scan.after().term().equals(Term.EMPTY))
+      ends.add(scan.after().key());
+    return ends.stream().min(Comparator.naturalOrder());
+  }
+
   private boolean onRecord(Key key, LocalRecord record) {
     TermEntry entry = TermEntry.ofKey(key.name());
     // A position with a term is after all keys.
-    if (!scan.range().contains(entry) || entry.compareTo(scan.after()) <= 0) return false;
-    boolean exists =
-        !scan.range().entriesOf(key, record.siblings(), FieldIndexes.NONE, nowMillis).isEmpty();
-    return add(entry, exists, record.siblings().maxEncodedBytes());
+    return scan.range().contains(entry)
+        && scan.range().order().compare(entry, scan.after()) > 0
+        && add(entry, record.siblings());
+  }
+
+  private boolean add(TermEntry entry, Siblings stored) {
+    boolean exists = scan.query().entriesOf(entry.key(), stored, nowMillis).contains(entry);
+    return add(entry, exists, stored.maxEncodedBytes());
   }
 
   private boolean add(TermEntry entry, boolean exists, long recordBytes) {

@@ -1,6 +1,5 @@
 package io.gramme.replica.vnode;
 
-import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.IndexPage;
 import io.gramme.core.index.IndexScan;
 import io.gramme.core.index.Query;
@@ -36,9 +35,9 @@ public interface QueryProtocol {
       if (maxBytes < 1) throw new IllegalArgumentException("maxBytes " + maxBytes);
     }
 
-    /** This search for an index with another declaration. */
-    public TermSearch declaring(FieldIndexes declared) {
-      return new TermSearch(query.declaring(declared), after, limit, maxBytes);
+    /** This search for another query. */
+    public TermSearch of(Query other) {
+      return new TermSearch(other, after, limit, maxBytes);
     }
 
     /** The search whose limits are the sum of those of several partitions. */
@@ -61,8 +60,7 @@ public interface QueryProtocol {
 
     IndexScan scan() {
       return new IndexScan(
-          query.bucket(),
-          query.range(),
+          query,
           after,
           query.expression()::matches,
           limit,

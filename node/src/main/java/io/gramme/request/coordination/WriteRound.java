@@ -89,7 +89,7 @@ public sealed interface WriteRound {
     return Coordinating.begin(constants, candidates);
   }
 
-  /** Clients recognize this reason by its first words. */
+  /** Nodes exchange this text, and released clients recognize its first words. */
   String NO_COORDINATOR = "no node that may coordinate writes of this key can be reached";
 
   /**

@@ -47,6 +47,11 @@ public interface Buckets {
    */
   CompletionStage<Changed> change(Bucket bucket, Map<String, Object> change);
 
+  /**
+   * The buckets that have properties of their own, also without keys, each with these properties.
+   */
+  Map<Bucket, Map<String, Object>> ownProperties();
+
   /** The names of all types. */
   SortedSet<String> types();
 
@@ -88,11 +93,23 @@ public interface Buckets {
   /** The other members that prevent the declaration of an index. */
   List<String> membersWithoutFieldIndexes();
 
+  /**
+   * The other members that need all declarations of a bucket as one value, and lack the later
+   * kinds.
+   */
+  List<String> membersWithoutSingleIndexes();
+
+  /** The other members that prevent a query in descending order. */
+  List<String> membersWithoutDescendingQueries();
+
   /** The members that are not known to follow {@link BucketProperties#putsOnce}. */
   List<String> membersWithoutPutOnce();
 
   /** The number of members of the ring. */
   int members();
+
+  /** Whether a majority may have changed properties without this node. */
+  boolean isBehind();
 
   /** Whether partitions move to new replicas. That prevents the creation of a consistent type. */
   boolean hasMovingPartitions();

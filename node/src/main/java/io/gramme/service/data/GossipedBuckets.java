@@ -12,6 +12,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.service.NodeView;
 import io.gramme.service.status.Admin;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,8 +111,35 @@ public final class GossipedBuckets implements Buckets {
   }
 
   @Override
+  public List<String> membersWithoutSingleIndexes() {
+    return membersLacking(Feature.SINGLE_INDEXES, catalog().hasSingleIndexes());
+  }
+
+  /** A query asks no member of an unknown version, so such a member prevents none. */
+  @Override
+  public List<String> membersWithoutDescendingQueries() {
+    return membersLacking(Feature.DESCENDING_QUERIES, true);
+  }
+
+  @Override
+  public Map<Bucket, Map<String, Object>> ownProperties() {
+    BucketCatalog catalog = catalog();
+    Map<Bucket, Map<String, Object>> all = new HashMap<>();
+    for (Scope scope : catalog.entries().keySet())
+      if (!scope.isType())
+        all.put(new Bucket(scope.type(), scope.bucket()), catalog.ownProperties(scope));
+    all.values().removeIf(Map::isEmpty);
+    return all;
+  }
+
+  @Override
   public int members() {
     return view.ring().orElseThrow().version().members().size();
+  }
+
+  @Override
+  public boolean isBehind() {
+    return view.isBehind(BucketKeeper.PATH);
   }
 
   @Override

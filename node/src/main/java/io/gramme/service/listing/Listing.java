@@ -37,8 +37,19 @@ public interface Listing {
     String type();
   }
 
-  /** The keys of a bucket, partition by partition, in the order of their bytes in each. */
-  record Keys(Bucket bucket) implements Subject {
+  /**
+   * The keys of a bucket, partition by partition, in the order of their bytes in each.
+   *
+   * @param needsQuorum whether the list is complete only with the guarantee of a query; see {@link
+   *     QuorumListing}
+   */
+  record Keys(Bucket bucket, boolean needsQuorum) implements Subject {
+
+    /** A list from one replica of each partition. */
+    public Keys(Bucket bucket) {
+      this(bucket, false);
+    }
+
     @Override
     public String type() {
       return bucket.type();

@@ -118,7 +118,7 @@ public final class CoordinatedQueries implements Queries {
 
   private Optional<QueryPlan> plan(Query query) {
     Bucket bucket = query.bucket();
-    Feature needed = query.declared().isEmpty() ? Feature.INDEXES : Feature.FIELD_INDEXES;
+    Feature needed = featureOf(query);
     Optional<Ring> ring = view.ring().filter(known -> view.membershipStatus().mayServe());
     Optional<BucketCatalog> catalog = view.catalog();
     Optional<BucketProperties> properties = catalog.flatMap(all -> all.of(bucket));
@@ -134,6 +134,12 @@ public final class CoordinatedQueries implements Queries {
             catalog.get().mayHaveNewReplicas(bucket, view.nowMillis()),
             FilledReplicas.count(BucketCatalog.Scope.of(bucket), catalog.get(), raised),
             peers.byId().values().stream().noneMatch(CoordinatedQueries::scansEachPartition)));
+  }
+
+  /** The latest feature that a replica needs for a query. */
+  private static Feature featureOf(Query query) {
+    if (query.range().isDescending()) return Feature.DESCENDING_QUERIES;
+    return query.declared().isEmpty() ? Feature.INDEXES : Feature.FIELD_INDEXES;
   }
 
   private static boolean scansEachPartition(Peers.Peer peer) {

@@ -1,6 +1,6 @@
 package io.gramme.service.query;
 
-import io.gramme.core.index.FieldIndexes;
+import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.NodeId;
@@ -16,9 +16,12 @@ public interface IndexBuilds {
    *
    * @param building those that have not built its declaration yet
    * @param unreachable those that have not responded, or have an earlier version
+   * @param isBuilt whether every later query with the R of the bucket is complete or fails: no
+   *     member builds, and the unreachable ones, which may lack the declaration, cannot answer
+   *     among themselves
    */
-  record Progress(List<NodeId> building, List<NodeId> unreachable) {}
+  record Progress(List<NodeId> building, List<NodeId> unreachable, boolean isBuilt) {}
 
   /** Asks all members about one declared index. The stage completes normally, within seconds. */
-  CompletionStage<Progress> of(Bucket bucket, IndexName index, FieldIndexes declared);
+  CompletionStage<Progress> of(Bucket bucket, IndexName index, BucketProperties properties);
 }

@@ -194,7 +194,9 @@ public final class IndexRound {
     long wanted = Math.min(enough, Math.min(request.max(), IndexScan.MAX_ENTRIES));
     int limit = (int) Math.max(MIN_ENTRIES_PER_REPLY, wanted);
     long maxBytes = Math.max(1, partitions * MAX_BUFFERED_BYTES / merge.sources());
-    TermSearch search = new TermSearch(request.query(), frame.after(), limit, maxBytes);
+    TermSearch search =
+        new TermSearch(
+            request.query().resolving(plan.reconciliation()), frame.after(), limit, maxBytes);
     return new QueryEffect.Search(frame.node(), search, targets, isShared, deadlineMillis);
   }
 

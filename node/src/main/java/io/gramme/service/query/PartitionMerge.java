@@ -49,14 +49,14 @@ final class PartitionMerge {
       Replicas replicas,
       boolean asksAll,
       NodeStandings nodes,
-      TermEntry after) {
+      Reach after) {
     this.partitions = partitions;
     this.replicas = replicas;
     this.asksAll = asksAll;
     this.nodes = nodes;
     sources = new ArrayList<>(replicas.primaries().size());
-    for (NodeId primary : replicas.primaries()) sources.add(new Source(primary));
-    merged = Reach.at(after);
+    for (NodeId primary : replicas.primaries()) sources.add(new Source(primary, after.order()));
+    merged = after;
   }
 
   List<Integer> partitions() {
@@ -170,7 +170,7 @@ final class PartitionMerge {
   }
 
   private Reach reachOfQuorum() {
-    Reach lowest = Reach.END;
+    Reach lowest = merged.atEnd();
     for (Count count : replicas.counts()) {
       List<Reach> reaches = new ArrayList<>(count.among().size());
       for (Source source : sources)
@@ -199,7 +199,7 @@ final class PartitionMerge {
       for (TermEntry entry : first) candidates.add(new Candidate(entry, List.of()));
       return;
     }
-    SortedMap<TermEntry, Integer> copies = new TreeMap<>();
+    SortedMap<TermEntry, Integer> copies = new TreeMap<>(merged.order());
     for (List<TermEntry> own : entries)
       for (TermEntry entry : own) copies.merge(entry, 1, Integer::sum);
     copies.forEach(

@@ -4,6 +4,7 @@ import io.gramme.core.index.Query;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.quorum.Quorum;
+import io.gramme.documents.ErrorReason;
 import io.gramme.request.coordination.Refusal;
 import java.time.Duration;
 import java.util.Collections;
@@ -60,8 +61,8 @@ public interface Queries {
   sealed interface Outcome {}
 
   /**
-   * The next entries, by term and then by key. The limit of bytes or the timeout can end a page
-   * before it is full.
+   * The next entries, by term and then by key, in the order of the query. The limit of bytes or the
+   * timeout can end a page before it is full.
    *
    * @param isEnd whether it is known that no entry follows. Otherwise the page has at least one
    */
@@ -86,6 +87,13 @@ public interface Queries {
     public Insufficient {
       partitions = Collections.unmodifiableSortedSet(new TreeSet<>(partitions));
       obstacles = Collections.unmodifiableSortedMap(new TreeMap<>(obstacles));
+    }
+
+    /** The reason for programs. */
+    public ErrorReason reason() {
+      return obstacles.containsKey(Obstacle.BUILDING)
+          ? ErrorReason.INDEX_BUILDING
+          : ErrorReason.NO_QUORUM;
     }
 
     /** The error for a client: Riak's name for it, the partitions, and the causes. */

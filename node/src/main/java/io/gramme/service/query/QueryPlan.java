@@ -1,6 +1,7 @@
 package io.gramme.service.query;
 
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.index.Query;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
@@ -15,6 +16,7 @@ import io.gramme.request.coordination.RequestPlanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * What a node knows about the replicas of a bucket at one moment.
@@ -56,6 +58,30 @@ public record QueryPlan(
    */
   record Replicas(List<NodeId> primaries, List<Count> counts, long stamp, boolean prefersSelf) {}
 
+  /**
+   * Whether no query with the R of its bucket, or with a quorum, succeeds without all of some
+   * nodes.
+   */
+  static boolean needsOneOf(List<NodeId> nodes, Ring ring, BucketProperties bucket) {
+    return IntStream.range(0, ring.partitions())
+        .anyMatch(
+            partition ->
+                ring.groups(partition, bucket.replicas()).stream()
+                    .allMatch(
+                        group -> {
+                          long others = group.stream().filter(it -> !nodes.contains(it)).count();
+                          return others
+                              < Math.min(
+                                  required(bucket, Quorum.DEFAULT, group.size()),
+                                  Quorum.QUORUM.among(group.size()));
+                        }));
+  }
+
+  /** The resolution that reads apply to stored siblings. */
+  Reconciliation reconciliation() {
+    return new RequestPlanner(ring, bucket).policy().reconciliation();
+  }
+
   /** Whether a page needs one scan of each node. Otherwise it needs one of each replica. */
   boolean sharesScans(Query query) {
     return hasSharedScans && query.range().index().hasEntries();
@@ -63,6 +89,10 @@ public record QueryPlan(
 
   /** The R of a query in a group of this size. As for a read, it can exceed the size. */
   int required(Quorum r, int replicas) {
+    return required(bucket, r, replicas);
+  }
+
+  private static int required(BucketProperties bucket, Quorum r, int replicas) {
     int answers = r.or(bucket.quorum("r")).among(replicas);
     return Math.max(1, Math.max(answers, bucket.quorum("pr").among(replicas)));
   }

@@ -1,6 +1,7 @@
 package io.gramme.service.query;
 
 import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermOrder;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.QueryProtocol.Target;
 import io.gramme.replica.vnode.QueryProtocol.TermsFound;
@@ -73,8 +74,7 @@ final class RingMerge {
   private final TermEntry start;
   private final NodeStandings nodes;
   private final boolean sharesScans;
-  private final Queue<PartitionMerge> ready =
-      new PriorityQueue<>(Comparator.comparing(PartitionMerge::firstEntry));
+  private final Queue<PartitionMerge> ready;
   private final NavigableSet<PartitionMerge> empty = new TreeSet<>(BY_POSITION);
 
   /** The empty partitions that may need a request. */
@@ -103,17 +103,20 @@ final class RingMerge {
     this.nodes = nodes;
     sharesScans = plan.sharesScans(request.query());
     taken = start;
+    TermOrder order = request.query().range().order();
+    ready = new PriorityQueue<>(Comparator.comparing(PartitionMerge::firstEntry, order));
+    Source.Reach after = Source.Reach.start(order).at(start);
     Map<Replicas, List<Integer>> groups = new LinkedHashMap<>();
     for (int partition = 0; partition < plan.ring().partitions(); partition++) {
       Replicas replicas = plan.replicas(partition, request.r());
       sources += replicas.primaries().size();
       if (hasGroups) groups.computeIfAbsent(replicas, first -> new ArrayList<>()).add(partition);
       else
-        empty.add(new PartitionMerge(List.of(partition), replicas, plan.asksAll(), nodes, start));
+        empty.add(new PartitionMerge(List.of(partition), replicas, plan.asksAll(), nodes, after));
     }
     groups.forEach(
         (replicas, group) ->
-            empty.add(new PartitionMerge(group, replicas, plan.asksAll(), nodes, start)));
+            empty.add(new PartitionMerge(group, replicas, plan.asksAll(), nodes, after)));
     changed.addAll(empty);
   }
 

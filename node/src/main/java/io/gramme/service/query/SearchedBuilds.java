@@ -1,8 +1,8 @@
 package io.gramme.service.query;
 
+import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
-import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.index.Query;
 import io.gramme.core.index.Term;
@@ -52,16 +52,25 @@ public record SearchedBuilds(
   }
 
   @Override
-  public CompletionStage<Progress> of(Bucket bucket, IndexName index, FieldIndexes declared) {
+  public CompletionStage<Progress> of(Bucket bucket, IndexName index, BucketProperties properties) {
     TermRange empty = new TermRange(index, new Term(Blob.utf8("z")), Term.EMPTY);
     var search =
-        new TermSearch(new Query(bucket, empty).declaring(declared), TermEntry.START, 1, 1);
+        new TermSearch(
+            new Query(bucket, empty).declaring(properties.indexes()), TermEntry.START, 1, 1);
     Map<NodeId, CompletableFuture<State>> states = new TreeMap<>();
     view.ring()
         .ifPresent(ring -> ring.participants().forEach(it -> states.put(it, ask(it, search))));
     return CompletableFuture.allOf(states.values().toArray(CompletableFuture[]::new))
-        .thenApply(
-            all -> new Progress(with(State.BUILDING, states), with(State.UNREACHABLE, states)));
+        .thenApply(all -> progress(states, properties));
+  }
+
+  private Progress progress(
+      Map<NodeId, CompletableFuture<State>> states, BucketProperties properties) {
+    List<NodeId> building = with(State.BUILDING, states);
+    List<NodeId> built = with(State.BUILT, states);
+    boolean isCertain =
+        view.ring().filter(ring -> QueryPlan.needsOneOf(built, ring, properties)).isPresent();
+    return new Progress(building, with(State.UNREACHABLE, states), building.isEmpty() && isCertain);
   }
 
   private CompletableFuture<State> ask(NodeId member, TermSearch search) {

@@ -2,6 +2,7 @@ package io.gramme.service.query;
 
 import io.gramme.core.index.IndexPage;
 import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermOrder;
 import io.gramme.core.model.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -12,16 +13,22 @@ final class Source {
   static final int ENTRY_OVERHEAD_BYTES = 112;
 
   /** A position up to which all entries are known. The end of the range follows all others. */
-  record Reach(TermEntry position, boolean isEnd) implements Comparable<Reach> {
+  record Reach(TermEntry position, boolean isEnd, TermOrder order) implements Comparable<Reach> {
 
-    static final Reach END = new Reach(TermEntry.START, true);
+    static Reach start(TermOrder order) {
+      return new Reach(TermEntry.START, false, order);
+    }
 
-    static Reach at(TermEntry position) {
-      return new Reach(position, false);
+    Reach at(TermEntry other) {
+      return new Reach(other, false, order);
+    }
+
+    Reach atEnd() {
+      return new Reach(TermEntry.START, true, order);
     }
 
     boolean includes(TermEntry entry) {
-      return isEnd || entry.compareTo(position) <= 0;
+      return isEnd || order.compare(entry, position) <= 0;
     }
 
     boolean isBeyond(Reach other) {
@@ -32,7 +39,7 @@ final class Source {
     public int compareTo(Reach other) {
       return isEnd || other.isEnd
           ? Boolean.compare(isEnd, other.isEnd)
-          : position.compareTo(other.position);
+          : order.compare(position, other.position);
     }
   }
 
@@ -46,12 +53,13 @@ final class Source {
   private final NodeId node;
   private Request request = Request.NONE;
   private Optional<Obstacle> refusal = Optional.empty();
-  private Reach reach = Reach.at(TermEntry.START);
+  private Reach reach;
   private List<TermEntry> entries = List.of();
   private int taken;
   private long heldBytes;
 
-  Source(NodeId node) {
+  Source(NodeId node, TermOrder order) {
+    this.reach = Reach.start(order);
     this.node = node;
   }
 
@@ -94,12 +102,12 @@ final class Source {
     heldBytes = 0;
     for (TermEntry entry : entries) heldBytes += entry.size() + ENTRY_OVERHEAD_BYTES;
     if (page.isEnd()) {
-      reach = Reach.END;
+      reach = reach.atEnd();
     } else if (!entries.isEmpty() && entries.get(entries.size() - 1).equals(page.last())) {
       // A decoded position is a second copy of the term.
-      reach = Reach.at(entries.get(entries.size() - 1));
+      reach = reach.at(entries.get(entries.size() - 1));
     } else {
-      reach = Reach.at(page.last());
+      reach = reach.at(page.last());
       heldBytes += page.last().size() / sharers;
     }
   }

@@ -219,13 +219,17 @@ public final class AccessService implements Access {
   /** With a secret that this node has created, each copy of a request is another change. */
   private CompletionStage<AdminResult> change(AccessChange change, ChangeId sent, Record success) {
     ChangeId id = withSecret(success).isPresent() ? ChangeId.NONE : sent;
+    Record shown =
+        success instanceof ChangedUser user && view.isBehind(AccessKeeper.PATH)
+            ? user.withWarning(CatalogKeeper.CUT_OFF)
+            : success;
     Deadline deadline = Deadline.after(TIMEOUT, System::nanoTime);
     return AskPattern.<AccessKeeper.Change, CatalogKeeper.Outcome>ask(
             keeper,
             replyTo -> new AccessKeeper.Change(change, id, deadline, replyTo),
             TIMEOUT,
             scheduler)
-        .handle((outcome, failure) -> result(outcome, success));
+        .handle((outcome, failure) -> result(outcome, shown));
   }
 
   /** The result for the operator. There is no outcome after a timeout. */

@@ -92,6 +92,7 @@ public record RingReport(NodeView view) {
                 each ->
                     new StagedList.Change(
                         each.change().subject().value(),
+                        each.change().kind(),
                         each.change().toString(),
                         each.time().author().value(),
                         each.time().time()))

@@ -274,7 +274,12 @@ public final class GroupCommit implements AutoCloseable {
 
   /** Visits entries, with waiting writes. Throws like {@link Engine#scan}. */
   public void scan(byte[] from, byte[] to, EntryVisitor visitor) {
-    pending.scan(from, to, visitor);
+    scan(from, to, false, visitor);
+  }
+
+  /** The same in either direction. */
+  public void scan(byte[] from, byte[] to, boolean isBackward, EntryVisitor visitor) {
+    pending.scan(from, to, isBackward, visitor);
   }
 
   /** The approximate size of entries on disk. Throws like {@link Engine#approximateBytes}. */

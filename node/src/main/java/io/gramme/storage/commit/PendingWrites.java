@@ -4,6 +4,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.storage.engine.Engine;
 import io.gramme.storage.engine.Engine.EntryVisitor;
 import io.gramme.storage.engine.EntryChange;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,15 +60,17 @@ final class PendingWrites {
    * before the call, unless it fails. The copy of the waiting writes is as bounded as the queue of
    * the writer.
    */
-  void scan(byte[] from, byte[] to, EntryVisitor visitor) {
-    TreeMap<Blob, Pending> waiting = new TreeMap<>();
+  void scan(byte[] from, byte[] to, boolean isBackward, EntryVisitor visitor) {
+    Comparator<Blob> order = isBackward ? Comparator.reverseOrder() : Comparator.naturalOrder();
+    TreeMap<Blob, Pending> waiting = new TreeMap<>(order);
     latest.subMap(Blob.wrap(from), Blob.wrap(to)).forEach(waiting::put);
     Merge merge = new Merge(waiting, visitor);
-    engine.scan(from, to, merge);
+    if (isBackward) engine.scanBackward(from, to, merge);
+    else engine.scan(from, to, merge);
     merge.finish();
   }
 
-  /** Merges the waiting writes into the entries of the engine. Both are sorted by key. */
+  /** Merges the waiting writes into the entries of the engine. Both have the order of the scan. */
   private static final class Merge implements EntryVisitor {
 
     private final TreeMap<Blob, Pending> waiting;
@@ -83,8 +86,9 @@ final class PendingWrites {
     public boolean visit(byte[] key, byte[] value) {
       Blob at = Blob.wrap(key);
       boolean overwritten = waiting.containsKey(at);
-      while (isContinued && !waiting.isEmpty() && waiting.firstKey().compareTo(at) <= 0)
-        visitFirst();
+      while (isContinued
+          && !waiting.isEmpty()
+          && waiting.comparator().compare(waiting.firstKey(), at) <= 0) visitFirst();
       if (isContinued && !overwritten) isContinued = visitor.visit(key, value);
       return isContinued;
     }

@@ -55,6 +55,14 @@ public interface Engine extends AutoCloseable {
   void scan(byte[] from, byte[] to, EntryVisitor visitor);
 
   /**
+   * Visits the same entries as {@link #scan}, from the last to the first. It may include later
+   * writes.
+   */
+  default void scanBackward(byte[] from, byte[] to, EntryVisitor visitor) {
+    new BackwardScan(this).run(from, to, visitor);
+  }
+
+  /**
    * The approximate size on disk of the entries from {@code from}, inclusive, to {@code to},
    * exclusive. The call is cheap. It may not include recent writes, and returns 0 if the engine has
    * no estimate.

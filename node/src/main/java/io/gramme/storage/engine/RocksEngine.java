@@ -137,21 +137,42 @@ public final class RocksEngine implements Engine {
       if (Arrays.compareUnsigned(from, to) >= 0) return;
       try (Slice end = new Slice(to);
           ReadOptions range = new ReadOptions();
-          RocksIterator iterator =
-              database.newIterator(
-                  range.setVerifyChecksums(true).setFillCache(false).setIterateUpperBound(end))) {
+          RocksIterator iterator = database.newIterator(upTo(end, range))) {
         iterator.seek(from);
-        visitAll(from, iterator, visitor);
+        visitAll(from, iterator, iterator::next, visitor);
       }
     } finally {
       lock.readLock().unlock();
     }
   }
 
+  @Override
+  public void scanBackward(byte[] from, byte[] to, EntryVisitor visitor) {
+    lock.readLock().lock();
+    try {
+      requireOpen();
+      if (Arrays.compareUnsigned(from, to) >= 0) return;
+      try (Slice start = new Slice(from);
+          Slice end = new Slice(to);
+          ReadOptions range = new ReadOptions();
+          RocksIterator iterator =
+              database.newIterator(upTo(end, range).setIterateLowerBound(start))) {
+        iterator.seekToLast();
+        visitAll(to, iterator, iterator::prev, visitor);
+      }
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  private static ReadOptions upTo(Slice end, ReadOptions options) {
+    return options.setVerifyChecksums(true).setFillCache(false).setIterateUpperBound(end);
+  }
+
   /** Damage also ends an iterator, and only its status shows the difference. */
-  private void visitAll(byte[] from, RocksIterator iterator, EntryVisitor visitor) {
+  private void visitAll(byte[] from, RocksIterator iterator, Runnable step, EntryVisitor visitor) {
     byte[] last = from;
-    for (; iterator.isValid(); iterator.next()) {
+    for (; iterator.isValid(); step.run()) {
       if (closing) throw new StorageClosedException(directory.toString());
       last = iterator.key();
       if (!visitor.visit(last, iterator.value())) return;

@@ -154,7 +154,7 @@ public final class DeclaredIndexes {
     return state.builds().values().stream().anyMatch(build -> build.partition() <= partition);
   }
 
-  /** The number of stored records whose value is no JSON, or has more terms than the limits. */
+  /** The number of stored records that lack a term for another reason than a missing field. */
   public long misses() {
     return misses.sum();
   }

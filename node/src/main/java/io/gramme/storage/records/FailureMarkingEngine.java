@@ -68,6 +68,11 @@ public final class FailureMarkingEngine implements Engine {
   }
 
   @Override
+  public void scanBackward(byte[] from, byte[] to, EntryVisitor visitor) {
+    engine.scanBackward(from, to, visitor);
+  }
+
+  @Override
   public long approximateBytes(byte[] from, byte[] to) {
     return engine.approximateBytes(from, to);
   }

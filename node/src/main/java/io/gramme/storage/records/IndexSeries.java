@@ -23,7 +23,15 @@ import org.slf4j.LoggerFactory;
 public record IndexSeries(int first, int start) {
 
   private static final Logger LOG = LoggerFactory.getLogger(IndexSeries.class);
-  private static final Pattern TEXT = Pattern.compile("first=(\\d{1,10})\nlast=(\\d{1,10})\n");
+
+  /**
+   * The version of the rules for entries. A program with other rules cannot read the file, and
+   * builds its own entries.
+   */
+  private static final String RULES = "rules=2\n";
+
+  private static final Pattern TEXT =
+      Pattern.compile("first=(\\d{1,10})\nlast=(\\d{1,10})\n" + RULES);
 
   /** The series of a database that is empty at this start. */
   public static IndexSeries ofEmpty(int start) {
@@ -48,7 +56,7 @@ public record IndexSeries(int first, int start) {
   /** Records the series. After a failure, the next start begins a new one. */
   public void writeTo(DurableFile file) {
     try {
-      file.replace("first=" + first + "\nlast=" + start + "\n");
+      file.replace("first=" + first + "\nlast=" + start + "\n" + RULES);
     } catch (IOException e) {
       LOG.warn(
           "Cannot write {}. The next start builds the indexes again: {}",

@@ -1,5 +1,6 @@
 package io.gramme.storage.records;
 
+import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.codec.ByteReader;
 import io.gramme.core.index.IndexTerm;
@@ -16,6 +17,7 @@ import io.gramme.storage.entries.EntryKind;
 import io.gramme.storage.entries.KeyRange;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
@@ -33,10 +35,9 @@ public final class NodeTerms {
     /**
      * Receives the next entry.
      *
-     * @param expiresMillis as in {@link io.gramme.core.index.RecordTerms}
      * @return whether to continue
      */
-    boolean visit(TermEntry entry, int partition, long expiresMillis);
+    boolean visit(TermEntry entry, int partition, TermValue value);
   }
 
   private final GroupCommit writer;
@@ -77,30 +78,45 @@ public final class NodeTerms {
   }
 
   /**
-   * Visits the entries of a range after a position, in order and with expired ones. Those of a
+   * Visits the entries of a range after a position, in its order and with expired ones. Those of a
    * partition are reliable only if {@link Store#hasCompleteIndexes} before and after the call.
    * Throws like {@link Store#forEach}.
    */
   public void forEach(Bucket bucket, TermRange range, TermEntry after, Visitor visitor) {
     TermEntry first = new TermEntry(range.from(), Blob.EMPTY);
     TermEntry next = new TermEntry(after.term(), after.key().successor());
-    byte[] from = TermKey.firstOf(bucket, range.index(), first.compareTo(next) > 0 ? first : next);
-    byte[] to = TermKey.endOf(bucket, range.index(), range.to());
+    boolean beginsLater = !range.isDescending() && next.compareTo(first) > 0;
+    boolean endsEarlier =
+        range.isDescending() && !after.isStart() && after.term().compareTo(range.to()) <= 0;
+    byte[] from = TermKey.firstOf(bucket, range.index(), beginsLater ? next : first);
+    byte[] to =
+        endsEarlier
+            ? TermKey.firstOf(bucket, range.index(), after)
+            : TermKey.endOf(bucket, range.index(), range.to());
     if (Arrays.compareUnsigned(from, to) >= 0) return;
     int shared = TermKey.begin(bucket, range.index()).size();
     try {
       writer.scan(
           from,
           to,
-          (key, value) -> {
-            long expiresMillis = ChecksummedValue.readLong(key, value);
+          range.isDescending(),
+          (key, bytes) -> {
+            TermValue value = TermValue.decode(ChecksummedValue.readLong(key, bytes));
             ByteReader rest = ByteReader.of(ByteBuffer.wrap(key, shared, key.length - shared));
-            return visitor.visit(TermKey.readEntry(rest), TermKey.partitionOf(key), expiresMillis);
+            return visitor.visit(TermKey.readEntry(rest), TermKey.partitionOf(key), value);
           });
     } catch (StoreDamagedException e) {
       onDamage(e);
       throw e;
     }
+  }
+
+  /**
+   * The versions of a record; empty if it is damaged. It takes no lock, so a {@link Visitor} can
+   * call it.
+   */
+  public Optional<Siblings> siblingsOf(int partition, Key key) {
+    return new PartitionEntries(partition, writer).readable(key).map(LocalRecord::siblings);
   }
 
   /** The partition of a damaged entry is unknown, so all of them need a build. */
@@ -117,7 +133,7 @@ public final class NodeTerms {
 
   /** The terms that a record must have. The caller holds the lock of its store. */
   SortedMap<IndexTerm, Long> of(Key key, Siblings siblings) {
-    return RecordTerms.of(key, siblings, declared.of(key.bucket()));
+    return TermValue.encoded(RecordTerms.of(key, siblings, declared.of(key.bucket())), siblings);
   }
 
   Store store(int partition) {

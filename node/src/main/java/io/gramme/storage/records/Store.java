@@ -434,6 +434,18 @@ public final class Store {
     scan(StoredKey.firstOf(partition, bucket, from), StoredKey.endOf(partition, bucket), visitor);
   }
 
+  /**
+   * Visits the records of a bucket from the last to the first, like {@link #forEach}.
+   *
+   * @param end the name above the first visited one; empty for all records
+   */
+  public void forEachBefore(Bucket bucket, Optional<Blob> end, RecordVisitor visitor) {
+    byte[] to =
+        end.map(name -> StoredKey.firstOf(partition, bucket, name))
+            .orElse(StoredKey.endOf(partition, bucket));
+    scan(StoredKey.firstOf(partition, bucket), to, true, visitor);
+  }
+
   /** Visits the records of all buckets of a type, like {@link #forEach}. */
   public void forEachOf(String type, RecordVisitor visitor) {
     scan(StoredKey.firstOf(partition, type), StoredKey.endOf(partition, type), visitor);
@@ -474,11 +486,16 @@ public final class Store {
   }
 
   private void scan(byte[] from, byte[] to, RecordVisitor visitor) {
+    scan(from, to, false, visitor);
+  }
+
+  private void scan(byte[] from, byte[] to, boolean isBackward, RecordVisitor visitor) {
     reading(
         () -> {
           writer.scan(
               from,
               to,
+              isBackward,
               (key, value) ->
                   visitor.visit(
                       PartitionEntries.decodedKey(key),

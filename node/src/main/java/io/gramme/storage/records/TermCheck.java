@@ -40,10 +40,9 @@ final class TermCheck {
     SortedMap<IndexTerm, Long> terms = node.of(key, record.siblings());
     if (!terms.isEmpty()) workBytes += record.siblings().memoryBytes();
     terms.forEach(
-        (term, expiresMillis) -> {
+        (term, value) -> {
           workBytes += RecordTerms.storedBytes(key, term);
-          EntryChange.Put correct =
-              new TermKey(entries.partition(), key, term).expiring(expiresMillis);
+          EntryChange.Put correct = new TermKey(entries.partition(), key, term).holding(value);
           Optional<byte[]> stored = entries.writer().get(correct.key());
           if (stored.isEmpty() || !Arrays.equals(stored.get(), correct.value()))
             corrections.accept(correct);

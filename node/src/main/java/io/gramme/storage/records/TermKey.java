@@ -30,10 +30,10 @@ record TermKey(int partition, Key key, IndexTerm term) {
   /**
    * The change that stores the entry.
    *
-   * @param expiresMillis as in {@link io.gramme.core.index.RecordTerms}
+   * @param value an encoded {@link TermValue}
    */
-  EntryChange.Put expiring(long expiresMillis) {
-    return ChecksummedValue.ofLong(expiresMillis).under(toBytes());
+  EntryChange.Put holding(long value) {
+    return ChecksummedValue.ofLong(value).under(toBytes());
   }
 
   /** The bytes with which all keys of an index begin. */

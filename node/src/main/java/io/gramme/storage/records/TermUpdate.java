@@ -31,8 +31,10 @@ record TermUpdate(List<EntryChange> changes, boolean isTooLarge) {
   static TermUpdate of(
       int partition, Key key, Siblings before, Siblings after, DeclaredIndexes declared) {
     FieldIndexes fields = declared.of(key.bucket());
-    SortedMap<IndexTerm, Long> from = RecordTerms.of(key, before, fields);
-    SortedMap<IndexTerm, Long> to = RecordTerms.of(key, after, fields, declared::onMiss);
+    SortedMap<IndexTerm, Long> from =
+        TermValue.encoded(RecordTerms.of(key, before, fields), before);
+    SortedMap<IndexTerm, Long> to =
+        TermValue.encoded(RecordTerms.of(key, after, fields, declared::onMiss), after);
     if (from.isEmpty() && to.isEmpty()) return NONE;
     List<EntryChange> changes = new ArrayList<>();
     long bytes = 0;
@@ -46,7 +48,7 @@ record TermUpdate(List<EntryChange> changes, boolean isTooLarge) {
       if (each.getValue().equals(from.get(each.getKey()))) continue;
       bytes += RecordTerms.storedBytes(key, each.getKey());
       if (bytes > MAX_BYTES) return TOO_LARGE;
-      changes.add(new TermKey(partition, key, each.getKey()).expiring(each.getValue()));
+      changes.add(new TermKey(partition, key, each.getKey()).holding(each.getValue()));
     }
     return new TermUpdate(changes, false);
   }

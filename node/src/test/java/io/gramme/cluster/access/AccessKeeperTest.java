@@ -349,6 +349,7 @@ class AccessKeeperTest {
                 this::lacking,
                 () -> false,
                 isJournalWhole,
+                isBehind -> {},
                 published::add)));
   }
 

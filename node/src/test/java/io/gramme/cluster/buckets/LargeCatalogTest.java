@@ -73,7 +73,13 @@ class LargeCatalogTest {
           kit.spawn(
               BucketKeeper.create(
                   new BucketKeeper.Dependencies(
-                      id, clock, () -> false, true, stored -> {}, now -> catalog = now)),
+                      id,
+                      clock,
+                      () -> false,
+                      true,
+                      isBehind -> {},
+                      stored -> {},
+                      now -> catalog = now)),
               BucketKeeper.PATH);
       keeper.tell(new CatalogKeeper.RingKnown(Set.of()));
     }

@@ -194,6 +194,7 @@ class JournalDamageTest {
                       new HybridClock(System::currentTimeMillis, 1_000),
                       () -> false,
                       true,
+                      isBehind -> {},
                       stored -> {},
                       now -> catalog = Optional.of(now))));
       buckets.tell(new CatalogKeeper.RingKnown(Set.of()));

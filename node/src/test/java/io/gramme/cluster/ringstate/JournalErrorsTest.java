@@ -187,7 +187,13 @@ class JournalErrorsTest {
         kit.spawn(
             BucketKeeper.create(
                 new BucketKeeper.Dependencies(
-                    ANN, clock, isDiskFull::get, true, stored -> {}, catalogs::add)));
+                    ANN,
+                    clock,
+                    isDiskFull::get,
+                    true,
+                    isBehind -> {},
+                    stored -> {},
+                    catalogs::add)));
     keeper.tell(new CatalogKeeper.RingKnown(Set.of()));
     return keeper;
   }

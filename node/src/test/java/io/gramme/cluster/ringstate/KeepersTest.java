@@ -258,7 +258,13 @@ class KeepersTest {
     return kit.spawn(
         BucketKeeper.create(
             new BucketKeeper.Dependencies(
-                ANN, clock, () -> false, isJournalWhole, stored::add, catalogs::add)));
+                ANN,
+                clock,
+                () -> false,
+                isJournalWhole,
+                isBehind -> {},
+                stored::add,
+                catalogs::add)));
   }
 
   private static <T> T next(BlockingQueue<T> published) {

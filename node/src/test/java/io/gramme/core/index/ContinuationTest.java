@@ -19,7 +19,7 @@ class ContinuationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "!", "AQ", "AgL__gNhbm4", "AQL__gNhbg", "AQL__gNhbm4A", "g2gCYQFt"})
+  @ValueSource(strings = {"", "!", "AQ", "AwL__gNhbm4", "AQL__gNhbg", "AQL__gNhbm4A", "g2gCYQFt"})
   void rejectsOtherTexts(String text) {
     assertThat(Continuation.parse(text)).isEmpty();
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Key;
-import io.gramme.core.model.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -48,12 +47,12 @@ class FieldTermsTest {
 
   @Test
   void reportsMissAtEachLimit() {
-    assertThat(read("[\"" + "é".repeat(512) + "\"]").isWhole()).isTrue();
+    assertThat(read("[\"" + "é".repeat(512) + "\"]").miss()).isEmpty();
     for (String json :
         List.of("\"" + "é".repeat(513) + "\"", "[".repeat(101) + 1 + "]".repeat(101), ""))
-      assertThat(read(json)).isEqualTo(new FieldReader.Found(List.of(), false));
+      assertThat(read(json)).matches(it -> it.terms().isEmpty() && it.miss().isPresent());
     assertThat(read(numbers(0, 1_001)).terms()).hasSize(1_000);
-    assertThat(read(numbers(0, 1_001)).isWhole()).isFalse();
+    assertThat(read(numbers(0, 1_001)).miss()).contains(FieldMiss.TOO_MANY);
   }
 
   @ParameterizedTest
@@ -64,29 +63,55 @@ class FieldTermsTest {
             Key.of("b", "k".repeat(keyBytes)), FieldIndexes.of(Map.of("a_bin", "", "b_bin", "")));
     List<IndexTerm> found = new ArrayList<>();
     for (int sibling = 0; sibling < 5; sibling++)
-      terms.forEach(Value.text(numbers(1_000 * sibling, 1_000)), found::add);
+      terms.forEach(Blob.utf8(numbers(1_000 * sibling, 1_000)), found::add);
 
     assertThat(textsOf("a_bin", found)).hasSize(entries).isEqualTo(textsOf("b_bin", found));
-    assertThat(terms.isWhole()).isFalse();
+    assertThat(terms.miss()).contains(FieldMiss.TOO_MANY);
   }
 
   @Test
   void rejectsInvalidDeclarations() {
     Map<String, String> many =
         IntStream.range(0, 17).boxed().collect(Collectors.toMap(i -> i + "_bin", i -> "/a"));
+    assertThat(FieldIndexes.NONE.problemIn(many)).isPresent();
+    assertThat(FieldIndexes.of(many).problemIn(many)).as("after a merge").isEmpty();
     for (Object property :
         List.of(
             "/a",
-            many,
             Map.of("a", "/a"),
             Map.of("A_bin", "/a"),
             Map.of("$key", "/a"),
             Map.of("a_bin", "a"),
             Map.of("a_bin", "/~"),
             Map.of("a_bin", 1))) {
-      assertThat(FieldIndexes.problemIn(property)).as("%s", property).isPresent();
+      assertThat(FieldIndexes.NONE.problemIn(property)).as("%s", property).isPresent();
       assertThat(FieldIndexes.of(property)).isEqualTo(FieldIndexes.NONE);
     }
+  }
+
+  @Test
+  void countsEqualElementsOnce() {
+    assertThat(textsOf("t_bin", read("[" + "\"ok\",".repeat(2_000) + "\"failed\"]").terms()))
+        .containsExactly("ok", "failed");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "t_int | {\"a\":2.5} | DECIMAL",
+        "t_int | {\"a\":\"2.0\"} | DECIMAL",
+        "t_num | {\"a\":\"1,5\"} | NO_NUMBER",
+        "t_num | {\"a\":1e1001} | OUT_OF_RANGE",
+        "t_bin | {\"a\":\"\\ud83d\"} | BROKEN_TEXT",
+        "t_text | {\"b\":1} | NO_FIELD",
+        "t_text | tea | NO_JSON"
+      })
+  void namesWhyValueHasNoTerm(String index, String json, FieldMiss why) {
+    FieldSurvey survey = new FieldSurvey(IndexName.of(index), "/a");
+    survey.add(Key.of("b", "k"), Blob.utf8(json));
+    assertThat(survey.withTerm()).isZero();
+    assertThat(survey.withoutTerm()).isEqualTo(Map.of(why, 1L));
   }
 
   private static FieldReader.Found read(String json) {

@@ -5,14 +5,17 @@ import static io.gramme.storage.Cart.tagged;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.codec.PercentCode;
 import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.index.IndexPage;
 import io.gramme.core.index.IndexScan;
+import io.gramme.core.index.Query;
 import io.gramme.core.index.Term;
 import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermOrder;
 import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Attributes;
 import io.gramme.core.model.Blob;
@@ -35,6 +38,7 @@ import io.gramme.storage.engine.MemoryEngine;
 import io.gramme.storage.engine.StorageSettings;
 import io.gramme.storage.records.Store;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -80,7 +84,7 @@ class IndexPageReaderProperties {
     }
   }
 
-  @Property(tries = 300)
+  @Property(tries = 1_000)
   void pagesEqualFilterOverAllRecords(
       @ForAll("records") Map<Key, Siblings> records, @ForAll("scans") IndexScan first) {
     try (Partition partition = new Partition()) {
@@ -91,7 +95,8 @@ class IndexPageReaderProperties {
         TermEntry after = page.last();
         page = partition.read(after(first, after));
         assertThat(page.entries().size()).isLessThanOrEqualTo(first.limit());
-        if (!page.isEnd()) assertThat(page.last()).isGreaterThan(after);
+        if (!page.isEnd())
+          assertThat(first.range().order().compare(page.last(), after)).isPositive();
         found.addAll(page.entries());
       }
       assertThat(found).isEqualTo(filtered(records, first));
@@ -125,13 +130,18 @@ class IndexPageReaderProperties {
 
   private static IndexScan nothingOf(TermRange range, long maxFilteredBytes) {
     return new IndexScan(
-        SHOP, range, TermEntry.START, any -> false, 9, 99, maxFilteredBytes, Long.MAX_VALUE);
+        new Query(SHOP, range),
+        TermEntry.START,
+        any -> false,
+        9,
+        99,
+        maxFilteredBytes,
+        Long.MAX_VALUE);
   }
 
   private static IndexScan after(IndexScan scan, TermEntry after) {
     return new IndexScan(
-        scan.bucket(),
-        scan.range(),
+        scan.query(),
         after,
         scan.filter(),
         scan.limit(),
@@ -144,10 +154,21 @@ class IndexPageReaderProperties {
     return records.keySet().stream()
         .filter(key -> key.bucket().equals(scan.bucket()))
         .flatMap(
-            key -> scan.range().entriesOf(key, records.get(key), FieldIndexes.NONE, NOW).stream())
-        .filter(entry -> entry.compareTo(scan.after()) > 0)
+            key ->
+                scan
+                    .range()
+                    .entriesOf(
+                        key,
+                        scan.query().reconciliation().resolve(records.get(key)),
+                        FieldIndexes.NONE,
+                        NOW)
+                    .stream())
+        .filter(entry -> scan.range().order().compare(entry, scan.after()) > 0)
         .filter(entry -> scan.filter().test(scan.range().subject(entry)))
-        .sorted()
+        .sorted(
+            scan.range().isDescending()
+                ? Comparator.<TermEntry>reverseOrder()
+                : Comparator.<TermEntry>naturalOrder())
         .toList();
   }
 
@@ -180,7 +201,11 @@ class IndexPageReaderProperties {
   Arbitrary<IndexScan> scans() {
     Arbitrary<Term> terms = bytes(0).map(Term::new);
     Arbitrary<TermRange> ranges =
-        Combinators.combine(Arbitraries.of(TAG, IndexName.KEY, IndexName.BUCKET), terms, terms)
+        Combinators.combine(
+                Arbitraries.of(TAG, IndexName.KEY, IndexName.BUCKET),
+                terms,
+                terms,
+                Arbitraries.of(TermOrder.class))
             .as(TermRange::new);
     Arbitrary<TermEntry> positions =
         Arbitraries.oneOf(
@@ -191,10 +216,23 @@ class IndexPageReaderProperties {
         Arbitraries.integers().between(1, 3).map(size -> subject -> subject.size() != size);
     Arbitrary<Long> sizes = Arbitraries.of(0L, 5L, Long.MAX_VALUE);
     return Combinators.combine(
-            ranges, positions, filters, Arbitraries.integers().between(1, 4), sizes, sizes)
+            ranges,
+            positions,
+            filters,
+            Arbitraries.integers().between(1, 4),
+            sizes,
+            sizes,
+            Arbitraries.of(Reconciliation.KEEP_SIBLINGS, Reconciliation.LAST_WRITE_WINS))
         .as(
-            (range, after, filter, limit, bytes, filtered) ->
-                new IndexScan(SHOP, range, after, filter, limit, bytes, filtered, Long.MAX_VALUE));
+            (range, after, filter, limit, bytes, filtered, resolution) ->
+                new IndexScan(
+                    new Query(SHOP, range).resolving(resolution),
+                    after,
+                    filter,
+                    limit,
+                    bytes,
+                    filtered,
+                    Long.MAX_VALUE));
   }
 
   /** The bytes of the escapes, and one other. */

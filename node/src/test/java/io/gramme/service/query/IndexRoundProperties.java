@@ -12,6 +12,7 @@ import io.gramme.core.index.Query;
 import io.gramme.core.index.Term;
 import io.gramme.core.index.TermEntry;
 import io.gramme.core.index.TermExpression;
+import io.gramme.core.index.TermOrder;
 import io.gramme.core.index.TermRange;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Expiry;
@@ -82,7 +83,12 @@ class IndexRoundProperties {
     String from = name.equals("$key") ? "k" + random.nextInt(5) : term(-60 + random.nextInt(60));
     String to = name.equals("$key") ? "k" + random.nextInt(99) : term(random.nextInt(70) - 10);
     String part = name.endsWith("_int") || random.nextInt(3) > 0 ? "" : "" + random.nextInt(10);
-    TermRange range = new TermRange(IndexName.of(name), termOf(name, from), termOf(name, to));
+    TermRange range =
+        new TermRange(
+            IndexName.of(name),
+            termOf(name, from),
+            termOf(name, to),
+            TermOrder.values()[random.nextInt(2)]);
     Query query = new Query(ring.bucket, range, TermExpression.parse(Blob.utf8(part)));
 
     List<Row> found = new ArrayList<>();
@@ -104,6 +110,7 @@ class IndexRoundProperties {
       String text = new Continuation(page.entries().get(max - 1)).text();
       after = Continuation.parse(text).orElseThrow().after();
     }
+    if (range.isDescending()) Collections.reverse(found);
     assertThat(found).isEqualTo(filter(name, from, to, part));
   }
 

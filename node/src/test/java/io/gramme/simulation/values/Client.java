@@ -1,6 +1,5 @@
 package io.gramme.simulation.values;
 
-import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Events;
 import io.gramme.core.causality.Siblings;
@@ -229,8 +228,7 @@ final class Client {
     Machine machine = anyMachine();
     if (machine.isAwake()) {
       availability.onDeclaration();
-      cluster.world.operator.set(
-          machine, item.key().bucket(), BucketProperties.INDEXES, Tags.anyDeclaration(random));
+      cluster.declarer.declare(machine, item.key().bucket(), Tags.anyDeclaration(random));
     }
     next();
   }

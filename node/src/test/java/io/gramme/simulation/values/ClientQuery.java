@@ -1,7 +1,9 @@
 package io.gramme.simulation.values;
 
+import com.google.common.collect.Lists;
 import io.gramme.core.index.Query;
 import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermOrder;
 import io.gramme.core.quorum.Quorum;
 import io.gramme.service.query.Queries;
 import io.gramme.simulation.Machine;
@@ -30,6 +32,7 @@ final class ClientQuery implements PagedQuery.Listener {
   private final long beginMillis;
   private final boolean hasSlowScans;
   private final boolean isRequired;
+  private final boolean isDescending;
 
   ClientQuery(Client client, Item item, Machine at, Runnable onEnd) {
     this.client = client;
@@ -44,8 +47,9 @@ final class ClientQuery implements PagedQuery.Listener {
         world.random.chance(200)
             ? Question.ALL_KEYS
             : Question.anyRange(
-                world.random, at.catalog().of(item.key().bucket()).orElseThrow().indexes());
+                world.random, Tags.declaredIn(at.catalog().of(item.key().bucket()).orElseThrow()));
     beginMillis = world.now();
+    isDescending = beginMillis % 3 == 0;
     hasSlowScans = !world.members.latestRing().isSettled() && world.random.chance(150);
     isRequired = !hasSlowScans && cluster.availability.mustQuery(item);
   }
@@ -55,7 +59,9 @@ final class ClientQuery implements PagedQuery.Listener {
     int replicas = world.has(PlantedFault.QUERY_ASKS_ONE_REPLICA) ? 1 : item.settings().read();
     var request =
         new PagedQuery.Request(
-            new Query(item.key().bucket(), question.range()).declaring(question.declared()),
+            new Query(item.key().bucket(), question.range())
+                .declaring(question.declared())
+                .in(isDescending ? TermOrder.DESCENDING : TermOrder.ASCENDING),
             world.random.any(PAGE_ENTRIES),
             Quorum.of(replicas),
             Client.TIMEOUT);
@@ -75,7 +81,8 @@ final class ClientQuery implements PagedQuery.Listener {
   }
 
   @Override
-  public void onComplete(List<TermEntry> results) {
+  public void onComplete(List<TermEntry> received) {
+    List<TermEntry> results = isDescending ? Lists.reverse(received) : received;
     checkOrder(results);
     int explained = 0;
     for (Map.Entry<Item, QueryPromise.Before> key : keys.entrySet()) {
@@ -89,6 +96,7 @@ final class ClientQuery implements PagedQuery.Listener {
       int promised = cluster.oracle.promise(each).check(key.getValue(), question, terms);
       cluster.count(each, promised, ValueEvent.PROMISED_RESULTS, ValueEvent.RESULTS_DURING_MOVES);
       if (!question.declared().isEmpty()) world.count(ValueEvent.RESULTS_OF_FIELDS, promised);
+      if (isDescending) world.count(ValueEvent.DESCENDING_RESULTS, promised);
       explained += terms.size();
     }
     if (explained < results.size()) throw broken("returns a key of another bucket");

@@ -25,6 +25,7 @@ final class Cluster {
   final ValueScenario scenario;
   final Oracle oracle;
   final Availability availability;
+  final Declarer declarer;
 
   private final Map<Key, Item> items = new HashMap<>();
 
@@ -37,6 +38,7 @@ final class Cluster {
     for (Item item : scenario.items()) items.put(item.key(), item);
     this.oracle = new Oracle(this);
     this.availability = new Availability(this);
+    declarer = new Declarer(world);
   }
 
   /** Empty for a key of another kind. */

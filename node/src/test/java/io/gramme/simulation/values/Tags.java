@@ -1,5 +1,6 @@
 package io.gramme.simulation.values;
 
+import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.index.Term;
@@ -44,6 +45,11 @@ final class Tags {
   /** The property that declares the index on a field, or removes it. */
   static Map<String, String> anyDeclaration(RandomSource random) {
     return random.chance(200) ? Map.of() : Map.of(NAME, random.any(FIELDS));
+  }
+
+  /** The declaration of this index, or none. */
+  static FieldIndexes declaredIn(BucketProperties bucket) {
+    return bucket.indexes().only(INDEX);
   }
 
   /** The terms of the entries and of the declared field, each once. */

@@ -120,6 +120,7 @@ public final class ValueClients implements Clients {
           MAX_REPAIR_MILLIS,
           "I9: a declared index is never built",
           cluster.availability::hasBuiltDeclarations);
+    cluster.declarer.check();
     if (scenario.hasTokens()) readWithAllTokens();
   }
 

@@ -17,6 +17,9 @@ public enum ValueEvent {
   /** Results that queries had to return, by I9. */
   PROMISED_RESULTS,
   RESULTS_OF_FIELDS,
+  DESCENDING_RESULTS,
+  /** Pairs of indexes that the two sides of a split have declared. */
+  DECLARATIONS_DURING_SPLITS,
   BATCHED_KEYS,
   /** Reads of queries whose replicas differed. */
   DISPUTED_ENTRIES,

@@ -8,11 +8,13 @@ import io.gramme.storage.Scratch;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -49,6 +51,42 @@ public abstract class EngineContract {
       assertThat(keys(engine, key(5), key(10)))
           .containsExactlyElementsOf(model.subMap(key(5), key(10)).keySet());
     }
+  }
+
+  @Property(tries = 20)
+  void scansBackwardWhatItScansForward(@ForAll long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    try (Scratch scratch = Scratch.create();
+        Engine engine = open(scratch.path())) {
+      engine.write(
+          Stream.<EntryChange>generate(() -> new EntryChange.Put(nestedKey(random), new byte[1]))
+              .limit(400)
+              .toList(),
+          false);
+      engine.write(
+          Stream.<EntryChange>generate(() -> new EntryChange.Delete(nestedKey(random)))
+              .limit(40)
+              .toList(),
+          false);
+      for (int i = 0; i < 10; i++) {
+        byte[] from = nestedKey(random);
+        byte[] to = nestedKey(random);
+        int limit = random.nextInt(1, 300);
+        List<Blob> expected = new ArrayList<>(keys(engine, Blob.wrap(from), Blob.wrap(to)));
+        Collections.reverse(expected);
+        List<Blob> found = new ArrayList<>();
+        engine.scanBackward(
+            from, to, (key, value) -> found.add(Blob.wrap(key)) && found.size() < limit);
+        assertThat(found).isEqualTo(expected.stream().limit(limit).toList());
+      }
+    }
+  }
+
+  /** Many of these keys are prefixes of others, and have the lowest and the highest byte. */
+  private static byte[] nestedKey(SplittableRandom random) {
+    byte[] key = new byte[random.nextInt(1, 8)];
+    for (int i = 0; i < key.length; i++) key[i] = (byte) random.nextInt(-1, 2);
+    return key;
   }
 
   @Example

@@ -82,7 +82,10 @@ public final class Audit {
     addTimeIndex(key, record);
     RecordTerms.of(key, record.siblings(), declared)
         .forEach(
-            (term, expiry) -> put(new TermKey(partition, key, term).toBytes(), longOf(expiry)));
+            (term, expiry) ->
+                put(
+                    new TermKey(partition, key, term).toBytes(),
+                    longOf(record.siblings().size() > 1 ? ~expiry : expiry)));
   }
 
   private void addTimeIndex(Key key, LocalRecord record) {

@@ -172,10 +172,10 @@ class PartitionIndexesTest {
     for (int i = 1; i <= 3; i++) put(i, "a");
     write(
         new EntryChange.Delete(entry(1, "a").toBytes()),
-        entry(1, "b").expiring(0),
-        entry(2, "a").expiring(7),
+        entry(1, "b").holding(0),
+        entry(2, "a").holding(7),
         new EntryChange.Put(entry(3, "a").toBytes(), new byte[] {1}),
-        entry(4, "a").expiring(0));
+        entry(4, "a").holding(0));
     assertThat(store().scrub(Optional.empty(), 99).repaired()).isEqualTo(3);
     Store first = directory.store(0);
     assertThat(first.scrub(first.scrub(Optional.empty(), 99).last(), 99))
@@ -227,7 +227,7 @@ class PartitionIndexesTest {
   @Test
   void purgesAllPartitionsInOnePass() throws IOException {
     for (int partition = 0; partition < 8; partition++)
-      write(new TermKey(partition, key(partition), entry(1, "a").term()).expiring(0));
+      write(new TermKey(partition, key(partition), entry(1, "a").term()).holding(0));
     goBack(() -> {});
     for (int partition = 0; partition < 8; partition++) Audit.check(directory, partition);
     assertThat(store().terms().buildPurge().nextPass()).isEqualTo(2);

@@ -12,6 +12,9 @@ public sealed interface Change {
   /** The node that the change affects. A node has at most one staged change. */
   NodeId subject();
 
+  /** The name of this kind of change in requests and responses. */
+  String kind();
+
   /** Calls the method of the visitor for this type of change. */
   void accept(Visitor visitor);
 
@@ -53,6 +56,11 @@ public sealed interface Change {
     }
 
     @Override
+    public String kind() {
+      return "join";
+    }
+
+    @Override
     public String toString() {
       return member.id() + " joins";
     }
@@ -72,6 +80,11 @@ public sealed interface Change {
     @Override
     public void accept(Visitor visitor) {
       visitor.onLeave(this);
+    }
+
+    @Override
+    public String kind() {
+      return "leave";
     }
 
     @Override
@@ -99,6 +112,11 @@ public sealed interface Change {
     }
 
     @Override
+    public String kind() {
+      return "replace";
+    }
+
+    @Override
     public String toString() {
       return by.id() + " replaces " + old;
     }
@@ -118,6 +136,11 @@ public sealed interface Change {
     @Override
     public void accept(Visitor visitor) {
       visitor.onForceRemove(this);
+    }
+
+    @Override
+    public String kind() {
+      return "force-remove";
     }
 
     @Override
@@ -144,6 +167,11 @@ public sealed interface Change {
     }
 
     @Override
+    public String kind() {
+      return "capacity";
+    }
+
+    @Override
     public String toString() {
       return node + " has a capacity of " + percent + " percent";
     }
@@ -164,6 +192,11 @@ public sealed interface Change {
     @Override
     public void accept(Visitor visitor) {
       visitor.onZone(this);
+    }
+
+    @Override
+    public String kind() {
+      return "zone";
     }
 
     @Override

@@ -1,0 +1,30 @@
+package io.gramme.cli;
+
+import io.gramme.cli.terminal.Console;
+import java.io.ByteArrayInputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/** The result of a command that has run in this process. */
+record CommandRun(int exit, String out, String err) {
+
+  static CommandRun at(String node, String input, String... arguments) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    var streams =
+        new Gramme.Streams(
+            new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+            OutputStream.nullOutputStream(),
+            Console.Screen.NONE);
+    int exit =
+        new Gramme(LocalRing.CLIENT, node, Map.of(), streams)
+            .commandLine()
+            .setOut(new PrintWriter(out, true))
+            .setErr(new PrintWriter(err, true))
+            .execute(arguments);
+    return new CommandRun(exit, out.toString(), err.toString());
+  }
+}
