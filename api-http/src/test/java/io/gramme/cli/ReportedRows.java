@@ -1,0 +1,231 @@
+package io.gramme.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.client.Name;
+import io.gramme.client.Options;
+import io.gramme.client.Query;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
+
+/**
+ * The commands and client methods that report on more than one key, or that change properties,
+ * indexes or users. A new one adds a row.
+ *
+ * <p>The bucket of a row has a feed, the index {@code n_num}, an expiry and the keys k1 to k3, with
+ * values such as {@code {"n":1}}. Its user may get them.
+ */
+final class ReportedRows {
+
+  /** Asserts that the healed ring shows what a command has reported. */
+  @FunctionalInterface
+  interface Check<T> {
+    void run(ReportedCell cell, T report) throws Exception;
+  }
+
+  /**
+   * @param command returns its report, or throws if it fails or warns
+   */
+  record Row<T>(String name, Function<ReportedCell, T> command, Check<T> check) {
+
+    /** Runs the command, and returns the check of its report. */
+    ThrowingRunnable runIn(ReportedCell cell) {
+      T report = command.apply(cell);
+      return () -> check.run(cell, report);
+    }
+  }
+
+  private static final Pattern KEY = Pattern.compile("(?m)(?<=^|\")k\\d\\b");
+  private static final List<String> KEYS = List.of("k1", "k2", "k3");
+  private static final Query RANGE = Query.range("n_num", 0, 9);
+
+  private ReportedRows() {}
+
+  static List<Row<?>> all() {
+    return Stream.of(ofKeys(), ofProperties(), ofUsers(), ofClient())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static List<Row<?>> ofKeys() {
+    return List.of(
+        command("count @", ReportedRows::countsAllKeys),
+        command("ls @", ReportedRows::namesAllKeys),
+        command(
+            "ls",
+            (cell, out) ->
+                assertThat(out.lines().anyMatch(cell.name()::equals))
+                    .isEqualTo(!cell.keys().isEmpty())),
+        command("query @ $bucket", ReportedRows::namesAllKeys),
+        command("query @ n_num 0 9 --values", ReportedRows::namesAllKeys),
+        command("query @ n_num 0 9 --count", ReportedRows::countsAllKeys),
+        command("get @/k1 @/k2 @/k3", ReportedRows::namesAllKeys),
+        command("feed @ --all", ReportedRows::namesAllKeys),
+        command("empty @ --yes", ReportedRows::leavesNoKey),
+        new Row<>("export BUCKET", cell -> exported(cell, "export @"), ReportedRows::exportsAll),
+        new Row<>("export", cell -> exported(cell, "export"), ReportedRows::exportsAll),
+        new Row<>(
+            "import",
+            cell ->
+                cell.run(
+                    "import - --bucket @ --key id --declare m:num --add-missing --state ~/@",
+                    "id,m\nk8,8\nk9,9\n"),
+            (cell, out) -> assertThat(cell.found("m_num/0/9")).containsExactly("k8", "k9")));
+  }
+
+  private static List<Row<?>> ofProperties() {
+    return List.of(
+        command(
+            "index add @ n_int /n",
+            (cell, out) -> {
+              hasBothIndexes(cell);
+              assertThat(out).contains(cell.keys().size() + " values have a term");
+            }),
+        command("index remove @ n_num", ReportedRows::leavesNoIndex),
+        command("props @ gramme_indexes={}", ReportedRows::leavesNoIndex),
+        command("props @ --reset", ReportedRows::leavesNoIndex),
+        command(
+            "props @ gramme_expires_in=0",
+            (cell, out) -> assertThat(cell.properties().get("gramme_expires_in").asInt()).isZero()),
+        command(
+            "types create @ w=3",
+            (cell, out) ->
+                assertThat(cell.read("/types/@/props").at("/props/w").asInt()).isEqualTo(3)));
+  }
+
+  private static List<Row<?>> ofUsers() {
+    return List.of(
+        command("user add new-@", (cell, out) -> assertThat(cell.user("new-@")).isNotEmpty()),
+        command("user remove @", (cell, out) -> assertThat(cell.user("@")).isEmpty()),
+        command(
+            "user secret @", (cell, out) -> assertThat(cell.user("@")).contains("\"secrets\":2")),
+        command(
+            "grant @ put on default/@",
+            (cell, out) -> assertThat(cell.user("@")).contains("\"put\"")),
+        command(
+            "revoke @ get on default/@",
+            (cell, out) -> assertThat(cell.user("@")).isNotEmpty().doesNotContain("\"get\"")));
+  }
+
+  private static List<Row<?>> ofClient() {
+    return List.of(
+        new Row<>(
+            "count()", cell -> cell.bucket().count(Query.allKeys()), ReportedRows::countsAllKeys),
+        new Row<>(
+            "query()",
+            cell -> lines(cell.bucket().query(RANGE).map(it -> it.key())),
+            ReportedRows::namesAllKeys),
+        new Row<>(
+            "queryValues()",
+            cell -> lines(cell.bucket().queryValues(RANGE).map(it -> it.key())),
+            ReportedRows::namesAllKeys),
+        new Row<>(
+            "forEachKey()",
+            ReportedRows::listed,
+            (cell, keys) -> {
+              if (keys.isPresent()) namesAllKeys(cell, keys.get());
+            }),
+        // A read of named keys has the R that its caller or its bucket has chosen.
+        new Row<>(
+            "getAll()",
+            cell ->
+                cell.bucket().with(Options.DEFAULTS.r(2)).getAll(KEYS).values().stream()
+                    .filter(it -> !it.isEmpty())
+                    .count(),
+            ReportedRows::countsAllKeys),
+        change(
+            "putAll()",
+            cell -> cell.bucket().putAll(Map.of("k8", "8", "k9", "9")),
+            (cell, none) -> assertThat(cell.keys()).contains("k8", "k9")),
+        change("deleteAll()", cell -> cell.bucket().deleteAll(KEYS), ReportedRows::leavesNoKey),
+        change(
+            "deleteMatching()",
+            cell -> cell.bucket().deleteMatching(Query.allKeys()),
+            ReportedRows::leavesNoKey),
+        new Row<>(
+            "declareIndex()",
+            cell -> cell.bucket().declareIndex("n_int", "/n", Duration.ofSeconds(10)),
+            (cell, isBuilt) -> hasBothIndexes(cell)),
+        new Row<>(
+            "removeIndex()",
+            cell -> cell.bucket().removeIndex("n_num"),
+            (cell, isRemoved) -> {
+              if (isRemoved) leavesNoIndex(cell, true);
+            }));
+  }
+
+  private static Row<String> command(String line, Check<String> check) {
+    return new Row<>(line, cell -> cell.run(line), check);
+  }
+
+  private static Row<String> change(String name, Consumer<ReportedCell> call, Check<String> check) {
+    return new Row<>(
+        name,
+        cell -> {
+          call.accept(cell);
+          return "";
+        },
+        check);
+  }
+
+  /** The lines of an export about the bucket of a cell. */
+  private static String exported(ReportedCell cell, String command) {
+    cell.run(command + " -o ~/@.jsonl");
+    try (Stream<String> all = Files.lines(cell.folder().resolve(cell.name() + ".jsonl"))) {
+      return all.filter(it -> it.contains('"' + cell.name() + '"'))
+          .collect(Collectors.joining("\n"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Optional<String> listed(ReportedCell cell) {
+    List<Name> keys = new ArrayList<>();
+    return cell.bucket().forEachKey(2, keys::add)
+        ? Optional.of(lines(keys.stream()))
+        : Optional.empty();
+  }
+
+  private static String lines(Stream<Name> keys) {
+    return keys.map(Name::text).collect(Collectors.joining("\n"));
+  }
+
+  private static void namesAllKeys(ReportedCell cell, String output) throws Exception {
+    assertThat(KEY.matcher(output).results().map(MatchResult::group).toList())
+        .hasSameElementsAs(cell.keys());
+  }
+
+  private static void countsAllKeys(ReportedCell cell, Object count) throws Exception {
+    assertThat(cell.keys()).hasSize(Integer.parseInt(count.toString().strip()));
+  }
+
+  private static void exportsAll(ReportedCell cell, String lines) throws Exception {
+    namesAllKeys(cell, lines);
+    assertThat(lines).contains("n_num", "gramme_expires_in");
+  }
+
+  private static void hasBothIndexes(ReportedCell cell) throws Exception {
+    assertThat(cell.found("n_int/0/9")).isEqualTo(cell.found("n_num/0/9")).isEqualTo(cell.keys());
+  }
+
+  private static void leavesNoKey(ReportedCell cell, Object report) throws Exception {
+    assertThat(cell.keys()).isEmpty();
+  }
+
+  private static void leavesNoIndex(ReportedCell cell, Object report) throws Exception {
+    assertThat(cell.properties().path("gramme_indexes")).isEmpty();
+  }
+}
