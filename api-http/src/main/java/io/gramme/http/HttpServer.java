@@ -67,7 +67,8 @@ public record HttpServer(
             memory.responses(),
             settings.bodyTimeout(),
             system);
-    RequestHandler handler = new RequestHandler(forClients, shared, settings, responses, system);
+    RequestHandler handler =
+        new RequestHandler(forClients, shared, settings, responses, admin::isLeaving, system);
     handler.reportTo(admin.failedRequests());
     CompletionStage<Binding> clients = bind(settings.host(), settings.port(), handler);
     if (!operators.isOpen()) return clients;

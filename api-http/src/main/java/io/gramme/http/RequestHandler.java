@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -58,12 +59,14 @@ final class RequestHandler implements Responder {
   private final RequestsInFlight inFlight;
   private final WaitingRequests waiting;
   private final LongAdder rejectedConnections;
+  private final BooleanSupplier isLeaving;
 
   RequestHandler(
       Router router,
       SharedByPorts shared,
       HttpSettings settings,
       ResponseWriter responses,
+      BooleanSupplier isLeaving,
       ActorSystem<?> system) {
     this.router = router;
     this.access = new RequestCheck(shared.access());
@@ -75,6 +78,7 @@ final class RequestHandler implements Responder {
     this.inFlight = shared.inFlight();
     this.waiting = shared.waiting();
     this.rejectedConnections = new LongAdder();
+    this.isLeaving = isLeaving;
   }
 
   private RequestHandler(Router router, RequestHandler other) {
@@ -88,6 +92,7 @@ final class RequestHandler implements Responder {
     this.inFlight = other.inFlight;
     this.waiting = other.waiting;
     this.rejectedConnections = other.rejectedConnections;
+    this.isLeaving = other.isLeaving;
   }
 
   /** This handler for another port. The ports share the limits and the count of requests. */
@@ -149,6 +154,11 @@ final class RequestHandler implements Responder {
   @Override
   public boolean isHealthCheck(Request head) {
     return Trait.HEALTH_CHECK.appliesTo(head);
+  }
+
+  @Override
+  public boolean isLeaving() {
+    return isLeaving.getAsBoolean();
   }
 
   @Override

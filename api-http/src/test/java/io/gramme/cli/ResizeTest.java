@@ -106,7 +106,7 @@ class ResizeTest {
             InputStream.nullInputStream(), OutputStream.nullOutputStream(), Console.Screen.NONE);
     String[] arguments =
         Stream.concat(
-                Stream.of("resize", "--timeout", Integer.toString(seconds)),
+                Stream.of("resize", "--drain", "1", "--timeout", Integer.toString(seconds)),
                 IntStream.range(0, members).mapToObj(this::address))
             .toArray(String[]::new);
     CommandLine line = new Gramme(LocalRing.CLIENT, address(0), Map.of(), streams).commandLine();

@@ -36,6 +36,7 @@ final class FixedAdmin implements Admin {
   private final List<NodeId> askers = new CopyOnWriteArrayList<>();
   private volatile List<String> reasons = List.of();
   private volatile long epoch = 1;
+  private volatile boolean isLeaving;
 
   void isMissing(String... what) {
     reasons = List.of(what);
@@ -44,6 +45,15 @@ final class FixedAdmin implements Admin {
   @Override
   public Readiness readiness() {
     return new Readiness(reasons, List.of());
+  }
+
+  void setLeaving(boolean now) {
+    isLeaving = now;
+  }
+
+  @Override
+  public boolean isLeaving() {
+    return isLeaving;
   }
 
   @Override

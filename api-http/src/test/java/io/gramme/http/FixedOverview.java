@@ -29,4 +29,9 @@ final class FixedOverview implements Overview {
   public CompletionStage<Admin.Readiness> settled() {
     return CompletableFuture.completedStage(new Admin.Readiness(List.of(), List.of()));
   }
+
+  @Override
+  public CompletionStage<List<String>> reasonsAgainstStop() {
+    return CompletableFuture.completedStage(List.of());
+  }
 }

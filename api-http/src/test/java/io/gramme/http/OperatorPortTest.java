@@ -23,6 +23,7 @@ class OperatorPortTest {
           "/health/live",
           "/health/ready",
           "/health/settled",
+          "/health/may-stop",
           "/buckets?buckets=true",
           "/buckets/b/props",
           "/buckets/b/keys/k",

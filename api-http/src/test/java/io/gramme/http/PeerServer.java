@@ -90,6 +90,11 @@ final class PeerServer implements Responder, AutoCloseable {
   }
 
   @Override
+  public boolean isLeaving() {
+    return false;
+  }
+
+  @Override
   public boolean isHealthCheck(Request head) {
     return !head.target().segments().isEmpty();
   }

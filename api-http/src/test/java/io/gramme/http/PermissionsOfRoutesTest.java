@@ -55,6 +55,7 @@ class PermissionsOfRoutesTest {
           Map.entry("/health/live", OPEN),
           Map.entry("/health/ready", OPEN),
           Map.entry("/health/settled", OPEN),
+          Map.entry("/health/may-stop", OPEN),
           Map.entry("/stats", USER),
           Map.entry("/metrics", "observe"),
           Map.entry("/ui", USER),

@@ -181,7 +181,7 @@ public final class RawConnection implements AutoCloseable {
   }
 
   /** Waits for the server to close its side. Returns false after a timeout. */
-  boolean isAtEnd() {
+  public boolean isAtEnd() {
     try {
       return in.read() < 0;
     } catch (IOException e) {

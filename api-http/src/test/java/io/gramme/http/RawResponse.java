@@ -11,7 +11,7 @@ public record RawResponse(int status, List<String> headerLines, String body) {
     return find(name).orElseThrow(() -> new AssertionError("no " + name + " in " + headerLines));
   }
 
-  Optional<String> find(String name) {
+  public Optional<String> find(String name) {
     String start = name.toLowerCase() + ":";
     return headerLines.stream()
         .filter(line -> line.toLowerCase().startsWith(start))

@@ -69,10 +69,7 @@ public record PbServer(
               system
                   .scheduler()
                   .scheduleWithFixedDelay(
-                      CHECK_EVERY,
-                      CHECK_EVERY,
-                      connections::checkLogins,
-                      system.executionContext());
+                      CHECK_EVERY, CHECK_EVERY, connections::endOverdue, system.executionContext());
               endWithSystem(acceptor, connections);
               return Done.getInstance();
             });

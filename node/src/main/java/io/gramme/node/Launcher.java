@@ -1,6 +1,8 @@
 package io.gramme.node;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.overview.Installation;
+import io.gramme.service.overview.findings.CommandLine;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -19,6 +21,18 @@ final class Launcher {
             .filter(run -> property("gramme.launcher.program").isPresent())
             .orElse(""),
         System.getProperty("gramme.launcher.service", ""));
+  }
+
+  /**
+   * The command line of the operator of this node.
+   *
+   * @param http the HTTP address of the node
+   */
+  static CommandLine commandLine(NodeId node, String http) {
+    return property("gramme.launcher.namespace")
+        .filter(name -> name.matches("[a-z0-9][-a-z0-9]*"))
+        .map(namespace -> CommandLine.inPod(namespace, node))
+        .orElseGet(() -> CommandLine.beside(installation(), http));
   }
 
   private static Optional<String> property(String name) {

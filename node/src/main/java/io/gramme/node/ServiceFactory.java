@@ -28,7 +28,6 @@ import io.gramme.service.metrics.NodeMetrics;
 import io.gramme.service.overview.ClientReport;
 import io.gramme.service.overview.NodeReport;
 import io.gramme.service.overview.OverviewService;
-import io.gramme.service.overview.findings.CommandLine;
 import io.gramme.service.query.CoordinatedQueries;
 import io.gramme.service.query.IndexBuilds;
 import io.gramme.service.query.Queries;
@@ -223,7 +222,7 @@ final class ServiceFactory {
         view,
         report,
         peerClients.members(),
-        CommandLine.beside(installation, node.self().http()));
+        Launcher.commandLine(directory.nodeId(), node.self().http()));
   }
 
   MetricSource metrics() {

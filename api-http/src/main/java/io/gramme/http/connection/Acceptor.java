@@ -1,5 +1,6 @@
 package io.gramme.http.connection;
 
+import io.gramme.api.socket.Departure;
 import io.gramme.api.socket.OpenFiles;
 import io.gramme.api.socket.Sockets;
 import io.gramme.http.connection.FirstRequest.Kind;
@@ -295,10 +296,11 @@ final class Acceptor implements Runnable {
     checkedNanos = System.nanoTime();
     SelectionKey accepting = server.keyFor(selector);
     if (accepting != null && accepting.isValid()) accepting.interestOps(SelectionKey.OP_ACCEPT);
+    Duration idleTimeout = responder.isLeaving() ? Departure.MIN_LIFETIME : settings.idleTimeout();
     for (NewConnection connection : Set.copyOf(idle)) {
       long idleNanos = checkedNanos - connection.sinceNanos();
       if (connection.isRejected() || connection.bytes().isEmpty()) {
-        Duration limit = connection.isRejected() ? settings.bodyTimeout() : settings.idleTimeout();
+        Duration limit = connection.isRejected() ? settings.bodyTimeout() : idleTimeout;
         if (idleNanos < limit.toNanos()) continue;
         idle.remove(connection);
         connection.close();

@@ -44,6 +44,9 @@ final class Connection implements Client, Order.Receiver {
   /** The time in which the socket accepts no more of a response. */
   final SocketWait forRoom = new SocketWait("send");
 
+  /** The start of the stream, as {@link System#nanoTime}. */
+  final long openedNanos = System.nanoTime();
+
   /** Whether bytes of a further request have arrived with the last one. */
   boolean isPipelining;
 
@@ -63,6 +66,7 @@ final class Connection implements Client, Order.Receiver {
   private volatile long sinceNanos = System.nanoTime();
   private volatile long requestStartNanos = sinceNanos;
   private volatile boolean isWaiting;
+  private volatile boolean isRetired;
 
   /** Guarded by this. Completed when the client disconnects, replaced when a request ends. */
   private CompletableFuture<Void> disconnected = new CompletableFuture<>();
@@ -99,6 +103,15 @@ final class Connection implements Client, Order.Receiver {
 
   boolean isLeaving() {
     return isLeaving;
+  }
+
+  /** Makes the next request the last one. Any thread can call it. */
+  void retire() {
+    isRetired = true;
+  }
+
+  boolean isRetired() {
+    return isRetired;
   }
 
   /** Frees what the closed connection holds. */

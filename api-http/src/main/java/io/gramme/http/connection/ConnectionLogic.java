@@ -185,6 +185,7 @@ final class ConnectionLogic extends GraphStageLogic {
     boolean isHealthCheck = responder.isHealthCheck(head.request());
     if (connection.beginRequest() || isHealthCheck) {
       if (!isHealthCheck) connection.countPlainRequest();
+      if (connection.isRetired()) reader.finish();
       return true;
     }
     reject(

@@ -1,5 +1,6 @@
 package io.gramme.http.connection;
 
+import io.gramme.api.socket.Departure;
 import io.gramme.http.connection.Connection.Phase;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,7 +14,11 @@ import java.util.function.Consumer;
 /** The connections of a listener that have a stream: their timeouts, and their end. Thread-safe. */
 final class Connections {
 
+  /** A client that sends more often learns of the end from a response, and loses no request. */
+  private static final Duration RETIRED_IDLE_TIMEOUT = Duration.ofSeconds(1);
+
   private final ListenerSettings settings;
+  private final Departure departure;
   private final Set<Connection> open = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean isEnding;
@@ -24,8 +29,9 @@ final class Connections {
   /** Receives the sockets of idle connections; empty until they leave. */
   private volatile Optional<Consumer<ClientSocket>> successor = Optional.empty();
 
-  Connections(ListenerSettings settings) {
+  Connections(ListenerSettings settings, Departure departure) {
     this.settings = settings;
+    this.departure = departure;
   }
 
   /** Counts a socket before its stream starts. The end waits for it. */
@@ -61,16 +67,20 @@ final class Connections {
   void endOverdue(long nowNanos) {
     // A connection that was busy at the last order may be idle now.
     if (successor.isPresent()) orderAll(Order.LEAVE);
-    for (Connection connection : open)
+    departure.update(nowNanos);
+    for (Connection connection : open) {
+      if (departure.ends(connection.openedNanos, nowNanos)) connection.retire();
       if (!connection.isWaiting()
           && nowNanos - connection.sinceNanos() > limit(connection).toNanos())
         connection.order(overdue(connection.phase()));
+    }
   }
 
   private Duration limit(Connection connection) {
     if (connection.isSending()) return settings.bodyTimeout();
     return switch (connection.phase()) {
-      case IDLE, RESPONDING -> settings.idleTimeout();
+      case IDLE -> connection.isRetired() ? RETIRED_IDLE_TIMEOUT : settings.idleTimeout();
+      case RESPONDING -> settings.idleTimeout();
       case HANDSHAKE, READING_HEAD -> settings.headTimeout();
       case READING_BODY, CLOSING -> settings.bodyTimeout();
     };

@@ -2,6 +2,7 @@ package io.gramme.http.connection;
 
 import io.gramme.api.access.PlainRequests;
 import io.gramme.api.limits.ConnectionBudget;
+import io.gramme.api.socket.Departure;
 import io.gramme.api.socket.OpenFiles;
 import io.gramme.api.socket.ServerTls;
 import io.gramme.api.socket.SocketStage;
@@ -75,7 +76,7 @@ public final class Listener {
     this.system = system;
     this.settings = settings;
     this.responder = responder;
-    this.connections = new Connections(settings);
+    this.connections = new Connections(settings, new Departure(responder::isLeaving));
     this.limits = new ConnectionLimits(settings, files);
     this.plainRequests = plainRequests;
     this.tls = tls;

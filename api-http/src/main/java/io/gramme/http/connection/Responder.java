@@ -25,6 +25,9 @@ public interface Responder {
    */
   boolean isHealthCheck(Request head);
 
+  /** Whether the node leaves its ring, so that its clients should connect to another one. */
+  boolean isLeaving();
+
   /**
    * The response to a request that is malformed or exceeds a limit. The connection closes after it.
    */

@@ -64,6 +64,9 @@ public final class RouteTable {
         forClients("/health/settled")
             .get(NOTHING, to -> to.overview()::settled)
             .as(Trait.HEALTH_CHECK),
+        forClients("/health/may-stop")
+            .get(NOTHING, to -> to.overview()::mayStop)
+            .as(Trait.HEALTH_CHECK),
         // Without the permission observe, the response has only the versions.
         forOperators("/stats").get(ANY_USER, to -> to.system()::stats),
         forOperators("/metrics").get(OBSERVE, to -> to.metrics()::show),

@@ -8,7 +8,10 @@ import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.service.overview.Overview;
 import io.gramme.service.status.Admin;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The state of all members. Thread-safe. */
 public final class OverviewResource {
@@ -45,10 +48,22 @@ public final class OverviewResource {
   }
 
   /**
-   * {@code /health/settled}: as {@code /health/ready}, once the node has caught up after its start.
+   * {@code /health/settled}: as {@code /health/ready}, from the moment at which the node has caught
+   * up after its start, until it begins to leave.
    */
   public DeferredResponse settled(Request request) {
     return DeferredResponse.later(overview.settled(), SystemResource::responseTo);
+  }
+
+  /** {@code /health/may-stop}: 200 if this node may stop now, else 503 with the reasons. */
+  public DeferredResponse mayStop(Request request) {
+    return DeferredResponse.later(overview.reasonsAgainstStop(), OverviewResource::responseTo);
+  }
+
+  private static Response responseTo(List<String> reasons) {
+    if (reasons.isEmpty()) return Response.json(200, Map.of("status", "may stop"));
+    return Response.json(503, new TreeMap<>(Map.of("status", "must not stop", "reasons", reasons)))
+        .with("Retry-After", "1");
   }
 
   /** Compression needs most of the time of a response. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.gramme.api.access.PlainRequests;
+import io.gramme.api.socket.Departure;
 import io.gramme.api.socket.OpenFiles;
 import io.gramme.http.HttpSettings;
 import io.gramme.platform.stats.SlowRequests;
@@ -24,7 +25,7 @@ class ConnectionsTest {
 
   @Test
   void appliesTimeoutOfResponseOnlyAfterWait() {
-    Connections connections = new Connections(settings);
+    Connections connections = new Connections(settings, new Departure(() -> false));
     Connection connection = withRequest();
     connections.add(connection);
     long hourNanos = Duration.ofHours(1).toNanos();

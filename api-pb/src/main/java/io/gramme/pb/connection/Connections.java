@@ -1,5 +1,6 @@
 package io.gramme.pb.connection;
 
+import io.gramme.api.socket.Departure;
 import io.gramme.api.socket.SocketStage;
 import io.gramme.api.socket.Sockets;
 import io.gramme.pb.exchange.PortServices;
@@ -26,6 +27,7 @@ public final class Connections {
   private final Materializer materializer;
   private final Set<Connection> open = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final Departure departure;
   private volatile boolean isEnding;
 
   /**
@@ -42,6 +44,7 @@ public final class Connections {
     this.services = services;
     this.sockets = sockets;
     this.materializer = materializer;
+    this.departure = new Departure(services.admin()::isLeaving);
   }
 
   /** Starts the stream of a client, or closes its socket. */
@@ -82,10 +85,14 @@ public final class Connections {
     return oldest.isPresent();
   }
 
-  /** Closes the connections whose time for a login is over. */
-  public void checkLogins() {
+  /** Closes the connections whose time for a login, or at a leaving node, is over. */
+  public void endOverdue() {
     long now = System.nanoTime();
-    open.forEach(connection -> connection.place.checkLogin(settings.headTimeout(), now));
+    departure.update(now);
+    for (Connection connection : open) {
+      connection.place.checkLogin(settings.headTimeout(), now);
+      if (departure.ends(connection.place.openedNanos(), now)) connection.order(Order.FINISH);
+    }
   }
 
   /** Closes each connection after its request in flight. Completes when all are closed. */

@@ -157,6 +157,7 @@ final class RequestCorpus {
             "/ui/page.js",
             "/health/ready",
             "/health/settled",
+            "/health/may-stop",
             "/admin/ring",
             "/admin/members",
             "/admin/plan",

@@ -67,6 +67,18 @@ public record StagedChanges(RingId of, Time cleared, SortedMap<NodeId, Entry> ch
     return Optional.empty();
   }
 
+  /** Whether a staged change takes a member out of the ring. */
+  public boolean removes(NodeId member) {
+    return Optional.ofNullable(changes.get(member))
+        .map(Entry::change)
+        .filter(
+            it ->
+                it instanceof Change.Leave
+                    || it instanceof Change.Replace
+                    || it instanceof Change.ForceRemove)
+        .isPresent();
+  }
+
   /** Adds a change and replaces an earlier one of the same node. */
   public StagedChanges with(Change change, long nowMillis, NodeId author) {
     SortedMap<NodeId, Entry> more = new TreeMap<>(changes);

@@ -10,7 +10,6 @@ import io.gramme.documents.overview.CurrentImport;
 import io.gramme.documents.overview.LastBackup;
 import io.gramme.documents.overview.MemberOverview;
 import io.gramme.documents.overview.MemberReport;
-import io.gramme.documents.overview.Move;
 import io.gramme.documents.overview.StoredHints;
 import io.gramme.service.overview.findings.ClusterState;
 import io.gramme.service.overview.findings.ClusterState.Staged;
@@ -50,16 +49,8 @@ record ClusterSummary(
    */
   ClusterOverview overview(LongSupplier tookMillis) {
     List<MemberReport> reports = members.stream().map(MemberReply::reported).toList();
-    List<Move> moves = reports.stream().flatMap(each -> each.transfers().moves().stream()).toList();
-    List<MemberState> states = members.stream().map(this::state).toList();
-    ClusterState cluster =
-        new ClusterState(
-            nowMillis,
-            states,
-            summary.map(known -> known.health(known.views(states))),
-            moves,
-            stagedChanges(),
-            commandLine);
+    ClusterState cluster = cluster();
+    List<MemberState> states = cluster.members();
     return new ClusterOverview(
         asked.value(),
         nowMillis,
@@ -71,11 +62,27 @@ record ClusterSummary(
         IntStream.range(0, states.size())
             .mapToObj(i -> member(members.get(i), states.get(i)))
             .toList(),
-        new TransferSummary(ring(), reports, moves).overview(),
+        new TransferSummary(ring(), reports, cluster.moves()).overview(),
         backups(),
         imports(),
         new HistorySum(reports).history(),
         tookMillis.getAsLong());
+  }
+
+  /** Whether this node can stop. */
+  StopCheck stopCheck() {
+    return stopCheck(cluster());
+  }
+
+  private ClusterState cluster() {
+    List<MemberState> states = members.stream().map(this::state).toList();
+    return new ClusterState(
+        nowMillis,
+        states,
+        summary.map(known -> known.health(known.views(states))),
+        members.stream().flatMap(each -> each.reported().transfers().moves().stream()).toList(),
+        stagedChanges(),
+        commandLine);
   }
 
   private Optional<Ring> ring() {
@@ -143,7 +150,7 @@ record ClusterSummary(
         state.id(),
         state.http(),
         member.reported().operatorPort(),
-        state.installation().start(),
+        commandLine.start(state),
         member.known().zone(),
         state.capacity(),
         member.hasAnswered(),

@@ -3,6 +3,7 @@ package io.gramme.service.overview;
 import io.gramme.documents.overview.ClusterOverview;
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.service.status.Admin;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** The state of all members for operators. Thread-safe. */
@@ -20,7 +21,15 @@ public interface Overview {
 
   /**
    * The readiness of this node, with the reasons why it has not caught up since its start. Once it
-   * has, it has no such reasons again. The stage completes as that of {@link #cluster} does.
+   * has, it has no such reasons again, but a node that leaves is not ready. The stage completes as
+   * that of {@link #cluster} does.
    */
   CompletionStage<Admin.Readiness> settled();
+
+  /**
+   * The reasons against a stop of this node now; empty if there are none. It accepts the failures
+   * that every stop causes. No reason names a bucket. The stage completes as that of {@link
+   * #cluster} does.
+   */
+  CompletionStage<List<String>> reasonsAgainstStop();
 }

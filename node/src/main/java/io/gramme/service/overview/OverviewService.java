@@ -38,6 +38,9 @@ public final class OverviewService implements Overview {
 
   private static final Duration LIFETIME = Duration.ofSeconds(1);
 
+  private static final String LEAVING =
+      "this node leaves the ring, or its leave is staged; it serves until it has left";
+
   private final NodeId self;
   private final Admin admin;
   private final NodeView view;
@@ -47,6 +50,8 @@ public final class OverviewService implements Overview {
       new SharedResult<>(this::ask, LIFETIME, System::nanoTime);
   private final SharedResult<List<String>> unsettled =
       new SharedResult<>(this::checkSettled, LIFETIME, System::nanoTime);
+  private final SharedResult<List<String>> againstStop =
+      new SharedResult<>(this::checkStop, LIFETIME, System::nanoTime);
   private final MemberReports reports;
   private volatile boolean hasSettled;
   private volatile Optional<RingSummary> lastSummary = Optional.empty();
@@ -85,9 +90,37 @@ public final class OverviewService implements Overview {
   @Override
   public CompletionStage<Admin.Readiness> settled() {
     Admin.Readiness readiness = admin.readiness();
+    if (readiness.isReady() && admin.isLeaving())
+      return CompletableFuture.completedStage(
+          new Admin.Readiness(List.of(LEAVING), readiness.warnings()));
     return hasSettled || !readiness.isReady()
         ? CompletableFuture.completedStage(readiness)
         : unsettled.get().thenApply(reasons -> new Admin.Readiness(reasons, readiness.warnings()));
+  }
+
+  @Override
+  public CompletionStage<List<String>> reasonsAgainstStop() {
+    if (!view.isStateRead())
+      return CompletableFuture.completedStage(List.of(self + " is starting. Repeat this check."));
+    if (view.ring().filter(ring -> ring.participants().contains(self)).isPresent())
+      return againstStop.get();
+    // The hints of a node that has left can be acknowledged writes.
+    return CompletableFuture.completedStage(
+        view.hints().hints() > 0 ? List.of(self + " still delivers hints.") : List.of());
+  }
+
+  private CompletionStage<List<String>> checkStop() {
+    Optional<Ring> ring = view.ring();
+    return replies(this::presentReport)
+        .thenApply(replies -> summaryOf(ring, replies).stopCheck().publicReasons());
+  }
+
+  /** An earlier report would hide a member that has just stopped to respond. */
+  private CompletableFuture<Optional<MemberReport>> presentReport(MemberStatus member) {
+    return report(member)
+        .thenApply(
+            report ->
+                report.filter(any -> reports.silentSinceMillis(new NodeId(member.id())) == 0));
   }
 
   private CompletionStage<List<String>> checkSettled() {

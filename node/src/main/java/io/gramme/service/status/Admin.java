@@ -48,6 +48,12 @@ public interface Admin {
   Readiness readiness();
 
   /**
+   * Whether clients should move to other nodes, because this one leaves its ring or has left it. It
+   * begins with the staged change, while the node still serves.
+   */
+  boolean isLeaving();
+
+  /**
    * Whether this node is a member of a ring, and has its users and bucket properties. Other nodes
    * cannot say what exists in the ring; {@link #readiness} has the reason.
    */

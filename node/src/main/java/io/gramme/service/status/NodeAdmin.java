@@ -4,6 +4,7 @@ import io.gramme.cluster.liveness.NodeDescriptor;
 import io.gramme.cluster.liveness.Peers;
 import io.gramme.cluster.liveness.ProbeAnswer;
 import io.gramme.cluster.ringstate.MembershipStatus;
+import io.gramme.cluster.ringstate.StagedChanges;
 import io.gramme.core.model.BuildVersion;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Member;
@@ -111,6 +112,23 @@ public final class NodeAdmin implements Admin {
         .flatMap(tls -> tls.fault().map(tls.certificates()::withoutFolder))
         .ifPresent(reasons.isEmpty() ? warnings::add : reasons::add);
     return new Readiness(reasons, warnings);
+  }
+
+  @Override
+  public boolean isLeaving() {
+    NodeId self = directory.nodeId();
+    if (view.membershipStatus().kind() == MembershipStatus.Kind.NOT_A_MEMBER) return true;
+    return view.ring()
+        .filter(ring -> ring.participants().contains(self))
+        .map(ring -> !ring.isMember(self) || isStagedToLeave(ring, self))
+        .orElse(false);
+  }
+
+  /** If all members are to be replaced, clients have no other node before the commit. */
+  private boolean isStagedToLeave(Ring ring, NodeId self) {
+    StagedChanges staged = view.state().staged();
+    return staged.removes(self)
+        && ring.version().members().stream().anyMatch(member -> !staged.removes(member.id()));
   }
 
   @Override

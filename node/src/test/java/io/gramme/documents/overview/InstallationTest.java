@@ -21,7 +21,7 @@ class InstallationTest {
     assertThat(second.restart())
         .isEqualTo("gramme stop --force --run /srv/n2 && gramme start --run /srv/n2");
     assertThat(CommandLine.beside(second, "h1:8099"))
-        .isEqualTo(new CommandLine("gramme", " --node h1:8099"));
+        .isEqualTo(new CommandLine("gramme", " --node h1:8099", ""));
   }
 
   @Test

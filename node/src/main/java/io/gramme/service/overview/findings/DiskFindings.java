@@ -42,7 +42,7 @@ record DiskFindings(ClusterState cluster) {
         "Repair the disk on "
             + member.host()
             + "; dmesg shows its errors. If the problem remains after that, restart the node:",
-        member.installation().restart());
+        cluster.commandLine().restart(member));
   }
 
   /** The requests that fail, with their buckets. */

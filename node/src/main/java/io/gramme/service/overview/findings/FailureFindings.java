@@ -100,7 +100,7 @@ record FailureFindings(ClusterState cluster) {
           new Repair(
               "the node has an internal error",
               "The log on " + member.host() + " has the error. Report it, and restart the node:",
-              member.installation().restart());
+              line.restart(member));
     };
   }
 }

@@ -86,12 +86,20 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
         member.sinceMillis(),
         member.id() + " is unreachable.",
         effectOfLoss() + " If " + member.id() + " still runs, its own clients can fail." + waiting,
-        "Start it, or resume or reconnect it. Only if it is lost for good, use the command "
-            + (member.isLeaving() ? "" : "replace or ")
-            + "force-remove. To start it on "
-            + member.host()
-            + ":",
-        member.installation().start());
+        adviceToStart(),
+        cluster.commandLine().start(member));
+  }
+
+  private String adviceToStart() {
+    if (cluster.commandLine().hasPods())
+      return "Kubernetes restarts its pod, unless the host is silent or the StatefulSet was scaled"
+          + " down. If its volume is lost, delete the claim and the pod: the node then takes its"
+          + " place again. Show the state of the pod:";
+    return "Start it, or resume or reconnect it. Only if it is lost for good, use the command "
+        + (member.isLeaving() ? "" : "replace or ")
+        + "force-remove. To start it on "
+        + member.host()
+        + ":";
   }
 
   private Problem notResponding() {
@@ -102,7 +110,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
         member.id() + " does not respond in time.",
         ring.isAffected() ? effectOfLoss() : "Requests that need this member can be slow.",
         "If this lasts longer than a minute, restart the node on " + member.host() + ":",
-        member.installation().restart());
+        cluster.commandLine().restart(member));
   }
 
   private Problem notReady() {
@@ -140,7 +148,7 @@ record MemberFindings(ClusterState cluster, RingHealth ring, MemberState member)
             ? line.command("capacity " + member.id() + " " + Math.max(1, member.capacity() / 2))
                 + " && "
                 + line.command("commit")
-            : "df -h");
+            : line.beside(member, "df -h"));
   }
 
   private Problem wrongClock(long skewMillis) {

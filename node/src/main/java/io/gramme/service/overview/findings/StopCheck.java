@@ -33,6 +33,21 @@ public record StopCheck(
     return reasons;
   }
 
+  /**
+   * The reasons for a caller without credentials, which accepts the failures that every stop
+   * causes. They name no bucket.
+   */
+  public List<String> publicReasons() {
+    List<String> reasons = new ArrayList<>();
+    if (!without.equals(unavoidable)) {
+      for (MemberState member : cluster.members())
+        if (!member.isServing()) reasons.add(member.id() + " is " + member.condition() + ".");
+      reasons.add("Without " + node + ", requests fail. The command upgrade-check names them.");
+    }
+    reasons.addAll(passingReasons());
+    return reasons;
+  }
+
   /** The reasons that end by themselves, or with a repair. */
   private List<String> passingReasons() {
     List<String> reasons = new ArrayList<>();
@@ -91,7 +106,7 @@ public record StopCheck(
   /** The result of the check. */
   public StopVerdict verdict() {
     List<String> reasons = reasons();
-    boolean canStopWithFailures = without.equals(unavoidable) && passingReasons().isEmpty();
+    boolean canStopWithFailures = publicReasons().isEmpty();
     return new StopVerdict(
         reasons.isEmpty(), Optional.of(canStopWithFailures), reasons, warnings());
   }

@@ -9,6 +9,7 @@ import static io.gramme.service.overview.findings.Clusters.member;
 import static io.gramme.service.overview.findings.Clusters.move;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.model.NodeId;
 import io.gramme.documents.overview.Installation;
 import io.gramme.documents.overview.LastBackup;
 import io.gramme.documents.overview.MemberReport;
@@ -420,6 +421,27 @@ class FindingsTest {
   }
 
   @Test
+  void advisesKubectlForPods() {
+    ClusterState pods =
+        new ClusterState(
+            NOW,
+            List.of(
+                member("ann", Map.of("transfers", Map.of("paused", true))),
+                member("bob", Condition.NOT_RESPONDING),
+                CAT_DOWN),
+            Optional.of(TWO_DOWN),
+            List.of(),
+            Staged.NONE,
+            CommandLine.inPod("shop", new NodeId("ann")));
+    assertThat(new Findings(pods).problems())
+        .extracting(Problem::command)
+        .containsExactlyInAnyOrder(
+            "kubectl -n shop exec ann -- gramme resume",
+            "kubectl -n shop delete pod bob",
+            "kubectl -n shop describe pod cat");
+  }
+
+  @Test
   void commandsBeginAsInstalled() {
     ClusterState packaged =
         new ClusterState(
@@ -428,7 +450,7 @@ class FindingsTest {
             Optional.of(WHOLE),
             List.of(),
             Staged.NONE,
-            new CommandLine("gramme", " --node ann:8099"));
+            new CommandLine("gramme", " --node ann:8099", ""));
     assertThat(only(packaged).command()).isEqualTo("gramme --node ann:8099 resume");
   }
 }

@@ -38,6 +38,22 @@ class StopCheckTest {
   }
 
   @Test
+  void publicReasonsNameMembersButNoBuckets() {
+    MemberState down = member("cat", Condition.UNREACHABLE);
+    assertThat(check(cluster(ONE_DOWN, ANN, BOB, down), TWO_DOWN).publicReasons())
+        .containsExactly(
+            "cat is unreachable.",
+            "Without ann, requests fail. The command upgrade-check names them.");
+  }
+
+  @Test
+  void publicReasonsAcceptFailuresOfEveryStop() {
+    FailingRequests always = TWO_DOWN.failing();
+    assertThat(new StopCheck(cluster(WHOLE, ANN), "ann", true, always, always).publicReasons())
+        .isEmpty();
+  }
+
+  @Test
   void waitsForTransfers() {
     StopCheck moving =
         new StopCheck(
