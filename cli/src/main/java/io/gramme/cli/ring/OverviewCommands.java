@@ -113,7 +113,7 @@ public final class OverviewCommands {
   }
 
   /** Members of an earlier version send no report, so this command asks them for their hints. */
-  private static NodeResponse upgradeCheck(NodeSession session, boolean acceptsFailures)
+  static NodeResponse upgradeCheck(NodeSession session, boolean acceptsFailures)
       throws NodeUnreachableException {
     NodeResponse response = overview(session);
     if (!response.isDone()) return response;

@@ -28,13 +28,14 @@ import io.gramme.documents.Plan;
 import io.gramme.documents.RingStatus;
 import io.gramme.documents.StagedList;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
@@ -49,6 +50,13 @@ final class Resize {
       Option.flag("--allow-fewer-replicas", "Accept fewer members than the ring has replicas.");
   private static final Option TIMEOUT =
       new Option("--timeout", "SECONDS", "Time after which the command returns 1 (3600).");
+  private static final Option DRAIN =
+      new Option("--drain", "SECONDS", "Time for which a member is unready before it leaves (10).");
+  private static final Option BEFORE_UPDATE =
+      Option.flag(
+          "--before-update",
+          "Then return 1 unless each member may stop within a minute, or only the last one is down.");
+  private static final Duration MAX_UPDATE_CHECK = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   /** No repeat helps after these. */
@@ -62,12 +70,27 @@ final class Resize {
   /** The addresses of the unlisted participants that this run has seen, by their ids. */
   private final Map<String, String> departing = new TreeMap<>();
 
+  /** The times since which these nodes have their staged leave, as {@link System#nanoTime}. */
+  private final Map<String, Long> unreadySince = new TreeMap<>();
+
+  private final Duration timeout;
+  private final Duration drain;
+
   private ListedMembers listedMembers = ListedMembers.NONE;
 
   private Resize(NodeSession session, ParsedArguments parsed) {
     this.session = session.brief();
     this.parsed = parsed;
     this.addresses = parsed.arguments().stream().map(it -> new Endpoint(it).value()).toList();
+    this.timeout = seconds(TIMEOUT, "3600");
+    this.drain = seconds(DRAIN, "10");
+  }
+
+  private Duration seconds(Option option, String byDefault) {
+    String seconds = parsed.option(option.name()).orElse(byDefault);
+    if (!seconds.matches("[0-9]{1,8}"))
+      throw new IllegalArgumentException(option.name() + " is a whole number of seconds");
+    return Duration.ofSeconds(Long.parseLong(seconds));
   }
 
   static Action action() {
@@ -78,19 +101,25 @@ final class Resize {
             List.of(Argument.many("HOST:PORT", "HTTP address of each node.")),
             (session, parsed) -> new Resize(session, parsed).run(),
             Action::confirmation)
-        .with(SHRINK_ONLY, ALLOW_FEWER, TIMEOUT);
+        .with(SHRINK_ONLY, ALLOW_FEWER, TIMEOUT, DRAIN, BEFORE_UPDATE);
   }
 
   private NodeResponse run() {
-    String seconds = parsed.option(TIMEOUT.name()).orElse("3600");
-    if (!seconds.matches("[0-9]{1,8}"))
-      throw new IllegalArgumentException("--timeout is a whole number of seconds");
-    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.parseLong(seconds));
+    Done done = await(this::attempt, timeout, "The ring is not resized");
+    if (parsed.has(BEFORE_UPDATE.name()))
+      await(
+          () -> updateObstacle().<ResizeStep>map(Wait::new).orElse(done),
+          Collections.min(List.of(timeout, MAX_UPDATE_CHECK)),
+          "The ring is not ready for an update");
+    return NodeResponse.of(NodeSession.document("done", done.sentence()));
+  }
+
+  private Done await(Supplier<ResizeStep> attempt, Duration limit, String failure) {
+    long deadlineNanos = System.nanoTime() + limit.toNanos();
     String shown = "";
     while (true) {
-      ResizeStep outcome = attempt();
-      if (outcome instanceof Done done)
-        return NodeResponse.of(NodeSession.document("done", done.sentence()));
+      ResizeStep outcome = attempt.get();
+      if (outcome instanceof Done done) return done;
       if (outcome instanceof Refuse refuse)
         throw new StoppedException(
             Exit.REFUSED, "Cannot resize the ring: " + refuse.reason() + ".");
@@ -98,8 +127,9 @@ final class Resize {
       if (System.nanoTime() - deadlineNanos >= 0 || Thread.currentThread().isInterrupted())
         throw new StoppedException(
             Exit.REFUSED,
-            "The ring is not resized after "
-                + seconds
+            failure
+                + " after "
+                + limit.toSeconds()
                 + " s: "
                 + state.replaceFirst("\\.$", "")
                 + ". The same command continues.");
@@ -115,11 +145,7 @@ final class Resize {
    * request has changed.
    */
   private ResizeStep attempt() {
-    var round =
-        new ResizeRound(
-            addresses.stream().map(this::probe).toList(),
-            parsed.has(SHRINK_ONLY.name()),
-            parsed.has(ALLOW_FEWER.name()));
+    ResizeRound round = round();
     NodeSession node = at(round.coordinator().map(ListedNode::address).orElse(addresses.get(0)));
     try {
       Optional<ResizeStep> step = round.beforeRing();
@@ -127,6 +153,29 @@ final class Resize {
     } catch (NodeUnreachableException e) {
       return new Wait(e.getMessage());
     }
+  }
+
+  private ResizeRound round() {
+    return new ResizeRound(
+        addresses.stream().map(this::probe).toList(),
+        parsed.has(SHRINK_ONLY.name()),
+        parsed.has(ALLOW_FEWER.name()));
+  }
+
+  /** If no listed node serves a ring, an update stops nothing that clients use. */
+  private Optional<String> updateObstacle() {
+    ResizeRound round = round();
+    if (round.coordinator().isEmpty()) return Optional.empty();
+    try {
+      NodeSession node = at(round.coordinator().get().address());
+      return new UpdateCheck(round.listed(), participants(node), this::at).obstacle();
+    } catch (NodeUnreachableException e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+
+  private static List<MemberStatus> participants(NodeSession node) throws NodeUnreachableException {
+    return Documents.readList(success(node, node.get("/admin/members")), MemberStatus.class);
   }
 
   private ListedNode probe(String address) {
@@ -151,8 +200,7 @@ final class Resize {
   }
 
   private ResizeStep inRing(ResizeRound round, NodeSession node) throws NodeUnreachableException {
-    List<MemberStatus> participants =
-        Documents.readList(success(node, node.get("/admin/members")), MemberStatus.class);
+    List<MemberStatus> participants = participants(node);
     RingStatus ring = read(node, "/admin/ring", RingStatus.class);
     Optional<ResizeStep> refusal = listedMembers.refusal(ring);
     if (refusal.isPresent()) return refusal.get();
@@ -184,6 +232,7 @@ final class Resize {
   }
 
   private ResizeStep perform(ResizeStep step, NodeSession node) throws NodeUnreachableException {
+    if (!(step instanceof Commit)) unreadySince.clear();
     if (step instanceof Create)
       return after(node, RingCommands.create(node, addresses), "created the ring");
     if (step instanceof Clear clear)
@@ -211,19 +260,37 @@ final class Resize {
           node.post(
               RingCommands.STAGED, NodeSession.document("change", "leave", "node", leave.id())),
           "staged the leave of " + leave.id());
-    return step instanceof Commit commit ? commit(commit.change(), node) : step;
+    return step instanceof Commit commit ? commit(commit, node) : step;
   }
 
   /** The id of the plan excludes a change that someone stages meanwhile. */
-  private static Wait commit(String change, NodeSession node) throws NodeUnreachableException {
+  private Wait commit(Commit commit, NodeSession node) throws NodeUnreachableException {
+    String change = commit.change();
     if (lacksVotes(node))
       return new Wait("replicas of consistent types enrol; status --cluster shows their progress");
     Plan plan = read(node, RingCommands.PLAN, Plan.class);
     if (!plan.changes().equals(List.of(change))) return new Wait("a further change is staged");
     if (!plan.refusals().isEmpty()) return new Wait(String.join("; ", plan.refusals()));
+    if (departing.containsKey(commit.node()) && !isDrained(commit))
+      return new Wait(commit.node() + " still serves, while its clients move to other nodes");
     success(node, RingCommands.commit(node, plan.plan(), false));
     plan.warnings().forEach(it -> node.console().errorLine("Warning: " + it));
     return new Wait("committed: " + change);
+  }
+
+  /**
+   * A node is unready from the moment at which it has its staged leave. The commit would be too
+   * late for that, because small transfers end before a load balancer notices.
+   */
+  private boolean isDrained(Commit leave) throws NodeUnreachableException {
+    StagedList staged =
+        read(at(departing.get(leave.node())), RingCommands.STAGED, StagedList.class);
+    if (staged.changes().stream().noneMatch(it -> it.text().equals(leave.change()))) {
+      unreadySince.remove(leave.node());
+      return false;
+    }
+    long sinceNanos = unreadySince.computeIfAbsent(leave.node(), any -> System.nanoTime());
+    return System.nanoTime() - sinceNanos >= drain.toNanos();
   }
 
   /** A replica that enrols and a new one would leave their partition without a majority. */

@@ -203,7 +203,7 @@ record ResizeRound(List<ListedNode> listed, boolean onlyShrinks, boolean allowsF
     List<String> texts = textsOf(staged);
     if (texts.isEmpty()) return staging;
     return texts.size() == 1 && is(staged.changes().get(0), kind, node)
-        ? new Commit(texts.get(0))
+        ? new Commit(texts.get(0), node)
         : new Clear(texts);
   }
 

@@ -24,6 +24,6 @@ sealed interface ResizeStep {
 
   record StageLeave(String id) implements ResizeStep {}
 
-  /** Commits a plan that has only the change with this text. */
-  record Commit(String change) implements ResizeStep {}
+  /** Commits a plan that has only the change with this text, which affects this node. */
+  record Commit(String change, String node) implements ResizeStep {}
 }

@@ -3,6 +3,7 @@ package io.gramme.cli.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.cli.CommandRunner;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,8 @@ class ResizeCommandTest {
         "GET 127.0.0.1:1/admin/members",
         "[{'id':'n1','http':'127.0.0.1:1','reachable':true},{'id':'n2','http':'127.0.0.1:2','reachable':true}]");
     respond("GET 127.0.0.1:1/admin/ring", "{'replicas':1,'members':['n1','n2'],'settled':true}");
-    respond("GET 127.0.0.1:1/admin/ring/changes", "{'changes':[{'node':'n2','text':'n2 leaves'}]}");
+    for (String node : List.of("GET 127.0.0.1:1", "GET 127.0.0.1:2"))
+      respond(node + "/admin/ring/changes", "{'changes':[{'node':'n2','text':'n2 leaves'}]}");
   }
 
   @ParameterizedTest
@@ -44,8 +46,48 @@ class ResizeCommandTest {
         "{'plan':'p','changes':['n2 leaves'],'refusals':[],'warnings':['slow']}");
     respond("POST 127.0.0.1:1/admin/ring/commit", "{}");
 
-    assertThat(runner.run("resize", "--timeout", "0", "127.0.0.1:1")).isOne();
+    assertThat(runner.run("resize", "--timeout", "0", "--drain", "0", "127.0.0.1:1")).isOne();
     assertThat(runner.err()).contains(state);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 10", "false, 0"})
+  void commitsNoLeaveBeforeItsNodeWasUnreadyForTheDrain(boolean hasArrived, String drain) {
+    if (!hasArrived) respond("GET 127.0.0.1:2/admin/ring/changes", "{}");
+    respond("GET 127.0.0.1:2/admin/hints", "{'counted':true}");
+    respond("GET 127.0.0.1:1/admin/overview", "{}");
+    respond("GET 127.0.0.1:1/admin/plan", "{'plan':'p','changes':['n2 leaves']}");
+
+    assertThat(runner.run("resize", "--timeout", "0", "--drain", drain, "127.0.0.1:1")).isOne();
+    assertThat(runner.err()).contains("n2 still serves, while its clients move");
+    assertThat(runner.nodes.requests()).noneMatch(it -> it.contains("/commit"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, true, 200, 0, ''",
+    "true, true, 503, 1, 127.0.0.1:2 must not stop: n1 has hints. The same",
+    "true, true, 404, 1, 127.0.0.1:2 must not stop: of 0.3.0. The same",
+    "true, false, 503, 0, ''",
+    "false, true, 200, 1, the member at 127.0.0.1:1 is down",
+    "false, false, 200, 1, the member at 127.0.0.1:1 is down"
+  })
+  void permitsUpdateIfEachMemberMayStopOrOnlyTheLastIsDown(
+      boolean isFirstUp, boolean isLastUp, int mayStop, int exit, String reason) {
+    respond("GET 127.0.0.1:2/internal/self", "{'id':'n2','ring_epoch':1,'membership':'member'}");
+    respond(
+        "GET 127.0.0.1:1/admin/members",
+        "[{'id':'n1','reachable':%b},{'id':'n2','reachable':%b}]".formatted(isFirstUp, isLastUp));
+    respond("GET 127.0.0.1:1/health/may-stop", "{}");
+    runner.nodes.respond(
+        "GET 127.0.0.1:2/health/may-stop", mayStop, "{\"reasons\":[\"n1 has hints.\"]}");
+    respond("GET 127.0.0.1:2/admin/overview", "{'stop_check':{'reasons':['of 0.3.0.']}}");
+
+    // The third node is no member yet, and has no pod.
+    String line =
+        "resize --shrink-only --before-update --timeout 0 127.0.0.1:1 127.0.0.1:2 127.0.0.1:3";
+    assertThat(runner.run(line.split(" "))).as(runner::err).isEqualTo(exit);
+    assertThat(runner.err()).contains(reason);
   }
 
   @Test

@@ -85,7 +85,7 @@ class ResizeRoundTest {
     listed.add(fresh("n5"));
     assertThat(step("n4 joins", "n5 joins")).isEqualTo(new Clear(List.of("n4 joins", "n5 joins")));
     assertThat(step()).isEqualTo(new StageJoin("n4:1"));
-    assertThat(step("n4 joins")).isEqualTo(new Commit("n4 joins"));
+    assertThat(step("n4 joins")).isEqualTo(new Commit("n4 joins", "n4"));
     isSettled = false;
     assertThat(step()).isInstanceOf(Wait.class);
   }
@@ -94,7 +94,7 @@ class ResizeRoundTest {
   void letsLastIdLeaveFirstAndForcesNothing() {
     members.addAll(List.of("n10", "n9"));
     assertThat(step()).isEqualTo(new StageLeave("n10"));
-    assertThat(step("n10 leaves")).isEqualTo(new Commit("n10 leaves"));
+    assertThat(step("n10 leaves")).isEqualTo(new Commit("n10 leaves", "n10"));
     unreachable = "n9";
     assertRefused(step(), "n9 is to leave, but is unreachable");
   }
