@@ -13,6 +13,8 @@ image:
 replicas: 3
 # Accepts fewer nodes than each key has replicas, which are three by default.
 allowFewerReplicas: false
+# The revision of a growth that has not succeeded. It permits an upgrade to a smaller size; the error names the number.
+abandonRevision: 0
 # Permanent after the installation. 256 suit up to 16 nodes.
 partitions: 256
 
@@ -20,6 +22,9 @@ partitions: 256
 memory: 2Gi
 # Request of each node. There is no limit.
 cpu: 500m
+
+# A pod waits until it may stop without failed requests, at most until 90 seconds before the end of this time.
+terminationGracePeriodSeconds: 900
 
 # The volume of each node. Kubernetes permits no later change of these two values.
 storage:
@@ -42,6 +47,8 @@ jobs:
   # Seconds after which the Job that removes nodes fails. Give helm a longer --timeout. The Job that adds nodes has ten
   # times as long, and continues after helm has ended.
   timeout: 3600
+  # Lets an upgrade begin although a member is down or must not stop. Members still leave before a smaller size.
+  skipStopCheck: false
   # Set it when all nodes have their certificates, and before "secure clients require".
   https: false
   # A user with the permissions observe and operate, and an existing Secret whose key "secret" has the user's secret.

@@ -100,6 +100,9 @@ spec:
       args:
         {{- if eq $task "shrink" }}
         - --shrink-only
+        {{- if not .Values.jobs.skipStopCheck }}
+        - --before-update
+        {{- end }}
         - --timeout={{ int .Values.jobs.timeout }}
         {{- else }}
         - --timeout={{ mul 10 .Values.jobs.timeout }}

@@ -17,3 +17,13 @@
 {{- fail "A login needs all of jobs.user, jobs.userSecret and jobs.https." }}
 {{- end }}
 {{- end }}
+{{- /* --reuse-values takes the size of the last successful release, although a later one that has timed out still grows the ring. */}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
+{{- $revision := int (dig "metadata" "annotations" "gramme/revision" (sub $.Release.Revision 1) .) }}
+{{- if and (gt (int .spec.replicas) (int $.Values.replicas)) (ne $revision (int $.Values.abandonRevision)) }}
+{{- $release := lookup "v1" "Secret" $.Release.Namespace (printf "sh.helm.release.v1.%s.v%d" $.Release.Name $revision) }}
+{{- if not (has (dig "metadata" "labels" "status" "deployed" $release) (list "deployed" "superseded")) }}
+{{- fail (printf "Revision %d has set %d nodes and has not succeeded, and this upgrade would shrink the ring to %d. To keep the nodes, set replicas=%d. To shrink it, set abandonRevision=%d." $revision (int .spec.replicas) (int $.Values.replicas) (int .spec.replicas) $revision) }}
+{{- end }}
+{{- end }}
+{{- end }}

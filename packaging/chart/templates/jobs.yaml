@@ -1,14 +1,14 @@
 {{- $spec := include "gramme.job" (list . "resize") -}}
 # Not a hook: helm --wait runs those only after the pods are ready, and no pod is ready before it is a member.
-# A Job cannot change, so other content gets another name.
+# A Job cannot change, and runs once. Other content or a later revision therefore gets another name.
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: {{ .Release.Name }}-resize-{{ sha256sum $spec | trunc 10 }}
+  name: {{ .Release.Name }}-resize-{{ sha256sum (print $spec .Release.Revision) | trunc 10 }}
   labels: {{- include "gramme.labels" (list . "resize") | nindent 4 }}
 spec: {{- $spec | nindent 2 }}
 ---
-# Members leave before Helm removes their pods. If this Job fails, Helm changes nothing.
+# Members leave before Helm removes their pods, and the others must be able to stop. If this Job fails, Helm changes nothing.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,23 +1,17 @@
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: {{ quote .Release.Name }}
-  labels: {{- include "gramme.selector" . | nindent 4 }}
-data:
-  application.conf: |
-    {{- include "gramme.settings" . | nindent 4 }}
----
+{{- /* --reuse-values hides the values that an earlier chart lacks. */}}
+{{- $grace := int (.Values.terminationGracePeriodSeconds | default 900) -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ quote .Release.Name }}
   labels: {{- include "gramme.selector" . | nindent 4 }}
+  annotations:
+    gramme/revision: {{ quote .Release.Revision }}
 spec:
   replicas: {{ int .Values.replicas }}
   serviceName: {{ .Release.Name }}-peers
   # No pod is ready before the ring exists, and the ring needs all pods.
   podManagementPolicy: Parallel
-  minReadySeconds: 10
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
   selector:
     matchLabels: {{- include "gramme.selector" . | nindent 6 }}
@@ -26,13 +20,14 @@ spec:
     metadata:
       labels: {{- include "gramme.selector" . | nindent 8 }}
       annotations:
-        checksum/settings: {{ include "gramme.settings" . | sha256sum | quote }}
+        # Each pod keeps the settings of its revision. A container that restarts would read newer ones from a ConfigMap.
+        gramme/settings: {{ include "gramme.settings" . | toJson }}
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:
       {{- include "gramme.pod" . | nindent 6 }}
-      terminationGracePeriodSeconds: 90
+      terminationGracePeriodSeconds: {{ $grace }}
       {{- if .Values.onePodPerHost }}
       affinity:
         podAntiAffinity:
@@ -54,6 +49,8 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: GRAMME_NODE_ZONE
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+            - name: GRAMME_POD_NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: POD_IP
               valueFrom: {fieldRef: {fieldPath: status.podIP}}
             - name: GRAMME_HTTP_ADVERTISED
@@ -86,10 +83,12 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 10
             failureThreshold: 2
-          # The Service stops sending requests meanwhile. A stop never changes the ring.
+          # Kubernetes stops a pod although another one is down. This pod leaves the Service in five seconds, and remains
+          # a replica until it may stop. The last 90 seconds are for the stop itself, which never changes the ring.
           lifecycle:
             preStop:
-              exec: {command: [sleep, "5"]}
+              exec:
+                command: [bash, -c, "sleep 5 & gramme-health may-stop {{ sub $grace 90 }} 2>/proc/1/fd/2; wait"]
           volumeMounts:
             - {name: data, mountPath: /var/lib/gramme}
             - {name: run, mountPath: /run/gramme}
@@ -106,7 +105,10 @@ spec:
         - {name: run, emptyDir: {}}
         - {name: tmp, emptyDir: {}}
         - name: settings
-          configMap: {name: {{ quote .Release.Name }}}
+          downwardAPI:
+            items:
+              - path: application.conf
+                fieldRef: {fieldPath: "metadata.annotations['gramme/settings']"}
         {{- with .Values.tlsSecret }}
         - name: tls
           secret: {secretName: {{ quote . }}, defaultMode: 0440}

@@ -106,14 +106,13 @@ record Accidents(Release ring, WritingClient client) {
   void shrinkWithoutMember() {
     if (ring.pods().size() < 5) ring.upgrade(5);
     List<String> before = ring.pods().stream().map(Lab::processOf).toList();
-    String signal = "ctr -n k8s.io tasks kill -s %s " + before.get(4).replace("containerd://", "");
-    Lab.run(signal.formatted("STOP"));
+    Lab.signal("STOP", ring.pod(4));
     awaitUnreachable(4);
     assertThat(Lab.attempt("helm upgrade --wait " + ring.arguments(3)).exit()).isOne();
     assertThat(Lab.run("kubectl logs job/" + ring.name() + "-shrink"))
         .contains(ring.pod(4) + " is to leave, but is unreachable");
     assertThat(ring.pods().stream().map(Lab::processOf)).isEqualTo(before);
-    Lab.run(signal.formatted("CONT"));
+    Lab.signal("CONT", ring.pod(4));
     ring.assertMembers();
 
     String scale = "kubectl scale statefulset " + ring.name() + " --replicas ";
@@ -121,6 +120,58 @@ record Accidents(Release ring, WritingClient client) {
     for (int pod = 1; pod < 5; pod++) awaitUnreachable(pod);
     assertThat(Lab.attempt(ring.command("status --cluster")).text()).contains(ring.pods());
     Lab.run(scale + 5);
+  }
+
+  /** The hook guards the start of an update, and each pod its own stop. */
+  void pauseDuringUpdate() {
+    if (ring.pods().size() > 3) ring.upgrade(3);
+    ring.with("podAnnotations.update=paused");
+    client.avoid(
+        ring.pod(0),
+        () ->
+            client.assertNoFailureDuring(
+                () -> {
+                  pauseBeforeUpdate();
+                  pauseAfterFirstRestart();
+                }));
+  }
+
+  private void pauseBeforeUpdate() {
+    List<String> before = ring.pods().stream().map(Lab::processOf).toList();
+    Lab.signal("STOP", ring.pod(0));
+    assertThat(Lab.attempt("helm upgrade --wait " + ring.arguments(3)).exit()).isOne();
+    assertThat(Lab.run("kubectl logs job/" + ring.name() + "-shrink"))
+        .contains("not ready for an update", ring.hostOf(ring.pod(0)) + ":8098 is down");
+    assertThat(Lab.attempt("kubectl exec " + ring.pod(1) + " -- gramme status --cluster").text())
+        .contains("kubectl -n default describe pod " + ring.pod(0))
+        .doesNotContain("gramme start");
+    assertThat(ring.pods().stream().map(Lab::processOf)).isEqualTo(before);
+    Lab.signal("CONT", ring.pod(0));
+    ring.awaitReady();
+  }
+
+  /** The gate holds the update after the last pod, so that the pause precedes the next stop. */
+  private void pauseAfterFirstRestart() {
+    String last = Lab.processOf(ring.pod(2));
+    String middle = Lab.processOf(ring.pod(1));
+    String gate =
+        "kubectl patch statefulset %s -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":%d}}}}'";
+    Lab.run(gate.formatted(ring.name(), 2));
+    Lab.run("helm upgrade " + ring.arguments(3));
+    Lab.until(
+        "the last pod has caught up",
+        () ->
+            !Lab.processOf(ring.pod(2)).equals(last)
+                && ring.get(ring.pod(2), "/health/settled").statusCode() == 200);
+    Lab.signal("STOP", ring.pod(0));
+    Lab.run(gate.formatted(ring.name(), 0));
+    Lab.until(
+        "the next pod has waited for 30 seconds",
+        () -> Lab.get(Lab.PODS + ring.pod(1) + "/log").split("stop of this node waits").length > 2);
+    assertThat(Lab.processOf(ring.pod(1))).isEqualTo(middle);
+    Lab.signal("CONT", ring.pod(0));
+    Lab.run("kubectl rollout status statefulset/" + ring.name());
+    assertThat(Lab.processOf(ring.pod(1))).isNotEqualTo(middle);
   }
 
   private void awaitUnreachable(int pod) {

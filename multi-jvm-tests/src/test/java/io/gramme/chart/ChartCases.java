@@ -20,11 +20,11 @@ public final class ChartCases {
   }
 
   /**
-   * @param numbers the cases to run, from 1 to 8, and {@code tls} for the second half of 8; none
+   * @param numbers the cases to run, from 1 to 9, and {@code tls} for the second half of 8; none
    *     for all
    */
   public static void main(String[] numbers) {
-    List<String> all = List.of("1", "2", "3", "4", "5", "6", "7", "8", "tls");
+    List<String> all = List.of("1", "2", "3", "4", "5", "6", "7", "8", "9", "tls");
     List<String> wanted = numbers.length == 0 ? all : List.of(numbers);
     try {
       assertThat(wanted).isSubsetOf(all);
@@ -55,10 +55,15 @@ public final class ChartCases {
             "3", "pods exchange addresses, also with another ring", accidents::exchangeAddresses),
         new Case("4", "update and evictions without a failed request", changes::updateAndEvict),
         new Case("5", "pod 0 loses its volume, also alone", accidents::loseVolume),
-        new Case("6", "sizes 5, 3, 5; then with killed Jobs and a rollback", changes::resize),
+        new Case(
+            "6", "sizes 5, 3, 5; then with killed Jobs, a timeout and a rollback", changes::resize),
         new Case(
             "7", "a smaller size without a member; kubectl scale", accidents::shrinkWithoutMember),
-        new Case("8", "uninstall, and install on the same volumes", this::reinstall));
+        new Case("8", "uninstall, and install on the same volumes", this::reinstall),
+        new Case(
+            "9",
+            "pod 0 is paused before an upgrade, and during one",
+            accidents::pauseDuringUpdate));
   }
 
   private void run(List<String> wanted) {

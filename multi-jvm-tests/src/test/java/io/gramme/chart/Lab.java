@@ -92,6 +92,11 @@ final class Lab {
     return pod(pod).at("/status/containerStatuses/0/containerID").asText();
   }
 
+  /** Sends a signal to the process of a pod. */
+  static void signal(String name, String pod) {
+    run("ctr -n k8s.io tasks kill -s " + name + " " + processOf(pod).replace("containerd://", ""));
+  }
+
   static List<Target> targets() {
     List<Target> all = new ArrayList<>();
     for (JsonNode slice :

@@ -5,16 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 
 /** The cases in which an operator changes a healthy ring. */
 record PlannedChanges(Release ring, WritingClient client) {
 
   void repeatInstallation() {
     String state =
-        "helm get manifest "
-            + ring.name()
-            + "; kubectl get jobs,pods -l 'app.kubernetes.io/component in (node,resize)' -o jsonpath='{..metadata.uid} {..restartCount}'";
+        "kubectl get pods -l app.kubernetes.io/component=node -o jsonpath='{..metadata.uid} {..restartCount}'";
     String before = Lab.run(state);
     client.assertNoFailureDuring(() -> ring.upgrade(3));
     assertThat(Lab.run(state)).isEqualTo(before);
@@ -52,19 +49,13 @@ record PlannedChanges(Release ring, WritingClient client) {
   /** Ends with five nodes. */
   void resize() {
     List<String> before = processes();
-    List<String> failures =
-        client.failuresDuring(
-            () -> {
-              for (int size : List.of(5, 3, 5)) ring.upgrade(size);
-              resizeWithKill(3, "shrink");
-              rollBackGrowth();
-              resizeWithKill(5, "resize");
-            });
-    failures.stream()
-        .map(it -> it.replaceFirst(".*?\\) ", "").strip())
-        .collect(Collectors.groupingBy(it -> it, Collectors.counting()))
-        .forEach((cause, count) -> System.out.println("   " + count + " times " + cause));
-    assertThat(failures).as("consistent keys stay available").noneMatch(it -> it.contains("vote"));
+    client.assertNoFailureDuring(
+        () -> {
+          for (int size : List.of(5, 3, 5)) ring.upgrade(size);
+          resizeWithKill(3, "shrink");
+          rollBackGrowth();
+          resizeWithKill(5, "resize");
+        });
     assertThat(processes()).isEqualTo(before);
     assertThat(Lab.run("kubectl exec " + ring.pod(4) + " -- ls /var/lib/gramme/data").lines())
         .filteredOn(it -> it.startsWith("outdated-"))
@@ -74,18 +65,23 @@ record PlannedChanges(Release ring, WritingClient client) {
   private void resizeWithKill(int size, String job) {
     CompletableFuture<Void> upgrade = CompletableFuture.runAsync(() -> ring.upgrade(size));
     awaitCommit(job);
-    Lab.run(
-        "ctr -n k8s.io tasks kill -s KILL "
-            + Lab.processOf(runningPodOf(job)).replace("containerd://", ""));
+    Lab.signal("KILL", runningPodOf(job));
     upgrade.join();
   }
 
-  /** Helm deletes the Job of the larger size only after the leaves, which it must not undo. */
+  /**
+   * The growth times out. Helm deletes its Job only after the leaves, which that Job must not undo.
+   */
   private void rollBackGrowth() {
-    Lab.run("helm upgrade " + ring.arguments(5));
+    assertThat(
+            Lab.attempt("helm upgrade --no-hooks --wait --timeout 3s " + ring.arguments(5)).exit())
+        .isOne();
+    assertThat(
+            Lab.attempt("helm upgrade --reuse-values " + ring.name() + " packaging/chart").text())
+        .contains("would shrink the ring to 3");
     awaitCommit("resize");
     long before = epoch();
-    Lab.run("helm rollback --wait --wait-for-jobs --timeout 4m " + ring.name());
+    Lab.run("helm rollback --wait --wait-for-jobs --timeout 6m " + ring.name());
     ring.assertMembers();
     assertThat(epoch() - before).as("at most one join and two leaves").isLessThanOrEqualTo(3);
   }

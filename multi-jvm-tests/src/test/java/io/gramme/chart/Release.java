@@ -27,7 +27,7 @@ import org.apache.hc.core5.ssl.SSLContexts;
 final class Release {
   /** One small host runs all pods, and enforces no limit of memory. */
   private static final String LAB_VALUES =
-      "image.repository=localhost/gramme,image.tag=test,onePodPerHost=false,cpu=50m,memory=1Gi,settings=gramme.memory=1GiB,jvmOptions=-XX:TieredStopAtLevel=1";
+      "image.repository=localhost/gramme,image.tag=test,onePodPerHost=false,cpu=50m,memory=1Gi,terminationGracePeriodSeconds=240,settings=gramme.memory=1GiB,jvmOptions=-XX:TieredStopAtLevel=1";
 
   private final String name;
   private final List<String> values = new ArrayList<>(List.of(LAB_VALUES));

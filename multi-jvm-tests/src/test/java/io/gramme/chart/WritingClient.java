@@ -24,6 +24,7 @@ final class WritingClient {
   private final Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
   private final List<String> failures = new CopyOnWriteArrayList<>();
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+  private volatile String avoided = "";
   private int next;
 
   WritingClient(Release ring) {
@@ -52,10 +53,18 @@ final class WritingClient {
   }
 
   private HttpResponse<String> send(String method, String path, String body) {
-    List<Lab.Target> ready = ring.ready();
+    List<Lab.Target> ready = ring.ready().stream().filter(it -> !it.pod().equals(avoided)).toList();
     if (ready.isEmpty()) throw new IllegalStateException("no pod is ready");
     return ring.send(
         ready.get(ThreadLocalRandom.current().nextInt(ready.size())), method, path, body);
+  }
+
+  /** Sends no request to a pod during some work. */
+  void avoid(String pod, Runnable work) {
+    avoided = pod;
+    awaitWrites();
+    work.run();
+    avoided = "";
   }
 
   String firstKey() {
@@ -68,15 +77,11 @@ final class WritingClient {
   }
 
   void assertNoFailureDuring(Runnable work) {
-    assertThat(failuresDuring(work)).isEmpty();
-  }
-
-  List<String> failuresDuring(Runnable work) {
     awaitWrites();
     int before = failures.size();
     work.run();
     awaitWrites();
-    return failures.stream().skip(before).toList();
+    assertThat(failures.stream().skip(before)).isEmpty();
   }
 
   /** Ends the writes, and reads each one that was acknowledged. */
