@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -84,6 +85,7 @@ class CrashTest {
   }
 
   @Tag("long")
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   @ParameterizedTest
   @EnumSource(names = {"LEVELDB_JNI", "LEVELDB_JAVA", "ROCKSDB"})
   void keepsAcknowledgedWritesInHundredsOfRounds(EngineKind engine) throws Exception {
