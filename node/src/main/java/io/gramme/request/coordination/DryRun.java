@@ -14,7 +14,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -74,22 +73,17 @@ record DryRun(NodeConditions conditions) {
   }
 
   /**
-   * Whether a write is acknowledged, whichever node receives it. During a transfer, the outcome can
-   * depend on the coordinator, which may be only an old or only a new replica.
+   * Whether a write is acknowledged. A candidate that rejects it passes it to the next one. All
+   * primaries that accept it lead to the same outcome.
    */
   boolean succeeds(WritePlan all) {
     WritePlan plan = all.within(conditions.reachable());
-    return plan.primaries().stream()
-        .map(receiver -> coordinator(plan, receiver))
-        .distinct()
-        .allMatch(coordinator -> coordinator.filter(node -> succeeds(plan, node)).isPresent());
-  }
-
-  /** A candidate that rejects the write passes it to the next one. */
-  private Optional<NodeId> coordinator(WritePlan plan, NodeId receiver) {
+    NodeId receiver = plan.primaries().get(0);
     return CoordinatorChoice.candidates(plan, receiver, "", conditions.reachable()).stream()
         .filter(conditions::acceptsWrites)
-        .findFirst();
+        .findFirst()
+        .filter(coordinator -> succeeds(plan, coordinator))
+        .isPresent();
   }
 
   private boolean succeeds(WritePlan plan, NodeId coordinator) {
@@ -102,8 +96,7 @@ record DryRun(NodeConditions conditions) {
 
   /**
    * The outcomes of a write for the orders in which nodes can reject it. The order matters: the
-   * first to reject gets the next fallback, which then counts only for that node's replica set, and
-   * syncs only if that node would have synced.
+   * first to reject gets the next fallback, which then counts only for that node's replica set.
    *
    * @param rejecting the nodes that were asked before this step, and have not rejected yet
    */

@@ -81,32 +81,4 @@ public record ReplicaSet(
     for (Group group : groups) max = Math.max(max, group.size());
     return max;
   }
-
-  /** A new {@link Ranks} for one write. */
-  Ranks ranks() {
-    return new Ranks(groups);
-  }
-
-  /**
-   * Numbers the replicas of each group in the order in which they are asked, from 0. A replica in
-   * two groups gets the lower number. The first replicas of each group sync the write.
-   */
-  static final class Ranks {
-
-    private final List<Group> groups;
-    private final int[] asked;
-
-    private Ranks(List<Group> groups) {
-      this.groups = groups;
-      asked = new int[groups.size()];
-    }
-
-    int next(int slot) {
-      int rank = Integer.MAX_VALUE;
-      for (int i = 0; i < asked.length; i++) {
-        if (groups.get(i).slots().contains(slot)) rank = Math.min(rank, asked[i]++);
-      }
-      return rank;
-    }
-  }
 }

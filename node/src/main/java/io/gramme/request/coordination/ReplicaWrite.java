@@ -7,10 +7,9 @@ import java.util.List;
 /**
  * The write of a version to one primary.
  *
- * @param rank position among the replicas asked, see {@link WritePlan#durabilityOf}
  * @param fallbacks fallbacks that received a hint, in order, without those that rejected it
  */
-record ReplicaWrite(NodeId primary, int rank, State state, List<NodeId> fallbacks) {
+record ReplicaWrite(NodeId primary, State state, List<NodeId> fallbacks) {
 
   /** The progress of the write. */
   enum State {
@@ -31,18 +30,18 @@ record ReplicaWrite(NodeId primary, int rank, State state, List<NodeId> fallback
   }
 
   ReplicaWrite withState(State next) {
-    return new ReplicaWrite(primary, rank, next, fallbacks);
+    return new ReplicaWrite(primary, next, fallbacks);
   }
 
   ReplicaWrite withFallback(NodeId fallback) {
     List<NodeId> all = new ArrayList<>(fallbacks);
     all.add(fallback);
-    return new ReplicaWrite(primary, rank, State.FALLBACK_SENT, List.copyOf(all));
+    return new ReplicaWrite(primary, State.FALLBACK_SENT, List.copyOf(all));
   }
 
   ReplicaWrite without(NodeId fallback) {
     return new ReplicaWrite(
-        primary, rank, state, fallbacks.stream().filter(it -> !it.equals(fallback)).toList());
+        primary, state, fallbacks.stream().filter(it -> !it.equals(fallback)).toList());
   }
 
   boolean isFinished() {

@@ -9,7 +9,6 @@ import io.gramme.core.quorum.Tally.PrimaryState;
 import io.gramme.replica.vnode.VnodeProtocol.Reason;
 import io.gramme.request.coordination.ReplicaWrite.State;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,7 +69,7 @@ record ReplicationProgress(
     boolean isPrimary = primaries.contains(self);
     int createdSlot = isPrimary ? primaries.indexOf(self) : 0;
     Tally tally = plan.newTally();
-    boolean durable = plan.isDurable(0);
+    boolean durable = isDurable(plan.durabilityOfCoordinator());
     tally =
         isPrimary ? tally.agree(createdSlot, durable) : tally.fallbackAgrees(createdSlot, durable);
     ReplicationProgress empty =
@@ -78,26 +77,19 @@ record ReplicationProgress(
     Update update = empty.new Update();
     for (int slot = 0; slot < primaries.size(); slot++) {
       State state = slot == createdSlot ? State.STORED : State.PRIMARY_SENT;
-      update.writes.add(new ReplicaWrite(primaries.get(slot), 0, state, List.of()));
+      update.writes.add(new ReplicaWrite(primaries.get(slot), state, List.of()));
     }
-    ReplicaSet.Ranks ranks = plan.replicas().ranks();
-    ranks.next(createdSlot);
-    for (int slot : othersReachableFirst(primaries, createdSlot, reach)) {
-      update.sendToPrimary(slot, ranks.next(slot));
-    }
+    for (int slot = 0; slot < primaries.size(); slot++)
+      if (slot != createdSlot) update.sendToPrimary(slot);
     // This fallback created the version for the first primary. Send it to that primary too.
-    if (!isPrimary) update.sendToPrimary(createdSlot, 0);
+    if (!isPrimary) update.sendToPrimary(createdSlot);
     update.sendToLearners();
     return update.toStep();
   }
 
-  /** Asks reachable primaries first, because the first ones sync the write. */
-  private static List<Integer> othersReachableFirst(
-      List<NodeId> primaries, int createdSlot, Reach reach) {
-    List<Integer> others = new ArrayList<>(primaries.size());
-    for (int slot = 0; slot < primaries.size(); slot++) if (slot != createdSlot) others.add(slot);
-    others.sort(Comparator.comparing(slot -> !reach.contains(primaries.get(slot))));
-    return others;
+  /** Whether an acknowledgement counts toward DW: the version survives the process. */
+  private static boolean isDurable(Durability durability) {
+    return durability != Durability.BUFFERED;
   }
 
   /** Whether each primary has the version, a hint on some node, or a recorded range repair. */
@@ -158,7 +150,7 @@ record ReplicationProgress(
       if (!hasFailed || !reach.suspects(write.primary())) continue;
       retried = retried.retry(slot);
       left = left.without(write.primary());
-      Durability durability = plan.durabilityOf(write.rank());
+      Durability durability = plan.durabilityOfOthers();
       effects.add(new WriteEffect.ReplicateToSuspected(write.primary(), siblings, durability));
     }
     if (retried.status() == Tally.Status.OUT_OF_REACH) return Step.to(this);
@@ -234,11 +226,11 @@ record ReplicationProgress(
      * Sends to a primary. An unreachable one is replaced by a fallback at once, unless its write is
      * already stored.
      */
-    void sendToPrimary(int slot, int rank) {
+    void sendToPrimary(int slot) {
       ReplicaWrite write = writes.get(slot);
-      writes.set(slot, new ReplicaWrite(write.primary(), rank, write.state(), List.of()));
       if (reach.contains(write.primary())) {
-        effects.add(new WriteEffect.Replicate(write.primary(), siblings, plan.durabilityOf(rank)));
+        effects.add(
+            new WriteEffect.Replicate(write.primary(), siblings, plan.durabilityOfOthers()));
       } else {
         tally = tally.fail(slot);
         if (write.state() == State.PRIMARY_SENT) sendToFallback(slot);
@@ -246,13 +238,13 @@ record ReplicationProgress(
     }
 
     void storedByPrimary(int slot) {
-      tally = tally.agree(slot, plan.isDurable(writes.get(slot).rank()));
+      tally = tally.agree(slot, isDurable(plan.durabilityOfOthers()));
       writes.set(slot, writes.get(slot).withState(State.STORED));
     }
 
     void storedByFallback(NodeId fallback, int slot) {
       ReplicaWrite write = writes.get(slot);
-      tally = tally.fallbackAgrees(slot, plan.isDurable(write.rank()));
+      tally = tally.fallbackAgrees(slot, isDurable(plan.durabilityOfOthers()));
       writes.set(slot, write.without(fallback).withState(State.STORED));
     }
 
@@ -313,7 +305,7 @@ record ReplicationProgress(
         if (next.equals(self) || !reach.contains(next)) continue;
         writes.set(slot, write.withFallback(next));
         tally = tally.askFallback(slot);
-        Durability durability = plan.durabilityOf(write.rank());
+        Durability durability = plan.durabilityOfOthers();
         effects.add(new WriteEffect.SendHint(next, write.primary(), siblings, durability));
         mustWait = true;
         return true;
@@ -336,7 +328,7 @@ record ReplicationProgress(
         ReplicaWrite write = writes.get(slot);
         if (write.state() != State.HINT_QUEUED) continue;
         writes.set(slot, write.withState(State.HINT_SENT));
-        Durability durability = plan.durabilityOf(write.rank());
+        Durability durability = plan.durabilityOfOthers();
         effects.add(new WriteEffect.StoreLocalHint(write.primary(), siblings, durability));
         hintSlot = slot;
         mustWait = true;

@@ -190,7 +190,7 @@ final class WriteCoordinator implements Coordinator, WriteEffect.Shell {
         to,
         new CoordinationProtocol.ForwardedWrite(
             request.number(),
-            plan.with(plan.identity().relayed()),
+            plan.relayed(),
             request.deadlineMillis(),
             transport.forwardAnswers()));
   }

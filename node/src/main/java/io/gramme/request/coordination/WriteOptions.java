@@ -11,8 +11,8 @@ import java.util.Optional;
  *
  * @param w number of replicas that must acknowledge
  * @param pw number of primaries that must acknowledge
- * @param dw number of replicas that must store the write durably; a number in the request makes
- *     that many replicas sync it to disk (the paper's durable write, Dynamo §6.1)
+ * @param dw number of replicas that must store the write durably; a number in the request makes at
+ *     least that many replicas sync it to disk (the paper's durable write, Dynamo §6.1)
  * @param nodeConfirms number of distinct nodes that must acknowledge
  * @param syncOnWrite replicas that sync to disk before they acknowledge
  * @param timeout time until the client receives a refusal

@@ -8,7 +8,6 @@ import io.gramme.core.model.Durability;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
-import io.gramme.core.quorum.Requirement;
 import io.gramme.core.quorum.Tally;
 import io.gramme.core.quorum.Tally.Need;
 import java.util.List;
@@ -25,9 +24,9 @@ import java.util.Set;
  * @param identity time and name of the request; {@link WriteIdentity#NONE} until a node fixes them
  * @param needs counts to reach
  * @param policy number of replicas and conflict resolution
- * @param durability durability of each replica's acknowledgement
- * @param syncedReplicas number of replicas in each group that sync to disk whatever the durability,
- *     the coordinating one first (Dynamo §6.1, durable write)
+ * @param durability lowest durability of a replica's acknowledgement
+ * @param syncedReplicas number of replicas in each group that must sync to disk whatever the
+ *     durability (Dynamo §6.1, durable write)
  */
 public record WritePlan(
     Key key,
@@ -104,21 +103,32 @@ public record WritePlan(
   public WritePlan within(Set<NodeId> reachable) {
     FallbackSelection selection = new FallbackSelection(primaries(), fallbacks);
     if (selection.isWithinLimit()) return this;
-    return with(selection.firstReachable(reachable), payload, identity);
+    return with(selection.firstReachable(reachable), payload, identity, durability);
   }
 
   /** The plan for another copy of the write. */
   public WritePlan with(WriteIdentity other) {
-    return other.equals(identity) ? this : with(fallbacks, payload, other);
+    return other.equals(identity) ? this : with(fallbacks, payload, other, durability);
   }
 
   /** The plan with everything that must be equal for all copies of the write. */
   WritePlan identified(WriteIdentity fixed, Payload withExpiryTime) {
-    return with(fallbacks, withExpiryTime, fixed);
+    return with(fallbacks, withExpiryTime, fixed, durability);
+  }
+
+  /**
+   * The plan for another coordinator. It states the durability of the other replicas, because a
+   * node of version 0.3 or earlier would ask only {@code syncedReplicas} of them to sync.
+   */
+  WritePlan relayed() {
+    return with(fallbacks, payload, identity.relayed(), durabilityOfOthers());
   }
 
   private WritePlan with(
-      List<NodeId> otherFallbacks, Payload otherPayload, WriteIdentity otherIdentity) {
+      List<NodeId> otherFallbacks,
+      Payload otherPayload,
+      WriteIdentity otherIdentity,
+      Durability otherDurability) {
     return new WritePlan(
         key,
         partition,
@@ -129,7 +139,7 @@ public record WritePlan(
         otherIdentity,
         needs,
         policy,
-        durability,
+        otherDurability,
         syncedReplicas);
   }
 
@@ -138,31 +148,19 @@ public record WritePlan(
     return primaries().contains(node) || fallbacks.contains(node);
   }
 
-  /**
-   * The durability with which the {@code rank}-th replica of its group stores the version. Ranks
-   * begin at 0. A replica in two groups has the lower rank, and a fallback has the rank of its
-   * primary.
-   */
-  Durability durabilityOf(int rank) {
-    return rank < syncedReplicas ? Durability.SYNC : durability;
+  /** The durability with which the coordinator stores the version. */
+  Durability durabilityOfCoordinator() {
+    return syncedReplicas > 0 ? Durability.SYNC : durability;
   }
 
   /**
-   * Whether the acknowledgement of the {@code rank}-th replica counts as durable. If at least as
-   * many replicas sync as must be durable, only synced ones count. Otherwise a version that
-   * survives the process counts.
+   * The durability with which the other primaries and their fallbacks store the version. All sync,
+   * unless the sync of the coordinator is enough. Any of them can then complete the write, so it
+   * does not depend on one disk that may be full or slow.
    */
-  boolean isDurable(int rank) {
-    Durability used = durabilityOf(rank);
-    boolean onlySyncedCount = syncedReplicas > 0 && syncedReplicas >= requiredDurable();
-    return onlySyncedCount ? used == Durability.SYNC : used != Durability.BUFFERED;
-  }
-
-  private int requiredDurable() {
-    int required = 0;
-    for (Need need : needs) {
-      if (need.requirement() == Requirement.DW) required = Math.max(required, need.required());
-    }
-    return required;
+  Durability durabilityOfOthers() {
+    boolean needsTheirSync =
+        syncedReplicas > 1 || syncedReplicas == 1 && replicas.groups().size() > 1;
+    return needsTheirSync ? Durability.SYNC : durability;
   }
 }

@@ -109,7 +109,7 @@ public sealed interface WriteRound {
     }
 
     WriteEffect createVersion() {
-      Durability durability = plan.durabilityOf(0);
+      Durability durability = plan.durabilityOfCoordinator();
       return plan.primaries().contains(self)
           ? new WriteEffect.CreateVersion(durability)
           : new WriteEffect.CreateHintedVersion(plan.primaries().get(0), durability);

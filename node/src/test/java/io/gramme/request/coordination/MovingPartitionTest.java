@@ -106,15 +106,17 @@ class MovingPartitionTest extends WriteRoundFixture {
   }
 
   @Test
-  void syncsOneReplicaOfEachGroup() {
+  void waitsForOneSyncInEachGroupWhicheverDiskIsFull() {
     beginWrite(JOINT, 1, new Need(Requirement.DW, 1));
-    created(ALL);
+    created(Set.of(ANN, BOB, CAT, DAN));
     assertThat(step.effects())
-        .containsExactly(new Replicate(BOB, MADE, Durability.SYNC), replicate(CAT), replicate(DAN));
+        .containsExactly(
+            new Replicate(BOB, MADE, Durability.SYNC),
+            new Replicate(CAT, MADE, Durability.SYNC),
+            new Replicate(DAN, MADE, Durability.SYNC));
+    refusedBy(BOB, Reason.DISK_FULL);
+    assertThat(step.effects()).doesNotContain(WRITTEN);
     stored(DAN);
-    stored(CAT);
-    assertThat(step.effects()).isEmpty();
-    stored(BOB);
     assertThat(step.effects()).containsExactly(WRITTEN);
   }
 

@@ -40,7 +40,7 @@ class SloppyWriteTest extends WriteRoundFixture {
   @Test
   void sendsHintToNextFallbackForEachUnreachablePrimary() {
     created(Set.of(ANN, CAT, EVE));
-    assertThat(step.effects()).containsExactly(replicate(CAT), sendHint(EVE, BOB), WAIT);
+    assertThat(step.effects()).containsExactly(sendHint(EVE, BOB), replicate(CAT), WAIT);
     stored(EVE);
     assertThat(step.effects()).containsExactly(WRITTEN);
     assertThat(step.next()).isInstanceOf(Completing.class);
@@ -202,12 +202,9 @@ class SloppyWriteTest extends WriteRoundFixture {
     created(ALL);
     assertThat(step.effects())
         .containsExactly(
-            new Replicate(BOB, MADE, Durability.SYNC),
-            new Replicate(CAT, MADE, Durability.BUFFERED));
+            new Replicate(BOB, MADE, Durability.SYNC), new Replicate(CAT, MADE, Durability.SYNC));
     refusedBy(BOB, Reason.DISK_FULL);
     assertThat(step.effects()).containsExactly(new SendHint(DAN, BOB, MADE, Durability.SYNC), WAIT);
-    stored(CAT);
-    assertThat(step.effects()).isEmpty();
     stored(DAN);
     assertThat(step.effects()).containsExactly(WRITTEN);
   }

@@ -96,7 +96,7 @@ class WriteRoundTest extends WriteRoundFixture {
   @Test
   void doesNotCountLocalHint() {
     created(Set.of(ANN, CAT));
-    assertThat(step.effects()).endsWith(storeLocalHint(BOB), WAIT);
+    assertThat(step.effects()).containsExactly(storeLocalHint(BOB), replicate(CAT), WAIT);
     stored(ANN);
     assertThat(step.effects()).isEmpty();
     stored(CAT);
@@ -274,25 +274,35 @@ class WriteRoundTest extends WriteRoundFixture {
   }
 
   @Test
-  void countsOnlySyncedReplicasForDurableWrite() {
-    step = begin(plan(Durability.OS, 2, new Need(Requirement.DW, 2)), ANN);
-    created(ALL);
-    assertThat(step.effects()).startsWith(new Replicate(BOB, MADE, Durability.SYNC));
-    stored(CAT);
-    assertThat(step.effects()).isEmpty();
-    stored(BOB);
+  void acknowledgesDurableWriteWhicheverDiskIsFull() {
+    for (List<NodeId> order : List.of(List.of(BOB, CAT), List.of(CAT, BOB))) {
+      step = begin(plan(Durability.OS, 2, new Need(Requirement.DW, 2)), ANN);
+      created(ALL);
+      assertThat(step.effects())
+          .containsExactly(
+              new Replicate(BOB, MADE, Durability.SYNC), new Replicate(CAT, MADE, Durability.SYNC));
+      refusedBy(order.get(0), Reason.DISK_FULL);
+      stored(order.get(1));
+      assertThat(step.effects()).containsExactly(WRITTEN);
+    }
+  }
+
+  /** The only fallback replaces the primary that rejects first, whichever that is. */
+  @Test
+  void acknowledgesDurableWriteWithOneFallbackForTwoFullDisks() {
+    step = begin(plan(List.of(DAN), Durability.OS, 2, new Need(Requirement.DW, 2)), ANN);
+    created(Set.of(ANN, BOB, CAT, DAN));
+    refusedBy(CAT, Reason.DISK_FULL);
+    assertThat(step.effects()).contains(new WriteEffect.SendHint(DAN, CAT, MADE, Durability.SYNC));
+    refusedBy(BOB, Reason.DISK_FULL);
+    stored(DAN);
     assertThat(step.effects()).containsExactly(WRITTEN);
   }
 
-  /** Otherwise one unreachable node would prevent a durable write that two others can store. */
   @Test
-  void syncsReachableReplicasFirst() {
-    step = begin(plan(Durability.OS, 2, new Need(Requirement.DW, 2)), ANN);
-    created(Set.of(ANN, CAT));
-    assertThat(step.effects())
-        .containsExactly(new Replicate(CAT, MADE, Durability.SYNC), storeLocalHint(BOB), WAIT);
-    stored(CAT);
-    assertThat(step.effects()).containsExactly(WRITTEN);
+  void asksCoordinatorOfEarlierVersionForTheSameSyncs() {
+    assertThat(plan(Durability.OS, 2).relayed().durability()).isEqualTo(Durability.SYNC);
+    assertThat(plan(Durability.OS, 1).relayed().durability()).isEqualTo(Durability.OS);
   }
 
   /** The request has {@code sync_on_write=one}, and the bucket's dw is a quorum. */

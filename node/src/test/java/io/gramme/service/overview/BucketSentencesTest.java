@@ -111,9 +111,8 @@ class BucketSentencesTest {
     assertThat(three.down("cat").headline()).endsWith("fail in bucket type safe (pr all).");
   }
 
-  /** Only one replica syncs: for the old replicas the full one, if a new replica coordinates. */
   @Test
-  void namesWritesThatFailOnlyAtNewReplica() {
+  void namesNoSyncedWritesWhenOldReplicaOfMovingPartitionIsFull() {
     RingVersion first = Overviews.of("ann", "bob", "cat", "dan").ring.version();
     NodeId eve = new NodeId("eve");
     List<Member> next = new ArrayList<>(first.members());
@@ -125,7 +124,7 @@ class BucketSentencesTest {
         marks = marks.with(partition, node, TransferMark.READY);
     Overviews moving = new Overviews(ring.with(marks));
     moving.with(bucket("logs"), Map.of("n_val", 5, "w", 1, "dw", 1, "sync_on_write", "one"));
-    assertThat(moving.withFullDisk("cat").headline()).contains("fail in bucket logs");
+    assertThat(moving.withFullDisk("cat").headline()).doesNotContain("bucket logs");
   }
 
   @Test

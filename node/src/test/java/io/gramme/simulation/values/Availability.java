@@ -20,9 +20,6 @@ import java.util.List;
  * earlier faults. It holds while members change, unless the ring of the coordinator is outdated, or
  * a joint partition lacks nodes for one of its two quorums. A leaving node does not count for a
  * partition that has settled, and a node with an outdated disk for none.
- *
- * <p>If some replicas must sync, no disk may be full: the first replicas sync, and without a
- * fallback no other node replaces one that rejects the write.
  */
 final class Availability {
 
@@ -174,8 +171,7 @@ final class Availability {
         && isClosed
         && island.stream().allMatch(Availability::hasGoodDisk)
         && hasNodesForBothGroups(item, asked, named)
-        && accepting >= item.settings().write()
-        && (item.settings().synced() == 0 || accepting == named.size());
+        && accepting >= item.settings().write();
   }
 
   /** A message that arrives after the deadline of its request is a lost one. */
