@@ -189,6 +189,21 @@ class PropertiesTest {
   }
 
   @Test
+  void storesMoreReplicasThanTheRingHasWithAWarning() {
+    String four = "{\"props\":{\"n_val\":4}}";
+    String bucket = "/types/wide/buckets/b/props";
+    String warning = "n_val 4 is above the ring's N of 3";
+    String create = "POST /types/wide HTTP/1.1\nContent-Type: application/json\n\n";
+    assertThat(server.send(create + four).header(WARNING)).startsWith(warning);
+    assertThat(change("/types/wide/props", four).header(WARNING)).startsWith(warning);
+    assertThat(change(bucket, "{\"props\":{\"r\":1}}").find(WARNING)).isEmpty();
+    assertThat(change(bucket, four.replace('4', '3')).find(WARNING)).isEmpty();
+    assertThat(server.send("DELETE " + bucket + " HTTP/1.1").header(WARNING)).startsWith(warning);
+    assertThat(change("/buckets/wide/props", four).header(WARNING)).startsWith(warning);
+    assertThat(props("/buckets/wide/props")).contains("\"n_val\":4");
+  }
+
+  @Test
   void doesNotWarnWhenADocumentIsSentBackOrRejected() {
     for (String path : List.of("/buckets/same/props", "/types/siblings/props"))
       assertThat(change(path, props(path)).find(WARNING)).as(path).isEmpty();

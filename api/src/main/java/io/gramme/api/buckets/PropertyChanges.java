@@ -22,6 +22,7 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Excerpt;
 import io.gramme.service.data.Buckets;
+import io.gramme.service.ring.ExtraReplicas;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,7 +56,7 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
   public CompletionStage<PropertyOutcome> change(
       Bucket bucket, BucketProperties before, PropertyChange change) {
     return checked(
-        subject(bucket), before, change, values -> stored(buckets.change(bucket, values)));
+        subject(bucket), before, change, false, values -> stored(buckets.change(bucket, values)));
   }
 
   /** Declares one index of a bucket, or changes its field. */
@@ -78,9 +79,9 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
 
   /** Resets a bucket to the properties of its type. */
   public CompletionStage<PropertyOutcome> reset(Bucket bucket) {
-    List<String> losses =
-        losses(buckets.of(bucket).orElseThrow(), buckets.ofType(bucket.type()).orElseThrow());
-    return warned(stored(buckets.reset(bucket)), subject(bucket), losses);
+    BucketProperties before = buckets.of(bucket).orElseThrow();
+    BucketProperties after = buckets.ofType(bucket.type()).orElseThrow();
+    return warned(stored(buckets.reset(bucket)), subject(bucket), losses(before, after, false));
   }
 
   /**
@@ -91,7 +92,7 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
   public CompletionStage<PropertyOutcome> changeType(
       String type, BucketProperties before, PropertyChange change) {
     return checked(
-        subject(type), before, change, values -> stored(buckets.changeType(type, values)));
+        subject(type), before, change, false, values -> stored(buckets.changeType(type, values)));
   }
 
   /**
@@ -118,7 +119,7 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
         BucketProperties.requestedDataType(change.values())
             .map(BucketProperties::newType)
             .orElse(BucketProperties.NEW_TYPE);
-    return checked(subject(type), before, change, values -> create(type, values));
+    return checked(subject(type), before, change, true, values -> create(type, values));
   }
 
   private CompletionStage<PropertyOutcome> create(String type, Map<String, Object> values) {
@@ -139,6 +140,7 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
         subject(type),
         before,
         change,
+        true,
         values -> {
           List<String> others = buckets.membersWithoutConsistentTypes();
           if (!others.isEmpty()) return lacking("consistent types", others);
@@ -182,11 +184,13 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
    * Checks a change, then stores it.
    *
    * @param subject the bucket or type, for the log
+   * @param isNew whether the change creates a type
    */
   private CompletionStage<PropertyOutcome> checked(
       String subject,
       BucketProperties before,
       PropertyChange change,
+      boolean isNew,
       Function<Map<String, Object>, CompletionStage<PropertyOutcome>> store) {
     List<Problem> problems = PropertyRules.problemsIn(change.values(), before);
     if (!problems.isEmpty()) return CompletableFuture.completedStage(new Invalid(problems));
@@ -214,7 +218,8 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
             "a change feed needs a ring of at most %d members, and this one has %d"
                 .formatted(ChangeFeeds.MAX_MEMBERS, buckets.members()));
     }
-    return warned(store.apply(toStore(values, before)), subject, warnings(change, before, after));
+    return warned(
+        store.apply(toStore(values, before)), subject, warnings(change, before, after, isNew));
   }
 
   /**
@@ -230,8 +235,9 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
     return stored;
   }
 
-  /** A sentence for each function that a change ends. */
-  private static List<String> losses(BucketProperties before, BucketProperties after) {
+  /** A sentence for each function or guarantee that a change ends. */
+  private List<String> losses(
+      BucketProperties before, BucketProperties after, boolean setsReplicas) {
     List<String> losses = new ArrayList<>();
     if (before.hasFeed() && !after.hasFeed()) losses.add(FEED_ENDS);
     for (IndexName index : before.indexes().fields().keySet())
@@ -240,12 +246,14 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
             "the index "
                 + new Excerpt(index.bytes().text())
                 + " is removed, and its queries no longer find values by their field");
+    if (setsReplicas || after.replicas() != before.replicas())
+      new ExtraReplicas(buckets.ringReplicas()).ofProperty(after.replicas()).ifPresent(losses::add);
     return losses;
   }
 
-  private static List<String> warnings(
-      PropertyChange change, BucketProperties before, BucketProperties after) {
-    List<String> warnings = losses(before, after);
+  private List<String> warnings(
+      PropertyChange change, BucketProperties before, BucketProperties after, boolean isNew) {
+    List<String> warnings = losses(before, after, isNew || change.values().containsKey("n_val"));
     for (IneffectiveProperty each : IneffectiveProperty.among(change.values(), after))
       warnings.add(each.sentence());
     warnings.addAll(change.warnings());

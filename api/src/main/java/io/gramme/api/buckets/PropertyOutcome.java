@@ -11,8 +11,8 @@ public sealed interface PropertyOutcome {
   /**
    * The change is stored.
    *
-   * @param warnings a sentence for each part that has no effect, and for the end of a change feed
-   *     or an index
+   * @param warnings a sentence for each part that has no effect, for the end of a change feed or an
+   *     index, and for an {@code n_val} above the N of the ring
    */
   record Stored(List<String> warnings) implements PropertyOutcome {}
 

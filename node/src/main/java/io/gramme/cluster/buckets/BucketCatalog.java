@@ -9,6 +9,7 @@ import io.gramme.core.index.Declarations;
 import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Excerpt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -68,6 +69,11 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     /** Whether the entry applies to a type, not to one of its buckets. */
     public boolean isType() {
       return bucket.size() == 0;
+    }
+
+    /** The name in a sentence for operators. */
+    public String label() {
+      return isType() ? "type " + type : type + "/" + new Excerpt(bucket.text());
     }
   }
 
@@ -238,6 +244,18 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
     int max = replicas(Scope.ofType(Bucket.DEFAULT_TYPE));
     for (Scope scope : entries.keySet()) max = Math.max(max, replicas(scope));
     return max;
+  }
+
+  /**
+   * The types with more replicas than a limit, and the buckets that set such a number themselves.
+   */
+  public List<Scope> withMoreReplicasThan(int limit) {
+    Stream<Scope> buckets =
+        entries.keySet().stream()
+            .filter(scope -> !scope.isType() && valuesAt(scope).containsKey(REPLICAS));
+    return Stream.concat(types().stream().map(Scope::ofType), buckets)
+        .filter(scope -> replicas(scope) > limit)
+        .toList();
   }
 
   /** Whether any bucket has more replicas in this catalog than in an earlier one. */

@@ -2,7 +2,6 @@ package io.gramme.service.ring;
 
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.ChangeFeeds;
-import io.gramme.core.model.Excerpt;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.ring.RingVersion;
@@ -79,18 +78,12 @@ record FeedRisks(MembershipPlan plan, Map<Scope, Integer> feeds) {
     List<String> names =
         feeds.keySet().stream()
             .filter(scope -> matches.test(feeds.get(scope)))
-            .map(FeedRisks::name)
+            .map(Scope::label)
             .sorted()
             .toList();
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of("change feeds (" + Names.first(names) + ")");
-  }
-
-  private static String name(Scope scope) {
-    return scope.isType()
-        ? "type " + scope.type()
-        : scope.type() + "/" + new Excerpt(scope.bucket().text());
   }
 
   private static int membersOnlyIn(RingVersion version, RingVersion other) {
