@@ -396,13 +396,21 @@ public final class Vnode extends AbstractBehavior<Command> {
 
   /**
    * The former replica deletes the matching records. A comparison has stored them without a sync.
+   * They may still wait for their batch, and a later sync can succeed although that batch fails.
    */
   private Behavior<Command> onFindMatching(FindMatching ask) {
     ifCurrent(
         ask,
         () -> {
+          long failures = store.failures();
           MatchingFound found = reader.matching(ask);
-          replyAfterSync(ask, found.entries().size(), found);
+          afterSync(
+              ask,
+              found.entries().size(),
+              () -> {
+                if (store.failures() == failures) respond(ask, found);
+                else refuse(ask, Reason.STORE_FAILED);
+              });
         });
     return this;
   }
@@ -415,10 +423,13 @@ public final class Vnode extends AbstractBehavior<Command> {
     var group =
         new WriteGroup(
             deleted ->
-                replyAfterSync(
+                afterSync(
                     cleanUp,
                     deleted.size(),
-                    new RecordsCleanedUp(cleanUp.request(), node.id(), deleted.size())));
+                    () ->
+                        respond(
+                            cleanUp,
+                            new RecordsCleanedUp(cleanUp.request(), node.id(), deleted.size()))));
     return forEachMatching(
         cleanUp,
         cleanUp.entries(),
@@ -426,12 +437,10 @@ public final class Vnode extends AbstractBehavior<Command> {
         group);
   }
 
-  /** Sends a reply about some records when the disk has synced them. */
-  private void replyAfterSync(Command command, int records, Reply reply) {
-    if (records == 0) respond(command, reply);
-    else
-      store.sync(
-          new WriteResult(() -> respond(command, reply), why -> refuse(command, Reason.of(why))));
+  /** Responds about some records when the disk has synced them. */
+  private void afterSync(Command command, int records, Runnable responding) {
+    if (records == 0) responding.run();
+    else store.sync(new WriteResult(responding, why -> refuse(command, Reason.of(why))));
   }
 
   private Behavior<Command> onListNames(ListNames list) {

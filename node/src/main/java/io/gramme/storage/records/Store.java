@@ -205,6 +205,11 @@ public final class Store {
     writer.submitShrinking(List.of(), 0, Durability.SYNC, listener);
   }
 
+  /** The number of failed batches, as {@link GroupCommit#failures}. */
+  public long failures() {
+    return writer.failures();
+  }
+
   /**
    * The root hashes of the non-empty trees, by number of replicas.
    *

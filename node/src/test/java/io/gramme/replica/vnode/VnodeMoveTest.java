@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.core.causality.Dot;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Identities;
+import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
@@ -44,6 +45,13 @@ import io.gramme.replica.vnode.VnodeProtocol.Refused;
 import io.gramme.replica.vnode.VnodeProtocol.Reply;
 import io.gramme.replica.vnode.VnodeProtocol.Stored;
 import io.gramme.storage.DataDirectory;
+import io.gramme.storage.FailingEngine;
+import io.gramme.storage.Harmless;
+import io.gramme.storage.commit.GroupCommit;
+import io.gramme.storage.commit.SpaceGuard;
+import io.gramme.storage.engine.MemoryEngine;
+import io.gramme.storage.engine.StorageSettings;
+import io.gramme.storage.records.Store;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -214,6 +222,33 @@ class VnodeMoveTest {
     long before = directory.writer().stats().totals().syncedBatches();
     answerTo(new FindMatching(1, 7, List.of(entry(0)), NOW, replies.getRef()));
     assertThat(directory.writer().stats().totals().syncedBatches()).isEqualTo(before + 1);
+  }
+
+  @Test
+  void confirmsNoMatchWhoseBatchFailsBeforeTheSync() {
+    var disk = new FailingEngine.Switch();
+    var engine = new FailingEngine(new MemoryEngine(), disk);
+    var space = new SpaceGuard(() -> Long.MAX_VALUE, 0, () -> 0);
+    try (var writer = new GroupCommit(engine, StorageSettings.DEFAULTS, space, why -> {})) {
+      put(0, 3);
+      LocalRecord record = directory.store(7).get(CART);
+      var ask = new FindMatching(1, 7, List.of(entry(0)), NOW, replies.getRef());
+      Store store = Harmless.store(writer);
+      vnode =
+          BehaviorTestKit.create(
+              Vnode.create(
+                  store,
+                  MemoryVnodes.dependencies(
+                      directory, () -> NOW, VerifiedReplicas.allVerified(), fences)));
+      disk.stall();
+      store.put(
+          CART, LocalRecord.NONE, record, Durability.SYNC, new WriteResult(() -> {}, why -> {}));
+      disk.awaitStalledWrite();
+      vnode.run(ask);
+      disk.next(FailingEngine.Next.FAILS);
+      disk.goOn();
+    }
+    assertThat(replies.receiveMessage()).isEqualTo(new Refused(1, ANN, Reason.STORE_FAILED));
   }
 
   @Test
