@@ -1,10 +1,10 @@
 package io.gramme.storage.engine;
 
 import java.lang.reflect.Constructor;
-import java.util.Map;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.TableProperties;
 
 /**
  * Chooses the form of the filters and indexes in new tables. Whole ones are faster to search, but a
@@ -19,20 +19,23 @@ final class RocksFilters {
   /** The sum reads a block of each table, so it waits until their size has changed by this part. */
   private static final int CHANGE_DIVISOR = 8;
 
+  /** Filters and indexes rarely fit if the tables exceed the cache by this factor. */
+  private static final int MAX_SUMMED_CACHES = 100;
+
   private final RocksDB database;
-  private final long shareBytes;
+  private final long cacheBytes;
   private long checkedBytes = -1;
   private boolean areWhole;
 
   RocksFilters(RocksDB database, long cacheBytes) {
     this.database = database;
-    this.shareBytes = cacheBytes / CACHE_SHARES;
+    this.cacheBytes = cacheBytes;
   }
 
   void adapt() throws RocksDBException {
     long tableBytes = database.getLongProperty("rocksdb.live-sst-files-size");
     if (Math.abs(tableBytes - checkedBytes) <= checkedBytes / CHANGE_DIVISOR) return;
-    boolean fit = fit();
+    boolean fit = tableBytes / MAX_SUMMED_CACHES <= cacheBytes && fit();
     if (fit != areWhole)
       database.setOptions(
           tableFormat(
@@ -43,11 +46,16 @@ final class RocksFilters {
     checkedBytes = tableBytes;
   }
 
+  /**
+   * RocksDB has this sum as {@code aggregated-table-properties}, but then reads the tables under
+   * the mutex that flushes and writes need.
+   */
   private boolean fit() {
     try {
-      Map<String, String> sums = database.getMapProperty("rocksdb.aggregated-table-properties");
-      return Long.parseLong(sums.get("index_size")) + Long.parseLong(sums.get("filter_size"))
-          <= shareBytes;
+      long bytes = 0;
+      for (TableProperties table : database.getPropertiesOfAllTables().values())
+        bytes += table.getIndexSize() + table.getFilterSize();
+      return bytes <= cacheBytes / CACHE_SHARES;
     } catch (RocksDBException unreadableTable) {
       // A read or a scrub reports the table. Compactions must not wait for that.
       return false;

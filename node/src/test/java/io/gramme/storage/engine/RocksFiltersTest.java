@@ -1,11 +1,15 @@
 package io.gramme.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Ints;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDB;
@@ -40,6 +44,40 @@ class RocksFiltersTest {
       assertThat(rewritten(database).getIndexPartitions()).isZero();
       assertThat(database.getLongProperty("rocksdb.block-cache-capacity"))
           .isEqualTo(SMALL.cacheBytes());
+    }
+  }
+
+  /** The filter and the index of one large value would fit, so only a sum could choose them. */
+  @Test
+  void omitsTheSumWhenTablesAreFarLargerThanTheCache() throws RocksDBException {
+    RocksDB.loadLibrary();
+    try (RocksOptions options = new RocksOptions(SMALL);
+        RocksDB database = RocksDB.open(options.opening(), folder.toString())) {
+      byte[] large = new byte[1 << 20];
+      new Random(1).nextBytes(large);
+      database.put(Ints.toByteArray(0), large);
+      TableProperties table = rewritten(database);
+      assertThat(table.getIndexSize() + table.getFilterSize()).isLessThan(1 << 10);
+
+      new RocksFilters(database, 8 << 10).adapt();
+      assertThat(rewritten(database).getIndexPartitions()).isPositive();
+    }
+  }
+
+  @Test
+  void toleratesUnreadableTable() throws RocksDBException, IOException {
+    RocksDB.loadLibrary();
+    try (RocksOptions options = new RocksOptions(SMALL);
+        RocksDB database = RocksDB.open(options.opening().setMaxOpenFiles(20), folder.toString())) {
+      // More tables than the engine keeps open.
+      for (int i = 0; i < 100; i++) {
+        database.put(Ints.toByteArray(i), new byte[1]);
+        database.compactRange(Ints.toByteArray(i), Ints.toByteArray(i));
+      }
+      for (var table : database.getLiveFilesMetaData())
+        Files.write(Path.of(table.path(), table.fileName()), new byte[(int) table.size()]);
+      assertThatThrownBy(database::getPropertiesOfAllTables).isInstanceOf(RocksDBException.class);
+      new RocksFilters(database, options.cacheBytes()).adapt();
     }
   }
 
