@@ -63,24 +63,62 @@ make_archive() {
   else
     code=1
   fi
-  rm -rf "$unfinished" "$folder"
+  rm -rf "$unfinished" "$unfinished.config" "$folder"
   return "$code"
 }
 
 # Whether a process creates a class archive now.
 is_archive_begun() { [ -n "$(find "$DIST" -maxdepth 1 -name '*.jsa.*' -mmin -10 2>/dev/null | head -n 1)" ]; }
 
-# Creates the missing class archives in the background: those of nodes and of commands. Does nothing if the distribution is
-# read-only, or if another process creates an archive.
-make_archives_in_background() {
-  [ -w "$DIST" ] || return 0
-  if has_archive && is_current "$(command_archive)"; then return 0; fi
-  ! is_archive_begun || return 0
+# Runs a function that creates archives in the background, unless the distribution is read-only or another process creates
+# one: in_background FUNCTION. The file $BACKGROUND exists meanwhile. The work continues only while that file is empty.
+in_background() {
+  local BACKGROUND=$DIST/background.jsa.$$
+  if is_archive_begun || ! : 2>/dev/null >"$BACKGROUND"; then return 0; fi
   (
     trap '' HUP
-    has_archive || make_archive nice -n 19 || true
-    is_current "$(command_archive)" || make_command_archive nice -n 19
+    "$1" while_wanted || true
+    rm -f "$BACKGROUND"
   ) </dev/null >/dev/null 2>&1 &
+}
+
+is_wanted() { [ -e "$BACKGROUND" ] && [ ! -s "$BACKGROUND" ]; }
+
+# Runs a JVM of in_background at the lowest priority, and kills it after end_background: while_wanted COMMAND...
+while_wanted() {
+  local pid
+  is_wanted || return 1
+  # It gets its own process group, because Java 25 writes the archive in a second process.
+  set -m
+  nice -n 19 "$@" &
+  pid=$!
+  set +m
+  while kill -0 "$pid" 2>/dev/null; do
+    if ! is_wanted; then kill -KILL -- "-$pid" || true; break; fi
+    sleep 0.2
+  done
+  wait "$pid"
+}
+
+# Ends the work of in_background, and waits for that. The next start begins it again. After a crash, only its file is left.
+end_background() {
+  local file tries
+  for file in "$(distribution)"/background.jsa.*; do
+    [ -w "$file" ] || continue
+    say stop >"$file"
+    for ((tries = 0; tries < 50; tries++)); do if [ -e "$file" ]; then sleep 0.1; fi; done
+    rm -f "$file" 2>/dev/null || true
+  done
+}
+
+# Creates the archives of nodes and of commands, if they are missing: make_archives [COMMAND PREFIX...]
+make_archives() {
+  has_archive || make_archive "$@" || true
+  is_current "$(command_archive)" || make_command_archive "$@"
+}
+
+make_archives_in_background() {
+  if ! has_archive || ! is_current "$(command_archive)"; then in_background make_archives; fi
 }
 
 # The command line runs for less than a second, so a fast start matters more than fast code. -Xlog:disable hides the JVM's

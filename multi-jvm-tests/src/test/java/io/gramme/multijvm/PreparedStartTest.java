@@ -1,12 +1,15 @@
 package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -36,6 +39,25 @@ final class PreparedStartTest {
   @AfterEach
   void stop() throws IOException, InterruptedException {
     type("scripts/gramme stop --force");
+  }
+
+  @Test
+  @Order(0)
+  void stopEndsTheCreationOfTheArchive() throws Exception {
+    assertThat(start()).contains("Ready: ");
+    await().atMost(Duration.ofMinutes(1)).until(() -> !jvmsThatWriteArchives().isEmpty());
+
+    assertThat(type("scripts/gramme stop")).contains("Stopped.");
+
+    assertThat(jvmsThatWriteArchives()).isEmpty();
+    assertThat(installation.folder()).isDirectoryNotContaining("glob:**.jsa.*");
+  }
+
+  private static List<String> jvmsThatWriteArchives() {
+    return ProcessHandle.allProcesses()
+        .flatMap(each -> each.info().commandLine().stream())
+        .filter(line -> line.contains(ROOM.toString()) && line.contains(".jsa."))
+        .toList();
   }
 
   @Test
