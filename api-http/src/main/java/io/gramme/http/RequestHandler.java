@@ -195,11 +195,10 @@ final class RequestHandler implements Responder {
     int maxBytes = maxBodyBytes(head);
     long expected = entity.getContentLengthOption().orElse(0);
     if (expected > maxBytes) return rejectAfterBody(head, entity, tooLarge(head));
-    return memory
-        .requests()
-        .take(expected)
-        .map(reservation -> readBody(head, entity, reservation))
-        .orElseGet(() -> rejectAfterBody(head, entity, overloaded()));
+    ByteBudget.Reservation reservation = memory.requests().open(head.client()::requester);
+    return reservation.resize(expected)
+        ? readBody(head, entity, reservation)
+        : rejectAfterBody(head, entity, overloaded(reservation));
   }
 
   private CompletionStage<HttpResponse> readBody(
@@ -222,7 +221,8 @@ final class RequestHandler implements Responder {
                 return done(closing(responses.small(unreadable(head, failure).adaptedTo(head))));
               boolean isTooLarge = body.status() == PartialBody.Status.TOO_LARGE;
               return done(
-                  responses.small((isTooLarge ? tooLarge(head) : overloaded()).adaptedTo(head)));
+                  responses.small(
+                      (isTooLarge ? tooLarge(head) : overloaded(reservation)).adaptedTo(head)));
             })
         .thenCompose(Function.identity());
   }
@@ -233,7 +233,7 @@ final class RequestHandler implements Responder {
     CompletionStage<HttpResponse> response =
         reservation.resize(BodyMemory.of(request).bytes())
             ? respondTo(request)
-            : done(responses.small(overloaded().adaptedTo(request)));
+            : done(responses.small(overloaded(reservation).adaptedTo(request)));
     response.whenComplete((done, failure) -> reservation.release());
     return response;
   }
@@ -244,8 +244,8 @@ final class RequestHandler implements Responder {
     return Math.max(settings.limits().maxValueBytes(), importBytes);
   }
 
-  private Response overloaded() {
-    return Response.overloaded(memory.requests().refusal());
+  private static Response overloaded(ByteBudget.Reservation reservation) {
+    return Response.overloaded(reservation.refusal());
   }
 
   private Response tooLarge(Request head) {
@@ -301,7 +301,7 @@ final class RequestHandler implements Responder {
     if (deferred instanceof DeferredResponse.Now now)
       return done(responses.response(request, now.response()));
     if (deferred instanceof DeferredResponse.Chunked chunked)
-      return done(responses.streamed(chunked));
+      return done(responses.streamed(request, chunked));
     if (deferred instanceof DeferredResponse.LaterAny later) return laterAny(request, later);
     if (deferred instanceof DeferredResponse.Waiting wait) return afterWait(request, wait);
     return later(request, (DeferredResponse.Later<?>) deferred);

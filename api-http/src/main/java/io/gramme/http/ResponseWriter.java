@@ -46,13 +46,13 @@ record ResponseWriter(
     int size = response.body().size();
     if (request.method().equals("HEAD")) return head(response.adaptedTo(request));
     if (size <= ByteBudget.LARGE_BYTES) return small(response.adaptedTo(request));
-    return budget
-        .take(size)
-        .map(reservation -> large(response.adaptedTo(request), reservation))
-        .orElseGet(() -> small(inPlaceOf(request, response).adaptedTo(request)));
+    ByteBudget.Reservation reservation = budget.open(request.client()::requester);
+    return reservation.resize(size)
+        ? large(response.adaptedTo(request), reservation)
+        : small(inPlaceOf(request, response, reservation.refusal()).adaptedTo(request));
   }
 
-  private Response inPlaceOf(Request request, Response tooLarge) {
+  private static Response inPlaceOf(Request request, Response tooLarge, String refusal) {
     if (BatchResource.serves(request.route()))
       return Response.text(
               503,
@@ -60,7 +60,7 @@ record ResponseWriter(
           .because(ErrorReason.OUTCOME_UNKNOWN);
     return request.isChange() && !tooLarge.isProblem()
         ? Response.text(503, RefusalText.STORED_WITHOUT_RESPONSE + "\n")
-        : Response.overloaded(budget.refusal());
+        : Response.overloaded(refusal);
   }
 
   private HttpResponse head(Response response) {
@@ -113,7 +113,7 @@ record ResponseWriter(
   /**
    * A response in chunks. The library requests the next chunk when the socket accepts more bytes.
    */
-  HttpResponse streamed(DeferredResponse.Chunked chunked) {
+  HttpResponse streamed(Request request, DeferredResponse.Chunked chunked) {
     List<HttpHeader> headers = new ArrayList<>(2);
     headers.add(new HeaderLine(new Header("Content-Type", chunked.contentType())));
     for (Header header : chunked.headers()) headers.add(new HeaderLine(header));
@@ -121,11 +121,12 @@ record ResponseWriter(
     return HttpResponse.create()
         .withHeaders(headers)
         .withEntity(
-            HttpEntities.createChunked(ContentTypes.NO_CONTENT_TYPE, chunks(chunked.source())));
+            HttpEntities.createChunked(
+                ContentTypes.NO_CONTENT_TYPE, chunks(request, chunked.source())));
   }
 
-  private Source<ByteString, NotUsed> chunks(DeferredResponse.ChunkSource source) {
-    ByteBudget.Reservation reservation = budget.take(0).orElseThrow();
+  private Source<ByteString, NotUsed> chunks(Request request, DeferredResponse.ChunkSource source) {
+    ByteBudget.Reservation reservation = budget.open(request.client()::requester);
     return Source.unfoldAsync(
             false,
             isAtEnd ->

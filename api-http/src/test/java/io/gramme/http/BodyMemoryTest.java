@@ -20,7 +20,7 @@ class BodyMemoryTest {
   @Test
   void rejectsUpdateWhoseElementsExceedBudgetButStoresValueOfSameSize() {
     ByteBudget budget = server.shared.memory().requests();
-    ByteBudget.Reservation others = budget.take(7 << 20).orElseThrow();
+    ByteBudget.Reservation others = RunningServer.occupy(budget, 7 << 20);
 
     assertThat(server.send("POST /types/sets/buckets/b/datatypes/k" + REST).status())
         .isEqualTo(503);

@@ -2,6 +2,7 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.api.access.Requester;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.core.model.Blob;
 import io.gramme.http.exchange.Body;
@@ -41,7 +42,6 @@ class OutgoingBodyTest {
     SinkQueueWithCancel<ByteString> reader = body(LONG).runWith(Sink.queue(1), system);
     ByteString read = reader.pull().toCompletableFuture().get().orElseThrow();
     assertThat(budget.taken()).isEqualTo(SIZE);
-    assertThat(budget.take(SIZE)).isEmpty();
     while (read.length() < SIZE)
       read = read.concat(reader.pull().toCompletableFuture().get().orElseThrow());
     assertThat(reader.pull().toCompletableFuture().get()).isEmpty();
@@ -63,7 +63,7 @@ class OutgoingBodyTest {
   }
 
   private Source<ByteString, NotUsed> body(Duration timeout) {
-    ByteBudget.Reservation reservation = budget.take(SIZE).orElseThrow();
+    ByteBudget.Reservation reservation = reserve(SIZE);
     return OutgoingBody.pieces(Body.of(pieces()), reservation, timeout, system);
   }
 
@@ -86,5 +86,11 @@ class OutgoingBodyTest {
   @AfterAll
   static void stop() {
     system.terminate();
+  }
+
+  private ByteBudget.Reservation reserve(long bytes) {
+    ByteBudget.Reservation reservation = budget.open(() -> new Requester.OfUser("shop"));
+    assertThat(reservation.resize(bytes)).isTrue();
+    return reservation;
   }
 }

@@ -130,7 +130,7 @@ class PbLimitsTest {
   void returnsOverloadInPlaceOfResponseAboveTheBudget() {
     try (PbConnection pb = SERVER.connect()) {
       pb.call(11, put("large", MIB), 12);
-      var others = SERVER.http.shared.memory().responses().take(MIB).orElseThrow();
+      var others = RunningServer.occupy(SERVER.http.shared.memory().responses(), MIB);
       assertThat(pb.error(9, get("large"))).isEqualTo("overload");
       others.release();
       pb.ping();
@@ -140,7 +140,7 @@ class PbLimitsTest {
   @Test
   void saysAtBothPortsThatWriteIsStoredIfItsResponseIsAboveTheBudget() {
     try (PbConnection pb = SERVER.connect()) {
-      var others = SERVER.http.shared.memory().responses().take(MIB).orElseThrow();
+      var others = RunningServer.occupy(SERVER.http.shared.memory().responses(), MIB);
       String overPb = pb.error(11, put("returned", MIB).toBuilder().setReturnBody(true).build());
       String head = "PUT /buckets/b/keys/returned?returnbody=true HTTP/1.1\nContent-Type: a/b\n\n";
       RawResponse overHttp = SERVER.http.send(head + "x".repeat(MIB));

@@ -30,6 +30,10 @@ public final class RawConnection implements AutoCloseable {
     this(() -> new Socket(InetAddress.getLoopbackAddress(), port));
   }
 
+  RawConnection(int port, String from) {
+    this(() -> new Socket(InetAddress.getLoopbackAddress(), port, InetAddress.getByName(from), 0));
+  }
+
   private RawConnection(SocketSource source) {
     try {
       socket = source.open();

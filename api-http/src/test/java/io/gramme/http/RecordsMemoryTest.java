@@ -55,7 +55,7 @@ class RecordsMemoryTest {
 
   @Test
   void rejectsRequestWhenBudgetIsFull() {
-    ByteBudget.Reservation others = budget.take(8 << 20).orElseThrow();
+    ByteBudget.Reservation others = RunningServer.occupy(budget, 8 << 20);
     try {
       assertThat(server.send(REQUEST).status()).isEqualTo(503);
     } finally {

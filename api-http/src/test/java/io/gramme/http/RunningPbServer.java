@@ -48,6 +48,10 @@ final class RunningPbServer implements AutoCloseable {
     return new PbConnection(port.port());
   }
 
+  PbConnection connectFrom(String address) {
+    return new PbConnection(port.port(), address);
+  }
+
   /** The bytes that requests and responses have reserved. */
   long reservedBytes() {
     return http.shared.memory().taken();

@@ -3,6 +3,7 @@ package io.gramme.http;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.api.SharedByPorts;
+import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.metrics.Metrics;
 import io.gramme.api.socket.OpenFiles;
 import io.gramme.cluster.access.AccessLevel;
@@ -15,6 +16,7 @@ import io.gramme.config.Configuration;
 import io.gramme.http.access.FixedAccess;
 import io.gramme.http.admin.SecurityServices;
 import io.gramme.http.connection.Binding;
+import io.gramme.http.exchange.Client;
 import io.gramme.http.route.RouteTable;
 import io.gramme.http.route.Services;
 import io.gramme.service.feed.Feeds;
@@ -155,6 +157,17 @@ final class RunningServer implements AutoCloseable {
     SortedSet<String> paths = RouteTable.paths();
     paths.remove("/");
     return paths;
+  }
+
+  /** Reserves bytes as another request of the test's client would. */
+  static ByteBudget.Reservation occupy(ByteBudget budget, long bytes) {
+    ByteBudget.Reservation reservation = budget.open(Client.ALWAYS_CONNECTED::requester);
+    if (!reservation.resize(bytes)) throw new IllegalStateException("the budget is in use");
+    return reservation;
+  }
+
+  RawConnection connectFrom(String address) {
+    return new RawConnection(port, address);
   }
 
   RawConnection connect() {

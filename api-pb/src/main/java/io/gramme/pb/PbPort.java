@@ -1,5 +1,6 @@
 package io.gramme.pb;
 
+import io.gramme.api.limits.SharedLimit;
 import io.gramme.config.PbSettings;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.pb.connection.Acceptor;
@@ -51,15 +52,15 @@ public final class PbPort {
    * Listens at the first call. A default port that is in use is only a warning, because a host can
    * run several nodes whose settings do not name this port.
    *
-   * @param maxConnections the limit within the open files of the process
+   * @param places the limit of connections, within the open files of the process
    * @return empty if the process has no port
    * @throws SettingRefusedException if the operator has set the port, and it is not free
    */
-  synchronized Optional<Acceptor> open(int maxConnections) {
+  synchronized Optional<Acceptor> open(SharedLimit places) {
     if (isTried || !settings.isOpen()) return acceptor;
     isTried = true;
     try {
-      acceptor = Optional.of(listen(maxConnections));
+      acceptor = Optional.of(listen(places));
     } catch (IOException e) {
       if (settings.isPortRequired()) throw settings.address().refused(e);
       LOG.warn(
@@ -72,10 +73,9 @@ public final class PbPort {
     return acceptor;
   }
 
-  private Acceptor listen(int maxConnections) throws IOException {
+  private Acceptor listen(SharedLimit places) throws IOException {
     if (!settings.isPortRequired() && isOwnPort.test(settings.port()))
       throw new BindException("another setting of this node has the port");
-    return Acceptor.open(
-        new InetSocketAddress(settings.host().text(), settings.port()), maxConnections);
+    return Acceptor.open(new InetSocketAddress(settings.host().text(), settings.port()), places);
   }
 }

@@ -1,6 +1,8 @@
 package io.gramme.pb;
 
 import io.gramme.api.PortShutdown;
+import io.gramme.api.limits.SharedLimit;
+import io.gramme.api.socket.OpenFiles;
 import io.gramme.api.socket.Sockets;
 import io.gramme.pb.connection.Acceptor;
 import io.gramme.pb.connection.ConnectionSettings;
@@ -45,8 +47,9 @@ public record PbServer(
    * @throws io.gramme.config.SettingRefusedException if a port that the operator has set is in use
    */
   public CompletionStage<Done> bind() {
-    Optional<Acceptor> acceptor =
-        port.open(services.shared().files().connections(port.settings().maxConnections()));
+    OpenFiles files = services.shared().files();
+    int limit = files.connections(port.settings().maxConnections());
+    Optional<Acceptor> acceptor = port.open(new SharedLimit(limit, files.marginPerPort()));
     services
         .metrics()
         .add(() -> List.of(MetricSample.of(Metric.PROTOBUF_CONNECTIONS, port.connections())));

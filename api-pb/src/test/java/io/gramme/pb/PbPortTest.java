@@ -3,6 +3,7 @@ package io.gramme.pb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gramme.api.limits.SharedLimit;
 import io.gramme.config.PbSettings;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.core.model.Host;
@@ -27,13 +28,13 @@ class PbPortTest {
   @Test
   void staysClosedWhenDefaultPortIsInUse() {
     PbPort port = new PbPort(settings(false), own -> false);
-    assertThat(port.open(1)).isEmpty();
+    assertThat(port.open(new SharedLimit(1))).isEmpty();
     assertThat(port.port()).isZero();
   }
 
   @Test
   void failsWhenSetPortIsInUse() {
-    assertThatThrownBy(() -> new PbPort(settings(true), own -> false).open(1))
+    assertThatThrownBy(() -> new PbPort(settings(true), own -> false).open(new SharedLimit(1)))
         .isInstanceOf(SettingRefusedException.class)
         .hasMessageContaining("gramme.pb.port");
   }
@@ -41,6 +42,9 @@ class PbPortTest {
   @Test
   void leavesDefaultPortToAnotherSettingOfTheNode() throws IOException {
     other.close();
-    assertThat(new PbPort(settings(false), own -> own == other.getLocalPort()).open(1)).isEmpty();
+    assertThat(
+            new PbPort(settings(false), own -> own == other.getLocalPort())
+                .open(new SharedLimit(1)))
+        .isEmpty();
   }
 }

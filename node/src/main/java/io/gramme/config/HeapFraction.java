@@ -17,7 +17,8 @@ import java.util.List;
  *   <li>1/8 for the pages of queries, and 1/16 for those of change feeds
  * </ul>
  *
- * <p>Connections that wait for their client can take another 1/16.
+ * <p>Connections that wait for their client can take another 1/16. While clients fill the limits of
+ * the first item, others can take half as much again.
  *
  * @param part the divisor: 8 for an eighth of the heap
  */

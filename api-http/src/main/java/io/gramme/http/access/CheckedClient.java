@@ -3,6 +3,7 @@ package io.gramme.http.access;
 import io.gramme.api.access.Caller;
 import io.gramme.api.access.Decision;
 import io.gramme.api.access.Peer;
+import io.gramme.api.access.Requester;
 import io.gramme.api.access.Requirement;
 import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.Permission;
@@ -39,6 +40,11 @@ record CheckedClient(Client client, Decision.Allowed decision, RequestCheck chec
   @Override
   public boolean isObserver() {
     return decision.isObserver();
+  }
+
+  @Override
+  public Requester requester() {
+    return client.requester().identifiedAs(decision.caller());
   }
 
   @Override

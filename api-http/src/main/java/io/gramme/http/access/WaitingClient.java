@@ -1,5 +1,6 @@
 package io.gramme.http.access;
 
+import io.gramme.api.access.Requester;
 import io.gramme.api.waiting.Waiter;
 import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Request;
@@ -15,6 +16,11 @@ public record WaitingClient(Request request, RequestCheck access)
   @Override
   public CompletionStage<Optional<Supplier<Response>>> refusal() {
     return access.checkAgain(request).thenApply(refusal -> refusal.map(it -> () -> it));
+  }
+
+  @Override
+  public Requester requester() {
+    return request.client().requester();
   }
 
   @Override

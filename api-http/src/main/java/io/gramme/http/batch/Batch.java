@@ -32,6 +32,9 @@ final class Batch {
 
   private static final long MAX_RESULT_BYTES = 16 << 20;
 
+  /** The result for a key that was not begun, without the key. */
+  private static final int NOT_BEGUN_BYTES = 200;
+
   private record Result(Body json, long bytes) implements KeyWindow.Result {}
 
   private final BatchResource node;
@@ -87,8 +90,14 @@ final class Batch {
                     .run(
                         request,
                         bounds,
+                        otherBytes(),
                         each,
                         first -> CompletableFuture.completedStage(response(first)))));
+  }
+
+  /** The response has a result for each key that was not begun, with the key of the request. */
+  private long otherBytes() {
+    return (long) NOT_BEGUN_BYTES * body.keys().size() + request.body().size();
   }
 
   private CompletionStage<Result> read(int place, Duration timeout) {

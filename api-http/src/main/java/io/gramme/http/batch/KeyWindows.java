@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 
 /** Runs the {@link KeyWindow}s of a node, within the memory for responses. Thread-safe. */
 public final class KeyWindows {
@@ -27,23 +28,28 @@ public final class KeyWindows {
   /**
    * Runs the keys of a request, until its client disconnects.
    *
+   * @param otherBytes the size of the response without the results
    * @param respond receives the results of the first keys; at least one, if there is a key
    */
   public <T extends KeyWindow.Result> DeferredResponse run(
       Request request,
       KeyWindow.Bounds bounds,
+      long otherBytes,
       KeyWindow.Request<T> each,
       Function<Queue<T>, CompletionStage<Response>> respond) {
-    ByteBudget.Reservation memory = responses.take(0).orElseThrow();
+    ByteBudget.Reservation memory = responses.open(request.client()::requester);
+    // Results that took all room would leave none for their own response.
+    LongPredicate hasRoom =
+        bytes -> memory.resize(bytes <= ByteBudget.LARGE_BYTES ? 0 : bytes + otherBytes);
     var window =
-        new KeyWindow<>(bounds, new KeyWindow.Room(places, memory::resize, System::nanoTime), each);
+        new KeyWindow<>(bounds, new KeyWindow.Room(places, hasRoom, System::nanoTime), each);
     CompletionStage<Response> response =
         window
             .run()
             .thenCompose(
                 results ->
                     results.isEmpty() && bounds.keys() > 0
-                        ? CompletableFuture.completedStage(Response.overloaded(responses.refusal()))
+                        ? CompletableFuture.completedStage(Response.overloaded(memory.refusal()))
                         : respond.apply(results))
             // The server makes its own reservation for the response.
             .whenComplete((done, failure) -> memory.release());

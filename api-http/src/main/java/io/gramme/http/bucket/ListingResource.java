@@ -70,7 +70,7 @@ public final class ListingResource {
               form,
               fields,
               limits.maxListingBytes(),
-              responses)
+              responses.open(request.client()::requester))
           .deferred(request.client().whenDisconnected());
     if (request.query().has(form.name(), "stream")) return stream(request, form, fields, timeout);
     return DeferredResponse.now(Response.json(200, fields));

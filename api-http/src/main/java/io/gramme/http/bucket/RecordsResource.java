@@ -1,5 +1,6 @@
 package io.gramme.http.bucket;
 
+import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.limits.Limits;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.codec.MalformedBytesException;
@@ -62,6 +63,7 @@ public final class RecordsResource {
       return windows.run(
           request,
           new KeyWindow.Bounds(keys.size(), PAGE_BYTES, options.timeout()),
+          ByteBudget.LARGE_BYTES,
           (place, timeout) ->
               store.getState(keys.get(place), options.within(timeout)).thenApply(Read::new),
           reads -> CompletableFuture.completedStage(page(reads, nowMillis)));

@@ -16,25 +16,25 @@ import java.util.concurrent.CompletionStage;
 final class WholeListResponse {
 
   private final ListedNames form;
-  private final ByteBudget budget;
+  private final ByteBudget.Reservation memory;
   private final ListDocument document;
   private final WholeList list;
 
   /**
    * @param fields the fields before the list
    * @param maxNameBytes the maximum size of all names; a longer list is rejected
-   * @param budget the memory budget for responses
+   * @param memory an empty part of the memory for responses
    */
   WholeListResponse(
       NamePages pages,
       ListedNames form,
       Map<String, Object> fields,
       long maxNameBytes,
-      ByteBudget budget) {
+      ByteBudget.Reservation memory) {
     this.form = form;
-    this.budget = budget;
+    this.memory = memory;
     this.document = new ListDocument(fields, form.name());
-    this.list = new WholeList(pages.into(this::add), maxNameBytes, budget);
+    this.list = new WholeList(pages.into(this::add), maxNameBytes, memory);
   }
 
   /**
@@ -69,7 +69,7 @@ final class WholeListResponse {
           413,
           tooLong.sentence() + "; use ?" + form.name() + "=stream, or ?max= and ?continuation=\n");
     return outcome instanceof WholeList.Overloaded
-        ? Response.overloaded(budget.refusal())
+        ? Response.overloaded(memory.refusal())
         : Response.clientClosed();
   }
 }

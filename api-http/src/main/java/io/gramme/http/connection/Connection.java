@@ -2,6 +2,7 @@ package io.gramme.http.connection;
 
 import io.gramme.api.access.Peer;
 import io.gramme.api.access.PlainRequests;
+import io.gramme.api.access.Requester;
 import io.gramme.api.socket.SocketWait;
 import io.gramme.http.exchange.Client;
 import io.gramme.platform.stats.SlowRequests;
@@ -54,6 +55,7 @@ final class Connection implements Client, Order.Receiver {
   private final PlainRequests plainRequests;
   private final SlowRequests slow;
   private final InetAddress address;
+  private final Requester requester;
   private final boolean isProtected;
   private volatile boolean isHttps;
   private volatile Supplier<Optional<String>> certificate = Optional::empty;
@@ -85,6 +87,7 @@ final class Connection implements Client, Order.Receiver {
       SlowRequests slow) {
     this.limits = limits;
     this.address = address;
+    this.requester = new Requester.OfAddress(address);
     this.isProtected = isProtected;
     this.plainRequests = plainRequests;
     this.slow = slow;
@@ -144,6 +147,11 @@ final class Connection implements Client, Order.Receiver {
   /** Whether the request waits for a change, and no response is being sent. */
   boolean isWaiting() {
     return isWaiting && !isSending;
+  }
+
+  @Override
+  public Requester requester() {
+    return requester;
   }
 
   @Override
@@ -224,7 +232,7 @@ final class Connection implements Client, Order.Receiver {
   /** Starts a request. Returns whether the number of requests is below the limit. */
   boolean beginRequest() {
     enter(Phase.RESPONDING);
-    if (!hasRequest) hasRequest = limits.beginRequest(this);
+    if (!hasRequest) hasRequest = limits.beginRequest(this, requester);
     return hasRequest;
   }
 
@@ -239,7 +247,7 @@ final class Connection implements Client, Order.Receiver {
   }
 
   private synchronized void uncountRequest() {
-    if (hasRequest) limits.endRequest(this);
+    if (hasRequest) limits.endRequest(this, requester);
     hasRequest = false;
   }
 
@@ -247,7 +255,7 @@ final class Connection implements Client, Order.Receiver {
     uncountRequest();
     record(forBytes);
     removeWatchers();
-    limits.release(heldBytes);
+    if (heldBytes > 0) limits.release(requester, heldBytes);
     heldBytes = 0;
   }
 
@@ -261,7 +269,7 @@ final class Connection implements Client, Order.Receiver {
    */
   boolean hold(long bytes) {
     if (bytes <= FREE_BYTES || bytes <= heldBytes) return true;
-    if (!limits.hold(bytes - heldBytes)) return false;
+    if (!limits.hold(requester, bytes - heldBytes)) return false;
     heldBytes = bytes;
     return true;
   }

@@ -1,6 +1,7 @@
 package io.gramme.http.exchange;
 
 import io.gramme.api.access.Peer;
+import io.gramme.api.access.Requester;
 import io.gramme.api.access.Requirement;
 import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.Permission;
@@ -61,6 +62,11 @@ public interface Client {
    */
   default boolean isObserver() {
     return true;
+  }
+
+  /** The client toward whose part of the limits the request counts. */
+  default Requester requester() {
+    return new Requester.OfAddress(peer().address());
   }
 
   /**

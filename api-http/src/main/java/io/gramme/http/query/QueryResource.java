@@ -130,10 +130,11 @@ public final class QueryResource {
                       !page.isEnd() || pages.continuation().isPresent()));
     }
     if (parameters.isSet("stream")) return stream(request, pages, new ResultParts(pages, form));
+    ByteBudget.Reservation memory = responses.open(request.client()::requester);
     WholeResult whole =
         parameters.isSet("count")
-            ? WholeResult.counting(pages, responses)
-            : WholeResult.listing(pages, form, limits.maxListingBytes(), responses);
+            ? WholeResult.counting(pages, memory)
+            : WholeResult.listing(pages, form, limits.maxListingBytes(), memory);
     return whole.deferred(request.client().whenDisconnected());
   }
 

@@ -1,5 +1,6 @@
 package io.gramme.http.query;
 
+import io.gramme.api.limits.ByteBudget;
 import io.gramme.api.query.QueryPages;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.index.TermEntry;
@@ -80,6 +81,8 @@ record ValuePage(
     return windows.run(
         request,
         new KeyWindow.Bounds(entries.size(), MAX_BYTES, reading.timeout()),
+        // The commas between the results, and a continuation.
+        entries.size() + (long) ByteBudget.LARGE_BYTES,
         (place, timeout) -> read(entries.get(place), timeout),
         first -> checked(first, mayContinue || first.size() < entries.size()));
   }

@@ -19,7 +19,7 @@ import java.util.function.Function;
 final class WholeResult {
 
   private final QueryPages pages;
-  private final ByteBudget budget;
+  private final ByteBudget.Reservation memory;
   private final WholeList list;
 
   /** Ends the document with the fields that follow the results. */
@@ -27,11 +27,11 @@ final class WholeResult {
 
   private WholeResult(
       QueryPages pages,
-      ByteBudget budget,
+      ByteBudget.Reservation memory,
       WholeList list,
       Function<Map<String, String>, Body> ending) {
     this.pages = pages;
-    this.budget = budget;
+    this.memory = memory;
     this.list = list;
     this.ending = ending;
   }
@@ -40,9 +40,10 @@ final class WholeResult {
    * The list of the results.
    *
    * @param maxBytes the maximum size of all results; more are rejected
-   * @param budget the memory budget for responses
+   * @param memory an empty part of the memory for responses
    */
-  static WholeResult listing(QueryPages pages, ResultForm form, long maxBytes, ByteBudget budget) {
+  static WholeResult listing(
+      QueryPages pages, ResultForm form, long maxBytes, ByteBudget.Reservation memory) {
     ListDocument document = new ListDocument(Map.of(), form.name());
     WholeList.Source source =
         pages.into(
@@ -50,15 +51,15 @@ final class WholeResult {
               document.add(form.shown(results));
               return document.size();
             });
-    return new WholeResult(pages, budget, new WholeList(source, maxBytes, budget), document::end);
+    return new WholeResult(pages, memory, new WholeList(source, maxBytes, memory), document::end);
   }
 
   /** The number of the results. */
-  static WholeResult counting(QueryPages pages, ByteBudget budget) {
+  static WholeResult counting(QueryPages pages, ByteBudget.Reservation memory) {
     return new WholeResult(
         pages,
-        budget,
-        new WholeList(pages.into(results -> 0), Long.MAX_VALUE, budget),
+        memory,
+        new WholeList(pages.into(results -> 0), Long.MAX_VALUE, memory),
         after -> {
           Map<String, Object> document = new LinkedHashMap<>(Map.of("count", pages.count()));
           document.putAll(after);
@@ -93,7 +94,7 @@ final class WholeResult {
     if (outcome instanceof WholeList.TooLong tooLong)
       return Response.text(413, QueryPages.tooLong(tooLong) + "\n");
     return outcome instanceof WholeList.Overloaded
-        ? Response.overloaded(budget.refusal())
+        ? Response.overloaded(memory.refusal())
         : Response.clientClosed();
   }
 }

@@ -12,6 +12,7 @@ import io.gramme.pb.wire.LoginRequest;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -60,10 +61,15 @@ public final class PbConnection implements AutoCloseable {
 
   /** Connects to a port of the loopback interface. */
   public PbConnection(int port) {
+    this(port, "127.0.0.1");
+  }
+
+  /** Connects from another address of that interface. */
+  public PbConnection(int port, String from) {
     socket =
         checked(
             () -> {
-              Socket opened = new Socket("127.0.0.1", port);
+              Socket opened = new Socket("127.0.0.1", port, InetAddress.getByName(from), 0);
               opened.setSoTimeout(TIMEOUT_MILLIS);
               opened.setTcpNoDelay(true);
               return opened;

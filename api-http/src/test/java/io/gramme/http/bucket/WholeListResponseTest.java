@@ -2,6 +2,7 @@ package io.gramme.http.bucket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.api.access.Requester;
 import io.gramme.api.buckets.NamePages;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.core.model.Blob;
@@ -49,7 +50,7 @@ class WholeListResponseTest {
   @Test
   void returns503AndReleasesReservationAboveBudget() {
     int others = ALL - 5 * NAME.size();
-    budget.take(others).orElseThrow();
+    reserve(others);
     Response response = response(gather(LONG));
     assertThat(response.status()).isEqualTo(503);
     assertThat(response.headers()).anyMatch(header -> header.isNamed("Retry-After"));
@@ -70,10 +71,16 @@ class WholeListResponseTest {
     ListedNames form = new ListedNames(new Keys(Bucket.of("carts")), false);
     NamePages pages = NamePages.within(listing, form.subject(), Duration.ofMinutes(1));
     return (Later<?>)
-        new WholeListResponse(pages, form, Map.of(), 1 << 20, budget).deferred(disconnected);
+        new WholeListResponse(pages, form, Map.of(), 1 << 20, reserve(0)).deferred(disconnected);
   }
 
   private static <T> Response response(Later<T> later) {
     return later.then().apply(later.stage().toCompletableFuture().join());
+  }
+
+  private ByteBudget.Reservation reserve(long bytes) {
+    ByteBudget.Reservation reservation = budget.open(() -> new Requester.OfUser("shop"));
+    assertThat(reservation.resize(bytes)).isTrue();
+    return reservation;
   }
 }

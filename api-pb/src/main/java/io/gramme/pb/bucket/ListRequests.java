@@ -50,7 +50,7 @@ public record ListRequests(Call call) {
         new WholeBucketList(
             NamePages.within(listing(), buckets, call.timeout(request.getTimeout())),
             call.limits().maxListingBytes(),
-            call.services().memory().responses());
+            call.services().memory().responses().open(call::requester));
     call.onEnd(list::close);
     return list.reply();
   }

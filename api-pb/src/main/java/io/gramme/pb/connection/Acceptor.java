@@ -1,5 +1,6 @@
 package io.gramme.pb.connection;
 
+import io.gramme.api.limits.SharedLimit;
 import io.gramme.api.socket.Sockets;
 import io.gramme.pb.exchange.Reply;
 import io.gramme.pb.frame.Frame;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -38,8 +38,7 @@ public final class Acceptor {
   private static final int MAX_CLOSING = 64;
 
   private final ServerSocketChannel server;
-  private final int maxConnections;
-  private final AtomicInteger count = new AtomicInteger();
+  private final SharedLimit places;
   private final LongAdder rejected = new LongAdder();
 
   /** Guarded by this. Empty while no actor system serves the port. */
@@ -48,9 +47,9 @@ public final class Acceptor {
   /** Guarded by this. The clients that wait for an actor system. */
   private final List<Client> waiting = new ArrayList<>();
 
-  private Acceptor(ServerSocketChannel server, int maxConnections) {
+  private Acceptor(ServerSocketChannel server, SharedLimit places) {
     this.server = server;
-    this.maxConnections = maxConnections;
+    this.places = places;
   }
 
   /**
@@ -58,7 +57,7 @@ public final class Acceptor {
    *
    * @throws IOException if the address is in use or not available
    */
-  public static Acceptor open(InetSocketAddress address, int maxConnections) throws IOException {
+  public static Acceptor open(InetSocketAddress address, SharedLimit places) throws IOException {
     ServerSocketChannel server = ServerSocketChannel.open();
     try {
       // The adapter reports an unknown host as an IOException too.
@@ -67,7 +66,7 @@ public final class Acceptor {
       server.close();
       throw e;
     }
-    Acceptor acceptor = new Acceptor(server, maxConnections);
+    Acceptor acceptor = new Acceptor(server, places);
     Thread thread = new Thread(acceptor::run, "gramme-pb-acceptor");
     thread.setDaemon(true);
     thread.start();
@@ -96,7 +95,7 @@ public final class Acceptor {
 
   /** The number of open connections. */
   public int connections() {
-    return count.get();
+    return (int) places.taken();
   }
 
   /** The number of connections that were rejected at the limit. */
@@ -111,8 +110,8 @@ public final class Acceptor {
     else waiting.add(client);
   }
 
-  void onClosed() {
-    count.decrementAndGet();
+  void onClosed(Client client) {
+    places.remove(client.requester(), 1);
   }
 
   private void run() {
@@ -134,24 +133,25 @@ public final class Acceptor {
   private void add(SocketChannel channel) {
     try {
       channel.configureBlocking(false);
-      if (count.get() >= maxConnections && !makeRoom()) {
-        reject(channel);
-        return;
-      }
       // Idle connections have no timeout, so only this detects a machine that is gone.
       channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-      count.incrementAndGet();
-      keep(new Client(channel));
+      Client client = new Client(channel);
+      if (places.tryAdd(client.requester(), 1) || displaceFor(client)) keep(client);
+      else reject(channel);
     } catch (IOException e) {
       // The client has closed the connection.
       Sockets.close(channel);
     }
   }
 
-  private synchronized boolean makeRoom() {
-    return count.get() - maxConnections < MAX_CLOSING
-        && streams.isPresent()
-        && streams.get().makeRoom();
+  /** Counts a client in place of a connection that gives way, if there is one. */
+  private synchronized boolean displaceFor(Client client) {
+    boolean hasRoom =
+        places.taken() - places.capacity() < MAX_CLOSING
+            && streams.isPresent()
+            && streams.get().makeRoom();
+    if (hasRoom) places.add(client.requester(), 1);
+    return hasRoom;
   }
 
   private void reject(SocketChannel channel) throws IOException {

@@ -1,6 +1,7 @@
 package io.gramme.pb.connection;
 
 import io.gramme.api.access.Credentials;
+import io.gramme.api.access.Requester;
 import io.gramme.pb.exchange.ConnectionState;
 import io.gramme.pb.frame.FrameReader;
 import java.net.InetAddress;
@@ -21,6 +22,11 @@ final class Client {
   Client(SocketChannel channel) {
     this.channel = channel;
     this.address = channel.socket().getInetAddress();
+  }
+
+  /** A connection counts by its address, because its user can change. */
+  Requester requester() {
+    return new Requester.OfAddress(address);
   }
 
   /** Whether the client has named a user. While users are enforced, a wrong login names none. */

@@ -69,7 +69,7 @@ public final class Connections {
    */
   void remove(Connection connection, boolean isOpen) {
     if (isOpen) acceptor.keep(connection.client);
-    else acceptor.onClosed();
+    else acceptor.onClosed(connection.client);
     open.remove(connection);
     checkEnded();
   }

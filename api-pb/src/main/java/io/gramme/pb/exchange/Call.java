@@ -1,6 +1,8 @@
 package io.gramme.pb.exchange;
 
+import io.gramme.api.access.Caller;
 import io.gramme.api.access.Peer;
+import io.gramme.api.access.Requester;
 import io.gramme.api.limits.Limits;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +15,7 @@ public final class Call {
   private final Peer peer;
   private final ConnectionState state;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private volatile Caller caller = Caller.NAMELESS;
 
   /**
    * @param peer the sender
@@ -38,6 +41,16 @@ public final class Call {
   /** The sender. */
   public Peer peer() {
     return peer;
+  }
+
+  /** Records the sender that an access check has found. */
+  public void identify(Caller checked) {
+    caller = checked;
+  }
+
+  /** The client toward whose part of the limits the request counts from now on. */
+  public Requester requester() {
+    return new Requester.OfAddress(peer.address()).identifiedAs(caller);
   }
 
   /** The state of the connection before the request. */

@@ -24,7 +24,7 @@ final class WholeResult {
         new WholeList(
             frames.pages().into(this::add),
             call.limits().maxListingBytes(),
-            call.services().memory().responses());
+            call.services().memory().responses().open(call::requester));
     call.onEnd(list::close);
   }
 

@@ -64,8 +64,8 @@ public final class Exchange {
     this.row = CodeTable.row(head.code());
     this.sender =
         new Sender(call, call.state().credentials(), row.map(Row::name).orElse("unknown code"));
-    this.requestBytes = shared.memory().requests().take(0).orElseThrow();
-    this.responseBytes = shared.memory().responses().take(0).orElseThrow();
+    this.requestBytes = shared.memory().requests().open(call::requester);
+    this.responseBytes = shared.memory().responses().open(call::requester);
   }
 
   /**

@@ -27,7 +27,12 @@ record Sender(Call call, Credentials credentials, String request) {
     AccessCheck access = call.services().shared().access();
     return access.isOff()
         ? CompletableFuture.completedFuture(Decision.UNCHECKED)
-        : access.check(attempt(needs));
+        : access.check(attempt(needs)).thenApply(this::recorded);
+  }
+
+  private Decision recorded(Decision decision) {
+    if (decision instanceof Decision.Allowed allowed) call.identify(allowed.caller());
+    return decision;
   }
 
   /**

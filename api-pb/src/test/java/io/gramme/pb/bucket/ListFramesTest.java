@@ -3,6 +3,7 @@ package io.gramme.pb.bucket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.gramme.api.access.Requester;
 import io.gramme.api.buckets.NamePages;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.core.model.Blob;
@@ -69,7 +70,7 @@ class ListFramesTest {
 
   @Test
   void returnsErrorInPlaceOfWholeListWhenPartitionIsUncovered() {
-    CompletionStage<Reply> frame = new WholeBucketList(pages, 1 << 20, budget).reply();
+    CompletionStage<Reply> frame = new WholeBucketList(pages, 1 << 20, reserve(0)).reply();
     complete(page(false, LONG, LONG, LONG, LONG, LONG));
     assertThat(error(reply(frame, uncovered()))).isEqualTo(UNCOVERED);
     assertThat(budget.taken()).isZero();
@@ -78,15 +79,15 @@ class ListFramesTest {
   @Test
   void returnsOverloadWhenWholeListExceedsBudget() {
     long other = 20_000;
-    budget.take(other).orElseThrow();
-    CompletionStage<Reply> frame = new WholeBucketList(pages, 1 << 20, budget).reply();
+    reserve(other);
+    CompletionStage<Reply> frame = new WholeBucketList(pages, 1 << 20, reserve(0)).reply();
     assertThat(reply(frame, page(true, LONG, LONG, LONG, LONG, LONG))).isEqualTo(Reply.OVERLOAD);
     assertThat(budget.taken()).isEqualTo(other);
   }
 
   @Test
   void stopsReadAndReleasesMemoryWhenWholeListIsClosed() {
-    WholeBucketList list = new WholeBucketList(pages, 1 << 20, budget);
+    WholeBucketList list = new WholeBucketList(pages, 1 << 20, reserve(0));
     CompletionStage<Reply> frame = list.reply();
     complete(page(false, LONG, LONG, LONG, LONG, LONG));
     assertThat(budget.taken()).isGreaterThan(20_000);
@@ -129,5 +130,11 @@ class ListFramesTest {
 
   private static String error(Reply reply) {
     return ((Reply.Failure) reply).text();
+  }
+
+  private ByteBudget.Reservation reserve(long bytes) {
+    ByteBudget.Reservation reservation = budget.open(() -> new Requester.OfUser("shop"));
+    assertThat(reservation.resize(bytes)).isTrue();
+    return reservation;
   }
 }

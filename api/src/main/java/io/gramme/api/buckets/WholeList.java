@@ -102,12 +102,12 @@ public final class WholeList {
 
   /**
    * @param maxNameBytes the maximum size of all names; a longer list is rejected
-   * @param budget the memory budget for responses
+   * @param reservation an empty part of the memory for responses
    */
-  public WholeList(Source pages, long maxNameBytes, ByteBudget budget) {
+  public WholeList(Source pages, long maxNameBytes, ByteBudget.Reservation reservation) {
     this.pages = pages;
     this.maxNameBytes = maxNameBytes;
-    this.reservation = budget.take(0).orElseThrow();
+    this.reservation = reservation;
   }
 
   /** Reads the whole list into the document. */

@@ -1,16 +1,17 @@
 package io.gramme.api.limits;
 
+import io.gramme.api.access.Requester;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /**
  * Limits the bytes that requests, or responses, occupy in the memory of the node. {@link
- * MemoryBudget} lists what counts. Thread-safe.
+ * MemoryBudget} lists what counts, and {@link SharedLimit} divides it among clients. Thread-safe.
  *
- * <p>Up to 16 KiB need no reservation: each connection has at most one request or response, so that
- * the number of connections bounds them. A single large one is always accepted, even above the
- * limit.
+ * <p>Up to 16 KiB need no reservation, and take no shared lock: each connection has at most one
+ * request or response, so that the number of connections bounds them. A single large one is
+ * accepted even above the limit.
  */
 public final class ByteBudget {
 
@@ -18,7 +19,7 @@ public final class ByteBudget {
   public static final int LARGE_BYTES = 16 << 10;
 
   private final long limitBytes;
-  private final AtomicLong taken = new AtomicLong();
+  private final SharedLimit shared;
   private final LongAdder rejected = new LongAdder();
 
   /**
@@ -26,17 +27,21 @@ public final class ByteBudget {
    */
   public ByteBudget(long bytes) {
     this.limitBytes = bytes;
+    this.shared = new SharedLimit(bytes);
   }
 
-  /** Reserves bytes. Empty, and nothing is reserved, above the limit. */
-  public Optional<Reservation> take(long bytes) {
-    Reservation reservation = new Reservation();
-    return reservation.resize(bytes) ? Optional.of(reservation) : Optional.empty();
+  /**
+   * A reservation without bytes.
+   *
+   * @param client is called once, when the reservation first becomes large
+   */
+  public Reservation open(Supplier<Requester> client) {
+    return new Reservation(client);
   }
 
   /** The number of reserved bytes. */
   public long taken() {
-    return taken.get();
+    return shared.taken();
   }
 
   /** The number of rejected reservations. */
@@ -44,38 +49,30 @@ public final class ByteBudget {
     return rejected.sum();
   }
 
-  /** The sentence for a request that is rejected at the limit. */
-  public String refusal() {
-    return "overloaded: the requests or the responses of this node hold "
-        + limitBytes
-        + " bytes, half of gramme.http.bytes-in-flight-limit; try again, or at another node";
-  }
-
-  /**
-   * Reserves more bytes.
-   *
-   * @param own the bytes that the same reservation has already
-   */
-  private boolean add(long bytes, long own) {
-    long before = taken.getAndAdd(bytes);
-    if (before <= own || before + bytes <= limitBytes) return true;
-    taken.addAndGet(-bytes);
-    rejected.increment();
-    return false;
-  }
-
   /** The bytes that one request or response occupies until it releases them. Thread-safe. */
   public final class Reservation {
 
+    private final Supplier<Requester> client;
+    private Optional<Requester> holder = Optional.empty();
     private long size;
     private boolean isReleased;
 
-    /** Changes the size to {@code bytes}. Returns false, and changes nothing, above the limit. */
+    private Reservation(Supplier<Requester> client) {
+      this.client = client;
+    }
+
+    /** Changes the size to {@code bytes}. Returns false, and changes nothing, without room. */
     public synchronized boolean resize(long bytes) {
       long wanted = bytes <= LARGE_BYTES ? 0 : bytes;
-      if (isReleased) return wanted == 0;
-      if (wanted > size && !add(wanted - size, size)) return false;
-      if (wanted < size) taken.addAndGet(wanted - size);
+      if (wanted == size) return true;
+      if (isReleased) return false;
+      if (holder.isEmpty()) holder = Optional.of(client.get());
+      if (wanted < size) {
+        shared.remove(holder.get(), size - wanted);
+      } else if (!shared.tryGrow(holder.get(), wanted - size, size)) {
+        rejected.increment();
+        return false;
+      }
       size = wanted;
       return true;
     }
@@ -84,6 +81,13 @@ public final class ByteBudget {
     public synchronized void release() {
       resize(0);
       isReleased = true;
+    }
+
+    /** The sentence for a request that found no room. */
+    public String refusal() {
+      return "overloaded: the requests or the responses of this node hold "
+          + limitBytes
+          + " bytes, half of gramme.http.bytes-in-flight-limit; try again, or at another node";
     }
   }
 }

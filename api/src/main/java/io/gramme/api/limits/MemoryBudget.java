@@ -16,7 +16,7 @@ package io.gramme.api.limits;
  * </ul>
  *
  * <p>Half is for requests and half is for responses. Slow readers therefore do not block writes.
- * Above the limit, the node reports overload. The limit is {@code
+ * Each half is a {@link SharedLimit}. Without room, the node reports overload. The limit is {@code
  * gramme.http.bytes-in-flight-limit}. {@code auto} is an eighth of the maximum heap, and at least 8
  * MiB. {@link io.gramme.config.HeapFraction} lists the other uses of the heap.
  *

@@ -15,8 +15,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param max the number of files that the process may open
  * @param perPort the most connections that one port may have
+ * @param marginPerPort the files that are left for each port above its limit
  */
-public record OpenFiles(long max, long perPort) {
+public record OpenFiles(long max, long perPort, long marginPerPort) {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenFiles.class);
 
@@ -43,10 +44,10 @@ public record OpenFiles(long max, long perPort) {
       long part = left / (ascending.length - i);
       // So few files run no node. A limit without connections would hide that.
       if (part < 1) break;
-      if (part < ascending[i]) return new OpenFiles(max, part);
+      if (part < ascending[i]) return new OpenFiles(max, part, 0);
       left -= ascending[i];
     }
-    return new OpenFiles(max, Integer.MAX_VALUE);
+    return new OpenFiles(max, Integer.MAX_VALUE, Math.max(0, left) / Math.max(1, wanted.length));
   }
 
   /** The configured number of connections of a port, but at most its part of the files. */

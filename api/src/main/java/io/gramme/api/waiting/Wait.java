@@ -65,7 +65,7 @@ final class Wait<T> {
       end(result.response());
       return;
     }
-    Optional<Interruption> obstacle = all.add(this);
+    Optional<Interruption> obstacle = all.add(this, waiter.requester());
     if (obstacle.isPresent()) {
       interrupt(obstacle.get());
       return;

@@ -1,5 +1,6 @@
 package io.gramme.api.waiting;
 
+import io.gramme.api.access.Requester;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -26,6 +27,9 @@ public interface Waiter<T> {
       return sentence;
     }
   }
+
+  /** The client toward which the request counts. */
+  Requester requester();
 
   /** Checks the permissions again. Empty if the client may still send the request. */
   CompletionStage<Optional<T>> refusal();

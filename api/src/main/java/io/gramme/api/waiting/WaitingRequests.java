@@ -1,17 +1,19 @@
 package io.gramme.api.waiting;
 
+import io.gramme.api.access.Requester;
+import io.gramme.api.limits.SharedLimit;
 import io.gramme.api.waiting.Waiter.Interruption;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** The requests that wait at the ports of a node. They hold no thread. Thread-safe. */
 public final class WaitingRequests {
 
-  /** The maximum number of waiting requests. */
+  /** The number of requests that may wait, as a {@link SharedLimit}. */
   public static final int LIMIT = 256;
 
   /** The maximum time for which a request waits. */
@@ -27,7 +29,8 @@ public final class WaitingRequests {
   }
 
   private final Timer timer;
-  private final Set<Wait<?>> waits = new HashSet<>();
+  private final Map<Wait<?>, Requester> waits = new HashMap<>();
+  private final SharedLimit places = new SharedLimit(LIMIT);
   private long rejected;
   private boolean isStopped;
 
@@ -48,7 +51,7 @@ public final class WaitingRequests {
     List<Wait<?>> all;
     synchronized (this) {
       isStopped = true;
-      all = List.copyOf(waits);
+      all = List.copyOf(waits.keySet());
     }
     all.forEach(wait -> wait.interrupt(Interruption.STOP));
   }
@@ -64,17 +67,17 @@ public final class WaitingRequests {
   }
 
   /** Counts a request as waiting, or returns why it may not wait. */
-  synchronized Optional<Interruption> add(Wait<?> wait) {
+  synchronized Optional<Interruption> add(Wait<?> wait, Requester client) {
     if (isStopped) return Optional.of(Interruption.STOP);
-    if (waits.size() >= LIMIT) {
+    if (!places.tryAdd(client, 1)) {
       rejected++;
       return Optional.of(Interruption.LIMIT);
     }
-    waits.add(wait);
+    waits.put(wait, client);
     return Optional.empty();
   }
 
   synchronized void remove(Wait<?> wait) {
-    waits.remove(wait);
+    Optional.ofNullable(waits.remove(wait)).ifPresent(client -> places.remove(client, 1));
   }
 }

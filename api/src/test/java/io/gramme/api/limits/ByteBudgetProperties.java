@@ -2,14 +2,16 @@ package io.gramme.api.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.api.access.Requester;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
-/** Reservations that change and end in any order. */
+/** Reservations of one client that change and end in any order. */
 class ByteBudgetProperties {
 
   private static final int ALL = 100_000;
@@ -17,6 +19,11 @@ class ByteBudgetProperties {
 
   private final ByteBudget budget = new ByteBudget(ALL);
   private final List<ByteBudget.Reservation> reservations = new ArrayList<>();
+
+  private Optional<ByteBudget.Reservation> take(long bytes) {
+    return Optional.of(budget.open(() -> new Requester.OfUser("shop")))
+        .filter(it -> it.resize(bytes));
+  }
 
   @Property
   void staysWithinLimitAndEndsWithNoReservation(
@@ -26,7 +33,7 @@ class ByteBudgetProperties {
         reservations.get(-step % reservations.size()).release();
       else if (step % 3 == 0 && !reservations.isEmpty())
         reservations.get(step % reservations.size()).resize(step);
-      else budget.take(step).ifPresent(reservations::add);
+      else take(step).ifPresent(reservations::add);
       assertThat(budget.taken()).isBetween(0L, (long) ALL);
     }
     reservations.forEach(ByteBudget.Reservation::release);
@@ -37,7 +44,7 @@ class ByteBudgetProperties {
 
   @Property
   void countsOnlyLargeReservations(@ForAll @IntRange(max = ALL) int bytes) {
-    ByteBudget.Reservation reservation = budget.take(bytes).orElseThrow();
+    ByteBudget.Reservation reservation = take(bytes).orElseThrow();
     assertThat(budget.taken()).isEqualTo(bytes > ByteBudget.LARGE_BYTES ? bytes : 0);
     reservation.release();
     assertThat(budget.taken()).isZero();
@@ -45,18 +52,18 @@ class ByteBudgetProperties {
 
   @Property
   void acceptsSingleReservationAboveLimit(@ForAll @IntRange(min = ALL, max = 9 * ALL) int bytes) {
-    ByteBudget.Reservation reservation = budget.take(bytes).orElseThrow();
+    ByteBudget.Reservation reservation = take(bytes).orElseThrow();
     assertThat(reservation.resize(2L * bytes)).isTrue();
-    assertThat(budget.take(ByteBudget.LARGE_BYTES + 1)).isEmpty();
+    assertThat(take(ByteBudget.LARGE_BYTES + 1)).isEmpty();
     assertThat(budget.rejected()).isPositive();
     reservation.release();
-    budget.take(ByteBudget.LARGE_BYTES + 1).orElseThrow().release();
+    take(ByteBudget.LARGE_BYTES + 1).orElseThrow().release();
   }
 
   @Property
   void keepsSizeWhenResizeIsRejected(@ForAll @IntRange(min = MAX, max = ALL) int bytes) {
-    ByteBudget.Reservation first = budget.take(MAX).orElseThrow();
-    ByteBudget.Reservation second = budget.take(ALL - MAX).orElseThrow();
+    ByteBudget.Reservation first = take(MAX).orElseThrow();
+    ByteBudget.Reservation second = take(ALL - MAX).orElseThrow();
     assertThat(second.resize(bytes + 1)).isFalse();
     assertThat(budget.taken()).isEqualTo(ALL);
     first.release();

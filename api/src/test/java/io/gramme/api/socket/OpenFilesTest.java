@@ -25,6 +25,12 @@ class OpenFilesTest {
   }
 
   @Test
+  void givesMarginsOnlyFilesThatAreLeft() {
+    assertThat(OpenFiles.of(8192, 1024, 4096).marginPerPort()).isZero();
+    assertThat(OpenFiles.of(8192, 1024, 2048).marginPerPort()).isEqualTo(448);
+  }
+
+  @Test
   void leavesAQuarterToNewConnections() {
     assertThat(OpenFiles.of(1024, 10).newConnections(8192)).isEqualTo(256);
     assertThat(OpenFiles.of(65536, 10).newConnections(8192)).isEqualTo(8192);

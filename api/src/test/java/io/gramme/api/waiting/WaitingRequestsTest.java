@@ -2,6 +2,7 @@ package io.gramme.api.waiting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.api.access.Requester;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -188,6 +189,11 @@ class WaitingRequestsTest {
     public Runnable listen(Runnable listener) {
       listeners.add(listener);
       return () -> listeners.remove(listener);
+    }
+
+    @Override
+    public Requester requester() {
+      return new Requester.OfUser("shop");
     }
 
     @Override
