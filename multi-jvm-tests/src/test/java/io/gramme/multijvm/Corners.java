@@ -83,6 +83,17 @@ final class Corners {
         new Corner("far times", 16, this::farTimes));
   }
 
+  /** Stores a large value, and returns its write and its read at each port. */
+  List<CornerRequest> largeValue(ObjectPath path) {
+    CornerRequest put = put(path, value(VALUE_BYTES / 2));
+    put.complete(node);
+    return List.of(
+        put,
+        post(path.path(), json(List.of(letters(VALUE_BYTES / 2)))),
+        get(path.path()),
+        getFrame(path));
+  }
+
   private List<CornerRequest> siblings() {
     Content.Builder content = value(160_000).addUsermeta(pair("tags", letters(METADATA_BYTES)));
     CornerRequest put =
@@ -117,12 +128,16 @@ final class Corners {
     return List.of(
         write,
         http(path.with("r", 3).path(), "300", it -> it.header("Accept", "multipart/mixed")),
-        frame(
-            Code.GET,
-            GetRequest.newBuilder()
-                .setType(copyFromUtf8(path.type()))
-                .setBucket(copyFromUtf8(path.bucket()))
-                .setKey(copyFromUtf8(path.key()))));
+        getFrame(path));
+  }
+
+  private static CornerRequest getFrame(ObjectPath path) {
+    return frame(
+        Code.GET,
+        GetRequest.newBuilder()
+            .setType(copyFromUtf8(path.type()))
+            .setBucket(copyFromUtf8(path.bucket()))
+            .setKey(copyFromUtf8(path.key())));
   }
 
   private List<CornerRequest> queries() {

@@ -52,8 +52,11 @@ class CornersOfLimitsTest {
     System.out.println("[corners] seed " + SEED);
     ClientGroup group = other.addClients("client", PATIENT, JVMS.all().toArray(NodeProcess[]::new));
     List<CornerRequest> all = new ArrayList<>();
+    Corners corners = new Corners(JVMS, random);
 
-    for (Corner corner : new Corners(JVMS, random).all()) {
+    other.begin("slow reader x slow writer");
+    serveBesideSlowClient(corners);
+    for (Corner corner : corners.all()) {
       other.begin(corner.name());
       List<CornerRequest> requests = corner.requests().get();
       NodeProcess node = anyOf(JVMS.all());
@@ -73,6 +76,29 @@ class CornersOfLimitsTest {
     assertThat(other.history().missingFor(joined.client(), 2)).isEmpty();
     for (CornerRequest request : all) request.complete(joined);
     assertThat(JVMS.all()).allMatch(NodeProcess::isRunning);
+  }
+
+  /** A client at another address fills the memory for responses, and that for requests. */
+  private static void serveBesideSlowClient(Corners corners) {
+    NodeProcess node = JVMS.node(1);
+    ObjectPath path = ObjectPath.plain("slow", "k");
+    List<CornerRequest> requests = corners.largeValue(path);
+    String keys = "{\"get\":[" + "\"k\",".repeat(99) + "\"k\"]}";
+    String batch = "Content-Length: " + keys.length() + "\r\n\r\n" + keys;
+    String upload = "Content-Length: 262144\r\nExpect: 100-continue\r\n\r\n";
+    try (SlowClient slow = new SlowClient("127.0.0.2")) {
+      Waiting.that("the slow client receives a batch")
+          .until(() -> slow.statusOf(node.client(), "POST /buckets/slow/batch", batch) == 200);
+      int status = 100;
+      while (status == 100) status = slow.statusOf(node.client(), "PUT " + path.path(), upload);
+      assertThat(status).as("a further write of the slow client").isEqualTo(503);
+
+      for (CornerRequest request : requests)
+        assertThat(request.answerOf(node)).as(request.name()).contains(request.expected());
+      assertThat(slow.statusOf(node.client(), "GET " + path.path(), "\r\n"))
+          .as("a further read of the slow client")
+          .isEqualTo(503);
+    }
   }
 
   private void sendAtOnce(

@@ -66,7 +66,7 @@ class LargeValuesTest {
     ObjectPath shown = ObjectPath.plain("large", "shown");
     assertThat(first.client().put(shown, value(0)).isAcknowledged()).isTrue();
     for (int i = 0; i < CLIENTS; i++) go(i % 2 == 0 ? first : second, Duration.ZERO);
-    try (SlowReaders slowReaders = new SlowReaders()) {
+    try (SlowClient slowReaders = new SlowClient("127.0.0.1")) {
       slowReaders.request(first.client(), shown, SLOW_READERS);
       slowReaders.request(second.client(), shown, SLOW_READERS);
       awaitAcknowledged(SOME);
