@@ -53,7 +53,8 @@ final class PropertyNames {
         || name.equals(BucketProperties.EFFECTIVE_DATA_TYPE)
         || name.equals(BucketProperties.CONSENSUS)
         || name.equals(BucketProperties.PUT_ONCE)
-        || name.equals(ChangeFeeds.MARK);
+        || name.equals(ChangeFeeds.MARK)
+        || StoredIndexes.isSingle(name);
   }
 
   /** The real name that a client probably meant; empty if none is similar. */

@@ -128,7 +128,8 @@ public record StoredIndexes(Map<String, Object> values) {
     return fields;
   }
 
-  private static boolean isSingle(String name) {
+  /** Whether a stored name is that of one index. */
+  static boolean isSingle(String name) {
     return name.startsWith(PREFIX);
   }
 

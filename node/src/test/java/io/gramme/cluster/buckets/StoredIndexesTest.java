@@ -32,6 +32,14 @@ class StoredIndexesTest {
   }
 
   @Test
+  void statusNamesNoDeclarationOrRemovalAsIneffective() {
+    BucketCatalog catalog = declare(BucketCatalog.EMPTY, TYPE, "hidden_bin");
+    catalog = declare(catalog, BUCKET, "own_bin", "removed_bin");
+
+    assertThat(IneffectiveProperty.in(declare(catalog, BUCKET, "own_bin"))).isEmpty();
+  }
+
+  @Test
   void bucketFollowsItsTypeApartFromWhatItHasRemoved() {
     BucketCatalog catalog = declare(BucketCatalog.EMPTY, TYPE, "ends_bin", "hidden_bin");
     catalog = declare(catalog, BUCKET, "ends_bin", "own_bin", "later_bin");
