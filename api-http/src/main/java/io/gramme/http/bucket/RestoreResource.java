@@ -41,16 +41,17 @@ public final class RestoreResource {
           "the ring stores keys there, so a restore does not change the properties; use the"
               + " command props\n");
   private static final Response UNCOVERED =
-      Response.text(503, "some partitions have no verified replica that responds\n")
+      Response.text(503, "some partitions cannot be read from a quorum of verified replicas\n")
           .with("Retry-After", "1");
 
   /** A type that exists, or one of its buckets. */
   private record Subject(String type, Optional<BucketPath> bucket, BucketProperties properties) {
 
+    /** From a quorum, because one replica can have missed all keys. */
     Listing.Subject listed() {
       return bucket.isPresent()
-          ? new Listing.Keys(bucket.get().toBucket())
-          : new Listing.BucketNames(type);
+          ? new Listing.Keys(bucket.get().toBucket(), true)
+          : new Listing.BucketNames(type, true);
     }
   }
 

@@ -58,7 +58,7 @@ public record RingProperties(NodeSession session, boolean usesClientRoutes) {
         BucketProperties.DEFAULT_TYPE.with(JSON.convertValue(tree, Properties.class).props()));
   }
 
-  /** Returns whether the ring stores a key in a type that exists, or in one of its buckets. */
+  /** Returns whether a quorum finds a key in a type that exists, or in one of its buckets. */
   public boolean hasKeys(Scope scope) {
     String what = "list the " + nameOf(scope) + " before it writes there";
     if (usesClientRoutes) return listsKeys(scope, what);
@@ -67,13 +67,15 @@ public record RingProperties(NodeSession session, boolean usesClientRoutes) {
   }
 
   private boolean listsKeys(Scope scope, String what) {
-    String path = (scope.isType() ? path(scope).bucketsPath() : path(scope).keysPath()) + "?max=1";
+    String path =
+        (scope.isType() ? path(scope).bucketsPath() : path(scope).keysPath())
+            + "?quorum=true&max=1";
     Page page = Documents.read(done(what, get(path)), Page.class);
     while (page.buckets().isEmpty() && page.keys().isEmpty()) {
       if (!page.isComplete())
         throw new StoppedException(
             NodeResponse.Exit.UNREACHABLE,
-            cannot(what) + ": some partitions have no verified replica that responds");
+            cannot(what) + ": some partitions cannot be read from a quorum of verified replicas");
       if (page.continuation().isEmpty()) return false;
       String continuation = PercentCode.encode(Blob.utf8(page.continuation().get()));
       page = Documents.read(done(what, get(path + "&continuation=" + continuation)), Page.class);
