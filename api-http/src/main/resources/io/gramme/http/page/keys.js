@@ -63,7 +63,7 @@ async function unordered(address, reason) {
 export async function readKeys(address, size) {
   const prefix = bytesOf(address.options?.prefix ?? '');
   const query = prefix ? `$key/${rangeAround(prefix)}` : `$bucket/_`;
-  const path = `${bucketPath(address)}/index/${query}?max_results=${size}&encoded=true`;
+  const path = `${bucketPath(address)}/index/${query}?max_results=${size}&encoded=true&quorum=true`;
   /** @type {ResultPage} */
   const page = JSON.parse(await read(path + position(address), 'index'));
   const keys = page.keys ?? [];
