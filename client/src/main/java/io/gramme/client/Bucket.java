@@ -477,7 +477,11 @@ public final class Bucket<T> {
     return runner.now(() -> operations.indexes().fields());
   }
 
-  /** Removes a declared index, and returns whether the bucket had it. The values stay. */
+  /**
+   * Removes a declared index, and returns whether the bucket had it. The values stay.
+   *
+   * @throws UnavailableException also if only nodes respond that may have missed the declaration
+   */
   public boolean removeIndex(String index) {
     return runner.now(() -> operations.indexes().remove(Query.checkedName(index)));
   }

@@ -35,9 +35,23 @@ record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name)
 
   boolean remove(String index) {
     Map<String, String> all = fields();
-    if (all.remove(index) == null) return false;
+    if (all.remove(index) == null) return removeUnlisted(index);
     change("DELETE", index, "", all);
     return true;
+  }
+
+  /**
+   * The list can be from a node that has missed the declaration. Such a node rejects this request.
+   */
+  private boolean removeUnlisted(String index) {
+    Response response = send("DELETE", pathOf(index), "");
+    if (response.isUnknownRoute()) return false;
+    if (response.status() != HttpStatus.SC_NO_CONTENT) throw response.problem();
+    return true;
+  }
+
+  private static String pathOf(String index) {
+    return "/indexes/" + Name.of(index).encoded();
   }
 
   private Map<String, String> fields(Predicate<JsonNode> isWanted) {
@@ -63,7 +77,7 @@ record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name)
    * @param all the declarations afterwards, which a node of 0.3.0 needs
    */
   private void change(String method, String index, String body, Map<String, String> all) {
-    Response response = send(method, "/indexes/" + Name.of(index).encoded(), body);
+    Response response = send(method, pathOf(index), body);
     if (response.has(Reason.UNKNOWN_ROUTE)) {
       ObjectNode properties = JsonNodeFactory.instance.objectNode();
       all.forEach(properties.putObject("props").putObject("gramme_indexes")::put);

@@ -48,6 +48,23 @@ class DeclaredIndexesTest {
   }
 
   @Test
+  void removesIndexThatListLacksOrLetsNodeConfirmItsAbsence() {
+    Answer other = index("a_int", "/a", true);
+    node.answering(
+        other,
+        Answer.of(204, ""),
+        other,
+        Answer.of(404, "not found"),
+        other,
+        Answer.of(404, "no such resource"));
+
+    assertThat(bucket.removeIndex("c_bin")).isTrue();
+    assertThat(bucket.removeIndex("c_bin")).isFalse();
+    assertThat(bucket.removeIndex("c_bin")).as("at a node of 0.3.0").isFalse();
+    assertThat(node.asked).hasSize(6);
+  }
+
+  @Test
   void namesNodeOfEarlierVersion() {
     node.answering(Answer.of(404, "no such resource"));
 

@@ -5,9 +5,11 @@ import com.google.common.base.Utf8;
 import io.gramme.api.buckets.PropertyChanges;
 import io.gramme.api.buckets.PropertyOutcome;
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.core.index.IndexName;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.NodeId;
+import io.gramme.documents.ErrorReason;
 import io.gramme.http.bucket.ChangeResponse;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
@@ -55,12 +57,18 @@ public record IndexesResource(IndexBuilds builds, PropertyChanges changes) {
     if (request.method().equals("PUT")) return declare(request, bucket, name, properties);
     if (!request.isRead() && !request.method().equals("DELETE"))
       return DeferredResponse.now(Response.notAllowed(request, "HEAD, GET, PUT, DELETE"));
-    if (!properties.indexes().toProperty().containsKey(name))
-      return DeferredResponse.now(Response.notFound());
+    if (!properties.indexes().toProperty().containsKey(name)) return DeferredResponse.now(absent());
     return request.isRead()
         ? DeferredResponse.later(
             state(bucket, IndexName.of(name), properties), it -> Response.json(200, it))
         : response(changes.removeIndex(bucket, properties, name));
+  }
+
+  /** A node that may have missed the declaration cannot confirm that there is none. */
+  private Response absent() {
+    return changes.buckets().isBehind()
+        ? Response.unavailable(ErrorReason.NOT_READY, "not ready: " + CatalogKeeper.CUT_OFF)
+        : Response.notFound();
   }
 
   private DeferredResponse declare(
