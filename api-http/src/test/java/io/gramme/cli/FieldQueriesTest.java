@@ -3,6 +3,11 @@ package io.gramme.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gramme.client.BucketName;
+import io.gramme.client.Codec;
+import io.gramme.client.GrammeClient;
+import io.gramme.client.Name;
+import io.gramme.client.Query;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,6 +168,30 @@ class FieldQueriesTest {
 
     ring.configure("/buckets/tickets", "'allow_mult':true");
     assertThat(run("query tickets state_bin a z --count").out()).isEqualTo("2\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      quoteCharacter = '"',
+      value = {
+        "counters, 'datatype':'counter', datatypes",
+        "agreed, 'gramme_consistent':true, keys",
+        "merged, 'allow_mult':true, keys"
+      })
+  void clientDeletesMatchesOfEachKindOfType(String type, String property, String route)
+      throws Exception {
+    ring.createType(type, property);
+    String key = "/types/" + type + "/buckets/b/" + route + "/k";
+    LocalRing.until(() -> ring.send(LocalRing.json("POST", key, "5")).isDone());
+
+    try (GrammeClient client = GrammeClient.connect(ring.address())) {
+      assertThat(
+              client
+                  .bucket(new BucketName(type, Name.of("b")), Codec.text())
+                  .deleteMatching(Query.allKeys()))
+          .isOne();
+    }
+    assertThat(ring.get(key).status()).isEqualTo(404);
   }
 
   @ParameterizedTest

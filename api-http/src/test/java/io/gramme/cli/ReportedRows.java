@@ -75,6 +75,7 @@ final class ReportedRows {
         command("get @/k1 @/k2 @/k3", ReportedRows::namesAllKeys),
         command("feed @ --all", ReportedRows::namesAllKeys),
         command("empty @ --yes", ReportedRows::leavesNoKey),
+        command("empty @ --prefix k --yes", ReportedRows::leavesNoKey),
         new Row<>("export BUCKET", cell -> exported(cell, "export @"), ReportedRows::exportsAll),
         new Row<>("export", cell -> exported(cell, "export"), ReportedRows::exportsAll),
         new Row<>(
@@ -100,6 +101,7 @@ final class ReportedRows {
         command(
             "props @ gramme_expires_in=0",
             (cell, out) -> assertThat(cell.properties().get("gramme_expires_in").asInt()).isZero()),
+        new Row<>("import of properties", ReportedRows::importsProperty, ReportedRows::sparesKeys),
         command(
             "types create @ w=3",
             (cell, out) ->
@@ -162,9 +164,7 @@ final class ReportedRows {
         new Row<>(
             "removeIndex()",
             cell -> cell.bucket().removeIndex("n_num"),
-            (cell, isRemoved) -> {
-              if (isRemoved) leavesNoIndex(cell, true);
-            }));
+            ReportedRows::leavesNoIndex));
   }
 
   private static Row<String> command(String line, Check<String> check) {
@@ -190,6 +190,23 @@ final class ReportedRows {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static String importsProperty(ReportedCell cell) {
+    return cell.run(
+        "import - --state ~/@",
+        """
+        {"gramme_export":1}
+        {"type":"default","bucket":"%s","props":{"notfound_ok":false}}
+        {"end":true,"keys":0}
+        """
+            .formatted(cell.name()));
+  }
+
+  /** An import changes the properties only of a bucket without keys. */
+  private static void sparesKeys(ReportedCell cell, String output) throws Exception {
+    if (!cell.keys().isEmpty())
+      assertThat(cell.properties().get("notfound_ok").asBoolean()).isTrue();
   }
 
   private static Optional<String> listed(ReportedCell cell) {
