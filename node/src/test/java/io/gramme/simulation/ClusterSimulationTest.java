@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs histories with all kinds of keys; {@code -Dgramme.simulation.seeds=N} sets their number. The
@@ -105,6 +106,15 @@ class ClusterSimulationTest {
     assertThat(verdict.counts())
         .containsKeys(Event.KILLS, Event.SPLITS, ValueEvent.WRITES_DURING_MOVES)
         .doesNotContainKey(Event.POWER_LOSSES);
+  }
+
+  /** In these histories, a full disk meets a write with dw=2 that has no fallback. That is rare. */
+  @ParameterizedTest
+  @ValueSource(longs = {68, 119})
+  void acceptsSyncedWritesBesideFullDiskInRingOfThree(long seed) {
+    World world = World.of(Scenario.of(seed).nodes(3).faults(Fault.FULL_DISK));
+    world.add(new ValueClients(world));
+    assertThat(world.runUntilHealed().violation()).isEmpty();
   }
 
   @Test
