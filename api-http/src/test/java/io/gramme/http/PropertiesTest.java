@@ -195,6 +195,8 @@ class PropertiesTest {
     String warning = "n_val 4 is above the ring's N of 3";
     String create = "POST /types/wide HTTP/1.1\nContent-Type: application/json\n\n";
     assertThat(server.send(create + four).header(WARNING)).startsWith(warning);
+    assertThat(change("/types/wide/props", four).find(WARNING)).as("unchanged").isEmpty();
+    assertThat(change("/types/wide/props", four.replace('4', '3')).find(WARNING)).isEmpty();
     assertThat(change("/types/wide/props", four).header(WARNING)).startsWith(warning);
     assertThat(change(bucket, "{\"props\":{\"r\":1}}").find(WARNING)).isEmpty();
     assertThat(change(bucket, four.replace('4', '3')).find(WARNING)).isEmpty();

@@ -236,8 +236,7 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
   }
 
   /** A sentence for each function or guarantee that a change ends. */
-  private List<String> losses(
-      BucketProperties before, BucketProperties after, boolean setsReplicas) {
+  private List<String> losses(BucketProperties before, BucketProperties after, boolean isNew) {
     List<String> losses = new ArrayList<>();
     if (before.hasFeed() && !after.hasFeed()) losses.add(FEED_ENDS);
     for (IndexName index : before.indexes().fields().keySet())
@@ -246,14 +245,14 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
             "the index "
                 + new Excerpt(index.bytes().text())
                 + " is removed, and its queries no longer find values by their field");
-    if (setsReplicas || after.replicas() != before.replicas())
+    if (isNew || after.replicas() != before.replicas())
       new ExtraReplicas(buckets.ringReplicas()).ofProperty(after.replicas()).ifPresent(losses::add);
     return losses;
   }
 
   private List<String> warnings(
       PropertyChange change, BucketProperties before, BucketProperties after, boolean isNew) {
-    List<String> warnings = losses(before, after, isNew || change.values().containsKey("n_val"));
+    List<String> warnings = losses(before, after, isNew);
     for (IneffectiveProperty each : IneffectiveProperty.among(change.values(), after))
       warnings.add(each.sentence());
     warnings.addAll(change.warnings());
