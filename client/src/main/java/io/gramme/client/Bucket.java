@@ -472,7 +472,11 @@ public final class Bucket<T> {
     return runner.now(() -> operations.indexes().declare(Query.checkedName(index), field, wait));
   }
 
-  /** The field of each declared index, by the name of the index. */
+  /**
+   * The field of each declared index, by the name of the index.
+   *
+   * @throws UnavailableException also if only nodes respond that may have missed a declaration
+   */
   public Map<String, String> declaredIndexes() {
     return runner.now(() -> operations.indexes().fields());
   }

@@ -16,17 +16,22 @@ record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name)
 
   private static final Duration POLL = Duration.ofMillis(250);
 
+  /** A node that may have missed a declaration rejects the request, so another one responds. */
   Map<String, String> fields() {
-    return fields(index -> true);
+    return fields("?quorum=true", index -> true);
+  }
+
+  private Map<String, String> fieldsAtAnyNode() {
+    return fields("", index -> true);
   }
 
   boolean declare(String index, String field, Duration wait) {
     long beginNanos = System.nanoTime();
-    Map<String, String> all = fields();
+    Map<String, String> all = fieldsAtAnyNode();
     if (!field.equals(all.put(index, field)))
       change(
           "PUT", index, JsonNodeFactory.instance.objectNode().put("field", field).toString(), all);
-    while (!field.equals(fields(it -> it.path("built").asBoolean()).get(index))) {
+    while (!field.equals(fields("", it -> it.path("built").asBoolean()).get(index))) {
       if (wait.minusNanos(System.nanoTime() - beginNanos).isNegative()) return false;
       requests.sleep(POLL);
     }
@@ -34,7 +39,7 @@ record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name)
   }
 
   boolean remove(String index) {
-    Map<String, String> all = fields();
+    Map<String, String> all = fieldsAtAnyNode();
     if (all.remove(index) == null) return removeUnlisted(index);
     change("DELETE", index, "", all);
     return true;
@@ -54,10 +59,10 @@ record DeclaredIndexes(RequestExecutor requests, Limits limits, BucketName name)
     return "/indexes/" + Name.of(index).encoded();
   }
 
-  private Map<String, String> fields(Predicate<JsonNode> isWanted) {
+  private Map<String, String> fields(String query, Predicate<JsonNode> isWanted) {
     Response response =
         requests.sendAnywhere(
-            PreparedRequest.get(name.path() + "/indexes", List.of(), limits.answerBytes()));
+            PreparedRequest.get(name.path() + "/indexes" + query, List.of(), limits.answerBytes()));
     if (response.isUnknownRoute())
       throw new UnsupportedRequestException("the node has no indexes on fields");
     if (response.status() != HttpStatus.SC_OK) throw response.problem();

@@ -17,6 +17,7 @@ import io.gramme.http.exchange.Json;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Route;
+import io.gramme.http.exchange.Warnings;
 import io.gramme.service.query.IndexBuilds;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,9 +34,15 @@ public record IndexesResource(IndexBuilds builds, PropertyChanges changes) {
   private static final String BAD_FORM =
       "the body must be a JSON object such as {\"field\":\"/city\"}\n";
 
-  /** Responds to a request for all indexes of a bucket whose type exists. */
+  /**
+   * Responds to a request for all indexes of a bucket whose type exists. A node that may have
+   * missed a declaration warns or, with {@code quorum=true}, rejects the request.
+   */
   public DeferredResponse deferred(Request request, BucketPath path, BucketProperties properties) {
     if (!request.isRead()) return DeferredResponse.now(Response.notAllowed(request, "HEAD, GET"));
+    boolean isBehind = changes.buckets().isBehind();
+    if (request.query().has("quorum", "true") && isBehind) return DeferredResponse.now(behind());
+    Warnings warnings = new Warnings(isBehind ? List.of(CatalogKeeper.CUT_OFF) : List.of());
     List<CompletableFuture<Object>> all =
         properties.indexes().fields().keySet().stream()
             .map(index -> state(path.toBucket(), index, properties))
@@ -43,8 +50,9 @@ public record IndexesResource(IndexBuilds builds, PropertyChanges changes) {
     return DeferredResponse.later(
         CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)),
         done ->
-            Response.json(
-                200, Map.of("indexes", all.stream().map(CompletableFuture::join).toList())));
+            warnings.addedTo(
+                Response.json(
+                    200, Map.of("indexes", all.stream().map(CompletableFuture::join).toList()))));
   }
 
   /** Responds to a request for one index. */
@@ -66,9 +74,11 @@ public record IndexesResource(IndexBuilds builds, PropertyChanges changes) {
 
   /** A node that may have missed the declaration cannot confirm that there is none. */
   private Response absent() {
-    return changes.buckets().isBehind()
-        ? Response.unavailable(ErrorReason.NOT_READY, "not ready: " + CatalogKeeper.CUT_OFF)
-        : Response.notFound();
+    return changes.buckets().isBehind() ? behind() : Response.notFound();
+  }
+
+  private static Response behind() {
+    return Response.unavailable(ErrorReason.NOT_READY, "not ready: " + CatalogKeeper.CUT_OFF);
   }
 
   private DeferredResponse declare(

@@ -60,7 +60,8 @@ final class DataParameters {
       case BATCH, DATATYPES -> OF_KEYS.contains(name);
       case CHANGES -> OF_FEEDS.contains(name);
       case RECORDS -> name.equals("names");
-      case PROPERTIES, INDEXES, PERMISSIONS -> false;
+      case INDEXES -> name.equals("quorum");
+      case PROPERTIES, PERMISSIONS -> false;
     };
   }
 

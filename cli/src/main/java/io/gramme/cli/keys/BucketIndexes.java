@@ -31,13 +31,28 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
 
   /** Returns the document with all indexes and their builds. */
   JsonNode list() throws NodeUnreachableException {
+    return NodeResponse.of(read()).tree();
+  }
+
+  /** Like {@link #list}, and prints the warning of a node that may have missed declarations. */
+  JsonNode listWithWarnings() throws NodeUnreachableException {
+    ObjectResponse response = read();
+    printWarnings(response);
+    return NodeResponse.of(response).tree();
+  }
+
+  private void printWarnings(ObjectResponse response) {
+    response.warnings().forEach(it -> session.console().errorLine("Warning: " + it + "."));
+  }
+
+  private ObjectResponse read() throws NodeUnreachableException {
     ObjectResponse response = session.exchange(ObjectRequest.of("GET", bucket.declarationsPath()));
     if (response.isNotFound())
       throw new StoppedException(
           Exit.REFUSED, "The version of the node has no indexes on fields. Upgrade it.");
     if (!response.isDone())
       throw StoppedException.of("The indexes of " + bucket + " cannot be read", response.refusal());
-    return NodeResponse.of(response).tree();
+    return response;
   }
 
   /**
@@ -48,7 +63,7 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
    */
   public List<String> add(Map<String, String> fields, Deadline deadline)
       throws NodeUnreachableException {
-    Map<String, String> all = fields();
+    Map<String, String> all = fieldsIn(list());
     for (var each : fields.entrySet())
       if (!each.getValue().equals(all.put(each.getKey(), each.getValue())))
         change(
@@ -66,10 +81,13 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
   }
 
   void remove(String name) throws NodeUnreachableException {
-    Map<String, String> all = fields();
-    if (all.remove(name) == null)
+    ObjectResponse listed = read();
+    Map<String, String> all = fieldsIn(NodeResponse.of(listed).tree());
+    if (all.remove(name) == null) {
+      printWarnings(listed);
       throw new StoppedException(
           Exit.REFUSED, "The bucket " + bucket + " declares no index " + name + ".");
+    }
     change(request("DELETE", name), all);
   }
 
@@ -77,9 +95,9 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
     return members.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
   }
 
-  private Map<String, String> fields() throws NodeUnreachableException {
+  private static Map<String, String> fieldsIn(JsonNode list) {
     Map<String, String> fields = new TreeMap<>();
-    for (JsonNode index : list().path("indexes"))
+    for (JsonNode index : list.path("indexes"))
       fields.put(index.path("name").asText(), index.path("field").asText());
     return fields;
   }
@@ -95,7 +113,7 @@ public record BucketIndexes(NodeSession session, ObjectPath bucket) {
   private void change(ObjectRequest ofOne, Map<String, String> all)
       throws NodeUnreachableException {
     ObjectResponse changed = session.exchange(ofOne);
-    changed.warnings().forEach(it -> session.console().errorLine("Warning: " + it + "."));
+    printWarnings(changed);
     NodeResponse response = NodeResponse.of(changed);
     if (response.reason() == ErrorReason.UNKNOWN_ROUTE) {
       ObjectNode body = NodeSession.document();

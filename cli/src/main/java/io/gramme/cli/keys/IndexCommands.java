@@ -120,7 +120,7 @@ public final class IndexCommands {
         "Shows the declared indexes of a bucket, and whether they are built.",
         "index list people",
         List.of(BUCKET),
-        (session, parsed) -> NodeResponse.of(indexes(session, parsed).list()),
+        (session, parsed) -> NodeResponse.of(indexes(session, parsed).listWithWarnings()),
         IndexCommands::table);
   }
 
