@@ -428,16 +428,17 @@ public final class Bucket<T> {
    * Query#allKeys} empties the bucket. It decodes no value, and needs the permissions {@code
    * index}, {@code get} and {@code delete}. After an exception, the same call continues.
    *
-   * <p>The query and the conditions read a quorum, unless the {@link Options} have an R. In a
-   * consistent type, and in a bucket with siblings, no later write is lost. In other buckets a
-   * condition is no lock: a write is lost if it arrives between the node's check of its key and the
-   * delete, normally a few milliseconds.
+   * <p>The query and the conditions read a quorum of primaries, or the R of the {@link Options}. A
+   * PR there sets the primaries of the conditions. In a consistent type, and in a bucket with
+   * siblings, no later write is lost. In other buckets a condition is no lock: a write is lost if
+   * it arrives between the node's check of its key and the delete, normally a few milliseconds, or
+   * if none of these primaries has it yet.
    *
    * @return the number of confirmed deletes, without the keys that have changed
    * @throws IncompleteBatchException if some keys have failed; later results then stay too
    */
   public long deleteMatching(Query query) {
-    return runner.now(() -> operations.readingAtLeastQuorum().asBytes().batches().deleteAll(query));
+    return runner.now(() -> operations.checkingAtPrimaries().asBytes().batches().deleteAll(query));
   }
 
   private static <A, B, V> Map<B, V> withKeys(Map<A, V> map, Function<A, B> keys) {

@@ -158,6 +158,11 @@ final class BucketOperations<T> {
     return with(options.readingAtLeastQuorum());
   }
 
+  /** See {@link Options#checkingAtPrimaries}. */
+  BucketOperations<T> checkingAtPrimaries() {
+    return with(options.checkingAtPrimaries());
+  }
+
   private boolean isRepeatable(Context seen) {
     return !seen.isNone() || options.repeatsBlindWrites();
   }

@@ -146,6 +146,20 @@ public record Options(
     return new Options(queries, plus(writing, "r", queries.get("r")), saying, repeatsBlindWrites);
   }
 
+  /**
+   * Like {@link #readingAtLeastQuorum}, but a condition counts only primaries unless these options
+   * have a PR: a fallback can have an old version that satisfies it. By default it also keeps a
+   * higher R of the bucket.
+   */
+  Options checkingAtPrimaries() {
+    Options quorums = readingAtLeastQuorum();
+    boolean hasOwn = reading.containsKey("r") || reading.containsKey("pr");
+    String primaries = reading.getOrDefault("pr", quorums.reading.get("r"));
+    SortedMap<String, String> conditions =
+        plus(hasOwn ? quorums.writing : writing, "pr", primaries);
+    return new Options(quorums.reading, conditions, saying, repeatsBlindWrites);
+  }
+
   private Options read(String name, int replicas) {
     return new Options(plus(reading, name, text(replicas)), writing, saying, repeatsBlindWrites);
   }

@@ -13,6 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The client decides by the reason of an error, whatever its sentence says. */
 class ReasonsTest {
 
+  private static final String MATCH =
+      "{'key':'%s','term':'a','status':200,'context':'AQ==','siblings':[{'content_type':'text/plain','value_encoding':'text','value':'a'}]}";
+
   @AutoClose private final FakeNode node = FakeNode.start();
   @AutoClose private final GrammeClient client = node.connect();
   private final Bucket<String> bucket = client.bucket("b", Codec.text());
@@ -59,14 +62,27 @@ class ReasonsTest {
 
   @Test
   void deleteMatchingSendsConditionsAndLeavesKeyThatHasChanged() {
-    String match =
-        "{'key':'%s','term':'a','status':200,'context':'AQ==','siblings':[{'content_type':'text/plain','value_encoding':'text','value':'a'}]}";
     node.answering(
-        json("{'results':[" + match.formatted("ann") + "," + match.formatted("bob") + "]}"),
+        json("{'results':[" + MATCH.formatted("ann") + "," + MATCH.formatted("bob") + "]}"),
         json("{'results':[{'status':412,'reason':'changed','error':'non'},{'status':204}]}"));
 
     assertThat(bucket.deleteMatching(Query.exact("t_bin", "a"))).isEqualTo(1);
     assertThat(node.asked.get(1).body()).contains("\"if_not_modified\":\"AQ==\"");
+  }
+
+  @Test
+  void deleteMatchingChecksConditionsAtPrimariesAndKeepsROfBucket() {
+    assertThat(batchOfDeleteMatching(Options.DEFAULTS)).endsWith("?encoded=true&pr=quorum");
+    assertThat(batchOfDeleteMatching(Options.DEFAULTS.r(3))).endsWith("&pr=3&r=3");
+    assertThat(batchOfDeleteMatching(Options.DEFAULTS.pr(3))).endsWith("&pr=3&r=quorum");
+    assertThat(batchOfDeleteMatching(Options.DEFAULTS.pr(0))).endsWith("&pr=0&r=quorum");
+  }
+
+  private String batchOfDeleteMatching(Options options) {
+    node.answering(
+        json("{'results':[" + MATCH.formatted("ann") + "]}"), json("{'results':[{'status':204}]}"));
+    bucket.with(options).deleteMatching(Query.exact("t_bin", "a"));
+    return node.asked.get(node.asked.size() - 1).path();
   }
 
   @Test
