@@ -70,7 +70,7 @@ export function received(encoded) {
 }
 
 /**
- * One page of a list of the API, which reads one replica of each partition.
+ * One page of a list of the API: buckets from a quorum, or keys from one replica of each partition.
  *
  * @param {Address} address
  * @param {'buckets' | 'keys'} kind
@@ -78,9 +78,8 @@ export function received(encoded) {
 export async function listed(address, kind) {
   const { type, bucket } = address;
   const path = `types/${type}/buckets${kind === 'keys' ? `/${bucket}/keys` : ''}`;
-  const body = await attempt(
-    read(`${path}?max=${PAGE}&encoded=true${position(address)}`, `list_${kind}`),
-  );
+  const query = `max=${PAGE}&encoded=true${kind === 'buckets' ? '&quorum=true' : ''}`;
+  const body = await attempt(read(`${path}?${query}${position(address)}`, `list_${kind}`));
   if (body instanceof Failure) return html`<${Failed} failure=${body} />`;
   /** @type {NamePage} */
   const page = JSON.parse(body);
