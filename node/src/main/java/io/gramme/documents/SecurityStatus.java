@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param access the level of the permissions of users
  * @param plainRequests the sum over all members
  * @param refusalsLastHour the requests that the members have rejected, or would have
+ * @param warning present if the node may have missed changes of the levels
  */
 public record SecurityStatus(
     String nodes,
@@ -19,7 +20,8 @@ public record SecurityStatus(
     List<Member> members,
     Steps next,
     AccessCounts.Unencrypted plainRequests,
-    long refusalsLastHour) {
+    long refusalsLastHour,
+    Optional<String> warning) {
 
   /**
    * A member. An unreachable one has no optional fields, and one without TLS has no certificate and

@@ -110,7 +110,10 @@ public final class SecurityResource {
                 SecurityState.next(state.nodes(), NodeLevel.values())
                     .map(services.nodes()::blockers)
                     .orElseGet(() -> CompletableFuture.completedStage(List.of()))
-                    .thenApply(blockers -> new AdminResult.Done(state.document(blockers))));
+                    .thenApply(
+                        blockers ->
+                            new AdminResult.Done(
+                                state.document(blockers, services.access().isBehind()))));
   }
 
   /** Asks all members at the same time. */

@@ -8,6 +8,7 @@ import io.gramme.cluster.access.Level;
 import io.gramme.cluster.access.NodeLevel;
 import io.gramme.cluster.access.Permission;
 import io.gramme.cluster.access.SecurityLevels;
+import io.gramme.cluster.catalog.CatalogKeeper;
 import io.gramme.documents.AccessCounts;
 import io.gramme.documents.NodeSelf;
 import io.gramme.documents.SecurityStatus;
@@ -131,8 +132,9 @@ record SecurityState(NodeLevel nodes, AccessCatalog catalog, List<MemberState> m
    * The document for operators.
    *
    * @param nodeBlockers the reasons why the ring cannot change to the next level of the nodes
+   * @param isBehind whether this node may have missed changes
    */
-  SecurityStatus document(List<String> nodeBlockers) {
+  SecurityStatus document(List<String> nodeBlockers, boolean isBehind) {
     SecurityStatus.Steps steps =
         new SecurityStatus.Steps(
             next(nodes, NodeLevel.values()).map(level -> new Step(level.text(), nodeBlockers)),
@@ -147,7 +149,8 @@ record SecurityState(NodeLevel nodes, AccessCatalog catalog, List<MemberState> m
         members.stream().map(MemberState::document).toList(),
         steps,
         plainRequests(),
-        refusals());
+        refusals(),
+        isBehind ? Optional.of(CatalogKeeper.CUT_OFF) : Optional.empty());
   }
 
   /** The next higher level; empty for the highest. */

@@ -87,6 +87,11 @@ public final class FixedAccess implements Access {
   }
 
   @Override
+  public boolean isBehind() {
+    return false;
+  }
+
+  @Override
   public CompletionStage<Identification> identify(String name, String secret, InetAddress address) {
     if (name.equals(User.OPERATOR.name()) && secret.equals(secretOf(name)))
       return CompletableFuture.completedStage(new Accepted(User.OPERATOR));

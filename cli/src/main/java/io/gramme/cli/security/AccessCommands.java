@@ -112,13 +112,13 @@ public final class AccessCommands {
   private static NodeResponse showOrSetLevel(NodeSession session, ParsedArguments parsed)
       throws NodeUnreachableException {
     List<String> arguments = parsed.arguments();
-    if (arguments.isEmpty() && !parsed.force()) return session.get(SECURITY);
+    if (arguments.isEmpty() && !parsed.force()) return warned(session, session.get(SECURITY));
     if (arguments.size() != 2 || !CHANGEABLE.contains(parsed.first()))
       throw new IllegalArgumentException(
           "secure nodes LEVEL, secure clients LEVEL, or secure access LEVEL");
     ObjectNode document = NodeSession.document(parsed.first(), parsed.second());
     if (parsed.force()) document.put("force", true);
-    return session.post(SECURITY, document);
+    return warned(session, session.post(SECURITY, document));
   }
 
   private static NodeResponse changeUser(NodeSession session, ParsedArguments parsed)
@@ -244,14 +244,20 @@ public final class AccessCommands {
     return session.post(path, document);
   }
 
-  /** Adds a sentence to the document of a node, and prints its warning. */
-  private static NodeResponse confirmed(
-      NodeSession session, NodeResponse response, String sentence) {
-    if (!response.isDone()) return response;
+  /** Prints the warning in the document of a node. */
+  private static NodeResponse warned(NodeSession session, NodeResponse response) {
     response
         .tree()
         .optional("warning")
         .ifPresent(it -> session.console().errorLine("Warning: " + it.asText() + "."));
+    return response;
+  }
+
+  /** Adds a sentence to the document of a node, and prints its warning. */
+  private static NodeResponse confirmed(
+      NodeSession session, NodeResponse response, String sentence) {
+    if (!response.isDone()) return response;
+    warned(session, response);
     ObjectNode document =
         response.tree().isObject() ? response.tree().deepCopy() : NodeSession.document();
     return NodeResponse.of(document.put("done", sentence));

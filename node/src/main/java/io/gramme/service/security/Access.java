@@ -68,6 +68,9 @@ public interface Access {
   /** What applies at this node now. */
   AccessCatalog catalog();
 
+  /** Whether this node may lack changes that most members have made without it. */
+  boolean isBehind();
+
   /** Whether {@link #catalog} has the levels and users of a ring. */
   Status status();
 

@@ -79,6 +79,11 @@ public final class AccessService implements Access {
   }
 
   @Override
+  public boolean isBehind() {
+    return view.isBehind(AccessKeeper.PATH);
+  }
+
+  @Override
   public Status status() {
     if (view.isAccessKnown()) return Status.KNOWN;
     return view.isStateRead() && view.state().isBlank() ? Status.NO_RING : Status.UNKNOWN;
@@ -220,7 +225,7 @@ public final class AccessService implements Access {
   private CompletionStage<AdminResult> change(AccessChange change, ChangeId sent, Record success) {
     ChangeId id = withSecret(success).isPresent() ? ChangeId.NONE : sent;
     Record shown =
-        success instanceof ChangedUser user && view.isBehind(AccessKeeper.PATH)
+        success instanceof ChangedUser user && isBehind()
             ? user.withWarning(CatalogKeeper.CUT_OFF)
             : success;
     Deadline deadline = Deadline.after(TIMEOUT, System::nanoTime);
