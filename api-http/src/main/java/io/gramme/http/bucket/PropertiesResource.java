@@ -72,7 +72,8 @@ public final class PropertiesResource {
     return read(Response.json(200, Map.of("props", properties.asMap())));
   }
 
-  private DeferredResponse read(Response properties) {
+  /** Adds the warning of a node that may have missed changes. */
+  DeferredResponse read(Response properties) {
     List<String> warnings =
         changes.buckets().isBehind() ? List.of(CatalogKeeper.CUT_OFF) : List.of();
     return DeferredResponse.now(new Warnings(warnings).addedTo(properties));

@@ -73,8 +73,7 @@ public final class RestoreResource {
     return with(
         request,
         subject ->
-            DeferredResponse.now(
-                Response.json(200, Map.of("props", subject.properties().asMap()))));
+            properties.read(Response.json(200, Map.of("props", subject.properties().asMap()))));
   }
 
   /** {@code POST /admin/restore/properties}: creates a type. */

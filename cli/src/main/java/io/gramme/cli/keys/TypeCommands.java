@@ -166,8 +166,15 @@ public final class TypeCommands {
     String path = objectPath.propertiesPath();
     List<String> changes = arguments.subList(namesBucket ? 1 : 0, arguments.size());
     if (parsed.has(RESET.name())) return reset(session, path, changes);
-    if (changes.isEmpty()) return session.get(path);
+    if (changes.isEmpty()) return show(session, path);
     return store(session, ObjectRequest.of("PUT", path), properties(changes), "Changed");
+  }
+
+  private static NodeResponse show(NodeSession session, String path)
+      throws NodeUnreachableException {
+    ObjectResponse response = session.exchange(ObjectRequest.of("GET", path));
+    response.warnings().forEach(it -> session.console().errorLine("Warning: " + it + "."));
+    return NodeResponse.of(response);
   }
 
   private static NodeResponse reset(NodeSession session, String path, List<String> changes)

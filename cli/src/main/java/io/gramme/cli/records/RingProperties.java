@@ -7,6 +7,8 @@ import io.gramme.cli.keys.ObjectPath;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
+import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
 import io.gramme.cluster.buckets.BucketProperties;
@@ -19,6 +21,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
@@ -30,8 +34,10 @@ import org.apache.hc.core5.http.HttpStatus;
  *
  * @param session the node of the ring
  * @param usesClientRoutes whether the requests are those of clients, with their permissions
+ * @param shownWarnings the warnings of the node that are printed already
  */
-public record RingProperties(NodeSession session, boolean usesClientRoutes) {
+public record RingProperties(
+    NodeSession session, boolean usesClientRoutes, Set<String> shownWarnings) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -42,6 +48,10 @@ public record RingProperties(NodeSession session, boolean usesClientRoutes) {
   private record Page(
       List<String> buckets, List<String> keys, boolean isComplete, Optional<String> continuation) {}
 
+  public RingProperties(NodeSession session, boolean usesClientRoutes) {
+    this(session, usesClientRoutes, ConcurrentHashMap.newKeySet());
+  }
+
   /** Returns the name of a type or bucket for messages. */
   public static String nameOf(Scope scope) {
     return scope.isType()
@@ -49,9 +59,12 @@ public record RingProperties(NodeSession session, boolean usesClientRoutes) {
         : "bucket " + scope.type() + "/" + new Excerpt(scope.bucket().text());
   }
 
-  /** Returns the effective properties; empty if the type does not exist. */
+  /**
+   * Returns the effective properties; empty if the type does not exist. It prints the warning of a
+   * node that may have missed changes.
+   */
   public Optional<BucketProperties> read(Scope scope) {
-    NodeResponse response = get(propertiesPath(scope));
+    NodeResponse response = getWithWarnings(propertiesPath(scope));
     if (response.status() == HttpStatus.SC_NOT_FOUND) return Optional.empty();
     JsonNode tree = done("read the " + nameOf(scope), response);
     return Optional.of(
@@ -115,6 +128,20 @@ public record RingProperties(NodeSession session, boolean usesClientRoutes) {
   /** Escapes dots too, because proxies resolve {@code .} and {@code ..} as directories. */
   private static String segment(Blob name) {
     return PercentCode.encode(name).replace(".", "%2E");
+  }
+
+  private NodeResponse getWithWarnings(String path) {
+    try {
+      ObjectResponse response = session.exchange(ObjectRequest.of("GET", path));
+      for (String warning : response.warnings())
+        if (shownWarnings.add(warning)) {
+          session.console().endProgress();
+          session.console().errorLine("Warning: " + warning + ".");
+        }
+      return NodeResponse.of(response);
+    } catch (NodeUnreachableException e) {
+      throw new StoppedException(NodeResponse.Exit.UNREACHABLE, e.getMessage());
+    }
   }
 
   private NodeResponse get(String path) {
