@@ -13,12 +13,16 @@ import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
+import io.gramme.core.index.FieldIndexes;
 import io.gramme.http.app.PbKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -100,6 +104,43 @@ class ExportTest {
     assertThat(target.get(HEADERS).header("x-riak-index-n_int")).contains("007, 8");
     assertThat(target.get(HEADERS).body()).isEqualTo(new byte[] {0, -1});
     assertThat(target.get("/buckets/headers/index/n_int/7?encoded=true").text()).contains("%FF+k");
+  }
+
+  @Test
+  void importsAndRestoresMoreIndexesThanOneRequestCanDeclare() throws Exception {
+    LocalRing old = LocalRing.create(directory.resolve("indexed"), 1, 8);
+    LocalRing restored = LocalRing.create(directory.resolve("restored"), 1, 8);
+    try {
+      String bucket = "/types/indexed/buckets/b";
+      String most =
+          IntStream.range(0, FieldIndexes.MAX_COUNT)
+              .mapToObj(i -> "'i" + i + "_int':'/n'")
+              .collect(Collectors.joining(",", "'gramme_indexes':{", "}"));
+      old.createType("indexed", "");
+      old.configure(bucket, most);
+      old.configure("/types/indexed", "'gramme_indexes':{'later_int':'/n'}");
+      old.change(LocalRing.json("PUT", bucket + "/keys/k", "{'n':1}"));
+      JsonNode all = old.read(bucket + "/props").at("/props/gramme_indexes");
+      assertThat(all).hasSize(FieldIndexes.MAX_COUNT + 1);
+      Path file = directory.resolve("indexed.jsonl");
+      assertDone(run(old, "export", "-o", file));
+      old.backUp(Instant.now());
+
+      assertDone(RestoreRun.of(old.backups(), restored.address()));
+      assertThat(restored.read(bucket + "/props").at("/props/gramme_indexes")).isEqualTo(all);
+      restored = restored.createAgain();
+      assertDone(run(restored, "import", file, "--state", directory.resolve("indexed-state")));
+      assertThat(restored.read(bucket + "/props").at("/props/gramme_indexes")).isEqualTo(all);
+      assertThat(
+              restored
+                  .send(LocalRing.json("PUT", bucket + "/indexes/x_int", "{'field':'/x'}"))
+                  .status())
+          .as("the limit of clients")
+          .isEqualTo(400);
+    } finally {
+      old.stop();
+      restored.stop();
+    }
   }
 
   private static void writeRareForms() throws Exception {

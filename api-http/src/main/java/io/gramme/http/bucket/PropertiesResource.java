@@ -84,7 +84,15 @@ public final class PropertiesResource {
   }
 
   DeferredResponse restoreType(Request request, String type) {
-    return change(request, change -> changes.restoreType(type, change));
+    return change(request, change -> changes.restoreType(type, change.asCopy()));
+  }
+
+  DeferredResponse restore(Request request, String type, BucketProperties properties) {
+    return change(request, change -> changes.changeType(type, properties, change.asCopy()));
+  }
+
+  DeferredResponse restore(Request request, BucketPath path, BucketProperties properties) {
+    return change(request, change -> changes.change(path.toBucket(), properties, change.asCopy()));
   }
 
   /** The response with the properties of a bucket. Its name comes first. */

@@ -94,8 +94,8 @@ public final class RestoreResource {
 
   private DeferredResponse change(Request request, Subject subject) {
     return subject.bucket().isPresent()
-        ? properties.change(request, subject.bucket().get(), subject.properties())
-        : properties.ofType(request, subject.type(), subject.properties());
+        ? properties.restore(request, subject.bucket().get(), subject.properties())
+        : properties.restore(request, subject.type(), subject.properties());
   }
 
   /** {@code GET /admin/restore/keys}: whether the ring stores any. */

@@ -192,7 +192,10 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
       PropertyChange change,
       boolean isNew,
       Function<Map<String, Object>, CompletionStage<PropertyOutcome>> store) {
-    List<Problem> problems = PropertyRules.problemsIn(change.values(), before);
+    List<Problem> problems =
+        change.isCopy()
+            ? PropertyRules.problemsInCopy(change.values(), before)
+            : PropertyRules.problemsIn(change.values(), before);
     if (!problems.isEmpty()) return CompletableFuture.completedStage(new Invalid(problems));
     Map<String, Object> values = new HashMap<>(change.values());
     // An ordinary type has no such property, so that earlier versions accept its document.
@@ -209,6 +212,12 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
     if (after.indexes().hasLaterKinds() && values.containsKey(BucketProperties.INDEXES)) {
       List<String> others = buckets.membersWithoutSingleIndexes();
       if (!others.isEmpty()) return lacking("indexes of the kinds _num and _text", others);
+    }
+    if (after.indexes().fields().size() > FieldIndexes.MAX_COUNT
+        && values.containsKey(BucketProperties.INDEXES)) {
+      List<String> others = buckets.membersWithoutSingleIndexes();
+      if (!others.isEmpty())
+        return lacking("more than " + FieldIndexes.MAX_COUNT + " indexes in a bucket", others);
     }
     if (after.hasFeed() && !before.hasFeed()) {
       List<String> others = buckets.membersWithoutFeeds();

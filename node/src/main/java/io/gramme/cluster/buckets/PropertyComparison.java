@@ -125,7 +125,7 @@ public record PropertyComparison(Side backup, Side ring) {
               ring.inEffect(kind.get()),
               ", where it cannot change"));
     SortedMap<String, String> reasons = new TreeMap<>();
-    for (Problem each : PropertyRules.problemsIn(change(Set.of()), ring.effective()))
+    for (Problem each : PropertyRules.problemsInCopy(change(Set.of()), ring.effective()))
       reasons.put(each.property(), ", which accepts " + each.permitted());
     List<String> defaults = new ArrayList<>();
     for (String name : differences().keySet()) {

@@ -5,6 +5,7 @@ import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.model.Lifetime;
 import io.gramme.core.quorum.Quorum;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,6 +64,17 @@ public final class PropertyRules {
                     .ifPresent(problems::add));
     if (problems.isEmpty()) rules.belowQuorum().ifPresent(problems::add);
     return problems;
+  }
+
+  /**
+   * Like {@link #problemsIn}, for the properties of another ring. They can have any number of
+   * indexes, because merges and types add to those of a request.
+   */
+  public static List<Problem> problemsInCopy(Map<String, Object> change, BucketProperties current) {
+    Object indexes = change.getOrDefault(BucketProperties.INDEXES, Map.of());
+    Map<String, Object> others = new HashMap<>(change);
+    if (!FieldIndexes.of(indexes).isEmpty()) others.remove(BucketProperties.INDEXES);
+    return problemsIn(others, current);
   }
 
   private Optional<Problem> problem(String name, Object value) {
