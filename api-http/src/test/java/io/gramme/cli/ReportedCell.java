@@ -38,10 +38,15 @@ record ReportedCell(LocalRing ring, GrammeClient client, Path folder, String nam
   }
 
   String run(String command, String input) {
-    CommandRun run = CommandRun.at(ring.address(MEMBER), input, words(command));
-    if (run.exit() != 0 || (run.out() + run.err()).contains("Warning"))
-      throw new NoSuccessException(run);
+    CommandRun run = runWithAnyExit(command, input);
+    if (run.exit() != 0) throw new NoSuccessException(run);
     return run.out();
+  }
+
+  CommandRun runWithAnyExit(String command, String input) {
+    CommandRun run = CommandRun.at(ring.address(MEMBER), input, words(command));
+    if ((run.out() + run.err()).contains("Warning")) throw new NoSuccessException(run);
+    return run;
   }
 
   Bucket<String> bucket() {

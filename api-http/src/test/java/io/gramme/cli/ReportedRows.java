@@ -5,16 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gramme.client.Name;
 import io.gramme.client.Options;
 import io.gramme.client.Query;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,26 +32,59 @@ final class ReportedRows {
     void run(ReportedCell cell, T report) throws Exception;
   }
 
+  /** Prepares what only one row needs. */
+  @FunctionalInterface
+  interface Setup {
+    void run(ReportedCell cell) throws Exception;
+  }
+
+  /** Returns its report, or throws if it fails or warns. */
+  @FunctionalInterface
+  interface Command<T> {
+    T run(ReportedCell cell) throws Exception;
+  }
+
   /**
-   * @param command returns its report, or throws if it fails or warns
+   * @param creation what the member has in every state
+   * @param write what the member can miss
    */
-  record Row<T>(String name, Function<ReportedCell, T> command, Check<T> check) {
+  record Row<T>(String name, Command<T> command, Check<T> check, Setup creation, Setup write) {
+
+    Row(String name, Command<T> command, Check<T> check) {
+      this(name, command, check, cell -> {}, cell -> {});
+    }
+
+    Row<T> creating(Setup setup) {
+      return new Row<>(name, command, check, setup, write);
+    }
+
+    Row<T> writing(Setup setup) {
+      return new Row<>(name, command, check, creation, setup);
+    }
 
     /** Runs the command, and returns the check of its report. */
-    ThrowingRunnable runIn(ReportedCell cell) {
-      T report = command.apply(cell);
+    ThrowingRunnable runIn(ReportedCell cell) throws Exception {
+      T report = command.run(cell);
       return () -> check.run(cell, report);
     }
   }
 
   private static final Pattern KEY = Pattern.compile("(?m)(?<=^|\")k\\d\\b");
   private static final List<String> KEYS = List.of("k1", "k2", "k3");
+  private static final String SECRETS = "/admin/users/secrets";
+  private static final String SECURITY = "/admin/security";
   private static final Query RANGE = Query.range("n_num", 0, 9);
 
   private ReportedRows() {}
 
   static List<Row<?>> all() {
-    return Stream.of(ofKeys(), ofProperties(), ofUsers(), ofClient())
+    return Stream.of(
+            ofKeys(),
+            ReportedCopies.rows(),
+            ofProperties(),
+            ofUsers(),
+            ofClient(),
+            ReportedFeeds.rows())
         .flatMap(List::stream)
         .toList();
   }
@@ -73,18 +102,14 @@ final class ReportedRows {
         command("query @ n_num 0 9 --values", ReportedRows::namesAllKeys),
         command("query @ n_num 0 9 --count", ReportedRows::countsAllKeys),
         command("get @/k1 @/k2 @/k3", ReportedRows::namesAllKeys),
-        command("feed @ --all", ReportedRows::namesAllKeys),
         command("empty @ --yes", ReportedRows::leavesNoKey),
         command("empty @ --prefix k --yes", ReportedRows::leavesNoKey),
-        new Row<>("export BUCKET", cell -> exported(cell, "export @"), ReportedRows::exportsAll),
-        new Row<>("export", cell -> exported(cell, "export"), ReportedRows::exportsAll),
-        new Row<>(
-            "import",
-            cell ->
-                cell.run(
-                    "import - --bucket @ --key id --declare m:num --add-missing --state ~/@",
-                    "id,m\nk8,8\nk9,9\n"),
-            (cell, out) -> assertThat(cell.found("m_num/0/9")).containsExactly("k8", "k9")));
+        command(
+            "empty @ --reset-properties --yes",
+            (cell, out) -> {
+              leavesNoKey(cell, out);
+              leavesNoIndex(cell, out);
+            }));
   }
 
   private static List<Row<?>> ofProperties() {
@@ -95,17 +120,24 @@ final class ReportedRows {
               hasBothIndexes(cell);
               assertThat(out).contains(cell.keys().size() + " values have a term");
             }),
+        command("index list @", ReportedRows::namesIndex),
+        command("props @", ReportedRows::namesIndex),
         command("index remove @ n_num", ReportedRows::leavesNoIndex),
         command("props @ gramme_indexes={}", ReportedRows::leavesNoIndex),
         command("props @ --reset", ReportedRows::leavesNoIndex),
         command(
             "props @ gramme_expires_in=0",
             (cell, out) -> assertThat(cell.properties().get("gramme_expires_in").asInt()).isZero()),
-        new Row<>("import of properties", ReportedRows::importsProperty, ReportedRows::sparesKeys),
+        withType(
+            command(
+                "props --type @ gramme_expires_in=0",
+                (cell, out) ->
+                    assertThat(cell.read("/types/@/props").at("/props/gramme_expires_in").asInt(-1))
+                        .isZero())),
         command(
-            "types create @ w=3",
+            "types create @ n_val=1",
             (cell, out) ->
-                assertThat(cell.read("/types/@/props").at("/props/w").asInt()).isEqualTo(3)));
+                assertThat(cell.read("/types/@/props").at("/props/n_val").asInt()).isOne()));
   }
 
   private static List<Row<?>> ofUsers() {
@@ -114,6 +146,24 @@ final class ReportedRows {
         command("user remove @", (cell, out) -> assertThat(cell.user("@")).isEmpty()),
         command(
             "user secret @", (cell, out) -> assertThat(cell.user("@")).contains("\"secrets\":2")),
+        command(
+                "user secret @ --remove-older",
+                (cell, out) -> assertThat(cell.user("@")).contains("\"secrets\":1"))
+            .creating(cell -> cell.send("POST", SECRETS, "{'name':'@'}"))
+            .writing(
+                cell -> {
+                  cell.send("POST", SECRETS + "/remove", "{'name':'@'}");
+                  cell.send("POST", SECRETS, "{'name':'@'}");
+                }),
+        // All cells share the levels, so the check cannot wait for the healed ring.
+        new Row<>(
+                "secure access off",
+                cell -> {
+                  cell.run("secure access off");
+                  return cell.ring().read(1, SECURITY).path("access").asText();
+                },
+                (cell, levelOfPeer) -> assertThat(levelOfPeer).isEqualTo("off"))
+            .writing(cell -> cell.send("POST", SECURITY, "{'access':'watch'}")),
         command(
             "grant @ put on default/@",
             (cell, out) -> assertThat(cell.user("@")).contains("\"put\"")),
@@ -162,12 +212,21 @@ final class ReportedRows {
             cell -> cell.bucket().declareIndex("n_int", "/n", Duration.ofSeconds(10)),
             (cell, isBuilt) -> hasBothIndexes(cell)),
         new Row<>(
+            "declaredIndexes()", cell -> cell.bucket().declaredIndexes(), ReportedRows::namesIndex),
+        new Row<>(
             "removeIndex()",
             cell -> cell.bucket().removeIndex("n_num"),
             ReportedRows::leavesNoIndex));
   }
 
-  private static Row<String> command(String line, Check<String> check) {
+  /** Adds a type with the name of the cell. The member can miss its expiry. */
+  static <T> Row<T> withType(Row<T> row) {
+    return row.creating(cell -> cell.send("POST", "/types/@", "{'props':{'gramme_expires_in':0}}"))
+        .writing(
+            cell -> cell.send("PUT", "/types/@/props", "{'props':{'gramme_expires_in':9999}}"));
+  }
+
+  static Row<String> command(String line, Check<String> check) {
     return new Row<>(line, cell -> cell.run(line), check);
   }
 
@@ -181,34 +240,6 @@ final class ReportedRows {
         check);
   }
 
-  /** The lines of an export about the bucket of a cell. */
-  private static String exported(ReportedCell cell, String command) {
-    cell.run(command + " -o ~/@.jsonl");
-    try (Stream<String> all = Files.lines(cell.folder().resolve(cell.name() + ".jsonl"))) {
-      return all.filter(it -> it.contains('"' + cell.name() + '"'))
-          .collect(Collectors.joining("\n"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static String importsProperty(ReportedCell cell) {
-    return cell.run(
-        "import - --state ~/@",
-        """
-        {"gramme_export":1}
-        {"type":"default","bucket":"%s","props":{"notfound_ok":false}}
-        {"end":true,"keys":0}
-        """
-            .formatted(cell.name()));
-  }
-
-  /** An import changes the properties only of a bucket without keys. */
-  private static void sparesKeys(ReportedCell cell, String output) throws Exception {
-    if (!cell.keys().isEmpty())
-      assertThat(cell.properties().get("notfound_ok").asBoolean()).isTrue();
-  }
-
   private static Optional<String> listed(ReportedCell cell) {
     List<Name> keys = new ArrayList<>();
     return cell.bucket().forEachKey(2, keys::add)
@@ -216,22 +247,21 @@ final class ReportedRows {
         : Optional.empty();
   }
 
-  private static String lines(Stream<Name> keys) {
+  static String lines(Stream<Name> keys) {
     return keys.map(Name::text).collect(Collectors.joining("\n"));
   }
 
-  private static void namesAllKeys(ReportedCell cell, String output) throws Exception {
+  static void namesAllKeys(ReportedCell cell, String output) throws Exception {
     assertThat(KEY.matcher(output).results().map(MatchResult::group).toList())
         .hasSameElementsAs(cell.keys());
   }
 
-  private static void countsAllKeys(ReportedCell cell, Object count) throws Exception {
+  static void countsAllKeys(ReportedCell cell, Object count) throws Exception {
     assertThat(cell.keys()).hasSize(Integer.parseInt(count.toString().strip()));
   }
 
-  private static void exportsAll(ReportedCell cell, String lines) throws Exception {
-    namesAllKeys(cell, lines);
-    assertThat(lines).contains("n_num", "gramme_expires_in");
+  private static void namesIndex(ReportedCell cell, Object report) {
+    assertThat(report.toString()).contains("n_num");
   }
 
   private static void hasBothIndexes(ReportedCell cell) throws Exception {

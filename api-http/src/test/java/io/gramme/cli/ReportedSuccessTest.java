@@ -51,7 +51,7 @@ class ReportedSuccessTest {
 
   /** These remove an index without its name, and so warn in every state. */
   private static final Set<String> ALWAYS_WARNING =
-      Set.of("props @ --reset", "props @ gramme_indexes={}");
+      Set.of("props @ --reset", "props @ gramme_indexes={}", "empty @ --reset-properties --yes");
 
   private static final List<Row<?>> ROWS = ReportedRows.all();
 
@@ -119,6 +119,7 @@ class ReportedSuccessTest {
               "/buckets/@/props",
               "{'props':{'gramme_changes':true" + (readsOne ? ",'r':1,'w':1}}" : "}}"));
       cell(row, state).send("POST", "/admin/users", "{'name':'@'}");
+      row.creation().run(cell(row, state));
     }
   }
 
@@ -134,6 +135,7 @@ class ReportedSuccessTest {
             "/buckets/@/props",
             "{'props':{'gramme_expires_in':9999,'gramme_indexes':{'n_num':'/n'}}}");
         cell.send("POST", "/admin/grants", "{'user':'@','permissions':['get'],'on':'default/@'}");
+        row.write().run(cell);
         for (int n = 1; n <= 3 && state != State.EMPTY_BUCKET; n++)
           cell.send("PUT", "/buckets/@/keys/k" + n + "?pw=2", "{'n':" + n + "}");
       }
@@ -148,7 +150,7 @@ class ReportedSuccessTest {
     for (Future<DynamicTest> check : threads.invokeAll(cells)) checks.add(check.get());
   }
 
-  private DynamicTest run(Row<?> row, State state) {
+  private DynamicTest run(Row<?> row, State state) throws Exception {
     String name = row.name() + ": " + state;
     if (state == State.SECOND_RUN) attempt(row, state);
     ThrowingRunnable check = attempt(row, state);
@@ -164,7 +166,7 @@ class ReportedSuccessTest {
                 .untilAsserted(check));
   }
 
-  private ThrowingRunnable attempt(Row<?> row, State state) {
+  private ThrowingRunnable attempt(Row<?> row, State state) throws Exception {
     try {
       return row.runIn(cell(row, state));
     } catch (ReportedCell.NoSuccessException | GrammeException noPromise) {
