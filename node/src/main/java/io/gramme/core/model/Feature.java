@@ -32,6 +32,11 @@ public enum Feature {
   DESCENDING_QUERIES("descending", 1, "queries in descending order"),
   /** It stores nothing. Earlier versions would end such a list at its second page. */
   QUORUM_LISTS("quorum_lists", 1, "lists of keys from a quorum"),
+  /**
+   * Earlier versions store the results correctly, so the format stays. They cannot run the changes,
+   * and their deletes of an expired value would lose against a renewal.
+   */
+  PATCH("patch", 1, "renewals, merge patches and increments"),
   /** Nodes do not name it. It follows from the reap mark in their answers to probes. */
   REAP_MARKS("reap_marks", 1, "marks that reveal outdated disks"),
   /** The only feature that depends on the settings of a node: it needs a certificate. */
