@@ -243,6 +243,7 @@ final class ActorFactory {
             coordinators,
             NodeRefs.ofPeers(ConsensusInbox.PATH, system),
             voters,
+            dependencies.changeKinds(),
             node.randomness().getAsLong());
     return new ConsensusRequests(node.id(), ConsensusLimits.DEFAULT, host, node.stats());
   }

@@ -14,6 +14,7 @@ import io.gramme.core.model.NodeId;
 import io.gramme.platform.admission.Admission;
 import io.gramme.platform.stats.NodeStats;
 import io.gramme.repair.transfer.Transfers;
+import io.gramme.request.consensus.ChangeKinds;
 import io.gramme.request.coordination.Coordinators;
 import io.gramme.service.NodeView;
 import io.gramme.service.overview.MemberClient;
@@ -92,6 +93,7 @@ public final class Node {
       Config config,
       NodeSettings settings,
       PeerClients peerClients,
+      ChangeKinds changeKinds,
       DataDirectory directory,
       DataDirectory hints) {
     this.directory = directory;
@@ -109,6 +111,7 @@ public final class Node {
             settings,
             descriptor(settings.member(), directory),
             peerClients,
+            changeKinds,
             directory,
             hints,
             journal.isWhole()
@@ -160,6 +163,11 @@ public final class Node {
    *     directory, or it belongs to another node
    */
   public static Node start(Config config, PeerClients peerClients) {
+    return start(config, peerClients, ChangeKinds.BUILT_IN);
+  }
+
+  /** Starts a node that also runs the changes of other modules. All members need the same kinds. */
+  public static Node start(Config config, PeerClients peerClients, ChangeKinds changeKinds) {
     NodeSettings settings = NodeSettings.from(config);
     SecureRandom random = new SecureRandom();
     DataDirectory directory =
@@ -170,7 +178,7 @@ public final class Node {
             settings.storage(),
             random::nextLong);
     try {
-      return start(config, settings, peerClients, directory);
+      return start(config, settings, peerClients, changeKinds, directory);
     } catch (RuntimeException | Error e) {
       directory.close();
       throw e;
@@ -178,12 +186,16 @@ public final class Node {
   }
 
   private static Node start(
-      Config config, NodeSettings settings, PeerClients peerClients, DataDirectory directory) {
+      Config config,
+      NodeSettings settings,
+      PeerClients peerClients,
+      ChangeKinds changeKinds,
+      DataDirectory directory) {
     DataDirectory hints =
         new HintDirectory(settings.dataDirectory().resolve("hints"), directory)
             .open(settings.storage().with(MEMORY_FOR_HINTS), new SecureRandom()::nextLong);
     try {
-      Node node = new Node(config, settings, peerClients, directory, hints);
+      Node node = new Node(config, settings, peerClients, changeKinds, directory, hints);
       new ConversionRemains(settings.dataDirectory(), directory, hints).onStarted();
       return node;
     } catch (RuntimeException | Error e) {

@@ -2,8 +2,10 @@ package io.gramme.node;
 
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.core.causality.HybridClock;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.replica.vnode.Voters;
+import io.gramme.request.consensus.ChangeKinds;
 import io.gramme.request.consensus.ConsensusHost;
 import io.gramme.request.consensus.ConsensusProtocol;
 import io.gramme.request.coordination.Coordinators;
@@ -23,6 +25,7 @@ record NodeConsensusHost(
     ActorRef<Coordinators.Command> coordinators,
     NodeRefs<ConsensusProtocol.Message> inboxes,
     Voters voters,
+    ChangeKinds changeKinds,
     long salt)
     implements ConsensusHost {
 
@@ -41,6 +44,11 @@ record NodeConsensusHost(
     return view.ring()
         .filter(ring -> view.membershipStatus().mayServe() && partition < ring.partitions())
         .map(ring -> ReplicaSet.of(ring, partition, n));
+  }
+
+  @Override
+  public boolean supports(NodeId peer, Feature feature) {
+    return view.peers().supports(peer, feature);
   }
 
   @Override

@@ -34,6 +34,7 @@ import io.gramme.replica.hints.HintProtocol;
 import io.gramme.replica.vnode.Fences;
 import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.Vnodes;
+import io.gramme.request.consensus.ChangeKinds;
 import io.gramme.request.consensus.ConsensusInbox;
 import io.gramme.request.consensus.ConsensusRequests;
 import io.gramme.request.coordination.Coordinators;
@@ -109,6 +110,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
       NodeSettings settings,
       NodeDescriptor self,
       Node.PeerClients peerClients,
+      ChangeKinds changeKinds,
       DataDirectory directory,
       DataDirectory hints,
       boolean isJournalWhole,

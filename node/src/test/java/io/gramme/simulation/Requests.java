@@ -1,7 +1,9 @@
 package io.gramme.simulation;
 
 import io.gramme.core.causality.HybridClock;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
+import io.gramme.request.consensus.ChangeKinds;
 import io.gramme.request.consensus.ConsensusHost;
 import io.gramme.request.consensus.ConsensusLimits;
 import io.gramme.request.consensus.ConsensusPlan;
@@ -130,6 +132,16 @@ final class Requests implements ConsensusHost, RequestActors<Requests.Actor> {
     return process.machine.isParticipant()
         ? Optional.of(ReplicaSet.of(process.machine.ring(), partition, n))
         : Optional.empty();
+  }
+
+  @Override
+  public boolean supports(NodeId peer, Feature feature) {
+    return true;
+  }
+
+  @Override
+  public ChangeKinds changeKinds() {
+    return ChangeKinds.BUILT_IN;
   }
 
   @Override

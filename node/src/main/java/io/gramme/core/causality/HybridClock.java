@@ -58,6 +58,11 @@ public final class HybridClock {
         expires ? ((Expiry.After) ((Value) payload).expiry()).seconds() * MILLIS : 0);
   }
 
+  /** The same for a lifetime in milliseconds. */
+  public long expiryStartMillis(long lifetimeMillis) {
+    return expiryStart.applyAsLong(lifetimeMillis);
+  }
+
   /**
    * Makes later times follow {@code foreign}. A time that is too far ahead is ignored and counted.
    */

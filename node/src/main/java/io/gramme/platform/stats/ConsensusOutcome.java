@@ -4,6 +4,8 @@ package io.gramme.platform.stats;
 public enum ConsensusOutcome {
   READ,
   WRITTEN,
+  /** The function of a change has run, whether or not it has changed the value. */
+  APPLIED,
   CONDITION_FAILED,
   NOTHING_TO_DELETE,
   /** The request has changed nothing. */

@@ -34,6 +34,10 @@ record ConsensusExplanation(Trace trace, NodeId self, ConsensusPlan plan) {
     trace.note("queued", self, "another request has the key");
   }
 
+  void shared() {
+    trace.note("queued", self, "the round of another request has taken the change");
+  }
+
   void timedOut() {
     trace.note("waited", self, "the time for the missing responses has passed");
   }
@@ -73,6 +77,7 @@ record ConsensusExplanation(Trace trace, NodeId self, ConsensusPlan plan) {
   private String outcome(Decision decision) {
     if (decision instanceof Decision.Chosen it)
       return (plan.isRead() ? "" : "written; ") + record(it.siblings());
+    if (decision instanceof Decision.Changed) return "the change has run on the chosen value";
     if (!(decision instanceof Decision.Refused refused)) return "nothing to delete";
     Refusal why = refused.why();
     if (why instanceof Refusal.ConditionFailed it)
@@ -81,7 +86,7 @@ record ConsensusExplanation(Trace trace, NodeId self, ConsensusPlan plan) {
     if (why instanceof Refusal.NoMajority it) return "rejected without a majority: " + it.why();
     if (why instanceof Refusal.Overloaded it) return "rejected, because " + it.what();
     if (why instanceof Refusal.NotReady it) return "rejected, because " + it.why();
-    return "the outcome is unknown";
+    return why.mayBeApplied() ? "the outcome is unknown" : "rejected without a change";
   }
 
   private static String record(Siblings siblings) {

@@ -1,6 +1,7 @@
 package io.gramme.request.consensus;
 
 import io.gramme.core.causality.HybridClock;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.request.coordination.Coordinators;
 import io.gramme.request.coordination.ReplicaSet;
@@ -17,6 +18,12 @@ public interface ConsensusHost {
 
   /** The replica set in the current ring; empty while the node may not serve. */
   Optional<ReplicaSet> replicas(int partition, int n);
+
+  /** Whether the current start of a peer has reported a feature. */
+  boolean supports(NodeId peer, Feature feature);
+
+  /** The functions of changes. */
+  ChangeKinds changeKinds();
 
   /** The highest promise of this node's replica of a partition; 0 if it is unknown. */
   long highestPromise(int partition);

@@ -3,6 +3,7 @@ package io.gramme.request.consensus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The data that all states of a {@link ConsensusRound} share.
@@ -10,7 +11,7 @@ import java.util.List;
  * @param endNanos end of the request, by the monotonic clock
  * @param isConfirmed whether the round may propose the request's own value
  * @param attempts number of attempts that have begun
- * @param proposed revisions with which the request has proposed its value, in ascending order
+ * @param proposed revisions with which the request has proposed a value, in ascending order
  * @param valueBytes size of a value that the round needs and that responses have omitted, or 0
  */
 public record ConsensusProgress(
@@ -18,8 +19,15 @@ public record ConsensusProgress(
     long endNanos,
     boolean isConfirmed,
     int attempts,
-    List<Long> proposed,
+    List<Proposed> proposed,
     long valueBytes) {
+
+  /**
+   * A proposal of the request.
+   *
+   * @param outcome the outcome if this revision is chosen
+   */
+  public record Proposed(long revision, Decision outcome) {}
 
   public ConsensusProgress {
     proposed = List.copyOf(proposed);
@@ -33,14 +41,21 @@ public record ConsensusProgress(
     return new ConsensusProgress(limits, endNanos, isConfirmed, attempts + 1, proposed, valueBytes);
   }
 
-  ConsensusProgress proposing(long revision) {
-    List<Long> all = new ArrayList<>(proposed);
-    all.add(revision);
+  ConsensusProgress proposing(long revision, Decision outcome) {
+    List<Proposed> all = new ArrayList<>(proposed);
+    all.add(new Proposed(revision, outcome));
     return new ConsensusProgress(limits, endNanos, isConfirmed, attempts, all, valueBytes);
   }
 
   ConsensusProgress needing(long bytes) {
     return new ConsensusProgress(limits, endNanos, isConfirmed, attempts, proposed, bytes);
+  }
+
+  /** Empty if the request has not proposed this revision. */
+  Optional<Decision> outcomeOf(long revision) {
+    for (Proposed each : proposed)
+      if (each.revision() == revision) return Optional.of(each.outcome());
+    return Optional.empty();
   }
 
   boolean hasProposed() {

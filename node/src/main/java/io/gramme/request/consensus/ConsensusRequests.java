@@ -137,6 +137,7 @@ public final class ConsensusRequests {
   private static ConsensusOutcome outcome(ConsensusPlan plan, Decision decision) {
     if (decision instanceof Decision.Chosen)
       return plan.isRead() ? ConsensusOutcome.READ : ConsensusOutcome.WRITTEN;
+    if (decision instanceof Decision.Changed) return ConsensusOutcome.APPLIED;
     if (!(decision instanceof Decision.Refused refused)) return ConsensusOutcome.NOTHING_TO_DELETE;
     if (refused.why() instanceof Refusal.ConditionFailed) return ConsensusOutcome.CONDITION_FAILED;
     return refused.why().mayBeApplied() ? ConsensusOutcome.UNKNOWN : ConsensusOutcome.REFUSED;

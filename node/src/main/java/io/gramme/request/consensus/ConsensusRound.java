@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One read, write or delete of a consistent key (CASPaxos, Rystsov 2018).
+ * One read, write, delete or batch of changes of a consistent key (CASPaxos, Rystsov 2018).
  *
  * <pre>
  *   Idle ──attempt──► Preparing ──majority──► Accepting ──majority──► Finished
@@ -43,9 +43,22 @@ public sealed interface ConsensusRound
    * @param ballot above those of all earlier attempts; 0 for a read that promises nothing
    * @param operation the request, with an expiry time in place of a lifetime
    * @param time time for a new version
+   * @param batch for a change, the same changes in each attempt
    */
   record Attempt(
-      ReplicaSet replicas, Reach reach, long ballot, KeyOperation operation, HybridTime time) {}
+      ReplicaSet replicas,
+      Reach reach,
+      long ballot,
+      KeyOperation operation,
+      HybridTime time,
+      ChangeBatch batch) {
+
+    /** The attempt of a read or a write. */
+    public Attempt(
+        ReplicaSet replicas, Reach reach, long ballot, KeyOperation operation, HybridTime time) {
+      this(replicas, reach, ballot, operation, time, ChangeBatch.NONE);
+    }
+  }
 
   /**
    * A round before its first attempt.

@@ -2,10 +2,13 @@ package io.gramme.request.consensus;
 
 import static io.gramme.platform.wire.Format.format;
 
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Feature;
 import io.gramme.platform.wire.BinarySerializer;
 import io.gramme.platform.wire.Format;
 import io.gramme.platform.wire.FormatTable;
@@ -78,16 +81,36 @@ public final class ConsensusSerializer extends BinarySerializer {
             1,
             KeyOperation.Write.class,
             (it, out) -> {
-              Condition condition = it.condition();
-              out.writeList(condition.revisions(), out::writeVarLong);
-              out.writeBoolean(condition.isExcluding()).writeLong(condition.latestMillis());
+              writeCondition(it.condition(), out);
               Version.writePayload(it.payload(), out);
             },
+            in -> new KeyOperation.Write(readCondition(in), Version.readPayload(in))),
+        format(
+            2,
+            KeyOperation.Change.class,
+            (it, out) -> {
+              out.writeText(it.kind().text()).writeBlob(it.content());
+              writeCondition(it.condition(), out);
+              out.writeBoolean(it.isAlone());
+            },
             in ->
-                new KeyOperation.Write(
-                    new Condition(
-                        in.readList(ByteReader::readVarLong), in.readBoolean(), in.readLong()),
-                    Version.readPayload(in))));
+                new KeyOperation.Change(
+                    readKind(in), in.readBlob(), readCondition(in), in.readBoolean())));
+  }
+
+  private static void writeCondition(Condition condition, ByteWriter out) {
+    out.writeList(condition.revisions(), out::writeVarLong);
+    out.writeBoolean(condition.isExcluding()).writeLong(condition.latestMillis());
+  }
+
+  private static Condition readCondition(ByteReader in) {
+    return new Condition(in.readList(ByteReader::readVarLong), in.readBoolean(), in.readLong());
+  }
+
+  private static Feature readKind(ByteReader in) {
+    String text = in.readText();
+    for (Feature each : Feature.values()) if (each.text().equals(text)) return each;
+    throw new MalformedBytesException("unknown kind of change " + text);
   }
 
   private static List<Format<Integer, ? extends Decision>> decisions() {
@@ -106,7 +129,15 @@ public final class ConsensusSerializer extends BinarySerializer {
             2,
             Decision.NothingToDelete.class,
             (it, out) -> {},
-            in -> new Decision.NothingToDelete()));
+            in -> new Decision.NothingToDelete()),
+        format(
+            3,
+            Decision.Changed.class,
+            (it, out) ->
+                out.writeBlob(it.reply()).writeVarLong(it.revision()).writeLong(it.time().packed()),
+            in ->
+                new Decision.Changed(
+                    in.readBlob(), in.readVarLong(), new HybridTime(in.readLong()))));
   }
 
   private static void writePlan(ConsensusPlan plan, ByteWriter out) {

@@ -2,10 +2,13 @@ package io.gramme.request.consensus;
 
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Context;
+import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Blob;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOutcome;
+import java.util.List;
 
 /** The outcome of a request for a consistent key, whether it reads or writes. */
 public sealed interface Decision {
@@ -27,11 +30,28 @@ public sealed interface Decision {
     }
   }
 
+  /**
+   * The function of a change has run, and a majority has voted for what its batch has left.
+   *
+   * @param reply that of the function, also if it has changed nothing
+   * @param revision that of the value after the whole batch; 0 for no value
+   * @param time the time of that value
+   */
+  record Changed(Blob reply, long revision, HybridTime time) implements Decision {}
+
+  /** One outcome for each change of a {@link ChangeBatch}. It never leaves its round's runner. */
+  record OfBatch(List<Decision> decisions) implements Decision {}
+
   /** The condition of a delete holds, but the key has no value. */
   record NothingToDelete() implements Decision {}
 
   /** The request has changed nothing, unless the refusal {@link Refusal#mayBeApplied}. */
   record Refused(Refusal why) implements Decision {}
+
+  /** The outcome for one change of a batch. A refusal of the round applies to all. */
+  default Decision ofChange(int index) {
+    return this instanceof OfBatch batch ? batch.decisions().get(index) : this;
+  }
 
   /** The outcome for a client that reads. */
   default ReadOutcome ofRead() {

@@ -4,6 +4,7 @@ import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
+import io.gramme.core.model.Value;
 import io.gramme.request.consensus.Vote.Promised;
 import java.util.Optional;
 
@@ -67,6 +68,12 @@ record Finding(Siblings siblings, boolean isChosen, long missingBytes) {
 
   boolean hasValue() {
     return !siblings.isEmpty() && !siblings.isDeleted();
+  }
+
+  Optional<Value> value() {
+    return !siblings.isEmpty() && siblings.versions().get(0).payload() instanceof Value value
+        ? Optional.of(value)
+        : Optional.empty();
   }
 
   /** The revision of the version, also of a tombstone; 0 if it has none. */

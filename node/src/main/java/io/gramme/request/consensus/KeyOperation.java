@@ -1,5 +1,7 @@
 package io.gramme.request.consensus;
 
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.Payload;
 
 /** What a request does with a consistent key. */
@@ -7,6 +9,11 @@ public sealed interface KeyOperation {
 
   /** The size of the value that the request holds. */
   long bytes();
+
+  /** What the request requires of the key. */
+  default Condition condition() {
+    return Condition.NONE;
+  }
 
   /** Returns the current version. */
   record Read() implements KeyOperation {
@@ -25,6 +32,32 @@ public sealed interface KeyOperation {
     @Override
     public long bytes() {
       return payload.memoryBytes();
+    }
+  }
+
+  /**
+   * Applies a function to the current value if the condition holds.
+   *
+   * @param kind the feature of its {@link io.gramme.core.patch.ChangeKind}
+   * @param content the argument of the function
+   * @param isAlone whether the change shares its ballot with no other, so that its result has a
+   *     revision. A change with a condition is always alone
+   */
+  record Change(Feature kind, Blob content, Condition condition, boolean isAlone)
+      implements KeyOperation {
+
+    public Change {
+      isAlone |= !condition.equals(Condition.NONE);
+    }
+
+    /** A change without a condition, which may share a ballot. */
+    public static Change shared(Feature kind, Blob content) {
+      return new Change(kind, content, Condition.NONE, false);
+    }
+
+    @Override
+    public long bytes() {
+      return content.size();
     }
   }
 }

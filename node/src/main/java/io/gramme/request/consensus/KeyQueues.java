@@ -3,8 +3,11 @@ package io.gramme.request.consensus;
 import io.gramme.core.model.Key;
 import io.gramme.request.coordination.Refusal;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -18,17 +21,53 @@ final class KeyQueues {
   static final class Place {
 
     private final Key key;
+    private final KeyOperation operation;
     private final long bytes;
+    private final long endNanos;
     private final Runnable onTurn;
+    private volatile boolean isConfirmed;
+    private volatile boolean isTaken;
+    private volatile Optional<Decision> outcome = Optional.empty();
 
     /**
-     * @param bytes size of the value that the request holds while it waits
-     * @param onTurn runs in the thread of the request before this one; it must not block
+     * @param endNanos end of the request, by the monotonic clock
+     * @param onTurn runs when the place gets the key or an {@link #outcome}, in the thread of
+     *     another request; it must not block
      */
-    Place(Key key, long bytes, Runnable onTurn) {
+    Place(Key key, KeyOperation operation, long endNanos, Runnable onTurn) {
       this.key = key;
-      this.bytes = bytes;
+      this.operation = operation;
+      this.bytes = operation.bytes();
+      this.endNanos = endNanos;
       this.onTurn = onTurn;
+    }
+
+    /** Lets another round take the change of this place. */
+    void confirm() {
+      isConfirmed = true;
+    }
+
+    /** Passes the outcome to the request of a taken place. */
+    void complete(Decision decision) {
+      outcome = Optional.of(decision);
+      onTurn.run();
+    }
+
+    KeyOperation operation() {
+      return operation;
+    }
+
+    /** Whether another round runs the change. The result is final once the place has left. */
+    boolean isTaken() {
+      return isTaken;
+    }
+
+    Optional<Decision> outcome() {
+      return outcome;
+    }
+
+    private boolean canShare() {
+      return isConfirmed && operation instanceof KeyOperation.Change change && !change.isAlone();
     }
   }
 
@@ -66,6 +105,30 @@ final class KeyQueues {
   synchronized boolean hasTurn(Place place) {
     Deque<Place> queue = queues.get(place.key);
     return queue != null && queue.peek() == place;
+  }
+
+  /**
+   * Removes the changes that share the round of the place with the key, and returns them in their
+   * order. They pass other requests, which are concurrent with them. A round that ends soon takes
+   * no change that has much more time, because its end would be theirs.
+   */
+  synchronized List<Place> takeChanges(Place first, long nowNanos) {
+    if (!first.canShare() || !hasTurn(first)) return List.of();
+    List<Place> taken = new ArrayList<>();
+    long bytes = 0;
+    Iterator<Place> places = queues.get(first.key).iterator();
+    while (places.hasNext() && taken.size() + 1 < ChangeBatch.MAX_CHANGES) {
+      Place next = places.next();
+      long neededNanos = Math.min(limits.phase().toNanos(), (next.endNanos - nowNanos) / 2);
+      if (next == first || !next.canShare() || first.endNanos - nowNanos < neededNanos) continue;
+      bytes += next.bytes;
+      if (bytes > ChangeBatch.MAX_BYTES) break;
+      places.remove();
+      count(next, -1);
+      next.isTaken = true;
+      taken.add(next);
+    }
+    return taken;
   }
 
   /**

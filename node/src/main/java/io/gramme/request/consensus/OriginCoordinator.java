@@ -138,10 +138,16 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
     for (ForwardRound.Effect effect : step.effects()) effect.performOn(this);
   }
 
-  /** A primary with too many unacknowledged bytes counts as an unreachable one. */
+  /**
+   * A primary with too many unacknowledged bytes counts as an unreachable one, and so does one that
+   * could not read the change.
+   */
   @Override
   public void forward(NodeId to) {
-    if (!request.hasRoomFor(to, request.numberOf(0), plan.operation().bytes())) {
+    boolean lacksKind =
+        plan.operation() instanceof KeyOperation.Change change
+            && !node.host().supports(to, change.kind());
+    if (lacksKind || !request.hasRoomFor(to, request.numberOf(0), plan.operation().bytes())) {
       apply(forwarding.onUnreachable(to));
       return;
     }

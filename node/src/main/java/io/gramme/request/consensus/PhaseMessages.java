@@ -42,8 +42,8 @@ final class PhaseMessages {
   }
 
   /**
-   * A read first asks one replica for a value of any size. A write needs the old value only to
-   * propose it again. If the round then lacks the value, it asks all replicas.
+   * A read or a change first asks one replica for a value of any size. A write needs the old value
+   * only to propose it again. If the round then lacks the value, it asks all replicas.
    *
    * @return the refusal if the node has no memory for the responses
    */
@@ -53,7 +53,8 @@ final class PhaseMessages {
     long wantedBytes = prepare.valueBytes() + prepare.valueBytes() / 4;
     if (!reserve(wantedBytes * prepare.to().size(), false))
       return Optional.of(request.bytesLimitReached());
-    boolean hasSource = wantedBytes == 0 && plan.isRead() && reserve(request.maxValueBytes(), true);
+    boolean needsValue = !(plan.operation() instanceof KeyOperation.Write);
+    boolean hasSource = wantedBytes == 0 && needsValue && reserve(request.maxValueBytes(), true);
     NodeId source = prepare.to().contains(self) ? self : prepare.to().get(0);
     silent.clear();
     for (NodeId to : prepare.to()) {

@@ -5,6 +5,7 @@ import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import io.gramme.request.consensus.ConsensusEffect.Accept;
 import io.gramme.request.consensus.ConsensusEffect.AwaitConfirmation;
@@ -14,6 +15,7 @@ import io.gramme.request.consensus.ConsensusEffect.Retry;
 import io.gramme.request.consensus.ConsensusEffect.StartTimer;
 import io.gramme.request.coordination.Refusal;
 import java.time.Duration;
+import java.util.Optional;
 
 /** A {@link ConsensusRound} has sent {@code Prepare}, and decides what follows from a majority. */
 public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attempt, Phase phase)
@@ -74,38 +76,64 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
   private Step<ConsensusRound, ConsensusEffect> decide(Now now, boolean mayWait) {
     if (progress.hasEnded(now.nanos())) return onRefusal(EXHAUSTED);
     Finding found = Finding.of(phase.votes()).asOf(now.millis());
-    if (progress.proposed().contains(found.revision()))
-      return keep(found, new Decision.Chosen(found.siblings()), now, mayWait);
+    Optional<Decision> own = progress.outcomeOf(found.revision());
+    if (own.isPresent()) return keep(found, own.get(), now, mayWait);
     // A later revision may be built on the request's own.
-    if (progress.hasProposed() && found.revision() > progress.proposed().get(0))
+    if (progress.hasProposed() && found.revision() > progress.proposed().get(0).revision())
       return Finished.with(Decision.UNKNOWN);
-    if (!(attempt.operation() instanceof KeyOperation.Write write))
+    if (attempt.operation() instanceof KeyOperation.Read)
       return keep(found, new Decision.Chosen(found.siblings()), now, mayWait);
     long revision = found.hasValue() ? revisionOf(found) : Condition.NO_VALUE;
     long millis = found.hasValue() ? found.siblings().latestTime().millis() : 0;
-    if (!write.condition().holds(revision, millis)) {
+    if (!attempt.operation().condition().holds(revision, millis)) {
       var failed = new Decision.Refused(new Refusal.ConditionFailed(revision, millis));
       return keep(found, failed, now, mayWait);
     }
+    if (!(attempt.operation() instanceof KeyOperation.Write write))
+      return change(found, now, mayWait);
     if (write.payload() instanceof Tombstone && !found.hasValue())
       return keep(found, new Decision.NothingToDelete(), now, mayWait);
-    return replace(found, write, now, mayWait);
+    if (!progress.isConfirmed()) return awaitConfirmation(now, mayWait);
+    Version proposal = successorOf(found, write.payload());
+    return replace(proposal, new Decision.Chosen(Siblings.of(proposal)), now);
   }
 
-  /** Proposes the request's own value, with the ballot as its revision. */
-  private Step<ConsensusRound, ConsensusEffect> replace(
-      Finding found, KeyOperation.Write write, Now now, boolean mayWait) {
-    if (!progress.isConfirmed()) {
-      if (mayWait) return grace(now);
-      return progress.canRetry(now.nanos())
-          ? Step.to(new Idle(progress), new AwaitConfirmation())
-          : onRefusal(EXHAUSTED);
+  /** Applies the batch to a value that none of its proposals has led to. */
+  private Step<ConsensusRound, ConsensusEffect> change(Finding found, Now now, boolean mayWait) {
+    if (!progress.isConfirmed()) return awaitConfirmation(now, mayWait);
+    if (found.missingBytes() > 0)
+      return mayWait && phase.votes().has(Vote.Awaited.REACHABLE)
+          ? grace(now)
+          : again(found, new Retry(Duration.ZERO), now);
+    if (found.hasValue() && found.value().isEmpty())
+      return keep(found, new Decision.Refused(new Refusal.WrongDataType()), now, mayWait);
+    ChangeBatch.Applied applied = attempt.batch().applyTo(found.value());
+    if (applied.value().equals(found.value())) {
+      long revision = found.hasValue() ? revisionOf(found) : Condition.NO_VALUE;
+      return keep(found, applied.chosenAs(revision, found.siblings().latestTime()), now, mayWait);
     }
-    long ballot = attempt.ballot();
+    Version proposal =
+        successorOf(found, applied.value().isPresent() ? applied.value().get() : new Tombstone());
+    long revision = proposal.isTombstone() ? Condition.NO_VALUE : attempt.ballot();
+    return replace(proposal, applied.chosenAs(revision, proposal.time()), now);
+  }
+
+  private Step<ConsensusRound, ConsensusEffect> awaitConfirmation(Now now, boolean mayWait) {
+    if (mayWait) return grace(now);
+    return progress.canRetry(now.nanos())
+        ? Step.to(new Idle(progress), new AwaitConfirmation())
+        : onRefusal(EXHAUSTED);
+  }
+
+  /** The request's own version, with the ballot as its revision. */
+  private Version successorOf(Finding found, Payload payload) {
     var time = attempt.time().atLeastAfter(found.siblings().latestTime());
-    Version proposal = Ballots.proposal(ballot, ballot, time, write.payload());
-    var written = new Decision.Chosen(Siblings.of(proposal));
-    return accept(progress.proposing(ballot), proposal, written, now);
+    return Ballots.proposal(attempt.ballot(), attempt.ballot(), time, payload);
+  }
+
+  private Step<ConsensusRound, ConsensusEffect> replace(
+      Version proposal, Decision outcome, Now now) {
+    return accept(progress.proposing(attempt.ballot(), outcome), proposal, outcome, now);
   }
 
   /**
@@ -130,9 +158,14 @@ public record Preparing(ConsensusProgress progress, ConsensusRound.Attempt attem
           isReturned ? new Decision.Chosen(Siblings.of(proposal)) : decision,
           now);
     }
+    return again(found, lacksBallot ? new AwaitTurn() : new Retry(Duration.ZERO), now);
+  }
+
+  /** Ends an attempt that lacks the value or a ballot. */
+  private Step<ConsensusRound, ConsensusEffect> again(
+      Finding found, ConsensusEffect next, Now now) {
     if (!progress.canRetry(now.nanos())) return onRefusal(EXHAUSTED);
-    Idle idle = new Idle(progress.needing(found.missingBytes()));
-    return Step.to(idle, lacksBallot ? new AwaitTurn() : new Retry(Duration.ZERO));
+    return Step.to(new Idle(progress.needing(found.missingBytes())), next);
   }
 
   /** The found version with the ballot of this attempt. No record counts as a tombstone. */

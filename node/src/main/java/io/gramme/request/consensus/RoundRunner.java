@@ -4,6 +4,7 @@ import io.gramme.core.causality.HybridClock;
 import io.gramme.core.machine.Step;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Value;
+import io.gramme.core.patch.ChangeTime;
 import io.gramme.platform.stats.Metric;
 import io.gramme.replica.vnode.VnodeProtocol;
 import io.gramme.replica.vnode.VoteProtocol;
@@ -16,6 +17,7 @@ import io.gramme.request.coordination.RequestEvent;
 import io.gramme.request.coordination.RequestHost;
 import io.gramme.request.coordination.RequestScope;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +59,9 @@ final class RoundRunner implements ConsensusEffect.Shell {
   /** The outcome of a write that waits behind its rivals, see {@link #reply}. */
   private Optional<Decision> withheld = Optional.empty();
 
+  /** The changes of other requests that this round runs after its own. */
+  private List<KeyQueues.Place> taken = List.of();
+
   /**
    * @param isConfirmed false for a forwarded request, until {@link #onConfirmed}
    * @param onNeedsTurn runs when a read without a ballot has found no chosen version
@@ -84,8 +89,10 @@ final class RoundRunner implements ConsensusEffect.Shell {
     place =
         new KeyQueues.Place(
             plan.key(),
-            plan.operation().bytes(),
+            plan.operation(),
+            endNanos,
             () -> host.enqueue(new ConsensusCoordinator.TurnCame()));
+    if (isConfirmed) place.confirm();
   }
 
   /** Begins a read without a ballot. It disturbs no other round, so it needs no turn. */
@@ -119,10 +126,32 @@ final class RoundRunner implements ConsensusEffect.Shell {
 
   /** An origin that has not confirmed during the wait may be paused, and must delay no other. */
   void onTurn() {
-    if (wait != Wait.TURN || !node.queues().hasTurn(place)) return;
-    if (withheld.isPresent()) respond(withheld.get());
-    else if (isConfirmed) attempt();
-    else awaitConfirmation();
+    if (wait != Wait.TURN) return;
+    if (place.outcome().isPresent()) {
+      endWithoutTurn();
+    } else if (node.queues().hasTurn(place)) {
+      if (withheld.isPresent()) respond(withheld.get());
+      else if (isConfirmed) beginBatch();
+      else awaitConfirmation();
+    }
+  }
+
+  /** A round that gets the key without a wait has no request behind it, and takes none. */
+  private void beginBatch() {
+    taken = node.queues().takeChanges(place, host.nanoTime());
+    attempt();
+  }
+
+  /** After the place has left its queue, no round can take it, so a refusal is true. */
+  private void endWithoutTurn() {
+    leaveQueue();
+    if (place.isTaken()) {
+      explanation.shared();
+      apply(ConsensusRound.Finished.with(place.outcome().orElse(Decision.UNKNOWN)));
+    } else {
+      explanation.timedOut();
+      apply(round.onTimeout(now()));
+    }
   }
 
   boolean isConfirmed() {
@@ -131,6 +160,7 @@ final class RoundRunner implements ConsensusEffect.Shell {
 
   void onConfirmed() {
     isConfirmed = true;
+    place.confirm();
     boolean wasWaiting = wait == Wait.CONFIRMATION;
     apply(round.onConfirmed(now()));
     if (wasWaiting) enterQueue();
@@ -156,6 +186,8 @@ final class RoundRunner implements ConsensusEffect.Shell {
       attempt();
     } else if (withheld.isPresent()) {
       respond(withheld.get());
+    } else if (wait == Wait.TURN) {
+      endWithoutTurn();
     } else if (round instanceof ConsensusRound.Finished) {
       messages.stopListening();
     } else {
@@ -188,8 +220,17 @@ final class RoundRunner implements ConsensusEffect.Shell {
     explanation.planned(replicas.get());
     HybridClock clock = local.clock();
     var attempt =
-        new Attempt(replicas.get(), request.reach(), ballot, expiring(clock), clock.now());
+        new Attempt(
+            replicas.get(), request.reach(), ballot, expiring(clock), clock.now(), batch(clock));
     apply(round.onAttempt(attempt, now()));
+  }
+
+  private ChangeBatch batch(HybridClock clock) {
+    if (!(plan.operation() instanceof KeyOperation.Change own)) return ChangeBatch.NONE;
+    List<KeyOperation.Change> changes = new ArrayList<>(List.of(own));
+    for (KeyQueues.Place each : taken) changes.add((KeyOperation.Change) each.operation());
+    var time = new ChangeTime(node.host().wallMillis(), clock::expiryStartMillis);
+    return new ChangeBatch(changes, node.host().changeKinds(), time, request.maxValueBytes());
   }
 
   /** A lifetime counts from the attempt, so the wait for the key does not shorten a lease. */
@@ -255,11 +296,12 @@ final class RoundRunner implements ConsensusEffect.Shell {
    * Otherwise it would be the first to read the new revision, and would win every time.
    */
   @Override
-  public void reply(Decision decision) {
+  public void reply(Decision ofRound) {
+    for (int i = 0; i < taken.size(); i++) taken.get(i).complete(ofRound.ofChange(i + 1));
+    Decision decision = ofRound.ofChange(0);
     boolean hasWon =
-        decision instanceof Decision.Chosen
-            && plan.operation() instanceof KeyOperation.Write write
-            && write.condition().namesOneRevision();
+        (decision instanceof Decision.Chosen || decision instanceof Decision.Changed)
+            && plan.operation().condition().namesOneRevision();
     if (!hasWon || !node.queues().moveToEnd(place)) {
       respond(decision);
       return;

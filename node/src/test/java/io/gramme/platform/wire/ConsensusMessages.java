@@ -3,11 +3,17 @@ package io.gramme.platform.wire;
 import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
+import io.gramme.core.patch.ChangeTime;
+import io.gramme.core.patch.Patch;
+import io.gramme.core.patch.PatchKind;
 import io.gramme.request.consensus.Condition;
 import io.gramme.request.consensus.ConsensusPlan;
 import io.gramme.request.consensus.ConsensusProtocol.Address;
@@ -19,12 +25,16 @@ import io.gramme.request.consensus.ConsensusProtocol.Withdrawn;
 import io.gramme.request.consensus.Decision;
 import io.gramme.request.consensus.KeyOperation;
 import java.util.List;
+import java.util.Optional;
 
 /** An example of each form of the messages between the coordinators of consistent keys. */
 final class ConsensusMessages {
 
   private static final Address ANN = new Address(new NodeId("ann"), -7);
   private static final Value HOLDER = Value.text("h1");
+
+  private static final Patch.Renewal RENEWAL = new Patch.Renewal(new Lifetime(1_800));
+  private static final Patch INCREMENT = new Patch.Increment(-3, new Lifetime(60));
 
   private ConsensusMessages() {}
 
@@ -40,7 +50,22 @@ final class ConsensusMessages {
         new Withdrawn(ANN, 3),
         new Decided(ANN, 4, new Decision.Chosen(chosen)),
         new Decided(ANN, 5, new Decision.NothingToDelete()),
-        new Decided(ANN, 6, Decision.UNKNOWN));
+        new Decided(ANN, 6, Decision.UNKNOWN),
+        forward(change(RENEWAL, condition)),
+        forward(change(new Patch.Merge(Blob.utf8("{}"), RENEWAL, 4_096), Condition.NONE)),
+        forward(change(INCREMENT, Condition.NONE)),
+        new Decided(ANN, 7, changed(Optional.empty())),
+        new Decided(ANN, 8, changed(Optional.of(HOLDER))));
+  }
+
+  private static KeyOperation change(Patch patch, Condition condition) {
+    return new KeyOperation.Change(Feature.PATCH, PatchKind.encode(patch, true), condition, false);
+  }
+
+  private static Decision changed(Optional<Value> value) {
+    Blob reply =
+        new PatchKind().apply(PatchKind.encode(INCREMENT, true), value, ChangeTime.at(9)).reply();
+    return new Decision.Changed(reply, 5, new HybridTime(7));
   }
 
   private static Forward forward(KeyOperation operation) {

@@ -2,7 +2,10 @@ package io.gramme.request.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.Value;
 import io.gramme.request.consensus.KeyQueues.Place;
 import io.gramme.request.coordination.Refusal;
 import java.time.Duration;
@@ -15,10 +18,12 @@ class KeyQueuesTest {
   private static final Key CART = Key.of("carts", "ann");
   private static final Key LOCK = Key.of("locks", "ann");
   private static final Duration ANY = Duration.ofSeconds(1);
+  private static final long END = Duration.ofSeconds(10).toNanos();
 
   /** Two requests wait for a key, three for all keys, with 100 bytes. */
   private final KeyQueues queues = new KeyQueues(new ConsensusLimits(ANY, ANY, ANY, 1, 2, 3, 100));
 
+  private final KeyQueues roomy = new KeyQueues(ConsensusLimits.DEFAULT);
   private final List<String> turns = new ArrayList<>();
 
   @Test
@@ -76,6 +81,37 @@ class KeyQueuesTest {
     assertThat(queues.enter(place(CART, "", 100))).isEmpty();
   }
 
+  @Test
+  void takesOnlyConfirmedChangesThatMayShare() {
+    Place first = confirmed(change(1), END);
+    Place unconfirmed = place(CART, "unconfirmed", 1);
+    roomy.enter(unconfirmed);
+    confirmed(new KeyOperation.Write(Condition.NONE, Value.text("milk")), END);
+    confirmed(new KeyOperation.Change(Feature.PATCH, Blob.EMPTY, Condition.HAS_VALUE, false), END);
+    Place last = confirmed(change(1), END);
+    assertThat(roomy.takeChanges(first, 0)).containsExactly(last);
+    assertThat(List.of(first, unconfirmed, last)).filteredOn(Place::isTaken).containsExactly(last);
+    roomy.leave(first);
+    assertThat(turns).containsExactly("unconfirmed");
+  }
+
+  @Test
+  void limitsBatchInChangesAndBytes() {
+    Place first = confirmed(change(0), END);
+    for (int i = 0; i < 64; i++) confirmed(change(0), END);
+    for (int i = 0; i < 3; i++) confirmed(change(400 << 10), END);
+    assertThat(roomy.takeChanges(first, 0)).hasSize(63);
+    assertThat(roomy.takeChanges(first, 0)).hasSize(3);
+  }
+
+  @Test
+  void leavesChangeWithMuchMoreTimeToLaterRound() {
+    Place hurried = confirmed(change(0), 1_000);
+    confirmed(change(0), END);
+    Place alike = confirmed(change(0), 2_000);
+    assertThat(roomy.takeChanges(hurried, 0)).containsExactly(alike);
+  }
+
   private Place enter(Key key, String name, long bytes) {
     Place place = place(key, name, bytes);
     assertThat(queues.enter(place)).isEmpty();
@@ -83,6 +119,17 @@ class KeyQueuesTest {
   }
 
   private Place place(Key key, String name, long bytes) {
-    return new Place(key, bytes, () -> turns.add(name));
+    return new Place(key, change(bytes), END, () -> turns.add(name));
+  }
+
+  private static KeyOperation.Change change(long bytes) {
+    return KeyOperation.Change.shared(Feature.PATCH, Blob.wrap(new byte[(int) bytes]));
+  }
+
+  private Place confirmed(KeyOperation operation, long endNanos) {
+    Place place = new Place(CART, operation, endNanos, () -> {});
+    place.confirm();
+    assertThat(roomy.enter(place)).isEmpty();
+    return place;
   }
 }

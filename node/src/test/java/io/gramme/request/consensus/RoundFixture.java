@@ -37,6 +37,8 @@ final class RoundFixture {
   Reach reach = Reach.of(Set.of(A, B, C, D));
   ConsensusRound round;
 
+  ChangeBatch batch = ChangeBatch.NONE;
+
   /** The number of the last phase. */
   int phase;
 
@@ -70,7 +72,8 @@ final class RoundFixture {
 
   RoundFixture attempt(long ballot) {
     var time = HybridTime.ofMillis(WALL_MILLIS);
-    return apply(round.onAttempt(new Attempt(replicas, reach, ballot, operation, time), now()));
+    return apply(
+        round.onAttempt(new Attempt(replicas, reach, ballot, operation, time, batch), now()));
   }
 
   /** Passes the same response of each node to the last phase. */

@@ -1,6 +1,7 @@
 package io.gramme.request.consensus;
 
 import io.gramme.core.causality.HybridClock;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.NodeId;
 import io.gramme.request.coordination.Coordinators;
 import io.gramme.request.coordination.ReplicaSet;
@@ -35,6 +36,16 @@ public record TestConsensusHost(
   @Override
   public Optional<ReplicaSet> replicas(int partition, int n) {
     return Optional.of(ReplicaSet.unfenced(primaries));
+  }
+
+  @Override
+  public boolean supports(NodeId peer, Feature feature) {
+    return true;
+  }
+
+  @Override
+  public ChangeKinds changeKinds() {
+    return ChangeKinds.BUILT_IN;
   }
 
   @Override
