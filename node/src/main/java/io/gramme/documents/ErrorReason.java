@@ -15,6 +15,10 @@ public enum ErrorReason {
   /** A batch cannot store some metadata or terms of a value. */
   UNSUPPORTED_METADATA,
   WRONG_DATA_TYPE,
+  /** A patch needs a consistent type, or a bucket without siblings. */
+  WRONG_BUCKET_TYPE,
+  /** A patch does not apply to the stored value. */
+  WRONG_VALUE,
   TOO_MANY_SIBLINGS,
   /** A member has a version without the function. */
   NEEDS_UPGRADE,

@@ -209,6 +209,11 @@ public final class BucketProperties {
         && !Boolean.TRUE.equals(values.get("last_write_wins"));
   }
 
+  /** Whether a renewal is a derived version: the bucket has values, and the latest write wins. */
+  public boolean allowsRenewedVersions() {
+    return !keepsSiblings() && !isConsistent() && dataType().isEmpty();
+  }
+
   /**
    * A number above N means all replicas. New properties must not have one. An earlier version may
    * have stored one, or the type's N may be lower now.

@@ -88,11 +88,13 @@ public record ImportWriter(long writerId, long run) {
     return seen.counterOf(writerId) > base();
   }
 
-  /** Whether a vector contains a dot of another import. No vnode reaches such counters. */
+  /**
+   * Whether a vector contains a dot of another import. No vnode or renewal reaches such counters.
+   */
   public boolean hasOtherImportIn(VersionVector seen) {
     return seen.withoutMarks().entries().stream()
         .filter(it -> !Ballots.isReserved(it.writerId()))
-        .anyMatch(it -> it.writerId() != writerId && it.counter() > RequestMark.MAX_COUNTER);
+        .anyMatch(it -> it.writerId() != writerId && it.counter() > RenewedVersion.MAX_COUNTER);
   }
 
   private Dot dot(int sibling) {

@@ -105,6 +105,9 @@ public interface Buckets {
   /** The members that are not known to follow {@link BucketProperties#putsOnce}. */
   List<String> membersWithoutPutOnce();
 
+  /** The other members that prevent a renewal outside of consistent types. */
+  List<String> membersWithoutPatch();
+
   /** The number of members of the ring. */
   int members();
 

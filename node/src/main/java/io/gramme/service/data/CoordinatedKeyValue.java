@@ -257,6 +257,50 @@ public final class CoordinatedKeyValue implements KeyValue {
   }
 
   @Override
+  public CompletionStage<Decision> change(
+      Key key, KeyOperation.Change change, WriteOptions options) {
+    long startNanos = System.nanoTime();
+    Optional<RequestPlanner> planner = planner(key).filter(it -> it.bucket().isConsistent());
+    if (planner.isEmpty()) {
+      stats.count(Metric.WRITES_REFUSED);
+      return CompletableFuture.completedStage(
+          new Decision.Refused(figures.failed(key, notReady())));
+    }
+    stats.writes().begin();
+    return decide(planner.get(), key, change, options.timeout(), options.trace())
+        .thenApply(
+            decision -> {
+              figures.writeEnded(key, decision.ofWrite(), startNanos, options.timeout());
+              if (decision instanceof Decision.Changed) view.publishAcknowledgedWrite();
+              return decision;
+            });
+  }
+
+  @Override
+  public CompletionStage<RenewalOutcome> renew(Key key, ReadOptions reading, WriteOptions options) {
+    long untilMillis = nowMillis() + options.timeout().toMillis();
+    return get(key, reading)
+        .thenCompose(
+            read -> {
+              Optional<RequestPlanner> planner = planner(key);
+              if (planner.isPresent() && read instanceof ReadOutcome.Found found)
+                return new Renewals(view, coordinators, awaited, stats)
+                    .write(planner.get(), key, found, options, untilMillis);
+              Optional<Refusal> failure =
+                  planner.isEmpty() ? Optional.of(notReady()) : Optional.empty();
+              return CompletableFuture.completedStage(new RenewalOutcome(read, failure));
+            });
+  }
+
+  @Override
+  public boolean allowsRenewedVersions(Key key) {
+    return view.catalog()
+        .flatMap(catalog -> catalog.of(key.bucket()))
+        .filter(BucketProperties::allowsRenewedVersions)
+        .isPresent();
+  }
+
+  @Override
   public CompletionStage<WriteOutcome> update(
       Key key, Context seen, Operation operation, WriteOptions options) {
     return (OldCounters.canBeIn(key.bucket()) ? Optional.of(DataType.COUNTER) : dataType(key))
@@ -302,8 +346,9 @@ public final class CoordinatedKeyValue implements KeyValue {
             outcome -> {
               if (outcome instanceof ReadOutcome.Refused refused)
                 return writeRefused(refused.why());
-              if (outcome instanceof ReadOutcome.Found found && !found.siblings().isDeleted())
-                return delete(key, found.contextFor(options.identity()), options);
+              if (outcome instanceof ReadOutcome.Found found)
+                return deleteFound(
+                    key, found.siblings(), found.contextFor(options.identity()), options);
               return CompletableFuture.completedStage(new WriteOutcome.NothingToDelete());
             });
   }

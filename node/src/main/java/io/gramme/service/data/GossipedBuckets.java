@@ -32,6 +32,11 @@ public final class GossipedBuckets implements Buckets {
   private final ActorRef<BucketKeeper.Command> keeper;
   private final Scheduler scheduler;
 
+  /** The members without a feature, and the objects from which they follow. */
+  private record Lacking(Object ring, Object state, Object answers, List<String> members) {}
+
+  private volatile Optional<Lacking> withoutPatch = Optional.empty();
+
   public GossipedBuckets(
       NodeView view, ActorRef<BucketKeeper.Command> keeper, Scheduler scheduler) {
     this.view = view;
@@ -130,6 +135,21 @@ public final class GossipedBuckets implements Buckets {
         all.put(new Bucket(scope.type(), scope.bucket()), catalog.ownProperties(scope));
     all.values().removeIf(Map::isEmpty);
     return all;
+  }
+
+  /** Each renewal asks, and the work for a new answer grows with the ring. */
+  @Override
+  public List<String> membersWithoutPatch() {
+    Object ring = view.ring().orElseThrow();
+    Object state = view.state();
+    Object answers = view.probeAnswers();
+    Optional<Lacking> known =
+        withoutPatch.filter(
+            it -> it.ring() == ring && it.state() == state && it.answers() == answers);
+    if (known.isPresent()) return known.get().members();
+    List<String> members = membersLacking(Feature.PATCH, false);
+    withoutPatch = Optional.of(new Lacking(ring, state, answers, members));
+    return members;
   }
 
   @Override

@@ -1,11 +1,14 @@
 package io.gramme.service.data;
 
 import io.gramme.core.causality.Context;
+import io.gramme.core.causality.RenewedVersion;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.datatypes.Operation;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
 import io.gramme.request.consensus.Condition;
+import io.gramme.request.consensus.Decision;
+import io.gramme.request.consensus.KeyOperation;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadTargets;
@@ -109,6 +112,24 @@ public interface KeyValue {
   CompletionStage<WriteOutcome> deleteIf(Key key, Condition condition, WriteOptions options);
 
   /**
+   * Runs a change in the consensus round of a key in a consistent type. Of the options, only the
+   * timeout and the trace apply. The outcome is {@link Decision.Changed}, or a refusal as of {@link
+   * #putIf}.
+   */
+  CompletionStage<Decision> change(Key key, KeyOperation.Change change, WriteOptions options);
+
+  /**
+   * Reads a key whose bucket {@linkplain #allowsRenewedVersions allows it}, and extends the
+   * lifetime of its value. Ask {@link Buckets#membersWithoutPatch} first.
+   *
+   * @param options with a lifetime above 0; the read and the write share its timeout
+   */
+  CompletionStage<RenewalOutcome> renew(Key key, ReadOptions reading, WriteOptions options);
+
+  /** Whether the bucket of a key has values without siblings, and is not consistent. */
+  boolean allowsRenewedVersions(Key key);
+
+  /**
    * Updates a key whose bucket has a convergent data type. In the type {@code default}, it
    * increments an old counter: ask {@link OldCounters#obstacle} first.
    *
@@ -132,4 +153,20 @@ public interface KeyValue {
    * if there is no value.
    */
   CompletionStage<WriteOutcome> delete(Key key, ReadOptions reading, WriteOptions options);
+
+  /**
+   * The write of a delete that has read the key; {@link WriteOutcome.NothingToDelete} if it had no
+   * value. If a renewal may be under way, that outcome too follows a new tombstone.
+   *
+   * @param read versions that the read has returned
+   */
+  default CompletionStage<WriteOutcome> deleteFound(
+      Key key, Siblings read, Context seen, WriteOptions options) {
+    if (!read.isDeleted()) return delete(key, seen, options);
+    WriteOutcome absent = new WriteOutcome.NothingToDelete();
+    if (!allowsRenewedVersions(key) || !RenewedVersion.mayFollow(read))
+      return CompletableFuture.completedStage(absent);
+    return delete(key, seen, options)
+        .thenApply(outcome -> outcome instanceof WriteOutcome.Written ? absent : outcome);
+  }
 }

@@ -11,10 +11,12 @@ import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
+import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.core.quorum.Requirement;
 import io.gramme.core.ring.Ring;
@@ -170,14 +172,32 @@ class CoordinatedKeyValueTest {
   }
 
   @Test
-  void returnsNothingToDeleteForExpiredValue() {
-    var outcome =
-        values
-            .delete(CART, ReadOptions.defaults(LONG), WriteOptions.defaults(LONG))
-            .toCompletableFuture();
+  void writesNothingToDeleteExpiredValueWithSiblings() {
+    var outcome = delete(new Key(new Bucket("siblings", CART.bucket().name()), CART.name()));
     answerFound(fading(NOW));
     assertThat(outcome.join()).isEqualTo(new WriteOutcome.NothingToDelete());
     coordinators.expectNoMessage();
+  }
+
+  @Test
+  void returnsNothingToDeleteOnlyAfterTombstoneWhenRenewalMayFollow() {
+    var outcome = delete(CART);
+    answerFound(fading(NOW));
+    Coordinators.Write write = coordinators.expectMessageClass(Coordinators.Write.class);
+    assertThat(write.plan().payload()).isEqualTo(new Tombstone());
+    write.callback().accept(new WriteOutcome.Written(Siblings.NONE, Context.NONE));
+    assertThat(outcome.join()).isEqualTo(new WriteOutcome.NothingToDelete());
+
+    var failed = delete(CART);
+    answerFound(fading(NOW));
+    answerWrite(new Refusal.TimedOut());
+    assertThat(failed.join()).isEqualTo(new WriteOutcome.Refused(new Refusal.TimedOut()));
+  }
+
+  private CompletableFuture<WriteOutcome> delete(Key key) {
+    return values
+        .delete(key, ReadOptions.defaults(LONG), WriteOptions.defaults(LONG))
+        .toCompletableFuture();
   }
 
   private ReadOutcome.Found found(Siblings siblings) {
