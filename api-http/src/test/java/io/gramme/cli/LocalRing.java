@@ -26,18 +26,21 @@ import java.util.stream.IntStream;
 /** A ring of whole nodes in this process. Requests go to its first member, which never stops. */
 final class LocalRing {
 
-  private static final List<String> IDS = List.of("ann", "bob", "cat", "dan");
+  private static final List<String> IDS = List.of("ann", "bob", "cat", "dan", "eve");
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   static final NodeClient CLIENT = HttpNodeClient.withTimeout(TIMEOUT);
 
   private final Path folder;
   private final int partitions;
+  private final int replicas;
   private final List<Integer> ports;
   private final SortedMap<Integer, WholeNode> running = new TreeMap<>();
 
-  private LocalRing(Path folder, int partitions, List<Integer> ports) throws Exception {
+  private LocalRing(Path folder, int partitions, int replicas, List<Integer> ports)
+      throws Exception {
     this.folder = folder;
     this.partitions = partitions;
+    this.replicas = replicas;
     this.ports = ports;
     for (int member = 0; member < ports.size(); member++) start(member);
     String members =
@@ -49,21 +52,26 @@ final class LocalRing {
     awaitSettled();
   }
 
+  /** A ring whose consistent types have one replica. */
   static LocalRing create(Path folder, int members, int partitions) throws Exception {
+    return create(folder, members, partitions, 1);
+  }
+
+  static LocalRing create(Path folder, int members, int partitions, int replicas) throws Exception {
     List<Integer> ports = IntStream.range(0, members).mapToObj(i -> WholeNode.freePort()).toList();
-    return new LocalRing(folder, partitions, ports);
+    return new LocalRing(folder, partitions, replicas, ports);
   }
 
   /** Stops this ring, and returns an empty one at the same addresses. */
   LocalRing createAgain() throws Exception {
     stop();
-    return new LocalRing(folder.resolve("again"), partitions, ports);
+    return new LocalRing(folder.resolve("again"), partitions, replicas, ports);
   }
 
   void start(int member) throws Exception {
     String settings =
-        "gramme { node.id = %s, http.port = %d, ring.partitions = %d, backup.dir = \"%s\", dev.faults = on }"
-            .formatted(IDS.get(member), ports.get(member), partitions, backups());
+        "gramme { node.id = %s, http.port = %d, ring.partitions = %d, ring.replicas = %d, backup.dir = \"%s\", dev.faults = on }"
+            .formatted(IDS.get(member), ports.get(member), partitions, replicas, backups());
     running.put(member, WholeNode.withoutRing(folder.resolve(IDS.get(member)), settings));
   }
 

@@ -138,6 +138,18 @@ class ConsistentPropertiesTest {
   }
 
   @Test
+  void rejectsRenewalOutsideOfConsistentTypeBesideEarlierVersion() {
+    String renewal = "PATCH /buckets/b/keys/absent HTTP/1.1\nX-Gramme-Expires-In: 60\n\n";
+    assertThat(server.send(renewal).status()).isEqualTo(404);
+    server.buckets.overwritingMembers = List.of("cat");
+
+    RawResponse response = server.send(renewal);
+
+    assertThat(response.status()).isEqualTo(409);
+    assertThat(response.find("X-Gramme-Reason")).contains("needs_upgrade");
+  }
+
+  @Test
   void acceptsRiaksOtherFormsOfBooleans() {
     send(
         "POST /types/quoted",

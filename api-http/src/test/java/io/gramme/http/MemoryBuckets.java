@@ -98,6 +98,11 @@ final class MemoryBuckets implements Buckets {
   }
 
   @Override
+  public List<String> membersWithoutPatch() {
+    return overwritingMembers;
+  }
+
+  @Override
   public List<String> membersWithoutFieldIndexes() {
     return earlierMembers;
   }

@@ -18,6 +18,8 @@ import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
 import io.gramme.request.consensus.Condition;
+import io.gramme.request.consensus.Decision;
+import io.gramme.request.consensus.KeyOperation;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadTargets;
@@ -26,6 +28,7 @@ import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
+import io.gramme.service.data.RenewalOutcome;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -142,6 +145,24 @@ final class MemoryStore implements KeyValue {
   public CompletionStage<WriteOutcome> deleteIf(
       Key key, Condition condition, WriteOptions options) {
     return refusedByVote(key);
+  }
+
+  @Override
+  public CompletionStage<Decision> change(
+      Key key, KeyOperation.Change change, WriteOptions options) {
+    return refusedByVote(key)
+        .thenApply(outcome -> new Decision.Refused(((WriteOutcome.Refused) outcome).why()));
+  }
+
+  /** The store extends no lifetime. */
+  @Override
+  public CompletionStage<RenewalOutcome> renew(Key key, ReadOptions reading, WriteOptions options) {
+    return get(key, reading).thenApply(read -> new RenewalOutcome(read, Optional.empty()));
+  }
+
+  @Override
+  public boolean allowsRenewedVersions(Key key) {
+    return false;
   }
 
   /** The store has no consensus, so it can only reject the keys of a consistent type. */

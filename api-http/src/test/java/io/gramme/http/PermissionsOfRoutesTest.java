@@ -12,8 +12,10 @@ import io.gramme.cluster.access.Permission;
 import io.gramme.http.access.FixedAccess;
 import io.gramme.http.access.RequestCheck;
 import io.gramme.http.access.Senders;
+import io.gramme.http.exchange.Header;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -214,6 +216,22 @@ class PermissionsOfRoutesTest {
     }
     routes.addAll(List.of("/", "/ui/page.js"));
     assertThat(new TreeSet<>(SYSTEM.keySet())).isEqualTo(routes);
+  }
+
+  @Test
+  void incrementNeedsGetBecauseItReturnsTheNumber() {
+    access.add("writer", BUCKET, EnumSet.of(Permission.PUT));
+    access.add("both", BUCKET, EnumSet.of(Permission.PUT, Permission.GET));
+    assertThat(statusOfPatch("writer", "application/merge-patch+json")).isEqualTo(200);
+    assertThat(statusOfPatch("writer", "Application/vnd.gramme.increment; v=1")).isEqualTo(403);
+    assertThat(statusOfPatch("both", "application/vnd.gramme.increment")).isEqualTo(200);
+  }
+
+  private int statusOfPatch(String user, String contentType) {
+    Request plain = Senders.request("PATCH", "/buckets/b/keys/k", Senders.as(user));
+    List<Header> headers = new ArrayList<>(plain.headers());
+    headers.add(new Header("Content-Type", contentType));
+    return status(new Request("PATCH", plain.target(), headers, plain.body(), plain.client()));
   }
 
   @Test

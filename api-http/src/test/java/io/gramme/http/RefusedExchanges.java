@@ -119,9 +119,14 @@ final class RefusedExchanges {
     String longest = "k".repeat(4096);
     String encoded = "%6b".repeat(4096);
     return Stream.of(
-        with("PATCH /buckets/b/keys/k HTTP/1.1\n\nx", 501, ANY),
+        with("PATCH /buckets/b/keys/k HTTP/1.1\n\nx", 415, ANY),
+        with("PATCH /buckets/b/props HTTP/1.1", 405, ANY),
         with("FROB /buckets/b/keys/k HTTP/1.1", 501, ANY),
-        with("TRACE /buckets/b/keys/k HTTP/1.1", 405, ANY, "Allow: HEAD, GET, POST, PUT, DELETE"),
+        with(
+            "TRACE /buckets/b/keys/k HTTP/1.1",
+            405,
+            ANY,
+            "Allow: HEAD, GET, POST, PUT, PATCH, DELETE"),
         with("PUT /buckets/o/keys/" + longest + PUT_TEXT, 204, ""),
         with("PUT /buckets/" + encoded + "/keys/" + encoded + PUT_TEXT, 204, ""),
         with(

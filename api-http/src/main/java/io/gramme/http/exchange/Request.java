@@ -89,9 +89,14 @@ public record Request(
 
   /** Whether the content type is JSON. */
   public boolean isJson() {
+    return hasMediaType(Response.JSON);
+  }
+
+  /** Whether the content type is this one, which is in lower case, with any parameters. */
+  public boolean hasMediaType(String wanted) {
     String type = header("Content-Type").orElse("").toLowerCase(Locale.ROOT);
     int end = type.indexOf(';');
-    return (end < 0 ? type : type.substring(0, end)).strip().equals(Response.JSON);
+    return (end < 0 ? type : type.substring(0, end)).strip().equals(wanted);
   }
 
   /**

@@ -81,14 +81,14 @@ public record Response(int status, String contentType, List<Header> headers, Bod
 
   /**
    * The response to a method that a resource does not have: 204 for OPTIONS, which every resource
-   * has; 501 for PATCH, which no resource has; 405 for all others.
+   * has; 405 for all others.
    *
    * @param allowed the methods of the resource, in the format of the Allow header
    */
   public static Response notAllowed(Request request, String allowed) {
     return switch (request.method()) {
       case "OPTIONS" -> noContent(TEXT).with("Allow", allowed);
-      case "PATCH" -> text(501, "the method PATCH is not supported\n").with("Allow", allowed);
+
       default ->
           text(405, request.method() + " is not allowed here; allowed: " + allowed + "\n")
               .with("Allow", allowed);
@@ -138,9 +138,14 @@ public record Response(int status, String contentType, List<Header> headers, Bod
 
   /** This response with a header that replaces all others of its name. */
   public Response replacing(String name, String text) {
+    return without(name).with(name, text);
+  }
+
+  /** This response without the headers of a name. */
+  public Response without(String name) {
     List<Header> others = new ArrayList<>(headers);
     others.removeIf(header -> header.isNamed(name));
-    return new Response(status, contentType, others, body).with(name, text);
+    return new Response(status, contentType, others, body);
   }
 
   /** This response with another status. */

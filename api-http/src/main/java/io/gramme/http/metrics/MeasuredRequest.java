@@ -21,6 +21,7 @@ public record MeasuredRequest(RequestMetrics metrics, Measurement measurement) {
   public static Operation operationOf(String method) {
     return switch (method) {
       case "PUT", "POST" -> Operation.PUT;
+      case "PATCH" -> Operation.PATCH;
       case "DELETE" -> Operation.DELETE;
       default -> Operation.GET;
     };

@@ -4,11 +4,15 @@ import io.gramme.api.keys.ConsistentChange;
 import io.gramme.api.keys.ConsistentChange.Outcome;
 import io.gramme.api.keys.Revision;
 import io.gramme.api.limits.Limits;
+import io.gramme.api.text.Tag;
+import io.gramme.core.causality.Ballots;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
+import io.gramme.core.patch.JsonDocument;
+import io.gramme.core.patch.Patch;
 import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
@@ -107,6 +111,64 @@ record ConsistentObject(
             outcome instanceof ConsistentChange.Done<String>
                 ? Response.noContent(Response.HTML)
                 : failure(outcome));
+  }
+
+  DeferredResponse patch(ParsedPatch parsed) {
+    if (parsed instanceof ParsedPatch.Invalid invalid) return now(invalid.response());
+    WriteOptions options = parameters.writingByVote();
+    ConsistentConditions conditions = ConsistentConditions.of(request);
+    Optional<Response> problem = parameters.problem().or(conditions::problem);
+    if (problem.isPresent()) return now(problem.get());
+    Patch patch = ((ParsedPatch.Valid) parsed).patch();
+    boolean returnsContent =
+        patch instanceof Patch.Increment || request.query().has("returnbody", "true");
+    return later(
+        change(conditions, options).patch(patch, returnsContent),
+        outcome ->
+            outcome instanceof ConsistentChange.Patched<String> patched
+                ? patched(patched, returnsContent)
+                : failure(outcome));
+  }
+
+  private Response patched(ConsistentChange.Patched<String> patched, boolean returnsContent) {
+    return switch (patched.result().status()) {
+      case DONE -> patchedValue(patched, returnsContent);
+      case NO_VALUE -> Response.notFound();
+      case NOT_JSON ->
+          wrongValue(
+              "the value is no JSON in UTF-8 without a Content-Encoding, with distinct names and at most "
+                  + JsonDocument.MAX_DEPTH
+                  + " levels");
+      case NOT_INTEGER -> wrongValue("the value is no decimal 64-bit integer");
+      case OVERFLOW -> wrongValue("the sum would exceed 64 bits");
+      case TOO_LARGE ->
+          Response.text(
+              413,
+              "a value has at most "
+                  + ParsedPatch.maxMergeBytes(limits)
+                  + " bytes before and after a merge patch; nothing was changed\n");
+    };
+  }
+
+  /** A result that shares its revision with other changes names none. */
+  private Response patchedValue(ConsistentChange.Patched<String> patched, boolean returnsContent) {
+    Value value = patched.result().value().orElseThrow();
+    long number = patched.revision();
+    Version version = Ballots.proposal(Math.max(1, number), number, patched.time(), value);
+    Context context = number == 0 ? Context.NONE : new Context(Ballots.context(number), "");
+    Representation shown = shown(Siblings.of(version), context);
+    Response response =
+        returnsContent
+            ? shown.single(version)
+            : shown.withoutBody(version, Representation.contentType(version));
+    if (number == 0) return response.without(TAG).without(ParsedWrite.CONTEXT);
+    Tag tag = new Revision(number).tag();
+    return response.replacing(TAG, tag.quoted()).with(REVISION, tag.text());
+  }
+
+  private static Response wrongValue(String sentence) {
+    return Response.text(409, sentence + "; nothing was changed\n")
+        .because(ErrorReason.WRONG_VALUE);
   }
 
   private ConsistentChange<String> change(ConsistentConditions conditions, WriteOptions options) {

@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
 public final class ObjectResource {
 
   private static final String ACCEPT = "Accept";
-  private static final String METHODS = "HEAD, GET, POST, PUT, DELETE";
+  private static final String METHODS = "HEAD, GET, POST, PUT, PATCH, DELETE";
 
   private final KeyValue store;
   private final Limits limits;
@@ -84,8 +84,7 @@ public final class ObjectResource {
    * Adds the explanation to a response. A request that was rejected before it reached a replica has
    * none.
    */
-  private static DeferredResponse explained(
-      DeferredResponse deferred, Request request, Trace trace) {
+  static DeferredResponse explained(DeferredResponse deferred, Request request, Trace trace) {
     Explanation explanation = new Explanation(trace);
     if (!(deferred instanceof DeferredResponse.Later<?> later)) return deferred;
     CompletionStage<Response> response = later.response();

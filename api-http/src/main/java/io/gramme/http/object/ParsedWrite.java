@@ -64,7 +64,7 @@ sealed interface ParsedWrite {
   }
 
   /** The lifetime in the headers; empty if it is invalid. */
-  private static Optional<Lifetime> lifetime(Request request) {
+  static Optional<Lifetime> lifetime(Request request) {
     Optional<String> text = request.header(EXPIRES_IN);
     if (text.isEmpty()) return Optional.of(Lifetime.DEFAULT);
     if (request.headerLines(EXPIRES_IN).size() > 1) return Optional.empty();

@@ -7,6 +7,7 @@ import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Route;
+import io.gramme.http.object.PatchResource;
 import io.gramme.http.query.QueryResource;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +102,7 @@ final class DataPermissions {
     boolean returnsValue =
         head.query().has("returnbody", "true")
             || head.query().has("returnvalue", "true")
+            || PatchResource.isIncrement(head)
             || head.header(EXPLAIN).isPresent();
     return Requirement.of(on, Permission.PUT).withReadIf(returnsValue);
   }

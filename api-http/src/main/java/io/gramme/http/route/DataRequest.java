@@ -123,6 +123,7 @@ record DataRequest(Request request, Resources to, AuditedRequests audited) {
   /** A bucket with a data type accepts operations in place of values. */
   private DeferredResponse value(
       BucketPath path, BucketProperties props, Segment key, KeyResources keys) {
+    if (request.method().equals("PATCH")) return keys.patches().deferred(request, path, props, key);
     if (props.dataType().isEmpty()) return keys.objects().deferred(request, path, props, key);
     return switch (request.method()) {
       case "GET", "HEAD" -> keys.dataTypes().readAsObject(request, path, props, key);

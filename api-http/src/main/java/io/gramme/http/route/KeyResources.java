@@ -4,6 +4,7 @@ import io.gramme.api.limits.Limits;
 import io.gramme.http.datatype.CounterResource;
 import io.gramme.http.datatype.DataTypeResource;
 import io.gramme.http.object.ObjectResource;
+import io.gramme.http.object.PatchResource;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
 
@@ -21,6 +22,10 @@ public record KeyResources(
   /** The same resources on another store. */
   KeyResources on(KeyValue store) {
     return of(store, counters.buckets(), limits());
+  }
+
+  PatchResource patches() {
+    return new PatchResource(store(), counters.buckets(), limits());
   }
 
   KeyValue store() {

@@ -60,7 +60,7 @@ public final class SystemResource {
   public DeferredResponse server(Request request) {
     return DeferredResponse.now(
         request.method().equals("OPTIONS")
-            ? Response.notAllowed(request, "GET, HEAD, POST, PUT, DELETE")
+            ? Response.notAllowed(request, "GET, HEAD, POST, PUT, PATCH, DELETE")
             : Response.noSuchResource());
   }
 

@@ -1,20 +1,34 @@
 package io.gramme.api.keys;
 
 import io.gramme.core.causality.Context;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.model.Feature;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
+import io.gramme.core.patch.ChangeTime;
+import io.gramme.core.patch.Patch;
+import io.gramme.core.patch.PatchKind;
+import io.gramme.core.patch.PatchResult;
+import io.gramme.core.quorum.Quorum;
 import io.gramme.request.consensus.Condition;
+import io.gramme.request.consensus.Decision;
+import io.gramme.request.consensus.KeyOperation;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.KeyValue;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A write or a delete of a key in a consistent type. Its conditions and its effect are atomic.
+ * A write, a delete or a patch of a key in a consistent type. Its conditions and its effect are
+ * atomic.
  *
  * <p>Replicas do not recognize the attempts of one write. A repeat therefore runs only if it
  * requires one revision: no revision returns, so at most one attempt takes effect.
@@ -46,6 +60,15 @@ public record ConsistentChange<F>(
     }
   }
 
+  /**
+   * A patch has run once.
+   *
+   * @param revision that of the result; 0 if other changes may share it
+   * @param time the time of the result
+   */
+  public record Patched<F>(PatchResult result, long revision, HybridTime time)
+      implements Outcome<F> {}
+
   /** A condition does not hold, and nothing was changed. */
   public record Failed<F>(F failure) implements Outcome<F> {}
 
@@ -75,6 +98,75 @@ public record ConsistentChange<F>(
     return isUnsafeRepeat()
         ? CompletableFuture.completedStage(new NotRepeated<>())
         : store.deleteIf(key, condition(), options).thenApply(this::outcome);
+  }
+
+  /**
+   * Applies a patch. A renewal without a condition may be repeated, because it has the same effect
+   * twice as once. It begins with a read, which is sufficient unless the expiry must move.
+   *
+   * @param returnsContent whether the result needs the data and the attributes of the value
+   */
+  public CompletionStage<Outcome<F>> patch(Patch patch, boolean returnsContent) {
+    if (patch instanceof Patch.Renewal renewal && requirements.isEmpty())
+      return renew(renewal, returnsContent);
+    return isUnsafeRepeat()
+        ? CompletableFuture.completedStage(new NotRepeated<>())
+        : change(patch, returnsContent, options);
+  }
+
+  private CompletionStage<Outcome<F>> renew(Patch.Renewal renewal, boolean returnsContent) {
+    long startNanos = System.nanoTime();
+    Quorum any = Quorum.DEFAULT;
+    var reading =
+        new ReadOptions(
+            any,
+            any,
+            any,
+            ReadOptions.Flag.DEFAULT,
+            ReadOptions.Flag.DEFAULT,
+            options.timeout(),
+            options.trace());
+    return store
+        .get(key, reading)
+        .thenCompose(
+            read -> {
+              Optional<Outcome<F>> known = withoutWrite(renewal, read);
+              if (known.isPresent()) return CompletableFuture.completedStage(known.get());
+              Duration remaining = options.timeout().minusNanos(System.nanoTime() - startNanos);
+              return remaining.toMillis() < 1
+                  ? CompletableFuture.completedStage(new Unchanged<>(new Refusal.TimedOut()))
+                  : change(renewal, returnsContent, options.within(remaining));
+            });
+  }
+
+  /** Empty if the renewal must write. */
+  private Optional<Outcome<F>> withoutWrite(Patch.Renewal renewal, ReadOutcome read) {
+    if (read instanceof ReadOutcome.Refused refused)
+      return Optional.of(new Unchanged<>(refused.why()));
+    if (!(read instanceof ReadOutcome.Found found
+        && found.siblings().versions().get(0).payload() instanceof Value value))
+      return Optional.of(new Absent<>());
+    PatchResult result = renewal.applyTo(Optional.of(value), ChangeTime.at(store.nowMillis()));
+    if (result.value().orElseThrow() != value) return Optional.empty();
+    Siblings siblings = found.siblings();
+    return Optional.of(
+        new Patched<>(result, Revision.of(siblings).number(), siblings.latestTime()));
+  }
+
+  private CompletionStage<Outcome<F>> change(
+      Patch patch, boolean returnsContent, WriteOptions within) {
+    boolean isAlone = patch instanceof Patch.Renewal || !requirements.isEmpty();
+    var change =
+        new KeyOperation.Change(
+            Feature.PATCH, PatchKind.encode(patch, returnsContent), condition(), isAlone);
+    return store
+        .change(key, change, within)
+        .thenApply(
+            decision ->
+                decision instanceof Decision.Changed it
+                    ? new Patched<>(
+                        PatchResult.decode(it.reply()), isAlone ? it.revision() : 0, it.time())
+                    : outcome(decision.ofWrite()));
   }
 
   private Condition condition() {

@@ -72,8 +72,8 @@ public record KeyChange(
     return perform(
         condition,
         (read, rest) ->
-            read instanceof ReadOutcome.Found found && !found.siblings().isDeleted()
-                ? store.delete(key, contextAfter(read), rest)
+            read instanceof ReadOutcome.Found found
+                ? store.deleteFound(key, found.siblings(), contextAfter(read), rest)
                 : CompletableFuture.completedStage(new WriteOutcome.NothingToDelete()));
   }
 

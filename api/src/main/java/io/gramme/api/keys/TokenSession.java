@@ -7,12 +7,15 @@ import io.gramme.core.datatypes.Operation;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
 import io.gramme.request.consensus.Condition;
+import io.gramme.request.consensus.Decision;
+import io.gramme.request.consensus.KeyOperation;
 import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadTargets;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.KeyValue;
+import io.gramme.service.data.RenewalOutcome;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -95,6 +98,25 @@ public final class TokenSession implements KeyValue {
   public CompletionStage<WriteOutcome> deleteIf(
       Key key, Condition condition, WriteOptions options) {
     return written(key, store.deleteIf(key, condition, options));
+  }
+
+  /** A consistent type needs no token, so the client keeps its own. */
+  @Override
+  public CompletionStage<Decision> change(
+      Key key, KeyOperation.Change change, WriteOptions options) {
+    used = Optional.of(key);
+    return store.change(key, change, options);
+  }
+
+  @Override
+  public CompletionStage<RenewalOutcome> renew(Key key, ReadOptions reading, WriteOptions options) {
+    CompletionStage<RenewalOutcome> stage = store.renew(key, reading.satisfying(token), options);
+    return read(key, stage.thenApply(RenewalOutcome::read)).thenCompose(read -> stage);
+  }
+
+  @Override
+  public boolean allowsRenewedVersions(Key key) {
+    return store.allowsRenewedVersions(key);
   }
 
   @Override

@@ -8,6 +8,8 @@ public enum Operation {
   GET,
   /** Writes a key that the client or the server has chosen. */
   PUT,
+  /** Renews, patches or increments a value. */
+  PATCH,
   /** Deletes a key. */
   DELETE,
   /** Lists keys or buckets. */

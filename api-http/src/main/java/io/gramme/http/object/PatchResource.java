@@ -1,0 +1,120 @@
+package io.gramme.http.object;
+
+import io.gramme.api.keys.KeyRules;
+import io.gramme.api.keys.RefusalText;
+import io.gramme.api.limits.Limits;
+import io.gramme.api.text.Tag;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.causality.Version;
+import io.gramme.core.model.Key;
+import io.gramme.core.patch.Patch;
+import io.gramme.documents.ErrorReason;
+import io.gramme.http.exchange.BucketPath;
+import io.gramme.http.exchange.DeferredResponse;
+import io.gramme.http.exchange.Request;
+import io.gramme.http.exchange.Response;
+import io.gramme.http.exchange.Segment;
+import io.gramme.http.exchange.Warnings;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Trace;
+import io.gramme.request.coordination.WriteOptions;
+import io.gramme.service.data.Buckets;
+import io.gramme.service.data.KeyValue;
+import io.gramme.service.data.RenewalOutcome;
+import java.util.List;
+import java.util.Optional;
+
+/** The method PATCH of one key: renewals, merge patches and increments. Thread-safe. */
+public record PatchResource(KeyValue store, Buckets buckets, Limits limits) {
+
+  private static final String OF_DATA_TYPE =
+      "the bucket has a datatype; send an update to /types/TYPE/buckets/BUCKET/datatypes/KEY, where X-Gramme-Expires-In extends the lifetime";
+  private static final String NOT_CONSISTENT =
+      "a merge patch or an increment needs a consistent bucket type, because concurrent ones would be lost here; or use a map or a counter, which merge them";
+  private static final String WITH_SIBLINGS =
+      "a renewal needs a consistent bucket type or a bucket without siblings, because it would stay as a sibling of a concurrent delete";
+  private static final String WITH_CONDITION =
+      "a PATCH has a condition or a context only in a consistent bucket type; leave it out\n";
+  private static final Warnings METADATA_IGNORED =
+      new Warnings(
+          List.of("a PATCH keeps the metadata, links and index entries; a PUT replaces them"));
+
+  /** Whether a request is an increment, whose response always shows the value. */
+  public static boolean isIncrement(Request request) {
+    return request.method().equals("PATCH") && request.hasMediaType(ParsedPatch.INCREMENT);
+  }
+
+  /** Responds to a PATCH of a key in a bucket that exists. */
+  public DeferredResponse deferred(
+      Request request, BucketPath path, BucketProperties properties, Segment name) {
+    Optional<String> problem = KeyRules.keyProblem(name.bytes());
+    if (problem.isPresent()) return DeferredResponse.now(Response.text(400, problem.get() + "\n"));
+    if (properties.dataType().isPresent())
+      return conflict(OF_DATA_TYPE, ErrorReason.WRONG_DATA_TYPE);
+    Key key = new Key(path.toBucket(), name.bytes());
+    Trace trace = Explanation.traceOf(request);
+    Parameters parameters = new Parameters(request, properties.replicas(), limits, trace);
+    ParsedPatch parsed = ParsedPatch.of(request, properties, limits);
+    DeferredResponse deferred;
+    if (properties.isConsistent())
+      deferred = new ConsistentObject(store, limits, request, path, key, parameters).patch(parsed);
+    else if (parsed instanceof ParsedPatch.Invalid invalid)
+      deferred = DeferredResponse.now(invalid.response());
+    else if (!(((ParsedPatch.Valid) parsed).patch() instanceof Patch.Renewal renewal))
+      deferred = conflict(NOT_CONSISTENT, ErrorReason.WRONG_BUCKET_TYPE);
+    else if (properties.keepsSiblings())
+      deferred = conflict(WITH_SIBLINGS, ErrorReason.WRONG_BUCKET_TYPE);
+    else deferred = renew(request, path, key, parameters, renewal);
+    if (trace.isOn()) deferred = ObjectResource.explained(deferred, request, trace);
+    return ObjectMetadata.of(request, path).list().isEmpty()
+        ? deferred
+        : METADATA_IGNORED.addedTo(deferred);
+  }
+
+  private DeferredResponse renew(
+      Request request, BucketPath path, Key key, Parameters parameters, Patch.Renewal renewal) {
+    ReadOptions reading = parameters.reading();
+    WriteOptions writing = parameters.writing().lasting(renewal.lifetime());
+    if (parameters.problem().isPresent()) return DeferredResponse.now(parameters.problem().get());
+    if (WriteConditions.of(request).hasAny() || request.header(ParsedWrite.CONTEXT).isPresent())
+      return DeferredResponse.now(Response.text(400, WITH_CONDITION));
+    List<String> members = buckets.membersWithoutPatch();
+    if (!members.isEmpty())
+      return conflict(
+          "these members have a version whose deletes a renewal could undo, or an unknown one; upgrade or start them: "
+              + String.join(", ", members),
+          ErrorReason.NEEDS_UPGRADE);
+    return DeferredResponse.later(
+        store.renew(key, reading, writing), outcome -> renewed(request, path, outcome));
+  }
+
+  private Response renewed(Request request, BucketPath path, RenewalOutcome outcome) {
+    if (outcome.read() instanceof ReadOutcome.Refused refused)
+      return new RefusalResponse(refused.why()).responseToRead();
+    if (!(outcome.read() instanceof ReadOutcome.Found found)) return Response.notFound();
+    var shown =
+        new Representation(
+            path, found.siblings(), found.context(), store.nowMillis(), limits.isSandboxed());
+    if (found.siblings().isDeleted()) return shown.deleted();
+    if (found.siblings().size() > 1)
+      return Response.text(409, "the key still has siblings; read it, and write one value\n")
+          .because(ErrorReason.WRONG_VALUE);
+    Version version = found.siblings().versions().get(0);
+    Response response =
+        request.query().has("returnbody", "true")
+            ? shown.single(version)
+            : shown
+                .withoutBody(version, Representation.contentType(version))
+                .with("ETag", Tag.of(version.dot()).quoted());
+    return outcome
+        .failure()
+        .map(why -> "the lifetime may not be extended: " + new RefusalText(why).sentence())
+        .map(sentence -> new Warnings(List.of(sentence)).addedTo(response))
+        .orElse(response);
+  }
+
+  private static DeferredResponse conflict(String sentence, ErrorReason reason) {
+    return DeferredResponse.now(Response.text(409, sentence + "\n").because(reason));
+  }
+}
