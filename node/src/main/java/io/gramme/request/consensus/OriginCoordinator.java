@@ -10,6 +10,7 @@ import io.gramme.request.coordination.RequestEvent;
 import io.gramme.request.coordination.RequestHost;
 import io.gramme.request.coordination.RequestScope;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,6 +23,12 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
 
   /** A primary gets this share of the remaining time, so that its refusal still arrives. */
   private static final double FORWARDED_SHARE = 0.9;
+
+  /**
+   * The replica timeouts for which a change waits for a silent primary. A second coordinator duels
+   * with the first, and can leave the outcomes of a whole batch unknown.
+   */
+  private static final int TIMEOUTS_OF_CHANGE = 3;
 
   private final ConsensusNode node;
   private final RequestHost host;
@@ -155,7 +162,7 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
     if (!plan.isRead()) node.stats().count(Metric.WRITES_FORWARDED);
     explanation.forwarded(to);
     request.awaited(to);
-    shortenWait();
+    waitAtMost(timeToConfirm());
     long timeoutMillis = (long) (runner.timeLeft().toMillis() * FORWARDED_SHARE);
     node.host().send(to, new ConsensusProtocol.Forward(address.get(), plan, timeoutMillis));
   }
@@ -175,6 +182,15 @@ final class OriginCoordinator implements ConsensusCoordinator, ForwardRound.Shel
   @Override
   public void shortenWait() {
     waitAtMost(request.replicaTimeout());
+  }
+
+  private Duration timeToConfirm() {
+    Duration usual = request.replicaTimeout();
+    if (!(plan.operation() instanceof KeyOperation.Change)) return usual;
+    Duration longer =
+        Collections.min(
+            List.of(usual.multipliedBy(TIMEOUTS_OF_CHANGE), runner.timeLeft().dividedBy(2)));
+    return Collections.max(List.of(usual, longer));
   }
 
   private void waitAtMost(Duration time) {
