@@ -129,7 +129,7 @@ class ArchitectureTest {
    * Packages of the group {@code core} that contain only values and functions of their arguments.
    */
   private static final Set<String> PURE =
-      Set.of("model", "codec", "machine", "causality", "ring", "quorum", "merkle");
+      Set.of("model", "codec", "machine", "causality", "ring", "quorum", "merkle", "patch");
 
   /** Pure types in other packages. */
   private static final Set<String> PURE_TYPES =
@@ -140,6 +140,7 @@ class ArchitectureTest {
           "BucketProperties",
           "SessionScheduler",
           "CoordinatorChoice",
+          "ChangeBatch",
           "Finding",
           "Preparing",
           "Votes",

@@ -1,8 +1,10 @@
 package io.gramme.simulation;
 
 import io.gramme.core.causality.Context;
+import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Payload;
+import io.gramme.core.patch.ChangeTime;
 import io.gramme.request.consensus.Condition;
 import io.gramme.request.consensus.ConsensusPlan;
 import io.gramme.request.consensus.Decision;
@@ -12,11 +14,14 @@ import io.gramme.request.coordination.ReadOptions;
 import io.gramme.request.coordination.ReadOutcome;
 import io.gramme.request.coordination.ReadPlan;
 import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.RenewalCoordinator;
+import io.gramme.request.coordination.RenewalPlan;
 import io.gramme.request.coordination.RequestPlanner;
 import io.gramme.request.coordination.WriteOptions;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.request.coordination.WritePlan;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -74,6 +79,24 @@ public record KeyValue(NodeProcess process) {
           new Coordinators.Write(
               plan, seen.fastest(), options.timeout(), once(key, observed.andThen(callback))));
     }
+  }
+
+  /** The write of a renewal after its read; empty if it needs none, or if the node has left. */
+  public Optional<RenewalPlan> planRenewal(
+      Key key, Siblings read, WriteOptions options, long untilMillis) {
+    if (!process.machine.isParticipant()) return Optional.empty();
+    var time =
+        new ChangeTime(process.machine.wallMillis(), process.node.clock()::expiryStartMillis);
+    return RenewalPlan.of(planner(key), key, read, options, time, untilMillis);
+  }
+
+  public void renew(RenewalPlan plan, Duration timeout, Consumer<Optional<Refusal>> callback) {
+    process.requests.run(
+        RenewalCoordinator.request(
+            plan,
+            timeout,
+            io.gramme.request.coordination.Trace.NONE,
+            once(plan.write().key(), callback)));
   }
 
   /** Submits an operation on a consistent key. */

@@ -1,9 +1,12 @@
 package io.gramme.simulation;
 
+import io.gramme.simulation.consensus.ChangeClients;
 import io.gramme.simulation.consensus.ConsensusEvent;
 import io.gramme.simulation.consensus.ConsistentClients;
 import io.gramme.simulation.feed.FeedClients;
 import io.gramme.simulation.feed.FeedEvent;
+import io.gramme.simulation.values.SessionClients;
+import io.gramme.simulation.values.SessionEvent;
 import io.gramme.simulation.values.ValueClients;
 import io.gramme.simulation.values.ValueEvent;
 import io.gramme.simulation.values.ValueFault;
@@ -30,8 +33,14 @@ record MixedHistories(int operations, int nodes) implements Histories {
     if (nodes != ANY_NODES) scenario.nodes(nodes);
     ValueScenario values = ValueScenario.of(scenario, operations);
     World world = World.of(scenario);
+    if (fault == PlantedFault.RENEWAL_TAKES_NEW_TIME) return world.add(new SessionClients(world));
     world.add(new ValueClients(world, values));
-    if (fault == PlantedFault.NONE) world.add(new ConsistentClients(world), new FeedClients(world));
+    if (fault == PlantedFault.NONE)
+      world.add(
+          new ConsistentClients(world),
+          new FeedClients(world),
+          new SessionClients(world),
+          new ChangeClients(world));
     return world;
   }
 
@@ -43,7 +52,11 @@ record MixedHistories(int operations, int nodes) implements Histories {
   @Override
   public List<Enum<?>> events() {
     return Stream.<Enum<?>[]>of(
-            Event.values(), ValueEvent.values(), ConsensusEvent.values(), FeedEvent.values())
+            Event.values(),
+            ValueEvent.values(),
+            SessionEvent.values(),
+            ConsensusEvent.values(),
+            FeedEvent.values())
         .flatMap(Stream::of)
         .toList();
   }

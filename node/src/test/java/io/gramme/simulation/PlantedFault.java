@@ -74,6 +74,8 @@ public enum PlantedFault {
   QUERY_PASSES_FENCE,
   /** A partition counts for a query although its node has cleaned it up during the scan. */
   CLEANUP_DURING_SCAN_COUNTS,
+  /** A renewed version has the time of the renewal. */
+  RENEWAL_TAKES_NEW_TIME,
   /** The disk ignores the sync of a vote. */
   VOTES_NOT_SYNCED,
   /** A start finds the ceiling 0. */
@@ -90,6 +92,8 @@ public enum PlantedFault {
   NO_FENCE,
   /** A write whose proposal had no majority begins again as a new one. */
   RETRY_FORGETS_PROPOSAL,
+  /** A batch of changes takes its own proposal for an earlier revision. */
+  BATCH_REAPPLIES_OWN_PROPOSAL,
   /** A coordinator takes the tombstone of an expired value for chosen. */
   EXPIRY_WITHOUT_VOTE,
   /** A replica reports a vote whose sync is under way. */

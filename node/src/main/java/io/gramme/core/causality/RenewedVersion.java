@@ -49,12 +49,13 @@ public final class RenewedVersion {
   }
 
   /**
-   * Whether a delete must write although it has read only tombstones. One of them may be an expired
-   * value whose renewal is under way, and only a later time wins against that.
+   * Whether a delete writes after its read. With renewals, it does so also without a value: a
+   * tombstone may be an expired value whose renewal is under way, and only a later time wins
+   * against that.
    *
-   * @param read versions of a key under last-write-wins
+   * @param allowsRenewals whether the bucket of the key can have renewed versions
    */
-  public static boolean mayFollow(Siblings read) {
-    return !read.isEmpty() && read.dataType().isEmpty();
+  public static boolean needsTombstone(Siblings read, boolean allowsRenewals) {
+    return !read.isDeleted() || allowsRenewals && read.dataType().isEmpty();
   }
 }

@@ -164,7 +164,7 @@ public interface KeyValue {
       Key key, Siblings read, Context seen, WriteOptions options) {
     if (!read.isDeleted()) return delete(key, seen, options);
     WriteOutcome absent = new WriteOutcome.NothingToDelete();
-    if (!allowsRenewedVersions(key) || !RenewedVersion.mayFollow(read))
+    if (!RenewedVersion.needsTombstone(read, allowsRenewedVersions(key)))
       return CompletableFuture.completedStage(absent);
     return delete(key, seen, options)
         .thenApply(outcome -> outcome instanceof WriteOutcome.Written ? absent : outcome);

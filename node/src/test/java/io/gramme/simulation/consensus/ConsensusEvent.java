@@ -13,5 +13,11 @@ public enum ConsensusEvent {
   REPORTED_COPIES,
   JOINT_PROPOSALS,
   READS_OF_EXPIRED_LEASES,
-  WRITES_AFTER_REAPING
+  WRITES_AFTER_REAPING,
+  INCREMENTS,
+  MERGE_PATCHES,
+  CONSISTENT_RENEWALS,
+  UNKNOWN_CHANGES,
+  /** Changes whose result has the revision of an earlier one. */
+  SHARED_BALLOTS
 }

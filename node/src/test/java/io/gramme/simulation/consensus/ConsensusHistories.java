@@ -32,6 +32,7 @@ public final class ConsensusHistories implements Histories {
               Map.entry(PlantedFault.COPY_COUNTS_AS_VOTE, Theme.STRANDED_PROPOSALS),
               Map.entry(PlantedFault.NO_FENCE, Theme.MOVES),
               Map.entry(PlantedFault.RETRY_FORGETS_PROPOSAL, Theme.DUELS),
+              Map.entry(PlantedFault.BATCH_REAPPLIES_OWN_PROPOSAL, Theme.DUELS),
               Map.entry(PlantedFault.EXPIRY_WITHOUT_VOTE, Theme.LEASES),
               Map.entry(PlantedFault.VOTE_REPORTED_BEFORE_SYNC, Theme.CRASH_BEFORE_SYNC),
               Map.entry(PlantedFault.DAMAGE_KEEPS_VOTER_ENTRY, Theme.DISK_LOST_AFTER_VOTE)));
@@ -75,8 +76,11 @@ public final class ConsensusHistories implements Histories {
     scenario.repairEveryMillis = theme == Theme.DUELS ? 1_000 : random.any(List.of(3_000, 60_000));
     if (theme == Theme.STRANDED_PROPOSALS) scenario.attempts = 2;
     World world = World.of(scenario);
-    return world.add(
+    world.add(
         new ConsistentClients(world, theme, theme.durationMillis / random.any(List.of(8, 14))));
+    // Changes draw the ambushes away from the keys for which the other themes are made.
+    boolean hasChanges = isOpen || seed / Theme.values().length % 5 == 3;
+    return hasChanges ? world.add(new ChangeClients(world, theme.durationMillis)) : world;
   }
 
   @Override

@@ -1,0 +1,278 @@
+package io.gramme.simulation.values;
+
+import io.gramme.cluster.buckets.BucketCatalog;
+import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.core.causality.Context;
+import io.gramme.core.causality.HybridTime;
+import io.gramme.core.causality.RenewedVersion;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Lifetime;
+import io.gramme.core.model.Tombstone;
+import io.gramme.core.model.Value;
+import io.gramme.core.ring.Ring;
+import io.gramme.replica.vnode.VnodeProtocol;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.RenewalPlan;
+import io.gramme.request.coordination.WriteOptions;
+import io.gramme.request.coordination.WriteOutcome;
+import io.gramme.simulation.Clients;
+import io.gramme.simulation.KeyValue;
+import io.gramme.simulation.Machine;
+import io.gramme.simulation.NodeProcess;
+import io.gramme.simulation.PlantedFault;
+import io.gramme.simulation.RandomSource;
+import io.gramme.simulation.World;
+import io.gramme.storage.Loss;
+import io.gramme.storage.records.StoredCopy;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Clients that write, renew and delete expiring keys under last-write-wins. Some writes have equal
+ * times, and some deletes come at the moment of expiry. {@link SessionHistory} has the checks.
+ */
+public final class SessionClients implements Clients {
+
+  private static final Bucket BUCKET = Key.of("sessions", "any").bucket();
+  private static final int REPLICAS = 3;
+  private static final int SESSIONS = 8;
+  private static final int LOGINS_MILLIS = 15_000;
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
+  private static final long MAX_REPAIR_MILLIS = 1_000_000;
+
+  /** The long ones outlast the history, so that a session which returns is there at its end. */
+  private static final List<Integer> LIFETIMES = List.of(3, 5, 3_600, 36_000);
+
+  private final World world;
+  private final RandomSource random;
+  private final Map<Key, SessionHistory> sessions = new LinkedHashMap<>();
+  private long endMillis;
+  private int puts;
+
+  public SessionClients(World world) {
+    this.world = world;
+    this.random = world.random.split();
+  }
+
+  @Override
+  public Map<BucketCatalog.Scope, Map<String, Object>> buckets() {
+    return Map.of(
+        BucketCatalog.Scope.of(BUCKET),
+        Map.of("n_val", REPLICAS, "allow_mult", false, BucketProperties.DURABILITY, "sync"));
+  }
+
+  @Override
+  public int minMembers() {
+    return REPLICAS;
+  }
+
+  @Override
+  public void begin() {
+    endMillis = world.now() + LOGINS_MILLIS + 2 * TIMEOUT.toMillis();
+    for (int i = 0; i < SESSIONS; i++) {
+      Key key = new Key(BUCKET, Blob.utf8("s" + i));
+      world.timeline.after(random.below(LOGINS_MILLIS), () -> play(key));
+    }
+  }
+
+  private void play(Key key) {
+    SessionHistory session = new SessionHistory(key);
+    sessions.put(key, session);
+    int seconds = random.between(1, 3);
+    var time = HybridTime.ofMillis(world.trueMillis());
+    boolean hasTie = random.chance(400);
+    for (int i = 0; i < (hasTie ? 3 : 1); i++) {
+      var identity =
+          hasTie ? WriteIdentity.first(time, random.bits()).repeated() : WriteIdentity.NONE;
+      at(i * random.below(400), store -> put(store, session, seconds, identity));
+    }
+    int millis = 1_000 * seconds;
+    boolean endsAtExpiry = random.chance(400);
+    int last = endsAtExpiry ? millis : random.between(50, millis);
+    for (int i = random.between(1, 4); i > 0; i--)
+      at(
+          endsAtExpiry || random.chance(500) ? last - random.below(30) : random.below(millis),
+          store -> renew(store, session));
+    if (random.chance(200))
+      at(last - random.below(30), store -> put(store, session, 2, WriteIdentity.NONE));
+    if (random.chance(600)) at(last + random.below(20) - 10, store -> logOut(store, session));
+  }
+
+  private void at(long millis, Consumer<KeyValue> request) {
+    world.timeline.after(
+        millis,
+        () -> world.members.anyParticipant().deliver(it -> request.accept(new KeyValue(it))));
+  }
+
+  private void put(KeyValue store, SessionHistory session, int seconds, WriteIdentity identity) {
+    WriteOptions usual = WriteOptions.defaults(TIMEOUT);
+    var options =
+        new WriteOptions(
+            usual.w(),
+            usual.pw(),
+            usual.dw(),
+            usual.nodeConfirms(),
+            usual.syncOnWrite(),
+            TIMEOUT,
+            new Lifetime(seconds),
+            identity,
+            usual.trace());
+    store.put(
+        session.key,
+        Context.NONE,
+        Value.text("v" + ++puts),
+        options,
+        outcome -> {
+          if (outcome instanceof WriteOutcome.Written it) session.acknowledged(it.siblings());
+        });
+  }
+
+  private void renew(KeyValue store, SessionHistory session) {
+    long untilMillis = store.process().machine.wallMillis() + TIMEOUT.toMillis();
+    var options = WriteOptions.defaults(TIMEOUT).lasting(new Lifetime(random.any(LIFETIMES)));
+    read(
+        store,
+        session,
+        found ->
+            store
+                .planRenewal(session.key, found.siblings(), options, untilMillis)
+                .map(
+                    plan ->
+                        world.has(PlantedFault.RENEWAL_TAKES_NEW_TIME)
+                            ? withNewTime(store, plan)
+                            : plan)
+                .ifPresent(
+                    plan -> {
+                      session.derived(plan.renewed(), found.siblings().versions().get(0));
+                      store.process().after(random.below(40), () -> send(store, session, plan));
+                    }));
+  }
+
+  private void send(KeyValue store, SessionHistory session, RenewalPlan plan) {
+    store.renew(
+        plan,
+        TIMEOUT,
+        failure -> {
+          world.note(
+              session.key, () -> "the renewal " + plan.renewed().dot() + " ends with " + failure);
+          world.count(failure.isEmpty() ? SessionEvent.RENEWALS : SessionEvent.FAILED_RENEWALS, 1);
+          if (failure.isEmpty()) session.acknowledged(Siblings.of(plan.renewed()));
+        });
+  }
+
+  private static RenewalPlan withNewTime(KeyValue store, RenewalPlan plan) {
+    Version it = plan.renewed();
+    HybridTime now = store.process().node.clock().now();
+    return new RenewalPlan(
+        plan.write(), new Version(it.dot(), now, it.past(), it.payload()), plan.untilMillis());
+  }
+
+  private void logOut(KeyValue store, SessionHistory session) {
+    read(
+        store,
+        session,
+        found -> {
+          Siblings read = found.siblings();
+          Runnable onDone =
+              () -> {
+                world.count(
+                    read.isDeleted() ? SessionEvent.LOGOUTS_AFTER_EXPIRY : SessionEvent.LOGOUTS, 1);
+                session.loggedOut(read);
+              };
+          if (!RenewedVersion.needsTombstone(read, true)) onDone.run();
+          else
+            store.put(
+                session.key,
+                found.context(),
+                new Tombstone(),
+                WriteOptions.defaults(TIMEOUT),
+                outcome -> {
+                  if (outcome instanceof WriteOutcome.Written) onDone.run();
+                });
+        });
+  }
+
+  private void read(KeyValue store, SessionHistory session, Consumer<ReadOutcome.Found> then) {
+    store.get(
+        session.key,
+        ReadOptions.defaults(TIMEOUT),
+        outcome -> {
+          if (outcome instanceof ReadOutcome.Found found) then.accept(found);
+        });
+  }
+
+  @Override
+  public void serve(
+      NodeProcess at, VnodeProtocol.Command command, Consumer<VnodeProtocol.Command> vnode) {
+    if (command instanceof VnodeProtocol.Merge merge && sessions.containsKey(merge.key())) {
+      Siblings before = at.machine.record(merge.key()).siblings();
+      vnode.accept(command);
+      Siblings after = at.machine.record(merge.key()).siblings();
+      if (sessions.get(merge.key()).checkMerge(before, merge.siblings(), after))
+        world.count(SessionEvent.RENEWALS_IN_TIES, 1);
+    } else {
+      vnode.accept(command);
+    }
+  }
+
+  @Override
+  public void onStored(Machine at, StoredCopy copy, Durability durability) {
+    if (sessions.containsKey(copy.key())) sessions.get(copy.key()).stored(copy.record().siblings());
+  }
+
+  /** All writes of the bucket are synced. */
+  @Override
+  public void beforeLoss(Machine machine, Loss loss) {
+    if (loss != Loss.KILL && loss != Loss.POWER_LOSS)
+      sessions.values().forEach(it -> it.isExcused = true);
+  }
+
+  @Override
+  public boolean isDone() {
+    return world.now() >= endMillis;
+  }
+
+  @Override
+  public void check() {
+    world.await(MAX_REPAIR_MILLIS, "the replicas of sessions do not converge", this::isConverged);
+    for (SessionHistory session : sessions.values()) {
+      if (session.isExcused) continue;
+      session.checkEnd(copiesOf(session.key).get(0), world.trueMillis() + Oracle.MAX_WRONG_MILLIS);
+      world.count(SessionEvent.CHECKED_SESSIONS, 1);
+    }
+  }
+
+  /** Whether the replicas are equal, and all tombstones are reaped. */
+  private boolean isConverged() {
+    return world.members.areSettled()
+        && world.members.inService().stream().noneMatch(Machine::hasPendingHints)
+        && sessions.keySet().stream()
+            .map(this::copiesOf)
+            .allMatch(
+                all ->
+                    all.stream()
+                        .allMatch(it -> !it.isDeleted() && it.hasSameVersionsAs(all.get(0))));
+  }
+
+  private List<Siblings> copiesOf(Key key) {
+    Ring ring = world.members.latestRing();
+    return ring.replicaNodes(ring.partitionOf(key), REPLICAS).stream()
+        .map(node -> world.members.get(node).record(key).siblings())
+        .toList();
+  }
+
+  @Override
+  public String toString() {
+    return SESSIONS + " sessions";
+  }
+}
