@@ -76,7 +76,7 @@ class DataTypeContractTest {
           /types/sets/buckets/b/props | "datatype":"map"
           /types/sets/buckets/b/props | "allow_mult":false
           /types/sets/buckets/b/props | "last_write_wins":true
-          /types/sets/buckets/b/props | "gramme_expires_in":60
+          /types/sets/buckets/b/props | "gramme_expires_in":"soon"
           /types/hlls/props           | "hll_precision":3
           """)
   void rejectsPropertyThatDataTypeForbids(String path, String property) {
@@ -164,7 +164,7 @@ class DataTypeContractTest {
           POST   | /datatypes/k?w=4 | 400 |
           POST   | /datatypes/k?r=many | 400 |
           GET    | /datatypes/k?timeout=soon | 400 |
-          POST   | /datatypes/k  | 400 | X-Gramme-Expires-In: 60
+          POST   | /datatypes/k  | 400 | X-Gramme-Expires-In: soon
           POST   | /datatypes/k  | 400 | If-None-Match: *
           POST   | /datatypes/k  | 400 | If-Match: "a"
           PUT    | /keys/k       | 403 |

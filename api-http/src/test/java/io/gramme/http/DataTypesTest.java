@@ -193,7 +193,7 @@ class DataTypesTest {
           "datatype":"register"                 | counter, set, gset, map, hll
           "datatype":7                          | counter, set, gset, map, hll
           "datatype":"set","allow_mult":false   | allow_mult
-          "datatype":"set","gramme_expires_in":9 | gramme_expires_in
+          "datatype":"set","gramme_expires_in":-9 | gramme_expires_in
           "datatype":"hll","hll_precision":17   | hll_precision
           """)
   void createsNoTypeWithInvalidProperties(String properties, String named) {
@@ -213,7 +213,7 @@ class DataTypesTest {
           sets | {"datatype":"counter"}   | 400
           sets | {"allow_mult":false}     | 400
           sets | {"last_write_wins":true} | 400
-          sets | {"gramme_expires_in":60} | 400
+          sets | {"gramme_expires_in":-1} | 400
           sets | {"n_val":2}              | 204
           hlls | {"hll_precision":15}     | 400
           hlls | {"hll_precision":12}     | 204

@@ -3,6 +3,7 @@ package io.gramme.http;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.model.Bucket;
 import io.gramme.service.data.Buckets;
+import io.gramme.service.data.MarkedFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,8 +84,8 @@ final class MemoryBuckets implements Buckets {
   }
 
   @Override
-  public List<String> membersWithoutOldCounters(boolean isInUse) {
-    return List.of();
+  public List<String> membersWithout(MarkedFeature feature, boolean isInUse) {
+    return feature == MarkedFeature.EXPIRING_STATES ? earlierMembers : List.of();
   }
 
   @Override

@@ -54,6 +54,7 @@ import io.gramme.request.consensus.ConsensusInbox;
 import io.gramme.request.consensus.ConsensusLimits;
 import io.gramme.request.consensus.ConsensusRequests;
 import io.gramme.request.coordination.Coordinators;
+import io.gramme.service.data.MarkedFeature;
 import io.gramme.service.query.QueryCoordinator;
 import io.gramme.storage.DataDirectory;
 import io.gramme.storage.journal.JournalCopy;
@@ -273,6 +274,7 @@ final class ActorFactory {
   private void onBucketsStored(BucketCatalog catalog) {
     if (catalog.hasHadFeeds()) use(Feature.CHANGE_FEEDS);
     if (catalog.hasSingleIndexes()) use(Feature.SINGLE_INDEXES);
+    if (MarkedFeature.EXPIRING_STATES.isMarkedIn(catalog)) use(Feature.EXPIRING_STATES);
     DataDirectory directory = dependencies.directory();
     directory.declaredIndexes().follow(catalog.declarations());
     if (directory.format() >= Feature.CHANGE_FEEDS.format())

@@ -17,7 +17,6 @@ import io.gramme.service.data.Buckets;
 import io.gramme.service.data.CoordinatedKeyValue;
 import io.gramme.service.data.GossipedBuckets;
 import io.gramme.service.data.KeyValue;
-import io.gramme.service.data.OldCounters;
 import io.gramme.service.feed.CoordinatedFeeds;
 import io.gramme.service.feed.Feeds;
 import io.gramme.service.listing.CoveringListing;
@@ -188,7 +187,7 @@ final class ServiceFactory {
                 vnodes,
                 actors.hints(),
                 actors.admission(),
-                new OldCounters(buckets()),
+                buckets(),
                 new ConditionalWrites(keyValue())::write,
                 system)
             ::take);

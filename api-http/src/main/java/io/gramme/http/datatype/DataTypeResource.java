@@ -12,11 +12,13 @@ import io.gramme.core.causality.Context;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.Lifetime;
 import io.gramme.http.exchange.BucketPath;
 import io.gramme.http.exchange.DeferredResponse;
 import io.gramme.http.exchange.Request;
 import io.gramme.http.exchange.Response;
 import io.gramme.http.exchange.Segment;
+import io.gramme.http.object.ExpiresInHeader;
 import io.gramme.http.object.Parameters;
 import io.gramme.http.object.StateTag;
 import io.gramme.http.object.WriteHeader;
@@ -37,7 +39,6 @@ public final class DataTypeResource {
   private static final String CONTEXT = "X-Riak-Vclock";
   private static final List<String> UNSUPPORTED_HEADERS =
       List.of(
-          "X-Gramme-Expires-In",
           "If-Match",
           "If-None-Match",
           "If-Modified-Since",
@@ -108,7 +109,7 @@ public final class DataTypeResource {
   private DeferredResponse read(Request request, DataTypeKey key, boolean hasContextHeader) {
     Parameters parameters = new Parameters(request, key.properties().replicas(), limits);
     ReadOptions options = parameters.reading();
-    var response = new DataTypeResponse(key.type(), parameters.isSet("include_context", true));
+    var response = response(key, parameters);
     if (parameters.problem().isPresent()) return now(parameters.problem().get());
     return DeferredResponse.later(
         key.read(options),
@@ -117,6 +118,11 @@ public final class DataTypeResource {
           return new StateTag(request, read)
               .applyTo(hasContextHeader ? withContext(shown, read) : shown);
         });
+  }
+
+  private DataTypeResponse response(DataTypeKey key, Parameters parameters) {
+    return new DataTypeResponse(
+        key.type(), parameters.isSet("include_context", true), store::nowMillis);
   }
 
   private static Response withContext(Response shown, DataTypeRead read) {
@@ -135,8 +141,10 @@ public final class DataTypeResource {
   private DeferredResponse update(Request request, DataTypeKey key, Optional<String> location) {
     Parameters parameters = new Parameters(request, key.properties().replicas(), limits);
     ReadOptions reading = parameters.reading();
-    WriteOptions writing = parameters.writing();
-    var response = new DataTypeResponse(key.type(), parameters.isSet("include_context", true));
+    Optional<Lifetime> lifetime = ExpiresInHeader.lifetime(request);
+    if (lifetime.isEmpty()) return now(ExpiresInHeader.invalid(request));
+    WriteOptions writing = parameters.writing().lasting(lifetime.get());
+    var response = response(key, parameters);
     boolean returnsValue = parameters.isSet("returnbody", false);
     Optional<Response> problem = parameters.problem().or(() -> headerProblem(request));
     if (problem.isPresent()) return now(problem.get());

@@ -7,16 +7,19 @@ import io.gramme.api.datatypes.UpdateOutcome;
 import io.gramme.core.model.DataType;
 import io.gramme.documents.ErrorReason;
 import io.gramme.http.exchange.Response;
+import io.gramme.http.object.ExpiresInHeader;
 import io.gramme.http.object.RefusalResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
  * The responses for a key with a convergent data type.
  *
  * @param hasContext whether a set or map shows its context
+ * @param nowMillis the clock for the expiry of the key
  */
-record DataTypeResponse(DataType type, boolean hasContext) {
+record DataTypeResponse(DataType type, boolean hasContext, LongSupplier nowMillis) {
 
   private static final String DELETED = "X-Riak-Deleted";
 
@@ -28,7 +31,8 @@ record DataTypeResponse(DataType type, boolean hasContext) {
     Map<String, Object> document = new DataTypeDocument(type, found.value()).tree();
     if (hasContext && DataTypeRules.hasContext(type))
       document.put("context", found.context().encoded());
-    return Response.json(200, document);
+    return ExpiresInHeader.addedTo(
+        Response.json(200, document), found.siblings().stateExpiry(), nowMillis.getAsLong());
   }
 
   Response of(UpdateOutcome outcome) {
@@ -39,8 +43,10 @@ record DataTypeResponse(DataType type, boolean hasContext) {
 
   /** The response to an update that has failed or returns no value. */
   static Response withoutValue(UpdateOutcome outcome, String contentType) {
-    if (outcome instanceof UpdateOutcome.NotPermitted notPermitted)
-      return Response.text(409, notPermitted.sentence());
+    if (outcome instanceof UpdateOutcome.NotPermitted notPermitted) {
+      Response conflict = Response.text(409, notPermitted.sentence());
+      return notPermitted.needsUpgrade() ? conflict.because(ErrorReason.NEEDS_UPGRADE) : conflict;
+    }
     if (!(outcome instanceof UpdateOutcome.Refused refused)) return Response.noContent(contentType);
     RefusalResponse refusal = new RefusalResponse(refused.why());
     return refused.isRepeatable() ? refusal.response() : refusal.responseToIncrement();

@@ -35,7 +35,13 @@ public record KeyDocument(
     Optional<DataType> dataType = properties.dataType();
     if (dataType.isEmpty()) return siblings(found);
     DataValue value = DataValue.of(dataType.get(), found.siblings().state().root());
-    return new DataTypeDocument(dataType.get(), value).tree();
+    Map<String, Object> document = new DataTypeDocument(dataType.get(), value).tree();
+    found
+        .siblings()
+        .stateExpiry()
+        .secondsLeft(nowMillis.getAsLong())
+        .ifPresent(seconds -> document.put("expires_in", seconds));
+    return document;
   }
 
   private Map<String, Object> siblings(Found found) {

@@ -24,7 +24,7 @@ sealed interface ParsedPatch {
 
   /** The content type selects the patch. A request without a body is a renewal. */
   static ParsedPatch of(Request request, BucketProperties bucket, Limits limits) {
-    Optional<Lifetime> given = ParsedWrite.lifetime(request);
+    Optional<Lifetime> given = ExpiresInHeader.lifetime(request);
     if (given.isEmpty())
       return new Invalid(Response.text(400, ParsedWrite.EXPIRES_IN + ParsedWrite.BAD_LIFETIME));
     if (request.headerLines("Content-Type").size() > 1)

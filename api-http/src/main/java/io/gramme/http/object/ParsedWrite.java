@@ -47,9 +47,8 @@ sealed interface ParsedWrite {
     if (typeProblem.isPresent()) return new Invalid(typeProblem.get());
     CausalContext context = context(request);
     if (context instanceof Unreadable unreadable) return new Invalid(unreadable.response());
-    Optional<Lifetime> lifetime = lifetime(request);
-    if (lifetime.isEmpty())
-      return new Invalid(Response.text(400, request.nameOf(EXPIRES_IN) + BAD_LIFETIME));
+    Optional<Lifetime> lifetime = ExpiresInHeader.lifetime(request);
+    if (lifetime.isEmpty()) return new Invalid(ExpiresInHeader.invalid(request));
     ObjectMetadata metadata = ObjectMetadata.of(request, path);
     if (metadata.problem().isPresent())
       return new Invalid(Response.text(400, metadata.problem().get()));
@@ -61,14 +60,6 @@ sealed interface ParsedWrite {
     if (entriesProblem.isPresent())
       return new Invalid(Response.text(413, entriesProblem.get() + "\n"));
     return new Valid(value, ((Known) context).context(), lifetime.get());
-  }
-
-  /** The lifetime in the headers; empty if it is invalid. */
-  static Optional<Lifetime> lifetime(Request request) {
-    Optional<String> text = request.header(EXPIRES_IN);
-    if (text.isEmpty()) return Optional.of(Lifetime.DEFAULT);
-    if (request.headerLines(EXPIRES_IN).size() > 1) return Optional.empty();
-    return Lifetime.parse(text.get().strip());
   }
 
   private static Optional<Response> typeProblem(Request request) {

@@ -39,7 +39,6 @@ record Representation(
   private static final String NO_TYPE = "application/octet-stream";
   private static final String DELETED = "X-Riak-Deleted";
   private static final String LAST_MODIFIED = "Last-Modified";
-  private static final long MILLIS_PER_SECOND = 1_000;
 
   private static final Header NO_SNIFFING = new Header("X-Content-Type-Options", "nosniff");
   private static final Header SANDBOX = new Header("Content-Security-Policy", "sandbox");
@@ -169,15 +168,11 @@ record Representation(
         .ifPresent(left -> headers.add(new Header(ParsedWrite.EXPIRES_IN, String.valueOf(left))));
   }
 
-  /**
-   * The time until the version expires. At least 1, because 0 means "never" if a client sends it
-   * back.
-   */
+  /** The time until the value of a version expires. */
   static OptionalLong secondsLeft(Version version, long nowMillis) {
-    OptionalLong expires = version.expiresMillis();
-    if (expires.isEmpty()) return expires;
-    long seconds = (expires.getAsLong() - nowMillis + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND;
-    return OptionalLong.of(Math.max(1, seconds));
+    return version.payload() instanceof Value value
+        ? value.expiry().secondsLeft(nowMillis)
+        : OptionalLong.empty();
   }
 
   /** The metadata headers. Links are not included, because they share one header. */

@@ -33,7 +33,7 @@ export function summary(properties, members = Infinity) {
   const dataType = plain(properties.get('datatype'));
   const hasSiblings =
     properties.get('allow_mult') === 'true' && properties.get('last_write_wins') !== 'true';
-  const lifetime = dataType ? 0 : Number(properties.get('gramme_expires_in') ?? 0);
+  const lifetime = Number(properties.get('gramme_expires_in') ?? 0);
   const ofOneValue = properties.has('gramme_consensus') ? 'one at a time' : 'last one wins';
   const ofValues = hasSiblings ? 'kept as siblings' : ofOneValue;
   return {

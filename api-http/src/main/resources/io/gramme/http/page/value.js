@@ -9,7 +9,7 @@ import { nameOf, textOf } from './names.js';
 import { Failed } from './parts.js';
 import { attempt, bucketPath, Failure, failureOf, send } from './requests.js';
 import { Timeline } from './timeline.js';
-import { bytes } from './words.js';
+import { bytes, duration } from './words.js';
 
 const MAX_SIBLINGS = 20;
 const DATA_TYPE = /^\{"type":"(\w+)","value":/;
@@ -113,8 +113,10 @@ function Figure({ target, version, common }) {
   const download = html`<a href=${path} download="">Download</a>`;
   // Only a data type has no time, so a value cannot pass for one.
   const dataType = !time && DATA_TYPE.exec(json)?.[1];
+  const left = Number(headers.get('X-Gramme-Expires-In'));
+  const end = left ? `, expires in ${duration(left)}` : '';
   if (dataType)
-    return html`<figure><figcaption>data type ${dataType} ${download}</figcaption><${DataType} json=${json} /></figure>`;
+    return html`<figure><figcaption>data type ${dataType}${end} ${download}</figcaption><${DataType} json=${json} /></figure>`;
   if (headers.has(DELETED))
     return html`<figure><figcaption>deleted${written}</figcaption><p class="deleted">A client deleted the key.</p></figure>`;
   const type = textOf(nameOf(headers.get('Content-Type') ?? ''));

@@ -22,6 +22,7 @@ import io.gramme.core.model.Bucket;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Excerpt;
 import io.gramme.service.data.Buckets;
+import io.gramme.service.data.MarkedFeature;
 import io.gramme.service.ring.ExtraReplicas;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -227,8 +229,36 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
             "a change feed needs a ring of at most %d members, and this one has %d"
                 .formatted(ChangeFeeds.MAX_MEMBERS, buckets.members()));
     }
+    Supplier<CompletionStage<PropertyOutcome>> storing = () -> store.apply(toStore(values, before));
+    boolean expiresStates =
+        after.dataType().isPresent()
+            && after.lifetime().seconds() > 0
+            && values.containsKey(BucketProperties.EXPIRES_IN);
     return warned(
-        store.apply(toStore(values, before)), subject, warnings(change, before, after, isNew));
+        expiresStates ? withExpiringStates(subject, storing) : storing.get(),
+        subject,
+        warnings(change, before, after, isNew));
+  }
+
+  /** A restore or an import creates the marking type as it creates any other. */
+  private CompletionStage<PropertyOutcome> withExpiringStates(
+      String subject, Supplier<CompletionStage<PropertyOutcome>> storing) {
+    MarkedFeature feature = MarkedFeature.EXPIRING_STATES;
+    if (subject.equals(subject(feature.markingType())))
+      return feature.earlierMembers(buckets).map(PropertyChanges::prevented).orElseGet(storing);
+    return feature
+        .obstacle(buckets)
+        .thenCompose(obstacle -> obstacle.map(PropertyChanges::prevented).orElseGet(storing));
+  }
+
+  private static CompletionStage<PropertyOutcome> prevented(MarkedFeature.Obstacle obstacle) {
+    Reason reason =
+        switch (obstacle.kind()) {
+          case UPGRADE -> Reason.NEEDS_UPGRADE;
+          case OPERATOR -> Reason.CONFLICT;
+          case RETRY -> Reason.UNCONFIRMED;
+        };
+    return CompletableFuture.completedStage(new NotStored(reason, obstacle.sentence()));
   }
 
   /**

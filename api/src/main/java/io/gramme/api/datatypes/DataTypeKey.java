@@ -13,7 +13,7 @@ import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.WriteOutcome;
 import io.gramme.service.data.Buckets;
 import io.gramme.service.data.KeyValue;
-import io.gramme.service.data.OldCounters;
+import io.gramme.service.data.MarkedFeature;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -55,17 +55,27 @@ public record DataTypeKey(KeyValue store, Buckets buckets, Key key, BucketProper
 
   /** Updates the key. */
   public CompletionStage<UpdateOutcome> update(RequestedUpdate update) {
-    if (!isOldCounter()) return apply(update);
-    if (!properties.keepsSiblings()) return now(new UpdateOutcome.NotPermitted(NEEDS_SIBLINGS));
-    return new OldCounters(buckets)
-        .obstacle()
+    if (!isOldCounter())
+      return update.writing().lifetime().or(properties.lifetime()).seconds() > 0
+          ? applyUsing(MarkedFeature.EXPIRING_STATES, update)
+          : apply(update);
+    if (!properties.keepsSiblings())
+      return now(new UpdateOutcome.NotPermitted(NEEDS_SIBLINGS, false));
+    return applyUsing(MarkedFeature.OLD_COUNTERS, update);
+  }
+
+  private CompletionStage<UpdateOutcome> applyUsing(MarkedFeature feature, RequestedUpdate update) {
+    return feature
+        .obstacle(buckets)
         .thenCompose(obstacle -> obstacle.isEmpty() ? apply(update) : now(refusal(obstacle.get())));
   }
 
-  private static UpdateOutcome refusal(OldCounters.Obstacle obstacle) {
-    return obstacle.isTemporary()
-        ? new UpdateOutcome.Refused(new Refusal.NotReady(obstacle.sentence()), false)
-        : new UpdateOutcome.NotPermitted(obstacle.sentence());
+  private static UpdateOutcome refusal(MarkedFeature.Obstacle obstacle) {
+    return switch (obstacle.kind()) {
+      case UPGRADE -> new UpdateOutcome.NotPermitted(obstacle.sentence(), true);
+      case OPERATOR -> new UpdateOutcome.NotPermitted(obstacle.sentence(), false);
+      case RETRY -> new UpdateOutcome.Refused(new Refusal.NotReady(obstacle.sentence()), false);
+    };
   }
 
   /** The parsed operation is many times larger than its bytes, so no later step refers to it. */

@@ -52,6 +52,7 @@ final class ContentDifference {
 
   /** Names the first part in which two keys differ that both exist. */
   static String describe(Content source, Content here) {
+    if (!source.stateExpiry().equals(here.stateExpiry())) return "the expiry differs";
     if (!stateOf(source).equals(stateOf(here)))
       return "the " + source.dataType().or(here::dataType).orElseThrow().text() + " differs";
     if (source.siblings().size() != here.siblings().size())

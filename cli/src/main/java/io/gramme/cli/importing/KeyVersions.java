@@ -9,6 +9,7 @@ import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.datatypes.WholeValues;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Tombstone;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,9 +40,12 @@ record KeyVersions(ImportWriter writer, long nowMillis) {
       if (!keepsSiblings) time = time.atLeastAfter(past.latestTime());
       versions.add(writer.version(versions.size(), time, past, sibling.payload()));
     }
-    if (content.dataType().isPresent())
+    HybridTime latest = HybridTime.latest(now(), past.latestTime());
+    Expiry end = content.stateExpiry();
+    if (content.dataType().isPresent() && !end.hasPassed(latest.millis()))
       versions.add(
-          writer.state(versions.size(), now(), past, content.dataType().get(), editOf(content)));
+          writer.state(
+              versions.size(), latest, past, content.dataType().get(), editOf(content), end));
     return new Siblings(versions);
   }
 

@@ -6,6 +6,7 @@ import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.DataType;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
 import io.gramme.service.backup.RecordBatch;
@@ -59,6 +60,8 @@ record Target(Bucket bucket, BucketProperties properties, int maxValueBytes, int
       throw new RejectedKeyException(
           "it has %s, and the bucket stores %s"
               .formatted(nameOf(content.dataType()), nameOf(properties.dataType())));
+    if (!content.stateExpiry().equals(Expiry.NEVER))
+      throw new RejectedKeyException("it expires, and a counter in the type default cannot");
     if (!properties.keepsSiblings())
       throw new RejectedKeyException("it is a counter, which needs a bucket with allow_mult");
   }

@@ -84,5 +84,6 @@ public final class ExportLines {
     } else {
       throw new IllegalArgumentException("an export has no line for " + content);
     }
+    SiblingFields.writeExpiry(content.stateExpiry(), line);
   }
 }

@@ -32,6 +32,7 @@ import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.datatypes.HyperLogLog;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.DataType;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Value;
 import java.io.IOException;
@@ -49,9 +50,10 @@ public final class ExportReader {
 
   private static final Set<String> OF_PROPERTIES = Set.of(TYPE, BUCKET, PROPS, ENCODED);
   private static final Set<String> OF_VALUES = Set.of(TYPE, BUCKET, KEY, SIBLINGS, ENCODED);
-  private static final Set<String> OF_SKETCH = Set.of(TYPE, BUCKET, KEY, DATA_TYPE, STATE, ENCODED);
+  private static final Set<String> OF_SKETCH =
+      Set.of(TYPE, BUCKET, KEY, DATA_TYPE, STATE, SiblingFields.EXPIRES_AT, ENCODED);
   private static final Set<String> OF_DATA_TYPE =
-      Set.of(TYPE, BUCKET, KEY, DATA_TYPE, VALUE, SIBLINGS, ENCODED);
+      Set.of(TYPE, BUCKET, KEY, DATA_TYPE, VALUE, SIBLINGS, SiblingFields.EXPIRES_AT, ENCODED);
   private static final TypeReference<Map<String, Object>> PROPERTIES = new TypeReference<>() {};
 
   private final InputFile file;
@@ -199,10 +201,15 @@ public final class ExportReader {
         DataType.parse(name.text())
             .filter(DataType::isForKeys)
             .orElseThrow(() -> name.invalid("counter, set, gset, map or hll"));
+    Expiry end = SiblingFields.readExpiry(line);
+    line.get(SIBLINGS)
+        .require(
+            end.equals(Expiry.NEVER) || !line.has(SIBLINGS), "absent from a datatype that expires");
     if (type == DataType.HLL)
-      return new Content.Sketch(new HyperLogLog(line.withOnly(OF_SKETCH).get(STATE).base64()));
+      return new Content.Sketch(new HyperLogLog(line.withOnly(OF_SKETCH).get(STATE).base64()), end);
     Content.Typed typed =
-        new Content.Typed(type, DataValueFields.read(type, line.withOnly(OF_DATA_TYPE).get(VALUE)));
+        new Content.Typed(
+            type, DataValueFields.read(type, line.withOnly(OF_DATA_TYPE).get(VALUE)), end);
     return line.has(SIBLINGS) ? new Content.Mixed(typed, values(line.get(SIBLINGS))) : typed;
   }
 

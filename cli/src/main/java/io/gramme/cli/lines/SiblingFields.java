@@ -35,7 +35,7 @@ final class SiblingFields {
 
   private static final String VALUE_ENCODING = "value_encoding";
   private static final String LAST_MODIFIED = "last_modified";
-  private static final String EXPIRES_AT = "expires_at";
+  static final String EXPIRES_AT = "expires_at";
   private static final String DELETED = "deleted";
   private static final String JSON = "json";
   private static final String TEXT = "text";
@@ -70,9 +70,19 @@ final class SiblingFields {
       return;
     }
     MetadataFields.write(value, fields, code);
-    if (value.expiry() instanceof Expiry.At at)
-      fields.put(EXPIRES_AT, Instant.ofEpochMilli(at.millis()).toString());
+    writeExpiry(value.expiry(), fields);
     writeData(value, fields);
+  }
+
+  static void writeExpiry(Expiry expiry, ObjectNode fields) {
+    if (expiry instanceof Expiry.At at)
+      fields.put(EXPIRES_AT, Instant.ofEpochMilli(at.millis()).toString());
+  }
+
+  static Expiry readExpiry(Part fields) {
+    return fields.has(EXPIRES_AT)
+        ? new Expiry.At(TimeUnit.MICROSECONDS.toMillis(micros(fields.get(EXPIRES_AT))))
+        : Expiry.NEVER;
   }
 
   private static void writeData(Value value, ObjectNode fields) {
@@ -118,9 +128,7 @@ final class SiblingFields {
       return new Sibling(new Tombstone(), time);
     }
     Value value = readValue(fields.withOnly(OF_VALUE));
-    if (!fields.has(EXPIRES_AT)) return new Sibling(value, time);
-    long millis = TimeUnit.MICROSECONDS.toMillis(micros(fields.get(EXPIRES_AT)));
-    return new Sibling(value.expiring(new Expiry.At(millis)), time);
+    return new Sibling(value.expiring(readExpiry(fields)), time);
   }
 
   private static Value readValue(Part fields) {

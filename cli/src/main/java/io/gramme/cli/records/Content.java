@@ -8,6 +8,7 @@ import io.gramme.core.datatypes.DataValue;
 import io.gramme.core.datatypes.HyperLogLog;
 import io.gramme.core.datatypes.WholeValues;
 import io.gramme.core.model.DataType;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import java.util.List;
@@ -30,8 +31,8 @@ public sealed interface Content {
     if (stored.dataType().isEmpty()) return Values.of(stored.distinct().versions().stream());
     DataType type = stored.dataType().get();
     StateNode root = stored.state().root();
-    if (type == DataType.HLL) return new Sketch(WholeValues.sketchOf(root));
-    Typed typed = new Typed(type, DataValue.of(type, root));
+    if (type == DataType.HLL) return new Sketch(WholeValues.sketchOf(root), stored.stateExpiry());
+    Typed typed = new Typed(type, DataValue.of(type, root), stored.stateExpiry());
     if (!stored.hasOrdinaryValue()) return typed;
     Values values = Values.of(stored.values().filter(it -> it.payload() instanceof Value));
     return root.exists() ? new Mixed(typed, values) : values;
@@ -45,6 +46,11 @@ public sealed interface Content {
   /** The convergent data type; empty for ordinary values alone. */
   default Optional<DataType> dataType() {
     return Optional.empty();
+  }
+
+  /** The expiry of a convergent data type. Ordinary values have their own. */
+  default Expiry stateExpiry() {
+    return Expiry.NEVER;
   }
 
   /** A key that was never written, is deleted, or has expired. */
@@ -72,7 +78,12 @@ public sealed interface Content {
   }
 
   /** A counter, a set or a map. In the type {@code default}, it is an old counter. */
-  record Typed(DataType type, DataValue value) implements Content {
+  record Typed(DataType type, DataValue value, Expiry stateExpiry) implements Content {
+
+    /** One that never expires. */
+    public Typed(DataType type, DataValue value) {
+      this(type, value, Expiry.NEVER);
+    }
 
     @Override
     public Optional<DataType> dataType() {
@@ -81,7 +92,12 @@ public sealed interface Content {
   }
 
   /** A HyperLogLog. */
-  record Sketch(HyperLogLog sketch) implements Content {
+  record Sketch(HyperLogLog sketch, Expiry stateExpiry) implements Content {
+
+    /** One that never expires. */
+    public Sketch(HyperLogLog sketch) {
+      this(sketch, Expiry.NEVER);
+    }
 
     @Override
     public Optional<DataType> dataType() {

@@ -10,20 +10,12 @@ import java.util.stream.Collectors;
 
 /**
  * The additional rules for buckets with a convergent data type: their siblings merge, and their
- * values neither expire nor have fields for indexes.
+ * values have no fields for indexes.
  */
 final class DataTypeRules {
 
   private static final Map<String, Object> FIXED =
-      Map.of(
-          "allow_mult",
-          true,
-          "last_write_wins",
-          false,
-          BucketProperties.EXPIRES_IN,
-          0,
-          BucketProperties.INDEXES,
-          Map.of());
+      Map.of("allow_mult", true, "last_write_wins", false, BucketProperties.INDEXES, Map.of());
 
   private static final String NAMES =
       Arrays.stream(DataType.values())

@@ -1,5 +1,6 @@
 package io.gramme.core.causality;
 
+import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
@@ -53,6 +54,8 @@ public final class HybridClock {
    * The time from which the lifetime of a new value counts, see {@link SteadyClock#expiryStart}.
    */
   public long expiryStartMillis(Payload payload) {
+    if (payload instanceof DataTypeUpdate update)
+      return expiryStart.applyAsLong(update.lifetime().seconds() * MILLIS);
     boolean expires = payload instanceof Value value && value.expiry() instanceof Expiry.After;
     return expiryStart.applyAsLong(
         expires ? ((Expiry.After) ((Value) payload).expiry()).seconds() * MILLIS : 0);

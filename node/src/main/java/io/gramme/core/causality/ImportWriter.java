@@ -3,6 +3,7 @@ package io.gramme.core.causality;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeState;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Payload;
 import java.util.Objects;
 
@@ -48,7 +49,11 @@ public record ImportWriter(long writerId, long run) {
    * @param replaced stored versions that they supersede, beside those of earlier runs
    */
   public VersionVector past(Siblings replaced) {
-    return replaced.seen().withoutMarks().with(new Dot(writerId, base()), HybridTime.ZERO);
+    return replaced
+        .withoutEmptied()
+        .seen()
+        .withoutMarks()
+        .with(new Dot(writerId, base()), HybridTime.ZERO);
   }
 
   /**
@@ -62,14 +67,27 @@ public record ImportWriter(long writerId, long run) {
 
   /**
    * A version whose state has only one edit. The edit has the earliest time, so its registers lose
-   * against all that clients assign.
+   * against all that clients assign. It supersedes earlier runs, whatever their ends were.
+   *
+   * @param expiry end of the state, which is after the time
    */
   public Version state(
-      int sibling, HybridTime time, VersionVector past, DataType type, StateEdit edit) {
+      int sibling,
+      HybridTime time,
+      VersionVector past,
+      DataType type,
+      StateEdit edit,
+      Expiry expiry) {
     State state =
         new State(past, StateNode.EMPTY)
             .apply(edit, dot(sibling), HybridTime.ZERO, RequestMarks.NONE);
-    Payload payload = new DataTypeState(type, state.exists(), Blob.wrap(state.encoded()));
+    Payload payload =
+        new DataTypeState(
+            type,
+            state.exists(),
+            Blob.wrap(state.encoded()),
+            state.exists() ? expiry : Expiry.NEVER,
+            true);
     return version(sibling, time, past, payload);
   }
 

@@ -1,11 +1,11 @@
 package io.gramme.core.causality;
 
+import io.gramme.core.causality.StateExpiry.Transition;
 import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
-import io.gramme.core.model.Blob;
 import io.gramme.core.model.DataType;
-import io.gramme.core.model.DataTypeState;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import java.util.function.Function;
@@ -58,13 +58,26 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    * @param seen versions that the client has read
    * @param time time of the request
    * @param marks computes the version's marks for its dot
+   * @param expiry earliest end of the key; a lifetime counts from the time of the version
    */
   public record Update(
       DataType type,
       StateEdit edit,
       VersionVector seen,
       HybridTime time,
-      Function<Dot, RequestMarks> marks) {}
+      Function<Dot, RequestMarks> marks,
+      Expiry expiry) {
+
+    /** An update without a lifetime. */
+    public Update(
+        DataType type,
+        StateEdit edit,
+        VersionVector seen,
+        HybridTime time,
+        Function<Dot, RequestMarks> marks) {
+      this(type, edit, seen, time, marks, Expiry.NEVER);
+    }
+  }
 
   /**
    * The result of a write.
@@ -140,7 +153,8 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
   }
 
   /**
-   * Applies an update to the merged state of all siblings. The new version supersedes them.
+   * Applies an update to the merged state of the {@linkplain #currentAt current} siblings. The new
+   * version supersedes them.
    *
    * <p>Its past is everything that this record stores, not what the client has read, and it is
    * never pruned: a state that loses what it has seen would restore removed elements.
@@ -149,13 +163,17 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
    * @param writerIds source of new writer ids
    */
   public Updated update(Update update, long incarnation, LongSupplier writerIds) {
-    State before = siblings.state();
+    HybridTime time = update.time().atLeastAfter(update.seen().latestTime());
+    HybridTime versionTime = time.atLeastAfter(siblings.latestTime());
+    Siblings current = currentAt(time);
+    State before = current.state();
     VersionVector pending = before.root().allPending();
     boolean canContinue =
         canContinue(update.seen(), incarnation)
-            && pending.counterOf(dots.writerId()) <= dots.counter();
+            && pending.counterOf(dots.writerId()) <= dots.counter()
+            // A dot covers all earlier ones of its writer id, also those of expired states.
+            && before.seen().counterOf(dots.writerId()) == dots.counter();
     Dot dot = nextDot(canContinue, incarnation, writerIds);
-    HybridTime time = update.time().atLeastAfter(update.seen().latestTime());
     RequestMarks marks = update.marks().apply(dot);
     VersionVector past = before.seen().withMarks(marks);
     State applied = new State(past, before.root()).apply(update.edit(), dot, time, marks);
@@ -163,12 +181,19 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
     boolean mayWait = !pending.isEmpty() || !past.covers(update.seen());
     State after =
         (mayWait ? Twins.of(applied) : Twins.of(marks)).afterUpdate(update.type(), applied);
+    Expiry end = update.expiry().writtenAt(versionTime.millis());
     Payload payload =
-        after.root().isEmpty()
-            ? new Tombstone()
-            : new DataTypeState(update.type(), after.exists(), Blob.wrap(after.encoded()));
-    Version version = new Version(dot, time.atLeastAfter(siblings.latestTime()), past, payload);
+        new StateExpiry(current).payloadOf(update.type(), new Transition(before, after), end);
+    if (payload instanceof Tombstone) past = past.join(new StateExpiry(siblings).seenByRemains());
+    Version version = new Version(dot, versionTime, past, payload);
     return new Updated(with(version, incarnation), version, before, after);
+  }
+
+  /** The siblings that an update at some time merges: all but the states of an expired key. */
+  public Siblings currentAt(HybridTime time) {
+    return siblings.hasExpiringState()
+        ? siblings.asOf(time.atLeastAfter(siblings.latestTime()).millis()).withoutEmptied()
+        : siblings;
   }
 
   private Dot nextDot(boolean canContinue, long incarnation, LongSupplier writerIds) {

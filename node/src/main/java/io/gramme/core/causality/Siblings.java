@@ -5,6 +5,7 @@ import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeState;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ public record Siblings(List<Version> versions) {
   /**
    * Merges all versions of both, without superseded ones (syntactic reconciliation, Dynamo §4.4).
    * If either has an expired value {@linkplain Version#toTombstone replaced by a tombstone}, so has
-   * the result.
+   * the result. States with an end also follow {@link StateExpiry}.
    */
   public Siblings merge(Siblings other) {
     if (other.isEmpty()) return this;
@@ -53,13 +54,14 @@ public record Siblings(List<Version> versions) {
     List<Version> merged = new ArrayList<>(versions.size() + other.versions.size());
     for (Version version : versions) {
       if (!other.isSuperseding(version))
-        merged.add(other.isReplacedByTombstone(version) ? version.toTombstone() : version);
+        merged.add(other.isReplacedByTombstone(version) ? version.expiredForm() : version);
     }
     for (Version version : other.versions) {
       if (!isSuperseding(version) && !has(version.dot())) merged.add(version);
     }
     merged.sort(Comparator.comparing(Version::dot));
-    return new Siblings(merged);
+    Siblings all = new Siblings(merged);
+    return StateExpiry.appliesTo(merged) ? new StateExpiry(all).withoutOutlived() : all;
   }
 
   /** Replaces values by tombstones that {@code other} contains for the same versions. */
@@ -67,16 +69,16 @@ public record Siblings(List<Version> versions) {
     Siblings toTombstone = this;
     for (Version version : versions) {
       if (other.isReplacedByTombstone(version))
-        toTombstone = toTombstone.with(version.toTombstone());
+        toTombstone = toTombstone.with(version.expiredForm());
     }
     return toTombstone;
   }
 
-  /** Whether this contains a tombstone for a version that still has its expiring value. */
+  /** Whether this contains the expired form of a version that still has its content. */
   private boolean isReplacedByTombstone(Version version) {
-    if (version.expiresMillis().isEmpty()) return false;
+    if (!version.canExpire()) return false;
     for (Version mine : versions) {
-      if (mine.isTombstone() && mine.dot().equals(version.dot())) return true;
+      if (mine.isEmpty() && mine.dot().equals(version.dot())) return true;
     }
     return false;
   }
@@ -88,12 +90,17 @@ public record Siblings(List<Version> versions) {
   }
 
   /**
-   * The siblings with tombstones in place of expired values. The result is the same before and
-   * after a merge.
+   * The siblings with tombstones in place of expired values; for these, the result is the same
+   * before and after a merge. States are emptied when the last of them has ended.
    *
    * @param nowMillis milliseconds since 1970
    */
   public Siblings asOf(long nowMillis) {
+    return (hasExpiringState() ? new StateExpiry(this).asOf(nowMillis) : this)
+        .valuesAsOf(nowMillis);
+  }
+
+  private Siblings valuesAsOf(long nowMillis) {
     for (Version version : versions) {
       if (version.hasExpired(nowMillis))
         return new Siblings(versions.stream().map(it -> it.asOf(nowMillis)).toList());
@@ -101,9 +108,27 @@ public record Siblings(List<Version> versions) {
     return this;
   }
 
-  /** The first expiry time in milliseconds since 1970; empty if no value expires. */
+  /** Whether some version is a state with an end, also an emptied one. */
+  public boolean hasExpiringState() {
+    return StateExpiry.appliesTo(versions);
+  }
+
+  /** The expiry of a key with a convergent data type. */
+  public Expiry stateExpiry() {
+    return new StateExpiry(this).ofKey();
+  }
+
+  /** The versions that count for the state of a convergent data type. */
+  Siblings withoutEmptied() {
+    return hasExpiringState() ? new StateExpiry(this).withoutEmptied() : this;
+  }
+
+  /** The first time at which {@link #asOf} changes anything, in milliseconds since 1970. */
   public OptionalLong firstExpiryMillis() {
-    OptionalLong first = OptionalLong.empty();
+    OptionalLong first =
+        hasExpiringState() && stateExpiry() instanceof Expiry.At at
+            ? OptionalLong.of(at.millis())
+            : OptionalLong.empty();
     for (Version version : versions) {
       OptionalLong next = version.expiresMillis();
       if (next.isPresent() && (first.isEmpty() || next.getAsLong() < first.getAsLong()))
@@ -134,7 +159,7 @@ public record Siblings(List<Version> versions) {
 
   /** What a client that reads these siblings sends with its next write. */
   public VersionVector context() {
-    VersionVector seen = seen();
+    VersionVector seen = withoutEmptied().seen();
     RequestMarks marks = seen.marks();
     RequestMarks bounded = marks.retained(RequestMarks.Limits.VALUE, 0);
     return bounded == marks ? seen : seen.withMarks(bounded);
@@ -178,9 +203,9 @@ public record Siblings(List<Version> versions) {
     return latest;
   }
 
-  /** The versions that are not tombstones. */
+  /** The versions that are neither tombstones nor emptied. */
   public Stream<Version> values() {
-    return versions.stream().filter(version -> !version.isTombstone());
+    return versions.stream().filter(version -> !version.isEmpty());
   }
 
   /** The size of all values, without their metadata. */
@@ -233,7 +258,8 @@ public record Siblings(List<Version> versions) {
     }
     // One state can remove what another contains, so several states are merged first.
     return !isEmpty()
-        && !(isState && (versions.size() == 1 || Twins.existsByRoots(this) || state().exists()));
+        && !(isState
+            && (versions.size() == 1 || Twins.existsByRoots(withoutEmptied()) || state().exists()));
   }
 
   /** The convergent data type of the key; empty for ordinary values and tombstones alone. */
@@ -258,9 +284,9 @@ public record Siblings(List<Version> versions) {
 
   /** The merged state of a key with a convergent data type. */
   public State state() {
-    if (isEmpty()) return State.EMPTY;
-    if (size() == 1) return versions.get(0).state();
-    return Twins.merged(this);
+    Siblings counted = withoutEmptied();
+    if (counted.isEmpty()) return State.EMPTY;
+    return counted.size() == 1 ? counted.versions.get(0).state() : Twins.merged(counted);
   }
 
   public int size() {
@@ -269,7 +295,7 @@ public record Siblings(List<Version> versions) {
 
   /**
    * Whether both have the same dots. It is faster than equality. It differs from equality only for
-   * an expired value that one side has replaced by a tombstone.
+   * a version of which one side has the expired form.
    */
   public boolean hasSameVersionsAs(Siblings other) {
     if (versions.size() != other.versions.size()) return false;

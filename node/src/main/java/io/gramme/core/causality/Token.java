@@ -51,7 +51,8 @@ public record Token(VersionVector dots, List<NodeId> sources) {
   public static Token of(Siblings shown, Context context, List<NodeId> sources) {
     VersionVector dots = VersionVector.EMPTY;
     for (Version version : shown.versions()) dots = dots.with(version.dot(), version.time());
-    return new Token(context.seen().covers(dots) ? dots : context.seen(), sources);
+    boolean areStored = shown.hasExpiringState() || context.seen().covers(dots);
+    return new Token(areStored ? dots : context.seen(), sources);
   }
 
   /** The token that requires the versions of both. */

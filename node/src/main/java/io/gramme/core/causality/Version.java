@@ -7,6 +7,7 @@ import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeState;
 import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import io.gramme.core.model.Value;
@@ -22,7 +23,7 @@ import java.util.OptionalLong;
  * <p>A version with an expiring value has two forms: with the value, and {@linkplain #toTombstone
  * with a tombstone} in its place. Both have the same dot, time and past, so vectors and digests do
  * not distinguish them. The version itself contains the time at which the first form becomes the
- * second.
+ * second. A state with an end has two forms too, see {@link StateExpiry}.
  *
  * @param dot name of the version
  * @param time time of its request, see {@link WriteIdentity}
@@ -42,6 +43,8 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
   private static final int EXPIRING_AFTER = 3;
   private static final int DATA_TYPE_STATE = 4;
   private static final int DATA_TYPE_UPDATE = 5;
+  private static final int EXPIRING_STATE = 6;
+  private static final int EXPIRING_UPDATE = 7;
 
   static final int MIN_BYTES = 19;
 
@@ -53,6 +56,8 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
           "version " + dot + " has a lifetime instead of an expiry time");
     if (payload instanceof DataTypeUpdate)
       throw new IllegalArgumentException("version " + dot + " has an update instead of a state");
+    if (payload instanceof DataTypeState state && state.expiry().hasPassed(time.millis()))
+      throw new IllegalArgumentException("version " + dot + " has a state that ends before it");
   }
 
   /** Whether the client that wrote this version had read {@code other}. */
@@ -83,6 +88,31 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
   /** The version with a tombstone in place of its value. */
   public Version toTombstone() {
     return isTombstone() ? this : new Version(dot, time, past, new Tombstone());
+  }
+
+  /** Whether the version is what remains of an expired state. */
+  public boolean isEmptiedState() {
+    return payload instanceof DataTypeState state && state.isEmptied();
+  }
+
+  /** Whether the version is a tombstone or an emptied state. Of two forms, such a one wins. */
+  public boolean isEmpty() {
+    return isTombstone() || isEmptiedState();
+  }
+
+  /** Whether the version has content with an expiry time, and therefore a second form. */
+  boolean canExpire() {
+    if (payload instanceof Value value) return value.expiry() instanceof Expiry.At;
+    return payload instanceof DataTypeState state
+        && state.exists()
+        && state.expiry() instanceof Expiry.At;
+  }
+
+  /** The second form of a version that {@linkplain #canExpire can expire}. */
+  Version expiredForm() {
+    return payload instanceof DataTypeState state
+        ? new Version(dot, time, past, state.emptied())
+        : toTombstone();
   }
 
   /**
@@ -139,10 +169,18 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
       }
       out.writeBlob(value.data());
     } else if (payload instanceof DataTypeState content) {
-      out.writeByte(DATA_TYPE_STATE).writeByte(content.type().ordinal());
+      if (content.expiry() instanceof Expiry.At at)
+        out.writeByte(EXPIRING_STATE)
+            .writeVarLong(at.millis())
+            .writeBoolean(content.followsDelete());
+      else out.writeByte(DATA_TYPE_STATE);
+      out.writeByte(content.type().ordinal());
       out.writeBoolean(content.exists()).writeBlob(content.state());
     } else if (payload instanceof DataTypeUpdate update) {
-      out.writeByte(DATA_TYPE_UPDATE).writeByte(update.type().ordinal());
+      long seconds = update.lifetime().seconds();
+      if (seconds > 0) out.writeByte(EXPIRING_UPDATE).writeVarLong(seconds);
+      else out.writeByte(DATA_TYPE_UPDATE);
+      out.writeByte(update.type().ordinal());
       out.writeBoolean(update.isRepeatable()).writeBlob(update.operation());
     } else {
       out.writeByte(TOMBSTONE);
@@ -183,12 +221,23 @@ public record Version(Dot dot, HybridTime time, VersionVector past, Payload payl
     if (kind == DATA_TYPE_STATE)
       return new DataTypeState(readType(in), in.readBoolean(), in.readBlob());
     if (kind == DATA_TYPE_UPDATE) return readUpdate(in);
+    if (kind == EXPIRING_STATE) return readExpiringState(in);
+    if (kind == EXPIRING_UPDATE) {
+      var after = (Expiry.After) readExpiry(EXPIRING_AFTER, in);
+      return readUpdate(in).lasting(new Lifetime(after.seconds()));
+    }
     Expiry expiry = readExpiry(kind, in);
     String contentType = in.readText();
     int count = in.readCount(2);
     List<Attribute> attributes = new ArrayList<>(count);
     for (int i = 0; i < count; i++) attributes.add(new Attribute(in.readText(), in.readText()));
     return new Value(contentType, attributes, in.readBlob(), expiry);
+  }
+
+  private static DataTypeState readExpiringState(ByteReader in) {
+    Expiry expiry = readExpiry(EXPIRING_AT, in);
+    boolean followsDelete = in.readBoolean();
+    return new DataTypeState(readType(in), in.readBoolean(), in.readBlob(), expiry, followsDelete);
   }
 
   private static DataTypeUpdate readUpdate(ByteReader in) {

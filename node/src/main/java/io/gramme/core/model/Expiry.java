@@ -1,5 +1,7 @@
 package io.gramme.core.model;
 
+import java.util.OptionalLong;
+
 /**
  * The time at which a value expires. An expired value reads as deleted.
  *
@@ -28,6 +30,16 @@ public sealed interface Expiry {
    */
   default Expiry writtenAt(long nowMillis) {
     return this;
+  }
+
+  /**
+   * The time until the expiry, rounded up; empty without a fixed time. At least 1, because 0 means
+   * "never" if a client sends it back.
+   *
+   * @param nowMillis milliseconds since 1970
+   */
+  default OptionalLong secondsLeft(long nowMillis) {
+    return OptionalLong.empty();
   }
 
   /** The value stays until it is overwritten or deleted. */
@@ -67,6 +79,12 @@ public sealed interface Expiry {
     @Override
     public boolean hasPassed(long nowMillis) {
       return millis <= nowMillis;
+    }
+
+    @Override
+    public OptionalLong secondsLeft(long nowMillis) {
+      long seconds = -Math.floorDiv(nowMillis - millis, After.MILLIS_PER_SECOND);
+      return OptionalLong.of(Math.max(1, seconds));
     }
   }
 }

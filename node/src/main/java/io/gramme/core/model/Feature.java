@@ -28,6 +28,8 @@ public enum Feature {
   CHANGE_FEEDS("changes", 4, "change feeds"),
   /** Earlier versions would ignore these declarations, and have neither _num nor _text. */
   SINGLE_INDEXES("single_indexes", 5, "indexes that are declared one by one"),
+  /** Earlier versions would delete such states as damaged, and ignore the lifetime of a bucket. */
+  EXPIRING_STATES("expiring_states", 5, "maps, sets and counters that expire"),
   /** It stores nothing, so the format stays. Earlier versions would scan upwards. */
   DESCENDING_QUERIES("descending", 1, "queries in descending order"),
   /** It stores nothing. Earlier versions would end such a list at its second page. */

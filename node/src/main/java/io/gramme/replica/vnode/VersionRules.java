@@ -13,6 +13,8 @@ import io.gramme.core.datatypes.Operation;
 import io.gramme.core.datatypes.OperationFormat;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeUpdate;
+import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
 import io.gramme.replica.vnode.RecordRules.Change;
@@ -50,6 +52,9 @@ record VersionRules(
 
   /** The highest number of entries that a waiting remove copies into each removed node. */
   private static final int MAX_UNSEEN_ENTRIES = 1_000;
+
+  /** A delete does not prolong what it leaves, so its own end is before every other. */
+  private static final Expiry KEEPS_END = new Expiry.At(1);
 
   Change create(Payload payload) {
     if (hasTimeFarAhead()) return new Change.Refuse(Reason.CONTEXT_OUTDATED);
@@ -130,15 +135,18 @@ record VersionRules(
     if (update.isRepeatable()
         && stored.hasRemoveAfter(identity())
         && stored.mayHaveLost(identity(), Limits.DATA_TYPE, dots, seen)) return tooLate();
+    if (hasOutlasted(update.lifetime())) return tooLate();
     if (operation.isAssigning() && needsLaterTime()) return laterVersion();
     // An increment has no second copy, so it needs a mark only to record its removes.
     RequestMarks.Change marks =
         update.isRepeatable() || operation.isRemoving()
             ? marking(Limits.DATA_TYPE, operation.isRemoving())
             : (inherited, dot) -> inherited.retained(Limits.DATA_TYPE, identity().time().millis());
-    VersionVector read = record.siblings().removedBy(seen);
+    Siblings current = record.currentAt(identity().time().atLeastAfter(seen.latestTime()));
+    VersionVector read = current.removedBy(seen);
     // Each removed node gets a copy of the unseen entries, so their product is limited first.
-    VersionVector unseen = operation.isRemoving() ? read.beyond(dots) : VersionVector.EMPTY;
+    VersionVector unseen =
+        operation.isRemoving() ? read.beyond(current.seen()) : VersionVector.EMPTY;
     if (unseen.size() > MAX_UNSEEN_ENTRIES) return new Change.Refuse(Reason.CONTEXT_OUTDATED);
     if (!unseen.isEmpty() && operation.removes() > limits.states().pendingRemoves())
       return tooManyPendingRemoves(dots);
@@ -149,10 +157,22 @@ record VersionRules(
                 operation.toEdit(read),
                 read,
                 identity().time(),
-                dot -> marks.apply(stored, dot)),
+                dot -> marks.apply(stored, dot),
+                operation instanceof Operation.Delete ? KEEPS_END : update.lifetime().expiry()),
             source.incarnation(),
             source.writerIds());
     return withinLimits(operation, updated);
+  }
+
+  /**
+   * Whether the state that another copy has created may have expired and been dropped, with its
+   * mark. The clock must agree, because a stored time can be far ahead.
+   */
+  private boolean hasOutlasted(Lifetime lifetime) {
+    return lifetime
+        .expiry()
+        .writtenAt(identity().time().millis())
+        .hasPassed(Math.min(source.wallMillis(), record.siblings().latestTime().millis()));
   }
 
   private Change withinLimits(Operation operation, LocalRecord.Updated updated) {

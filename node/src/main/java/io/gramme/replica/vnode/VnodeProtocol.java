@@ -361,8 +361,7 @@ public interface VnodeProtocol {
      */
     public static long of(Key key, Siblings siblings) {
       EntryDigest all = EntryDigest.of(key, siblings);
-      var deleted =
-          new Siblings(siblings.versions().stream().filter(Version::isTombstone).toList());
+      var deleted = new Siblings(siblings.versions().stream().filter(Version::isEmpty).toList());
       return all.digest() + all.with(deleted).digest();
     }
   }

@@ -4,6 +4,7 @@ import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.causality.Context;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
@@ -162,8 +163,10 @@ public record RequestPlanner(Ring ring, BucketProperties bucket) {
         : expiring(payload, options);
   }
 
-  /** Sets the expiry of a value. Tombstones do not expire. */
+  /** Sets the expiry of a value or an update. Tombstones and old counters do not expire. */
   private Payload expiring(Payload payload, WriteOptions options) {
+    if (payload instanceof DataTypeUpdate update && bucket.dataType().isPresent())
+      return update.lasting(options.lifetime().or(bucket.lifetime()));
     return payload instanceof Value value
         ? value.expiring(options.lifetime().or(bucket.lifetime()).expiry())
         : payload;

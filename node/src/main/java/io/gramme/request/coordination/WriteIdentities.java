@@ -4,10 +4,13 @@ import io.gramme.core.causality.HybridClock;
 import io.gramme.core.causality.HybridTime;
 import io.gramme.core.causality.RequestMarks;
 import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -65,10 +68,23 @@ public record WriteIdentities(
 
   /** A lifetime counts from the first attempt, so that all copies expire together. */
   private Payload expiring(Payload payload, WriteIdentity given) {
+    if (payload instanceof DataTypeUpdate update) return outlastingJump(update);
     if (!(payload instanceof Value value && value.expiry() instanceof Expiry.After)) return payload;
     long startMillis = clock.expiryStartMillis(payload);
     long ageMillis = given.isNone() ? 0 : wallMillis.getAsLong() - given.time().millis();
     return value.expiring(
         value.expiry().writtenAt(startMillis - Math.max(-toleranceMillis, ageMillis)));
+  }
+
+  /**
+   * The lifetime of an update counts from the time of its version. It grows by an unconfirmed jump
+   * of the clock, as that of a value does.
+   */
+  private Payload outlastingJump(DataTypeUpdate update) {
+    long seconds = update.lifetime().seconds();
+    if (seconds == 0) return update;
+    long jumpMillis = clock.expiryStartMillis(update) - wallMillis.getAsLong();
+    long longer = seconds + Math.max(0, TimeUnit.MILLISECONDS.toSeconds(jumpMillis));
+    return update.lasting(new Lifetime(Math.min(longer, Lifetime.MAX_SECONDS)));
   }
 }

@@ -29,6 +29,8 @@ record BucketFit(RecordBatch.Item item, BucketProperties bucket, boolean isCondi
     Optional<DataType> stored = item.siblings().dataType();
     if (stored.isPresent() && !isOldCounter(item) && !stored.equals(bucket.dataType()))
       return theType("does not have the datatype of the backup: " + stored.get().text());
+    if (isOldCounter(item) && item.siblings().hasExpiringState())
+      return theType("has no counters that expire");
     List<Version> versions = item.siblings().versions();
     if (!bucket.isConsistent())
       return isConditional || versions.stream().anyMatch(BucketFit::hasBallot)

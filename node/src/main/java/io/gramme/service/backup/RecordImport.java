@@ -26,7 +26,8 @@ import io.gramme.request.coordination.Refusal;
 import io.gramme.request.coordination.ReplicaSet;
 import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
-import io.gramme.service.data.OldCounters;
+import io.gramme.service.data.Buckets;
+import io.gramme.service.data.MarkedFeature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
  * @param vnodes the vnodes of all nodes
  * @param hints ref of this node's hints, which record range repairs
  * @param admission grants slices for background work
- * @param counters decides whether the ring may store old counters
+ * @param buckets records the features that the imported records use
  * @param rounds implements {@link ConditionalWrites#write}
  * @param system the actor system
  */
@@ -62,7 +63,7 @@ public record RecordImport(
     NodeRefs<VnodeProtocol.Command> vnodes,
     ActorRef<HintProtocol.Command> hints,
     ActorRef<Admission.Command> admission,
-    OldCounters counters,
+    Buckets buckets,
     Function<RecordBatch, CompletionStage<List<Optional<Refusal>>>> rounds,
     ActorSystem<?> system) {
 
@@ -93,15 +94,26 @@ public record RecordImport(
     if (batch.isConditional())
       return whenAdmitted(() -> rounds.apply(batch).thenApply(this::conditionalResult));
     Supplier<CompletionStage<AdminResult>> merges = () -> all(records);
-    if (batch.items().stream().noneMatch(BucketFit::isOldCounter)) return whenAdmitted(merges);
-    return counters
-        .obstacle()
-        .thenCompose(
-            obstacle -> obstacle.map(RecordImport::refused).orElseGet(() -> whenAdmitted(merges)));
+    return using(
+        MarkedFeature.OLD_COUNTERS,
+        batch.items().stream().anyMatch(BucketFit::isOldCounter),
+        () ->
+            using(
+                MarkedFeature.EXPIRING_STATES,
+                batch.items().stream().anyMatch(item -> item.siblings().hasExpiringState()),
+                () -> whenAdmitted(merges)));
   }
 
-  private static CompletionStage<AdminResult> refused(OldCounters.Obstacle obstacle) {
-    return obstacle.isTemporary()
+  private CompletionStage<AdminResult> using(
+      MarkedFeature feature, boolean isUsed, Supplier<CompletionStage<AdminResult>> work) {
+    if (!isUsed) return work.get();
+    return feature
+        .obstacle(buckets)
+        .thenCompose(obstacle -> obstacle.map(RecordImport::refused).orElseGet(work));
+  }
+
+  private static CompletionStage<AdminResult> refused(MarkedFeature.Obstacle obstacle) {
+    return obstacle.kind() == MarkedFeature.Obstacle.Kind.RETRY
         ? noAnswer("the journal of this node")
         : CompletableFuture.completedStage(AdminResult.refused(obstacle.sentence()));
   }

@@ -78,11 +78,11 @@ public interface Buckets {
   List<String> membersWithoutDataTypes();
 
   /**
-   * The other members that prevent the increment of an old counter.
+   * The other members that prevent a use of a feature.
    *
-   * @param isInUse whether the ring has had an increment
+   * @param isInUse whether the ring has used it
    */
-  List<String> membersWithoutOldCounters(boolean isInUse);
+  List<String> membersWithout(MarkedFeature feature, boolean isInUse);
 
   /** The other members that prevent the creation of a consistent type. */
   List<String> membersWithoutConsistentTypes();

@@ -10,6 +10,7 @@ import io.gramme.core.merkle.EntryDigest;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeUpdate;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.NodeId;
 import io.gramme.core.model.Payload;
 import io.gramme.core.model.Tombstone;
@@ -331,11 +332,10 @@ public final class CoordinatedKeyValue implements KeyValue {
 
   @Override
   public CompletionStage<WriteOutcome> delete(Key key, Context seen, WriteOptions options) {
-    Payload removal =
-        dataType(key)
-            .<Payload>map(type -> OperationFormat.encode(type, new Operation.Delete()))
-            .orElseGet(Tombstone::new);
-    return write(key, seen, removal, options);
+    Optional<DataType> type = dataType(key);
+    if (type.isEmpty()) return write(key, seen, new Tombstone(), options);
+    Payload removal = OperationFormat.encode(type.get(), new Operation.Delete());
+    return write(key, seen, removal, options.lasting(Lifetime.ENDLESS));
   }
 
   @Override

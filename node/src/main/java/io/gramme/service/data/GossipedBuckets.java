@@ -91,8 +91,8 @@ public final class GossipedBuckets implements Buckets {
   }
 
   @Override
-  public List<String> membersWithoutOldCounters(boolean isInUse) {
-    return membersLacking(Feature.OLD_COUNTERS, isInUse);
+  public List<String> membersWithout(MarkedFeature feature, boolean isInUse) {
+    return membersLacking(feature.feature(), isInUse);
   }
 
   @Override

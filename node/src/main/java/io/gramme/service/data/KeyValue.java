@@ -131,7 +131,8 @@ public interface KeyValue {
 
   /**
    * Updates a key whose bucket has a convergent data type. In the type {@code default}, it
-   * increments an old counter: ask {@link OldCounters#obstacle} first.
+   * increments an old counter. Before that, and before an update with a lifetime, ask {@link
+   * MarkedFeature#obstacle}.
    *
    * @param seen the context of the client's last read; removes concern only what it covers
    */

@@ -94,15 +94,14 @@ record RecordUpdate(
   }
 
   /**
-   * Whether a change log names the key: the record gains or loses a dot, or a value becomes a
-   * tombstone. Reaping and cleanup remove a record without a change that a client could see.
+   * Whether a change log names the key: the record gains or loses a dot, or a value or state
+   * expires. Reaping and cleanup remove a record without a change that a client could see.
    */
   static boolean isLogged(Siblings before, Siblings after) {
     if (after.isEmpty() || before == after) return false;
     if (!before.hasSameVersionsAs(after)) return true;
     for (int i = 0; i < after.size(); i++)
-      if (before.versions().get(i).isTombstone() != after.versions().get(i).isTombstone())
-        return true;
+      if (before.versions().get(i).isEmpty() != after.versions().get(i).isEmpty()) return true;
     return false;
   }
 

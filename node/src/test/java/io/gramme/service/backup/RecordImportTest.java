@@ -38,7 +38,7 @@ import io.gramme.service.AdminResult;
 import io.gramme.service.NodeView;
 import io.gramme.service.TestViews;
 import io.gramme.service.data.GossipedBuckets;
-import io.gramme.service.data.OldCounters;
+import io.gramme.service.data.MarkedFeature;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -75,7 +75,7 @@ class RecordImportTest {
           NodeRefs.of(Vnodes.PATH, kit.system(), ANN, vnodes.ref()),
           hints.ref(),
           admission.ref(),
-          new OldCounters(new GossipedBuckets(view, keeper.ref(), kit.scheduler())),
+          new GossipedBuckets(view, keeper.ref(), kit.scheduler()),
           batch -> rounds,
           kit.system());
 
@@ -102,7 +102,7 @@ class RecordImportTest {
     ringOf(ANN);
     recordImport.take(oldCounter());
     var create = keeper.expectMessageClass(BucketKeeper.Create.class);
-    assertThat(create.scope().type()).isEqualTo(OldCounters.MARKING_TYPE);
+    assertThat(create.scope().type()).isEqualTo(MarkedFeature.OLD_COUNTERS.markingType());
     assertThat(create.values()).containsEntry("gramme_datatype", "counter");
   }
 
