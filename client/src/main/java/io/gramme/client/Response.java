@@ -66,8 +66,8 @@ record Response(int status, MessageHeaders head, byte[] body, boolean isRepeated
   }
 
   /**
-   * Whether a consistent type has rejected a repeat, because it could take effect beside an earlier
-   * attempt. Every node would do so.
+   * Whether the node has rejected the repeat of an increment or of a consistent write, because it
+   * could take effect beside an earlier attempt. Every node would do so.
    */
   boolean isRejectedRepeat() {
     return has(Reason.NOT_REPEATED);

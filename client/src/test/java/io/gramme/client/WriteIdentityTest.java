@@ -51,6 +51,19 @@ class WriteIdentityTest {
   }
 
   @Test
+  void sendsIncrementAnewAfterOverloadWhenNodeRejectsItsRepeat() {
+    Answer rejected = Answer.of(400, "not repeated\n").with("X-Gramme-Reason", "not_repeated");
+    node.answering(
+        asked -> {
+          sent.add(List.of(node.headers.getFirst("X-Gramme-Write").split(" ")));
+          if (sent.size() == 1) return Answer.of(503, "overloaded: the queue is full\n");
+          return sent.get(sent.size() - 1).contains("repeat") ? rejected : FakeNode.DONE;
+        });
+    client.counter(BucketName.of("pages").inType("counters"), "start").increment(1);
+    assertThat(sent.get(sent.size() - 1)).endsWith("first").doesNotContain(sent.get(0).get(1));
+  }
+
+  @Test
   void beginsAnewAfterNodeWasNotReady() {
     put(Answer.of(503, "not ready: starting\n"), FakeNode.DONE);
     assertThat(sent.get(1)).endsWith("first").doesNotContain(sent.get(0).get(1));

@@ -43,6 +43,8 @@ record DataTypeResponse(DataType type, boolean hasContext, LongSupplier nowMilli
 
   /** The response to an update that has failed or returns no value. */
   static Response withoutValue(UpdateOutcome outcome, String contentType) {
+    if (outcome instanceof UpdateOutcome.NotRepeated repeat)
+      return Response.text(400, repeat.sentence() + "\n").because(ErrorReason.NOT_REPEATED);
     if (outcome instanceof UpdateOutcome.NotPermitted notPermitted) {
       Response conflict = Response.text(409, notPermitted.sentence());
       return notPermitted.needsUpgrade() ? conflict.because(ErrorReason.NEEDS_UPGRADE) : conflict;

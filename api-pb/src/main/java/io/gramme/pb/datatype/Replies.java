@@ -31,6 +31,8 @@ record Replies(
 
   /** A value without a quorum is returned too: clients take an empty response for 0. */
   Reply of(UpdateOutcome outcome) {
+    if (outcome instanceof UpdateOutcome.NotRepeated repeat)
+      return Reply.refused(repeat.sentence());
     if (outcome instanceof UpdateOutcome.NotPermitted notPermitted)
       return Reply.error(notPermitted.sentence(), RequestOutcome.CONFLICT);
     if (outcome instanceof UpdateOutcome.Refused refused) {

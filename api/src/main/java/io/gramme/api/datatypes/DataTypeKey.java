@@ -55,6 +55,8 @@ public record DataTypeKey(KeyValue store, Buckets buckets, Key key, BucketProper
 
   /** Updates the key. */
   public CompletionStage<UpdateOutcome> update(RequestedUpdate update) {
+    if (update.writing().identity().isRepeat() && !update.operation().isRepeatable())
+      return now(new UpdateOutcome.NotRepeated());
     if (!isOldCounter())
       return update.writing().lifetime().or(properties.lifetime()).seconds() > 0
           ? applyUsing(MarkedFeature.EXPIRING_STATES, update)

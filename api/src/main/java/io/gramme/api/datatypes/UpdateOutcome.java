@@ -24,6 +24,15 @@ public sealed interface UpdateOutcome {
    */
   record NotPermitted(String sentence, boolean needsUpgrade) implements UpdateOutcome {}
 
+  /** The request repeats an increment. It has changed nothing, but an earlier attempt may have. */
+  record NotRepeated() implements UpdateOutcome {
+
+    public String sentence() {
+      return "not repeated: an increment could count twice. This attempt changed nothing; read the"
+          + " key to see whether an earlier one was applied";
+    }
+  }
+
   /**
    * The update has failed.
    *
