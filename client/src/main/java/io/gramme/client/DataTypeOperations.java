@@ -6,29 +6,47 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpStatus;
+import org.apache.hc.core5.http.message.BasicHeader;
 
 /**
  * Reads and updates one key with a convergent data type. Immutable and thread-safe.
  *
  * @param hasTokens whether reads must reflect the client's own updates
+ * @param lifetime the header with the lifetime of updates; empty for that of the bucket
  */
 record DataTypeOperations(
     OperationRunner runner,
     RequestExecutor requests,
     Limits limits,
     KeyLocation location,
-    boolean hasTokens) {
+    boolean hasTokens,
+    List<Header> lifetime) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** A read of a data type. An absent key has no value. */
-  record Read(Optional<JsonNode> value, Context context) {}
+  record Read(Optional<JsonNode> value, Context context, long secondsLeft) {}
 
   DataTypeOperations readingOwnWrites() {
-    return new DataTypeOperations(runner, requests, limits, location, true);
+    return new DataTypeOperations(runner, requests, limits, location, true, lifetime);
+  }
+
+  /** The operations with the lifetime that some options have. */
+  DataTypeOperations lasting(Options options) {
+    String seconds = options.saying().get(EncodedValues.EXPIRES_IN);
+    List<Header> header = List.of(new BasicHeader(EncodedValues.EXPIRES_IN, seconds));
+    return new DataTypeOperations(runner, requests, limits, location, hasTokens, header);
+  }
+
+  /** The result of {@code expiresIn} for the seconds of a read. */
+  static Optional<Duration> expiresIn(long secondsLeft) {
+    return secondsLeft > 0 ? Optional.of(Duration.ofSeconds(secondsLeft)) : Optional.empty();
   }
 
   /**
@@ -45,11 +63,13 @@ record DataTypeOperations(
     if (document.has("type") && !List.of(types).contains(type))
       throw new UnreadableValueException(
           "the bucket type has the datatype " + type + ", not " + String.join(" or ", types));
-    if (isAbsent) return new Read(Optional.empty(), Context.NONE);
+    if (isAbsent) return new Read(Optional.empty(), Context.NONE, 0);
     if (!document.has("value"))
       throw new MalformedAnswerException("the response has no value of a data type");
     return new Read(
-        Optional.of(document.get("value")), new Context(document.path("context").asText("")));
+        Optional.of(document.get("value")),
+        new Context(document.path("context").asText("")),
+        EncodedValues.left(response.header(EncodedValues.EXPIRES_IN)));
   }
 
   /**
@@ -75,9 +95,10 @@ record DataTypeOperations(
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("the operation contains invalid text", e);
     }
+    List<Header> headers = new ArrayList<>(PreparedRequest.JSON_BODY);
+    headers.addAll(lifetime);
     var request =
-        new PreparedRequest(
-            "POST", path(), PreparedRequest.JSON_BODY, body, limits.answerBytes(), isRepeatable);
+        new PreparedRequest("POST", path(), headers, body, limits.answerBytes(), isRepeatable);
     Response response = send(request);
     if (response.status() / 100 != 2) throw response.problem();
   }

@@ -1,5 +1,6 @@
 package io.gramme.client;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -94,7 +95,7 @@ public final class GrammeClient implements AutoCloseable {
 
   private DataTypeOperations dataType(BucketName bucket, String key) {
     return new DataTypeOperations(
-        runner, requests, settings.limits(), bucket.at(Name.of(key)), false);
+        runner, requests, settings.limits(), bucket.at(Name.of(key)), false, List.of());
   }
 
   /**

@@ -2,6 +2,7 @@ package io.gramme.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -11,10 +12,12 @@ public final class MapFields {
 
   private final JsonNode fields;
   private final Context context;
+  private final long secondsLeft;
 
-  MapFields(Optional<JsonNode> fields, Context context) {
+  MapFields(Optional<JsonNode> fields, Context context, long secondsLeft) {
     this.fields = fields.orElseGet(JsonNodeFactory.instance::objectNode);
     this.context = context;
+    this.secondsLeft = secondsLeft;
   }
 
   /** The names of all fields with their types, such as {@code visits_counter}. */
@@ -48,7 +51,15 @@ public final class MapFields {
 
   /** A map in this map. */
   public MapFields map(String name) {
-    return new MapFields(Optional.ofNullable(fields.get(name + "_map")), context);
+    return new MapFields(Optional.ofNullable(fields.get(name + "_map")), context, secondsLeft);
+  }
+
+  /**
+   * The time until the whole key expires, in whole seconds, rounded up. Empty if it does not
+   * expire, or does not exist.
+   */
+  public Optional<Duration> expiresIn() {
+    return DataTypeOperations.expiresIn(secondsLeft);
   }
 
   /** What the read has seen, for a later remove. */

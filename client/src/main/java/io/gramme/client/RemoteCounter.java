@@ -2,6 +2,8 @@ package io.gramme.client;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Optional;
 
 /** A counter in a bucket type with the data type {@code counter}. Thread-safe. */
 public final class RemoteCounter {
@@ -15,6 +17,29 @@ public final class RemoteCounter {
   /** The same counter, whose reads reflect its updates; see {@link Options#readingOwnWrites}. */
   public RemoteCounter readingOwnWrites() {
     return new RemoteCounter(operations.readingOwnWrites());
+  }
+
+  /**
+   * The same counter, which lives at least this long after each update. No update shortens its
+   * life. Without this, the bucket's property {@code gramme_expires_in} applies.
+   *
+   * @throws IllegalArgumentException as {@link Options#expiring} does
+   */
+  public RemoteCounter expiring(Duration after) {
+    return new RemoteCounter(operations.lasting(Options.DEFAULTS.expiring(after)));
+  }
+
+  /** The same counter, whose updates make it permanent, regardless of the bucket's property. */
+  public RemoteCounter neverExpiring() {
+    return new RemoteCounter(operations.lasting(Options.DEFAULTS.neverExpiring()));
+  }
+
+  /**
+   * Reads the time until the counter expires, in whole seconds, rounded up. Empty if it does not
+   * expire, or does not exist.
+   */
+  public Optional<Duration> expiresIn() {
+    return DataTypeOperations.expiresIn(operations.read("counter").secondsLeft());
   }
 
   /**

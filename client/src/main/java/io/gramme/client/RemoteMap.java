@@ -1,5 +1,6 @@
 package io.gramme.client;
 
+import java.time.Duration;
 import java.util.function.UnaryOperator;
 
 /**
@@ -24,10 +25,25 @@ public final class RemoteMap {
     return new RemoteMap(operations.readingOwnWrites());
   }
 
+  /**
+   * The same map, which lives at least this long after each update. No update shortens its life.
+   * Without this, the bucket's property {@code gramme_expires_in} applies.
+   *
+   * @throws IllegalArgumentException as {@link Options#expiring} does
+   */
+  public RemoteMap expiring(Duration after) {
+    return new RemoteMap(operations.lasting(Options.DEFAULTS.expiring(after)));
+  }
+
+  /** The same map, whose updates make it permanent, regardless of the bucket's property. */
+  public RemoteMap neverExpiring() {
+    return new RemoteMap(operations.lasting(Options.DEFAULTS.neverExpiring()));
+  }
+
   /** Reads the fields; none for a new map. */
   public MapFields read() {
     DataTypeOperations.Read read = operations.read("map");
-    return new MapFields(read.value(), read.context());
+    return new MapFields(read.value(), read.context(), read.secondsLeft());
   }
 
   /**

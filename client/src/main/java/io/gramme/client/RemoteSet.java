@@ -3,7 +3,9 @@ package io.gramme.client;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -29,18 +31,45 @@ public final class RemoteSet {
   }
 
   /**
+   * The same set, which lives at least this long after each update. No update shortens its life.
+   * Without this, the bucket's property {@code gramme_expires_in} applies.
+   *
+   * @throws IllegalArgumentException as {@link Options#expiring} does
+   */
+  public RemoteSet expiring(Duration after) {
+    return new RemoteSet(operations.lasting(Options.DEFAULTS.expiring(after)));
+  }
+
+  /** The same set, whose updates make it permanent, regardless of the bucket's property. */
+  public RemoteSet neverExpiring() {
+    return new RemoteSet(operations.lasting(Options.DEFAULTS.neverExpiring()));
+  }
+
+  /**
    * The result of a read.
    *
    * @param context what the read has seen, for a later remove
+   * @param secondsLeft the time until the set expires; 0 if it does not expire, or does not exist
    */
-  public record Elements(Set<String> values, Context context) {}
+  public record Elements(Set<String> values, Context context, long secondsLeft) {
+
+    /** A result without an expiry. */
+    public Elements(Set<String> values, Context context) {
+      this(values, context, 0);
+    }
+
+    /** The time until the set expires, in whole seconds, rounded up; empty without an expiry. */
+    public Optional<Duration> expiresIn() {
+      return DataTypeOperations.expiresIn(secondsLeft);
+    }
+  }
 
   /** Reads the elements; none for a new set. */
   public Elements read() {
     DataTypeOperations.Read read = operations.read("set", "gset");
     Set<String> values = new LinkedHashSet<>();
     read.value().ifPresent(array -> array.forEach(element -> values.add(element.asText())));
-    return new Elements(values, read.context());
+    return new Elements(values, read.context(), read.secondsLeft());
   }
 
   /** Adds elements. Of a concurrent remove and add of one element, the add wins. */
