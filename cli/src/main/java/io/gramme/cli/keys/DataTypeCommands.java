@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Argument;
+import io.gramme.cli.session.Action.Option;
 import io.gramme.cli.session.Action.ParsedArguments;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
@@ -13,12 +14,15 @@ import io.gramme.cli.session.ObjectResponse;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /** The commands that update counters, sets and maps. */
 public final class DataTypeCommands {
 
   private static final String ADD = "add";
   private static final String REMOVE = "remove";
+  private static final Option EXPIRES_IN =
+      new Option("--expires-in", "SECONDS", "Time for which the key lives at least; 0: for ever.");
 
   private DataTypeCommands() {}
 
@@ -47,7 +51,7 @@ public final class DataTypeCommands {
               return update(session, parsed, operation.toString());
             },
             Action::confirmation)
-        .with(KeyCommands.TYPE, KeyCommands.ENCODED);
+        .with(KeyCommands.TYPE, EXPIRES_IN, KeyCommands.ENCODED);
   }
 
   private static Action set() {
@@ -65,7 +69,7 @@ public final class DataTypeCommands {
             },
             Action::confirmation)
         .withExample("set remove posts/post-1 sport --type sets")
-        .with(KeyCommands.TYPE, KeyCommands.ENCODED);
+        .with(KeyCommands.TYPE, EXPIRES_IN, KeyCommands.ENCODED);
   }
 
   private static Action map() {
@@ -82,7 +86,7 @@ public final class DataTypeCommands {
               return update(session, parsed, lastArgument(parsed, usage));
             },
             Action::confirmation)
-        .with(KeyCommands.TYPE, KeyCommands.ENCODED);
+        .with(KeyCommands.TYPE, EXPIRES_IN, KeyCommands.ENCODED);
   }
 
   private static void require(ParsedArguments parsed, int count, String usage, String... verbs) {
@@ -103,11 +107,13 @@ public final class DataTypeCommands {
     ObjectPath path =
         ObjectPath.ofKey(
             parsed.second(), KeyCommands.typeOf(parsed), parsed.has(KeyCommands.ENCODED.name()));
-    ObjectResponse response =
-        session.exchange(
-            ObjectRequest.of("POST", path.dataTypePath())
-                .with("Content-Type", "application/json")
-                .with(operation.getBytes(StandardCharsets.UTF_8)));
+    ObjectRequest request =
+        ObjectRequest.of("POST", path.dataTypePath())
+            .with("Content-Type", "application/json")
+            .with(operation.getBytes(StandardCharsets.UTF_8));
+    Optional<String> seconds = parsed.option(EXPIRES_IN.name());
+    if (seconds.isPresent()) request = request.with("X-Gramme-Expires-In", seconds.get());
+    ObjectResponse response = session.exchange(request);
     return response.isDone()
         ? NodeResponse.of(NodeSession.document("done", "Updated " + path + "."))
         : response.refusal();

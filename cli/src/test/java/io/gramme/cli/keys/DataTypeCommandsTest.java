@@ -54,6 +54,17 @@ class DataTypeCommandsTest {
     assertThat(runner.nodes.requests()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"counter increment b/a/k 5", "set add b/a/k x", "map update b/a/k {}"})
+  void sendsLifetime(String command) {
+    runner.nodes.respond("POST " + KEY, CommandRunner.response(204, ""));
+    assertThat(runner.run((command + " --type t --expires-in 60").split(" "))).isZero();
+    assertThat(runner.nodes.requests())
+        .singleElement()
+        .asString()
+        .contains("X-Gramme-Expires-In: 60");
+  }
+
   @Test
   void showsRefusalOfNode() {
     runner.nodes.rejectAll(403, "the bucket type has no datatype");
