@@ -3,6 +3,8 @@ package io.gramme.simulation;
 import io.gramme.simulation.consensus.ChangeClients;
 import io.gramme.simulation.consensus.ConsensusEvent;
 import io.gramme.simulation.consensus.ConsistentClients;
+import io.gramme.simulation.expiry.ExpiringMaps;
+import io.gramme.simulation.expiry.ExpiryEvent;
 import io.gramme.simulation.feed.FeedClients;
 import io.gramme.simulation.feed.FeedEvent;
 import io.gramme.simulation.values.SessionClients;
@@ -40,7 +42,8 @@ record MixedHistories(int operations, int nodes) implements Histories {
           new ConsistentClients(world),
           new FeedClients(world),
           new SessionClients(world),
-          new ChangeClients(world));
+          new ChangeClients(world),
+          new ExpiringMaps(world));
     return world;
   }
 
@@ -56,7 +59,8 @@ record MixedHistories(int operations, int nodes) implements Histories {
             ValueEvent.values(),
             SessionEvent.values(),
             ConsensusEvent.values(),
-            FeedEvent.values())
+            FeedEvent.values(),
+            ExpiryEvent.values())
         .flatMap(Stream::of)
         .toList();
   }

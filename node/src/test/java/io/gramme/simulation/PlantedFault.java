@@ -46,6 +46,12 @@ public enum PlantedFault {
   EACH_COPY_HAS_ITS_OWN_IDENTITY,
   /** A key counts as deleted only if each of its siblings is. */
   CHECK_DELETED_SIBLINGS_SEPARATELY,
+  /** The scan replaces an expired map by an ordinary tombstone. */
+  EXPIRED_STATE_BECOMES_TOMBSTONE,
+  /** An update merges a map that has expired, unless the scan has emptied it. */
+  UPDATE_REVIVES_EXPIRED_STATE,
+  /** A merge drops an expired map although it supersedes a delete. */
+  EXPIRY_DROPS_A_DELETE,
   /** A query reads one replica of each partition, as in Riak. */
   QUERY_ASKS_ONE_REPLICA,
   /** A query omits an entry that only some replicas have, and does not read its key. */

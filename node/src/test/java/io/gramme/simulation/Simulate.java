@@ -1,6 +1,7 @@
 package io.gramme.simulation;
 
 import io.gramme.simulation.consensus.ConsensusHistories;
+import io.gramme.simulation.expiry.ExpiryHistories;
 import io.gramme.simulation.feed.FeedHistories;
 import io.gramme.simulation.scale.ScaleCommand;
 import java.util.List;
@@ -20,6 +21,7 @@ final class Simulate {
              scripts/simulate consensus [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
              scripts/simulate feed [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
 
+             scripts/simulate expiry [--from S] [--seeds count] [--fault NAME] [--stop] [--trace]
         --seed S       the history, or the first of several; default 1
         --ops K        how many requests the clients of values make; default 200
         --nodes n      3 to 9 nodes; by default the seed selects them
@@ -42,6 +44,9 @@ final class Simulate {
 
       "feed" simulates only a change feed and a consumer that keeps a mirror, with the same options.
       Exits with 1 if the mirror differs from the bucket in the end, or after a needless 410.
+
+      "expiry" simulates only maps that expire, with the same options. Exits with 1 if a map loses a
+      field too early, or shows one too long.
       """;
 
   private final List<String> arguments;
@@ -73,6 +78,7 @@ final class Simulate {
     if (arguments.contains("scale"))
       return new ScaleCommand(number("--nodes", 100), number("--seed", 1)).run();
     if (arguments.contains("consensus")) return histories().runQuietly(new ConsensusHistories());
+    if (arguments.contains("expiry")) return histories().runQuietly(new ExpiryHistories());
     if (arguments.contains("feed")) return histories().runQuietly(new FeedHistories());
     return histories()
         .runInDetail(

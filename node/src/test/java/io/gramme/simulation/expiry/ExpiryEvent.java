@@ -1,0 +1,15 @@
+package io.gramme.simulation.expiry;
+
+/** What the checks of expiring maps count, to show that they had something to check. */
+public enum ExpiryEvent {
+  UPDATES_WITH_LIFETIME,
+  /** Updates of a replica whose key had expired. */
+  UPDATES_AFTER_EXPIRY,
+  /** Checks in which a field had outlived its own update. */
+  PROLONGED_FIELDS,
+  /** Changes after which a replica has an emptied state beside one that lives. */
+  EMPTIED_BESIDE_LIVE,
+  DELETES_OF_EXPIRING_MAPS,
+  READS_OF_EXPIRED_MAPS,
+  REAPED_EXPIRED_MAPS
+}

@@ -1,0 +1,68 @@
+package io.gramme.simulation.expiry;
+
+import io.gramme.simulation.Replica;
+import io.gramme.core.causality.LocalRecord;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.model.DataTypeState;
+import io.gramme.core.model.Durability;
+import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Payload;
+import io.gramme.core.model.Tombstone;
+import io.gramme.replica.vnode.MaintenanceProtocol.Expire;
+import io.gramme.replica.vnode.VnodeProtocol.Command;
+import io.gramme.replica.vnode.VnodeProtocol.CreateVersion;
+import io.gramme.simulation.NodeProcess;
+import io.gramme.simulation.Observer;
+import io.gramme.simulation.PlantedFault;
+import io.gramme.simulation.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Plants the faults of expiring maps: it changes the stored versions around the real vnode. */
+record FaultyExpiry(World world, Set<Key> keys) implements Observer {
+
+  private static final long HOUR_MILLIS = 3_600_000;
+
+  @Override
+  public void serve(NodeProcess at, Command command, Consumer<Command> vnode) {
+    if (command instanceof CreateVersion && world.has(PlantedFault.UPDATE_REVIVES_EXPIRED_STATE))
+      change(at, command, state -> revived(state, at.machine.wallMillis()));
+    vnode.accept(command);
+    if (command instanceof Expire && world.has(PlantedFault.EXPIRED_STATE_BECOMES_TOMBSTONE))
+      change(at, command, state -> state.isEmptied() ? new Tombstone() : state);
+    if (command instanceof CreateVersion && world.has(PlantedFault.EXPIRY_DROPS_A_DELETE))
+      change(
+          at,
+          command,
+          it -> new DataTypeState(it.type(), it.exists(), it.state(), it.expiry(), false));
+  }
+
+  private static Payload revived(DataTypeState state, long nowMillis) {
+    if (!state.exists() || !state.expiry().hasPassed(nowMillis)) return state;
+    Expiry later = new Expiry.At(nowMillis + HOUR_MILLIS);
+    return new DataTypeState(state.type(), true, state.state(), later, state.followsDelete());
+  }
+
+  private void change(NodeProcess at, Command command, Function<DataTypeState, Payload> fault) {
+    for (Key key : keys) {
+      if (at.machine.ring().partitionOf(key) != command.partition()) continue;
+      LocalRecord before = at.machine.record(key);
+      List<Version> versions = new ArrayList<>();
+      for (Version it : before.siblings().versions())
+        versions.add(
+            it.payload() instanceof DataTypeState state
+                ? new Version(it.dot(), it.time(), it.past(), fault.apply(state))
+                : it);
+      LocalRecord after = before.withSiblings(new Siblings(versions));
+      if (!after.equals(before) && !at.machine.isDamaged())
+        at.replica
+            .store(command.partition())
+            .put(key, before, after, Durability.OS, Replica.NO_LISTENER);
+    }
+  }
+}

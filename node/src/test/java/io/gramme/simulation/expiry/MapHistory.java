@@ -1,0 +1,165 @@
+package io.gramme.simulation.expiry;
+
+import io.gramme.core.causality.Dot;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.Version;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.datatypes.DataValue;
+import io.gramme.core.datatypes.Field;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.DataTypeUpdate;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Lifetime;
+import io.gramme.simulation.ViolationException;
+import io.gramme.simulation.World;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The versions of one expiring map, and what follows from their requests. It computes the end of
+ * each update itself, and never reads the end of a state.
+ */
+final class MapHistory {
+
+  private static final long ENDLESS = Long.MAX_VALUE;
+
+  /**
+   * One copy of an update that a replica has applied.
+   *
+   * @param held the fields of its version
+   */
+  private record Update(
+      Dot dot, long millis, long endMillis, MapRequest request, Set<Field> held) {}
+
+  private final World world;
+  private final Key key;
+  private final Map<Blob, MapRequest> requests = new HashMap<>();
+  private final List<Update> updates = new ArrayList<>();
+
+  /** The deletes that have left no field. */
+  private final List<Dot> deletes = new ArrayList<>();
+
+  /** The fields that a remove or a delete may have concerned. */
+  private final Set<Field> removed = new HashSet<>();
+
+  /** The latest time of any version, and of any clock that has judged the key. */
+  private long horizonMillis;
+
+  MapHistory(World world, Key key) {
+    this.world = world;
+    this.key = key;
+  }
+
+  void began(MapRequest request) {
+    requests.put(request.payload().operation(), request);
+  }
+
+  void judgedAt(long millis) {
+    horizonMillis = Math.max(horizonMillis, millis);
+  }
+
+  /**
+   * Records and checks a new version.
+   *
+   * @param seen the context of its request
+   */
+  void created(Version version, DataTypeUpdate payload, VersionVector seen) {
+    long millis = version.time().millis();
+    judgedAt(millis);
+    Siblings alone = Siblings.of(version);
+    MapRequest request = requests.get(payload.operation());
+    if (request == null) deleted(version, seen);
+    else {
+      // The lifetime grows while a jump of the origin's clock is unconfirmed.
+      long seconds = Math.max(request.lifetime().seconds(), payload.lifetime().seconds());
+      long end = request.lifetime().equals(Lifetime.ENDLESS) ? ENDLESS : millis + 1_000 * seconds;
+      updates.add(new Update(version.dot(), millis, end, request, fieldsOf(alone)));
+      removed.addAll(request.removed());
+      if (end != ENDLESS) world.count(ExpiryEvent.UPDATES_WITH_LIFETIME, 1);
+    }
+    world.note(key, () -> version.dot() + " at " + millis + " holds " + text(fieldsOf(alone)));
+    checkNoneSurvives(alone, millis);
+  }
+
+  /** A delete also concerns what had expired at its replica. */
+  private void deleted(Version version, VersionVector seen) {
+    world.count(ExpiryEvent.DELETES_OF_EXPIRING_MAPS, 1);
+    if (Siblings.of(version).isDeleted()) deletes.add(version.dot());
+    for (Update update : updates) {
+      boolean hadExpired =
+          update.endMillis() <= horizonMillis && version.past().covers(update.dot());
+      if (seen.covers(update.dot()) || hadExpired) removed.add(update.request().added());
+    }
+  }
+
+  /**
+   * Checks that siblings show what each unexpired update held, and nothing that it has removed.
+   *
+   * @param known the versions that the siblings must reflect
+   */
+  void checkKept(Siblings siblings, VersionVector known) {
+    Set<Field> shown = fieldsOf(siblings);
+    for (Update update : updates) {
+      if (update.endMillis() <= horizonMillis || !known.covers(update.dot())) continue;
+      for (Field field : update.held())
+        if (!shown.contains(field) && !removed.contains(field))
+          throw violation("loses %s, which the unexpired %s held", field, update.dot());
+      for (Field field : update.request().removed())
+        if (shown.contains(field))
+          throw violation("shows %s, which the unexpired %s has removed", field, update.dot());
+    }
+  }
+
+  /** Checks that a replica still supersedes all that its deletes have superseded (I7). */
+  void checkDeletes(Siblings siblings, VersionVector known) {
+    VersionVector seen = siblings.seen();
+    for (Dot delete : deletes)
+      if (known.covers(delete) && !seen.covers(delete))
+        throw new ViolationException(key, "an expiring map forgets the delete " + delete);
+  }
+
+  /** Checks that lifetimes cover each moment from the update of a field until this one. */
+  void checkNoneSurvives(Siblings siblings, long nowMillis) {
+    VersionVector seen = siblings.seen();
+    List<Update> known =
+        updates.stream()
+            .filter(it -> seen.covers(it.dot()))
+            .sorted(Comparator.comparingLong(Update::millis))
+            .toList();
+    for (Field field : fieldsOf(siblings)) {
+      List<Update> copies =
+          known.stream().filter(it -> it.request().added().equals(field)).toList();
+      if (copies.stream().noneMatch(copy -> coveredUntil(copy, known) > nowMillis))
+        throw violation("shows %s at %s, after a moment that no lifetime covers", field, nowMillis);
+      if (copies.stream().allMatch(copy -> copy.endMillis() <= nowMillis))
+        world.count(ExpiryEvent.PROLONGED_FIELDS, 1);
+    }
+  }
+
+  private static long coveredUntil(Update first, List<Update> byTime) {
+    long end = first.endMillis();
+    for (Update next : byTime) if (next.millis() < end) end = Math.max(end, next.endMillis());
+    return end;
+  }
+
+  private ViolationException violation(String format, Field field, Object other) {
+    return new ViolationException(
+        key, "an expiring map " + format.formatted(field.text().text(), other));
+  }
+
+  static Set<Field> fieldsOf(Siblings siblings) {
+    return ((DataValue.Fields) DataValue.of(DataType.MAP, siblings.state().root()))
+        .values()
+        .keySet();
+  }
+
+  static String text(Set<Field> fields) {
+    return fields.stream().map(it -> it.text().text()).sorted().toList().toString();
+  }
+}
