@@ -7,7 +7,6 @@ import io.gramme.core.codec.MalformedBytesException;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Payload;
-import io.gramme.core.model.Tombstone;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -184,7 +183,7 @@ public record LocalRecord(Siblings siblings, DotSequence dots, ReplicationPolicy
     Expiry end = update.expiry().writtenAt(versionTime.millis());
     Payload payload =
         new StateExpiry(current).payloadOf(update.type(), new Transition(before, after), end);
-    if (payload instanceof Tombstone) past = past.join(new StateExpiry(siblings).seenByRemains());
+    if (!after.exists()) past = past.join(new StateExpiry(siblings).seenByRemains());
     Version version = new Version(dot, versionTime, past, payload);
     return new Updated(with(version, incarnation), version, before, after);
   }

@@ -113,8 +113,8 @@ record StateExpiry(Siblings siblings) {
   }
 
   /**
-   * The dots of the emptied states that no merge drops. A tombstone supersedes them, so that they
-   * do not pile up in a key that is deleted and expires again and again.
+   * The dots of the emptied states that no merge drops. A delete supersedes them, so that they do
+   * not pile up in a key that is deleted and expires again and again.
    */
   VersionVector seenByRemains() {
     return new Siblings(

@@ -143,10 +143,12 @@ record VersionRules(
             ? marking(Limits.DATA_TYPE, operation.isRemoving())
             : (inherited, dot) -> inherited.retained(Limits.DATA_TYPE, identity().time().millis());
     Siblings current = record.currentAt(identity().time().atLeastAfter(seen.latestTime()));
+    // A remove would wait for ever for the marked dots of an expired state.
+    VersionVector merged = current == record.siblings() ? dots : current.seen();
+    RequestMarks inheritable = merged == dots ? stored : merged.marks();
     VersionVector read = current.removedBy(seen);
     // Each removed node gets a copy of the unseen entries, so their product is limited first.
-    VersionVector unseen =
-        operation.isRemoving() ? read.beyond(current.seen()) : VersionVector.EMPTY;
+    VersionVector unseen = operation.isRemoving() ? read.beyond(merged) : VersionVector.EMPTY;
     if (unseen.size() > MAX_UNSEEN_ENTRIES) return new Change.Refuse(Reason.CONTEXT_OUTDATED);
     if (!unseen.isEmpty() && operation.removes() > limits.states().pendingRemoves())
       return tooManyPendingRemoves(dots);
@@ -157,7 +159,7 @@ record VersionRules(
                 operation.toEdit(read),
                 read,
                 identity().time(),
-                dot -> marks.apply(stored, dot),
+                dot -> marks.apply(inheritable, dot),
                 operation instanceof Operation.Delete ? KEEPS_END : update.lifetime().expiry()),
             source.incarnation(),
             source.writerIds());
