@@ -2,6 +2,7 @@ package io.gramme.http.app;
 
 import static io.gramme.http.app.PbConnection.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -21,6 +22,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
@@ -179,6 +181,16 @@ class DataTypeMessagesTest {
   }
 
   @Test
+  void updateHasTheLifetimeOfItsBucketAndAnOldCounterNone() throws Exception {
+    node.post("/types/brief", "{\"props\":{\"datatype\":\"counter\",\"gramme_expires_in\":1}}");
+    configure("brief", "\"allow_mult\":true,\"gramme_expires_in\":1");
+    pb.call(50, increment("brief", 5).build(), 51);
+    pb.call(82, update("brief", "counter { increment: 5 }").build(), 83);
+    await().atMost(Duration.ofMinutes(1)).until(() -> !get("brief").hasValue());
+    assertThat(node.get("/buckets/brief/counters/" + key).body()).isEqualTo("5");
+  }
+
+  @Test
   void countsOneOldCounterThroughAllRequests() throws Exception {
     pb.call(52, oldRead("old"), 53);
     assertThat(node.get(counter).statusCode()).isEqualTo(404);
@@ -225,7 +237,11 @@ class DataTypeMessagesTest {
   }
 
   private static void allowSiblings(String bucket, boolean isAllowed) throws Exception {
-    String change = "{\"props\":{\"allow_mult\":" + isAllowed + "}}";
+    configure(bucket, "\"allow_mult\":" + isAllowed);
+  }
+
+  private static void configure(String bucket, String properties) throws Exception {
+    String change = "{\"props\":{" + properties + "}}";
     var request =
         HttpRequest.newBuilder(
                 URI.create("http://%s/buckets/%s/props".formatted(node.address(), bucket)))

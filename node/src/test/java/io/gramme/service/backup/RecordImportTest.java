@@ -20,6 +20,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.DataTypeState;
+import io.gramme.core.model.Expiry;
 import io.gramme.core.model.Key;
 import io.gramme.core.model.Member;
 import io.gramme.core.model.NodeId;
@@ -116,8 +117,21 @@ class RecordImportTest {
                     + " start them: bob"));
   }
 
+  @Test
+  void rejectsOldCounterThatExpires() {
+    ringOf(ANN);
+    assertThat(recordImport.take(oldCounter(new Expiry.At(9))).toCompletableFuture().join())
+        .isEqualTo(
+            AdminResult.refused(
+                "the bucket type default of this ring has no counters that expire"));
+  }
+
   private static RecordBatch oldCounter() {
-    var state = new DataTypeState(DataType.COUNTER, true, Blob.EMPTY);
+    return oldCounter(Expiry.NEVER);
+  }
+
+  private static RecordBatch oldCounter(Expiry expiry) {
+    var state = new DataTypeState(DataType.COUNTER, true, Blob.EMPTY, expiry, false);
     var version = new Version(new Dot(9, 4), HybridTime.ofMillis(6), VersionVector.EMPTY, state);
     return new RecordBatch(List.of(new RecordBatch.Item(CART, Siblings.of(version))));
   }

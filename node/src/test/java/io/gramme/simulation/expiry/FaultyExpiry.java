@@ -1,6 +1,5 @@
 package io.gramme.simulation.expiry;
 
-import io.gramme.simulation.Replica;
 import io.gramme.core.causality.LocalRecord;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
@@ -16,6 +15,7 @@ import io.gramme.replica.vnode.VnodeProtocol.CreateVersion;
 import io.gramme.simulation.NodeProcess;
 import io.gramme.simulation.Observer;
 import io.gramme.simulation.PlantedFault;
+import io.gramme.simulation.Replica;
 import io.gramme.simulation.World;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,143 @@
+package io.gramme.replica.vnode;
+
+import static io.gramme.replica.vnode.ExpiringReplica.adding;
+import static io.gramme.replica.vnode.ExpiringReplica.removing;
+import static io.gramme.replica.vnode.ExpiringReplica.time;
+import static io.gramme.replica.vnode.ExpiringReplica.update;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.core.causality.Identities;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.causality.VersionVector;
+import io.gramme.core.causality.WriteIdentity;
+import io.gramme.core.datatypes.DataValue;
+import io.gramme.core.datatypes.Operation;
+import io.gramme.core.merkle.EntryDigest;
+import io.gramme.core.model.DataType;
+import io.gramme.core.model.Key;
+import io.gramme.replica.vnode.RecordRules.Change;
+import io.gramme.replica.vnode.VnodeProtocol.DigestRead;
+import io.gramme.replica.vnode.VnodeProtocol.Reason;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The decisions of replicas about data types that expire. */
+class ExpiringStateTest {
+
+  private static final Key CART = Key.of("carts", "ann");
+
+  private final ExpiringReplica ann = new ExpiringReplica(1);
+  private final ExpiringReplica bob = new ExpiringReplica(2);
+  private final ExpiringReplica cat = new ExpiringReplica(3);
+
+  @Test
+  void keyLivesUntilTheLatestEndOfItsUpdates() {
+    ann.at(1, adding("a", 9)).at(2, adding("b", 1));
+    assertThat(ann.readAt(9)).containsExactly("a", "b");
+    assertThat(ann.readAt(10)).isEmpty();
+    assertThat(ann.at(9, adding("c", 9)).readAt(17)).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void concurrentStatesExpireTogether() {
+    ann.at(1, adding("a", 9)).receive(bob.at(2, adding("b", 18)).siblings());
+    assertThat(ann.siblings().firstExpiryMillis()).hasValue(20_000);
+    assertThat(ann.scanAt(19).readAt(19)).containsExactly("a", "b");
+    assertThat(ann.scanAt(20).siblings().isDeleted()).isTrue();
+    assertThat(ann.siblings().firstExpiryMillis()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 10})
+  void expiredContentStaysAwayWhenAReplicaWithoutARecordUpdates(int lifetime) {
+    ann.at(1, adding("a", 9)).receive(bob.at(12, adding("c", lifetime)).siblings());
+    assertThat(ann.readAt(12)).containsExactly("c");
+    assertThat(ann.siblings()).isEqualTo(bob.siblings());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void replicaThatHasMissedAnUpdateRemovesNothingThatItKeepsAlive(boolean scans) {
+    ann.receive(bob.at(1, adding("a", 9)).siblings()).at(8, adding("b", 10));
+    if (scans) bob.scanAt(11);
+    assertThat(bob.at(12, adding("c", 10)).readAt(12)).containsExactly("c");
+    assertThat(bob.receive(ann.siblings()).readAt(12)).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void removeAfterExpiryConcernsWhatAnotherReplicaHasKeptAlive() {
+    ann.receive(bob.at(1, adding("a", 9)).siblings()).at(8, adding("b", 10));
+    bob.at(12, removing("a", 10)).receive(ann.siblings());
+    assertThat(bob.readAt(12)).containsExactly("b");
+  }
+
+  @Test
+  void counterBeginsAtZeroAfterExpiryAndAddsWhatWasKeptAlive() {
+    bob.at(1, update(new Operation.Increment(1), 9));
+    ann.receive(bob.siblings()).at(8, update(new Operation.Increment(10), 10));
+    assertThat(total(bob.at(12, update(new Operation.Increment(100), 10)))).isEqualTo(100);
+    assertThat(total(bob.receive(ann.siblings()))).isEqualTo(111);
+  }
+
+  @Test
+  void deletedContentStaysAwayAfterTheNextContentHasExpired() {
+    cat.receive(ann.at(1, adding("deleted", 0)).siblings());
+    ann.deleteAt(2).at(3, adding("b", 2)).at(9, adding("c", 9));
+    assertThat(cat.receive(ann.siblings()).readAt(9)).containsExactly("c");
+  }
+
+  @Test
+  void deleteKeepsTheEndOfWhatItLeaves() {
+    VersionVector read = ann.at(1, adding("a", 9)).siblings().context();
+    ann.at(2, adding("b", 1)).at(3, read, update(new Operation.Delete(), 0));
+    assertThat(ann.readAt(9)).containsExactly("b");
+    assertThat(ann.readAt(10)).isEmpty();
+  }
+
+  @Test
+  void recordStaysSmallWhenAKeyExpiresAgainAndAgain() {
+    for (int second = 2; second < 200; second += 2) ann.at(second, adding("a", 1));
+    assertThat(ann.siblings().seen().withoutMarks().size()).isOne();
+    for (int second = 200; second < 400; second += 4)
+      ann.at(second, adding("a", 2)).deleteAt(second + 1).at(second + 2, adding("b", 1));
+    assertThat(ann.siblings().size()).isOne();
+  }
+
+  @Test
+  void removesDoNotWaitForWritesOfAnEmptiedState() {
+    ann.at(1, adding("a", 0)).deleteAt(2).at(3, adding("b", 1));
+    ann.at(9, VersionVector.EMPTY, adding("c", 9)).at(10, removing("c", 9));
+    assertThat(ann.siblings().size()).isEqualTo(2);
+    assertThat(ann.siblings().state().pendingRemoves()).isZero();
+  }
+
+  @Test
+  void digestShowsAnEmptiedStateOnlyBesideOneThatLives() {
+    Siblings full = ann.at(1, adding("a", 9)).siblings();
+    Siblings emptied = ann.scanAt(10).siblings();
+    Siblings other = bob.at(2, adding("b", 99)).siblings();
+    assertThat(EntryDigest.of(CART, emptied)).isEqualTo(EntryDigest.of(CART, full));
+    assertThat(EntryDigest.of(CART, emptied.merge(other)))
+        .isNotEqualTo(EntryDigest.of(CART, full.merge(other)));
+    assertThat(DigestRead.of(CART, emptied)).isNotEqualTo(DigestRead.of(CART, full));
+  }
+
+  @Test
+  void rejectsRepeatWhoseFirstCopyMayHaveExpired() {
+    WriteIdentity repeat = Identities.at(time(1)).repeated();
+    assertThat(ann.at(9, adding("c", 9)).decide(repeat, 9, VersionVector.EMPTY, adding("a", 2)))
+        .isEqualTo(new Change.Refuse(Reason.REPEAT_TOO_LATE));
+  }
+
+  @Test
+  void updateKeepsItsLifetimeWhenAStoredTimeIsFarAhead() {
+    ann.at(3_600, adding("a", 1)).deleteAt(3_600).at(1, VersionVector.EMPTY, adding("b", 9));
+    assertThat(ann.at(2, VersionVector.EMPTY, adding("c", 9)).readAt(9)).containsExactly("b", "c");
+  }
+
+  private static long total(ExpiringReplica replica) {
+    DataValue value = DataValue.of(DataType.COUNTER, replica.siblings().state().root());
+    return ((DataValue.Number) value).value().longValueExact();
+  }
+}
