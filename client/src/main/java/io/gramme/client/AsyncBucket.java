@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -72,11 +73,15 @@ public final class AsyncBucket<T> {
         value, read.context(), write -> operations.putIf(Condition.unchanged(read), key, write));
   }
 
-  /** Encodes the value before it returns, because the caller may change the value afterwards. */
   private <R> CompletableFuture<R> encoded(T value, Context seen, Function<EncodedWrite, R> send) {
-    EncodedWrite write;
+    return encoded(() -> operations.encoded(value, seen), send);
+  }
+
+  /** Encodes the value before it returns, because the caller may change the value afterwards. */
+  private <W, R> CompletableFuture<R> encoded(Supplier<W> encoding, Function<W, R> send) {
+    W write;
     try {
-      write = operations.encoded(value, seen);
+      write = encoding.get();
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -116,6 +121,34 @@ public final class AsyncBucket<T> {
   public CompletableFuture<Optional<Found<T>>> replaceAtomically(Name key, T value, Found<T> read) {
     return encoded(
         value, read.context(), write -> operations.atomic().replace(key, value, write, read));
+  }
+
+  /** Like {@link Bucket#renew(Name)}. */
+  public CompletableFuture<Boolean> renew(Name key) {
+    return runner.later(() -> operations.patches().renew(key));
+  }
+
+  /** Like {@link Bucket#getAndRenew(Name)}. */
+  public CompletableFuture<Found<T>> getAndRenew(Name key) {
+    return runner.later(() -> operations.patches().getAndRenew(key));
+  }
+
+  /** Like {@link Bucket#patch(Name, Map)}. */
+  public CompletableFuture<Boolean> patch(Name key, Map<String, ?> fields) {
+    return encoded(
+        () -> operations.patches().encoded(fields), it -> operations.patches().patch(key, it));
+  }
+
+  /** Like {@link Bucket#patchAndGet(Name, Map)}. */
+  public CompletableFuture<Optional<T>> patchAndGet(Name key, Map<String, ?> fields) {
+    return encoded(
+        () -> operations.patches().encoded(fields),
+        it -> operations.patches().patchAndGet(key, it));
+  }
+
+  /** Like {@link Bucket#increment(Name, long)}. */
+  public CompletableFuture<Long> increment(Name key, long amount) {
+    return runner.later(() -> operations.patches().increment(key, amount));
   }
 
   /**

@@ -30,6 +30,8 @@ import java.util.stream.Stream;
  *   <li>In a consistent type, a write takes effect at most once. After an attempt with an unknown
  *       outcome, an operation succeeds or throws {@link UnavailableException}. It reports no
  *       conflict then.
+ *   <li>Renewals are always retried. Merge patches and increments are retried only if they have
+ *       certainly changed nothing.
  * </ul>
  *
  * <p>Every operation can throw {@link BusyClientException} and {@link ClosedClientException}, which
@@ -358,6 +360,102 @@ public final class Bucket<T> {
   /** {@link #replaceAtomically(Name, Object, Found)} with a text key. */
   public Optional<Found<T>> replaceAtomically(String key, T value, Found<T> read) {
     return replaceAtomically(Name.of(key), value, read);
+  }
+
+  /**
+   * Extends the lifetime of a value to that of the {@link Options#expiring options} or the bucket.
+   * It never creates a key, undoes a write or delete, or shortens a lifetime. The node writes only
+   * if the expiry would move by at least a tenth of the lifetime.
+   *
+   * @return whether the key has a value
+   * @throws RefusedRequestException also without a lifetime, and in a bucket with siblings
+   * @throws UnsupportedRequestException if a node has a version without renewals
+   */
+  public boolean renew(Name key) {
+    return runner.now(() -> operations.patches().renew(key));
+  }
+
+  /** {@link #renew(Name)} with a text key. */
+  public boolean renew(String key) {
+    return renew(Name.of(key));
+  }
+
+  /**
+   * {@link #renew(Name)} and {@link #get(Name)} in one request. The result has the lifetime that
+   * the value really has: outside a consistent type, it stays the old one if too few replicas have
+   * stored the renewal.
+   */
+  public Found<T> getAndRenew(Name key) {
+    return runner.now(() -> operations.patches().getAndRenew(key));
+  }
+
+  /** {@link #getAndRenew(Name)} with a text key. */
+  public Found<T> getAndRenew(String key) {
+    return getAndRenew(Name.of(key));
+  }
+
+  /**
+   * Changes fields of a JSON value in a consistent type, by a JSON Merge Patch (RFC 7396).
+   * Concurrent patches of other fields all take effect. With {@link Options#expiring}, it also
+   * renews the value.
+   *
+   * <pre>{@code
+   * sessions.patch(id, Map.of("language", "de", "coupon", Optional.empty()));
+   * }</pre>
+   *
+   * @param fields encoded as by {@link Codec#json(Class)}, whatever the codec of the bucket. Null
+   *     or an empty {@link Optional} removes a field, and a map changes the fields of an object
+   * @return whether the key has a value; a patch creates none
+   * @throws UnavailableException also after one attempt with an unknown outcome
+   * @throws RefusedRequestException also if the type is not consistent, or the value is no JSON
+   * @throws TooLargeException if the patch or its result exceeds a limit
+   * @throws UnsupportedRequestException if the node has a version without merge patches
+   */
+  public boolean patch(Name key, Map<String, ?> fields) {
+    byte[] patch = operations.patches().encoded(fields);
+    return runner.now(() -> operations.patches().patch(key, patch));
+  }
+
+  /** {@link #patch(Name, Map)} with a text key. */
+  public boolean patch(String key, Map<String, ?> fields) {
+    return patch(Name.of(key), fields);
+  }
+
+  /**
+   * {@link #patch(Name, Map)}, which also returns the value directly after the patch.
+   *
+   * @return empty if the key has no value
+   * @throws UnreadableValueException if the codec cannot decode the result, which is stored
+   */
+  public Optional<T> patchAndGet(Name key, Map<String, ?> fields) {
+    byte[] patch = operations.patches().encoded(fields);
+    return runner.now(() -> operations.patches().patchAndGet(key, patch));
+  }
+
+  /** {@link #patchAndGet(Name, Map)} with a text key. */
+  public Optional<T> patchAndGet(String key, Map<String, ?> fields) {
+    return patchAndGet(Name.of(key), fields);
+  }
+
+  /**
+   * Adds to a whole number in a consistent type. A key without a value counts from 0, and only then
+   * takes the lifetime of the {@link Options#expiring options} or the bucket.
+   *
+   * @param amount can be negative
+   * @return the number directly after this increment
+   * @throws UnavailableException also after one attempt with an unknown outcome, which counts at
+   *     most once
+   * @throws RefusedRequestException also if the type is not consistent, or if the value or the sum
+   *     is no number of 64 bits
+   * @throws UnsupportedRequestException if the node has a version without increments
+   */
+  public long increment(Name key, long amount) {
+    return runner.now(() -> operations.patches().increment(key, amount));
+  }
+
+  /** {@link #increment(Name, long)} with a text key. */
+  public long increment(String key, long amount) {
+    return increment(Name.of(key), amount);
   }
 
   /**

@@ -266,6 +266,10 @@ final class BucketOperations<T> {
     return new AtomicOperations<>(this, requests);
   }
 
+  PatchOperations<T> patches() {
+    return new PatchOperations<>(this, limits, options);
+  }
+
   BucketListings listings() {
     return new BucketListings(requests, limits, name, options);
   }
@@ -315,7 +319,7 @@ final class BucketOperations<T> {
   }
 
   /** Unlike the operator {@code +}, {@code concat} is also fast before the JVM has compiled it. */
-  private String path(Name key, String query) {
+  String path(Name key, String query) {
     return keysPath.concat(key.encoded()).concat(query);
   }
 

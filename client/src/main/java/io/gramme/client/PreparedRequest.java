@@ -10,14 +10,15 @@ import org.apache.hc.core5.http.message.BasicHeader;
 /**
  * A request without its target node.
  *
- * @param method GET, PUT, POST or DELETE
+ * @param method GET, PUT, POST, PATCH or DELETE
  * @param path with its query, encoded
  * @param headers other than those of the connection
  * @param body empty if there is none
  * @param maxAnswerBytes the highest accepted size of a response
  * @param isRepeatable whether the request may be performed twice
  * @param isRead whether the request only reads
- * @param identity time and name of a write; empty for a read, and before the first attempt
+ * @param identity time and name of a write; empty unless it {@link #needsIdentity}, and before the
+ *     first attempt
  * @param waitNanos the time for which a node may wait for news; it extends all timeouts
  */
 record PreparedRequest(
@@ -31,6 +32,7 @@ record PreparedRequest(
     Optional<WriteIdentity> identity,
     long waitNanos) {
 
+  static final String PATCH = "PATCH";
   static final byte[] NO_BODY = {};
   static final List<Header> JSON_BODY =
       List.of(new BasicHeader("Content-Type", "application/json"));
@@ -110,6 +112,14 @@ record PreparedRequest(
   /** The request for an attempt after one that may have an effect. */
   PreparedRequest repeated() {
     return identity.isEmpty() ? this : with(identity.get().repeated());
+  }
+
+  /**
+   * Whether attempts send a {@link WriteIdentity}. A renewal may run twice, and a consistent type
+   * would reject it as a repeat. The other requests with PATCH are never repeated.
+   */
+  boolean needsIdentity() {
+    return !isRead && !method.equals(PATCH);
   }
 
   /** Whether this is a write whose time may still change. */

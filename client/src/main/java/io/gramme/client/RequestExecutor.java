@@ -226,7 +226,7 @@ final class RequestExecutor {
 
     /** A write keeps its identity from the first attempt that may have an effect. */
     private void identify() {
-      if (prepared.isRead()) return;
+      if (!prepared.needsIdentity()) return;
       prepared =
           isUncertain || mayBeLogged
               ? prepared.repeated()
