@@ -12,6 +12,7 @@ import io.gramme.cli.keys.DataTypeCommands;
 import io.gramme.cli.keys.IndexCommands;
 import io.gramme.cli.keys.KeyCommands;
 import io.gramme.cli.keys.ListCommand;
+import io.gramme.cli.keys.PatchCommands;
 import io.gramme.cli.keys.QueryCommand;
 import io.gramme.cli.keys.TypeCommands;
 import io.gramme.cli.ring.OverviewCommands;
@@ -25,10 +26,10 @@ import io.gramme.cli.session.ConnectionOptions;
 import io.gramme.cli.session.HttpNodeClient;
 import io.gramme.cli.session.LocalNode;
 import io.gramme.cli.session.NodeClient;
+import io.gramme.cli.session.NodeList;
 import io.gramme.cli.session.NodeResponse;
 import io.gramme.cli.session.NodeSession;
 import io.gramme.cli.session.NodeUnreachableException;
-import io.gramme.cli.session.NodeUrl;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cli.session.TypedInput;
 import io.gramme.cli.session.WatchLoop;
@@ -79,7 +80,8 @@ public record Gramme(
       new Action.Option(
           "--node",
           "HOST:PORT",
-          "The node to ask, with https:// if necessary (default: NODE; or set GRAMME_NODE).");
+          "The node to ask, with https:// if necessary (default: NODE; or set GRAMME_NODE). Commands"
+              + " for keys accept several, separated by commas.");
   private static final String NODE = NODE_OPTION.name();
   private static final Action.Option JSON_OPTION = Action.Option.flag(Program.JSON, "Print JSON.");
 
@@ -204,6 +206,7 @@ public record Gramme(
   private Stream<Action> actions() {
     return Stream.<Supplier<List<Action>>>of(
             KeyCommands::all,
+            PatchCommands::all,
             DataTypeCommands::all,
             () -> List.of(ListCommand.list(), QueryCommand.action(), FeedCommand.action()),
             () -> List.of(IndexCommands.action(), BucketCommands.count(), BucketCommands.empty()),
@@ -293,7 +296,9 @@ public record Gramme(
     }
     List<CommandLine> levels = parsed.asCommandLineList();
     Action action = (Action) levels.get(levels.size() - 1).getCommandSpec().userObject();
-    return perform(action, console(line), argumentsOf(levels), new TypedInput(parsed, defaults));
+    String command = levels.get(1).getCommandName();
+    return perform(
+        command, action, console(line), argumentsOf(levels), new TypedInput(parsed, defaults));
   }
 
   /** An option after the name of a command overrides the same one before it. */
@@ -311,25 +316,28 @@ public record Gramme(
     return new Action.ParsedArguments(arguments, values);
   }
 
-  private NodeUrl nodeOf(Action action, Action.ParsedArguments parsed) {
+  private NodeList nodesOf(Action action, Action.ParsedArguments parsed) {
     String name =
         action.options().stream()
             .filter(each -> each.kind() == Action.Option.Kind.NODE && parsed.has(each.name()))
             .map(Action.Option::name)
             .findFirst()
             .orElse(NODE);
-    return NodeUrl.parse(name, parsed.option(name).orElse(defaultNode));
+    return NodeList.parse(name, parsed.option(name).orElse(defaultNode));
   }
 
   private int perform(
-      Action action, Console console, Action.ParsedArguments parsed, TypedInput input) {
+      String command,
+      Action action,
+      Console console,
+      Action.ParsedArguments parsed,
+      TypedInput input) {
     NodeResponse response;
     try {
       Optional<String> objection = input.objection();
       if (objection.isPresent()) throw new IllegalArgumentException(objection.get());
-      NodeUrl url = nodeOf(action, parsed);
-      NodeClient connected = client.with(ConnectionOptions.of(url, parsed));
-      response = run(action, new NodeSession(connected, url.address(), console), parsed);
+      NodeSession session = nodesOf(action, parsed).session(command, parsed, client, console);
+      response = run(action, session, parsed);
       show(response, action.formatter(), console, parsed.has(Program.JSON));
     } catch (NodeUnreachableException
         | IllegalArgumentException

@@ -31,7 +31,7 @@ public final class KeyCommands {
   static final Option READ_QUORUM = new Option("--r", "N", "Number of replicas that must respond.");
   static final Option TIMEOUT = new Option("--timeout", "MILLIS", "Timeout of the request.");
 
-  private static final Argument KEY =
+  static final Argument KEY =
       Argument.one(
           "BUCKET/KEY",
           "The first slash separates them. For a slash in BUCKET, use --encoded and %2F.");
@@ -206,7 +206,7 @@ public final class KeyCommands {
   }
 
   /** Formats a single value byte by byte, and siblings as lines with their metadata. */
-  private static final class ValueFormatter implements Action.Formatter {
+  static final class ValueFormatter implements Action.Formatter {
     @Override
     public List<String> lines(JsonNode tree) {
       return tree.has("siblings") ? new KeyContents(tree).lines() : Revisions.lines(tree);
@@ -264,8 +264,7 @@ public final class KeyCommands {
     return new WriteResult(objectPath, response).described("Deleted");
   }
 
-  private static ObjectResponse change(
-      NodeSession session, ParsedArguments parsed, ObjectRequest request)
+  static ObjectResponse change(NodeSession session, ParsedArguments parsed, ObjectRequest request)
       throws NodeUnreachableException {
     try {
       ObjectResponse response = exchange(session, parsed, request);
@@ -297,7 +296,7 @@ public final class KeyCommands {
   }
 
   /** Keeps the text of the node if it has one, for example about an unknown bucket type. */
-  private static NodeResponse notFound(ObjectResponse response, ObjectPath objectPath) {
+  static NodeResponse notFound(ObjectResponse response, ObjectPath objectPath) {
     return response.text().isBlank() || response.isNotFound()
         ? NodeResponse.text(404, "There is nothing at " + objectPath + ".")
         : response.refusal();
@@ -326,7 +325,7 @@ public final class KeyCommands {
     new Explanation(header).lines().forEach(console::errorLine);
   }
 
-  private static ObjectPath objectPath(ParsedArguments parsed) {
+  static ObjectPath objectPath(ParsedArguments parsed) {
     return ObjectPath.ofKey(parsed.first(), typeOf(parsed), parsed.has(ENCODED.name()));
   }
 

@@ -9,8 +9,8 @@ import io.gramme.documents.ErrorReason;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**
- * The result of {@code put} or {@code del}. In a consistent type, it states whether the key has
- * changed. The commands never repeat a write, because it could take effect twice.
+ * The result of a write or delete. In a consistent type, it states whether the key has changed. The
+ * commands never repeat a write, because it could take effect twice.
  */
 record WriteResult(ObjectPath key, ObjectResponse response) {
 
@@ -28,7 +28,11 @@ record WriteResult(ObjectPath key, ObjectResponse response) {
    * @param verb the first word of the sentence for a success
    */
   NodeResponse described(String verb) {
-    if (response.isDone()) return done(verb);
+    return response.isDone() ? done(verb) : failure();
+  }
+
+  /** The result of a response that is no success. */
+  NodeResponse failure() {
     if (response.isConsistent() && response.status() == HttpStatus.SC_PRECONDITION_FAILED)
       return NodeResponse.text(response.status(), conflict()).with("outcome", "conflict");
     if (response.isConsistent() && response.header("retry-after").isPresent())

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gramme.documents.Documents;
 import io.gramme.documents.NodeSelf;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,19 +48,6 @@ public record HttpNodeClient(
   @Override
   public NodeClient within(Duration other) {
     return new HttpNodeClient(connections, other, operatorAddresses);
-  }
-
-  @Override
-  public NodeResponse send(String node, String method, String path, JsonNode body)
-      throws NodeUnreachableException {
-    ObjectRequest request = ObjectRequest.of(method, path).with("Content-Type", "application/json");
-    ObjectResponse response =
-        exchange(
-            node,
-            body.isMissingNode()
-                ? request
-                : request.with(body.toString().getBytes(StandardCharsets.UTF_8)));
-    return NodeResponse.of(response);
   }
 
   /** A node with an operator port returns 404 for operator paths at its client port. */

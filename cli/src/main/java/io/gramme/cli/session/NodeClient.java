@@ -1,6 +1,7 @@
 package io.gramme.cli.session;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /** A client for the HTTP interface of all nodes. It runs one request at a time. */
@@ -23,8 +24,17 @@ public interface NodeClient {
    * @param body the JSON body; a missing node for none
    * @throws NodeUnreachableException if the node does not answer
    */
-  NodeResponse send(String node, String method, String path, JsonNode body)
-      throws NodeUnreachableException;
+  default NodeResponse send(String node, String method, String path, JsonNode body)
+      throws NodeUnreachableException {
+    ObjectRequest request = ObjectRequest.of(method, path).with("Content-Type", "application/json");
+    ObjectResponse response =
+        exchange(
+            node,
+            body.isMissingNode()
+                ? request
+                : request.with(body.toString().getBytes(StandardCharsets.UTF_8)));
+    return NodeResponse.of(response);
+  }
 
   /**
    * Sends a request with bytes to one node.

@@ -23,6 +23,13 @@ public record ObjectRequest(String method, String path, Map<String, String> head
     return new ObjectRequest(method, path, Map.of(), NO_BODY);
   }
 
+  /** Whether a second execution is harmless: the request is a read or a renewal. */
+  boolean isRepeatable() {
+    return method.equals("GET")
+        || method.equals("HEAD")
+        || method.equals("PATCH") && body.length == 0;
+  }
+
   /** Returns a copy with one more header. */
   public ObjectRequest with(String name, String text) {
     Map<String, String> more = new LinkedHashMap<>(headers);
