@@ -10,6 +10,7 @@ final class HttpConversation implements Conversation {
   private final Scenario scenario;
   private final Bodies bodies;
   private final RequestWriter writer;
+  private final boolean writeReturnsBody;
   private final ByteBuffer head = ByteBuffer.allocateDirect(RequestWriter.MAX_HEAD_BYTES);
   private final ByteBuffer[] parts = {head, Bodies.NONE};
   private final AnswerParser parser = new AnswerParser();
@@ -19,6 +20,9 @@ final class HttpConversation implements Conversation {
     this.scenario = scenario;
     this.bodies = bodies;
     this.writer = new RequestWriter(scenario, bodies.length(), access);
+    this.writeReturnsBody =
+        scenario.write() == WriteForm.INCREMENT
+            || scenario.writeQuery().contains("returnbody=true");
   }
 
   @Override
@@ -53,7 +57,7 @@ final class HttpConversation implements Conversation {
     return switch (kind) {
       case READ, QUERY -> 200;
       case READ_ABSENT -> 404;
-      case WRITE -> 204;
+      case WRITE -> writeReturnsBody ? 200 : 204;
     };
   }
 

@@ -14,9 +14,11 @@ final class KeyLines {
   private final SplittableRandom random = new SplittableRandom();
 
   KeyLines(Scenario scenario) {
-    if (scenario.type().isPresent() || !scenario.properties().isEmpty())
+    if (scenario.type().isPresent()
+        || !scenario.properties().isEmpty()
+        || scenario.write() != WriteForm.PUT)
       throw new IllegalArgumentException(
-          "--lines needs a scenario without elements, consistent and properties");
+          "--lines needs a scenario without elements, consistent, write and properties");
     this.scenario = scenario;
     this.bucket = scenario.bucket();
     this.bodies = scenario.bodies();

@@ -41,12 +41,13 @@ final class RequestWriter {
             .toArray(byte[][]::new);
     find = bytes("GET " + bucket + "/index/" + IndexUse.name(0) + "/");
     get = bytes("GET" + path);
-    put = bytes((scenario.hasSets() ? "POST" : "PUT") + path);
+    put = bytes((scenario.hasSets() ? "POST" : scenario.write().method()) + path);
     String login = access.map(it -> "Authorization: " + it.authorization() + "\r\n").orElse("");
     String host = " HTTP/1.1\r\nHost: localhost\r\n" + login;
     afterGet = bytes(query(scenario.readQuery()) + host);
-    String type = scenario.hasSets() ? "application/json" : "application/octet-stream";
-    String headers = "Content-Type: " + type + "\r\nContent-Length: " + bodyBytes + "\r\n";
+    String type =
+        scenario.hasSets() ? "Content-Type: application/json\r\n" : scenario.write().headers();
+    String headers = type + "Content-Length: " + bodyBytes + "\r\n";
     afterPut = bytes(query(scenario.writeQuery()) + host + headers);
     if (get.length > MAX_PART_BYTES || Math.max(afterGet.length, afterPut.length) > MAX_PART_BYTES)
       throw new IllegalArgumentException(

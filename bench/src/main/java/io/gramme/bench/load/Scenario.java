@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
  * @param elements the number of elements of each key, which is then a set; 0 for ordinary values
  * @param added the number of elements that a write adds to a set
  * @param isConsistent whether the keys have a consistent type
+ * @param write the request that writes a key
  * @param reads the share of reads, 0 to 1
  * @param absent the share of reads whose key does not exist, 0 to 1
  * @param indexes the entries of writes, and the queries
@@ -49,6 +50,7 @@ record Scenario(
     int elements,
     int added,
     boolean isConsistent,
+    WriteForm write,
     double reads,
     double absent,
     IndexUse indexes,
@@ -89,6 +91,12 @@ record Scenario(
       throw new IllegalArgumentException("the entries of a batch need declared");
     if (isConsistent && (elements > 0 || !properties.isEmpty()))
       throw new IllegalArgumentException("consistent needs no elements and no properties");
+    if (write != WriteForm.PUT
+        && (protocol != Protocol.HTTP || elements > 0 || indexes.entries() > 0 || records.isJson()))
+      throw new IllegalArgumentException(
+          "this write needs the protocol http, and no elements, entries or json");
+    if (write == WriteForm.INCREMENT && reads > 0)
+      throw new IllegalArgumentException("increments need reads = 0");
     if (indexes.results() > 0 && keys % indexes.results() != 0)
       throw new IllegalArgumentException("keys must be a multiple of results");
   }
@@ -123,6 +131,7 @@ record Scenario(
         elements,
         Math.max(1, elements),
         isConsistent,
+        write.loading(),
         0,
         0,
         indexes,
@@ -148,6 +157,7 @@ record Scenario(
         elements,
         added,
         isConsistent,
+        write,
         reads,
         absent,
         indexes,
@@ -162,9 +172,9 @@ record Scenario(
     return IntStream.range(0, added).mapToObj(i -> "element " + i).toList();
   }
 
-  /** The bodies of the writes: random bytes, or an operation that adds elements. */
+  /** The bodies of the writes: those of its form, or an operation that adds elements. */
   Bodies bodies() {
-    if (!hasSets()) return Bodies.random(valueBytes);
+    if (!hasSets()) return write.bodies(valueBytes);
     return Bodies.always(
         addedElements().stream()
             .map(element -> "\"" + element + "\"")
@@ -180,6 +190,7 @@ record Scenario(
   String bucket() {
     StringBuilder bucket =
         new StringBuilder(hasSets() ? "bench-set-" + elements : "bench-" + valueBytes);
+    bucket.append(write.bucketSuffix());
     if (records.isJson()) bucket.append(records.isDeclared() ? "-declared" : "-json");
     if (indexes.entries() > 0) bucket.append("-entries-").append(indexes.entries());
     if (indexes.results() > 0)

@@ -118,6 +118,7 @@ final class Scenarios {
         all.getInt("elements"),
         all.getInt("added"),
         all.getBoolean("consistent"),
+        WriteForm.named(all.getString("write")),
         all.getDouble("reads"),
         all.getDouble("absent"),
         new IndexUse(all.getInt("entries"), all.getInt("results"), all.getDouble("queries")),

@@ -23,7 +23,7 @@ class LoadRunTest {
         title = "", protocol = http, warmup = 0s, length = 500ms, rate = 0, connections = 4, keys = 100, theta = 0
         value-bytes = 100, elements = 0, added = 1, consistent = false, reads = 0.5
         entries = 0, results = 0, queries = 0, json = false, declared = false, batch = 0, values = false
-        absent = 0, read-query = "", write-query = "", properties {}
+        absent = 0, read-query = "", write = put, write-query = "", properties {}
       }
       scenarios.it {}
       """;

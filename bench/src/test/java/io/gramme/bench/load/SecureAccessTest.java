@@ -41,7 +41,7 @@ class SecureAccessTest {
                 title = "", protocol = http, warmup = 0s, length = 2s, rate = 0, connections = 4, keys = 100
                 theta = 0, value-bytes = 50000, elements = 0, added = 1, consistent = false
                 entries = 0, results = 0, queries = 0, json = false, declared = false, batch = 0, values = false
-                reads = 0.5, absent = 0, read-query = "", write-query = "", properties {}
+                reads = 0.5, absent = 0, read-query = "", write = put, write-query = "", properties {}
               }
               scenarios.it {}
               """)

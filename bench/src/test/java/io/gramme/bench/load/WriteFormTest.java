@@ -1,0 +1,54 @@
+package io.gramme.bench.load;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("tools")
+class WriteFormTest {
+
+  private final Scenarios shipped = Scenarios.read(Path.of("scenarios.conf"));
+
+  @Test
+  void renewalsAndTheirReadsUseKeysThatWereStoredWithTheSameLifetime() {
+    Scenario renewals = shipped.one("renew-consistent");
+    String lifetime = "X-Gramme-Expires-In: 86400\r\n";
+    assertThat(request(renewals)).startsWith("PATCH ").contains(lifetime).endsWith(": 0\r\n\r\n");
+    assertThat(request(renewals.loading(1))).startsWith("PUT ").contains(lifetime);
+    assertThat(shipped.one("get-session").bucketPath()).isEqualTo(renewals.bucketPath());
+  }
+
+  /** A patch that changes nothing would need no write. */
+  @Test
+  void mergePatchesDifferAndHaveTheLengthOfTheValue() {
+    Bodies bodies = shipped.one("merge-patch").bodies();
+    List<String> patches =
+        Stream.generate(() -> US_ASCII.decode(bodies.next()).toString()).limit(100).toList();
+    assertThat(patches).allMatch(it -> it.matches("\\{\"v\":\"[a-z]{1016}\"}"));
+    assertThat(patches.stream().distinct()).hasSizeGreaterThan(50);
+  }
+
+  @Test
+  void rejectsFormsThatTheOtherFieldsContradict() {
+    for (var fields :
+        List.of(Map.of("protocol", "pb"), Map.of("reads", "0.5"), Map.of("write", "decrement")))
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> shipped.with(fields).one("increment-one-key"));
+  }
+
+  private static String request(Scenario scenario) {
+    ByteBuffer[] parts =
+        new HttpConversation(scenario, scenario.bodies(), Optional.empty())
+            .begin(new Request(Request.Kind.WRITE, 0));
+    return US_ASCII.decode(parts[0]).toString() + US_ASCII.decode(parts[1]);
+  }
+}
