@@ -69,10 +69,11 @@ record SoakRun(
     SplittableRandom random = new SplittableRandom(options.seed());
     List<Key> earlier = new ArrayList<>();
     ConsistentKeys consistentKeys = new ConsistentKeys();
+    PatchWorkload patches = new PatchWorkload(nodes, history);
     for (int number = 1; ; number++) {
       Round round = plan.nextRound();
       Workload workload =
-          new Workload(KEY_PREFIX + number + "-", earlier, consistentKeys, random.split());
+          new Workload(KEY_PREFIX + number + "-", earlier, consistentKeys, patches, random.split());
       consumers.follow(round.running(), random.split());
       Map<Key, Content> audited = new HashMap<>();
       List<Key> keys = runRound(number, round, workload, audited);
@@ -86,6 +87,7 @@ record SoakRun(
       // The mirrors come first, because the writes of the other audit would hide a missed change.
       consumers.audit(round.members(), audited, raced.stream().map(ConsistentKey::key).toList());
       new ConsistentAuditor(nodes, round.members(), history).audit(raced);
+      patches.audit(round.members(), isLast);
       if (isLast) return;
       earlier.addAll(keys);
     }

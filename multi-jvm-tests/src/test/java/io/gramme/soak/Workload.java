@@ -63,6 +63,7 @@ final class Workload {
   private final String keyPrefix;
   private final List<Key> earlier;
   private final ConsistentKeys consistentKeys;
+  private final PatchWorkload patches;
   private final SplittableRandom random;
   private final List<Target> targets = new ArrayList<>();
   private final List<Key> keys = new ArrayList<>();
@@ -83,10 +84,15 @@ final class Workload {
    * @param earlier the keys of earlier rounds
    */
   Workload(
-      String keyPrefix, List<Key> earlier, ConsistentKeys consistentKeys, SplittableRandom random) {
+      String keyPrefix,
+      List<Key> earlier,
+      ConsistentKeys consistentKeys,
+      PatchWorkload patches,
+      SplittableRandom random) {
     this.keyPrefix = keyPrefix;
     this.earlier = List.copyOf(earlier);
     this.consistentKeys = consistentKeys;
+    this.patches = patches;
     this.random = random;
   }
 
@@ -103,6 +109,7 @@ final class Workload {
               new Semaphore(SESSIONS_PER_NODE),
               new ConsistentClient(nodes, node, history),
               new Semaphore(RACERS_PER_NODE)));
+    for (int node : numbers) sessions.add(inThread(() -> patches.run(node, () -> isStopped)));
     arrivals = inThread(() -> beginSessions(rate));
   }
 

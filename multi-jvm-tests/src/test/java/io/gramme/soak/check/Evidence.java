@@ -4,6 +4,7 @@ import io.gramme.soak.history.Entry.ConsistentRead;
 import io.gramme.soak.history.Entry.ConsistentWrite;
 import io.gramme.soak.history.Entry.Request;
 import io.gramme.soak.history.Entry.Write;
+import io.gramme.soak.history.Exchange;
 import io.gramme.soak.history.Span;
 import java.util.Locale;
 
@@ -13,12 +14,11 @@ final class Evidence {
   private Evidence() {}
 
   static String of(Request request) {
-    return "%s (n%d, %s, %s)"
-        .formatted(
-            subject(request),
-            request.exchange().node(),
-            of(request.span()),
-            request.exchange().outcome());
+    return subject(request) + " " + of(request.exchange());
+  }
+
+  static String of(Exchange exchange) {
+    return "(n%d, %s, %s)".formatted(exchange.node(), of(exchange.span()), exchange.outcome());
   }
 
   static String of(Span span) {

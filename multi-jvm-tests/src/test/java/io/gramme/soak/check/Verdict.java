@@ -12,11 +12,13 @@ import io.gramme.soak.history.Entry.ConsistentRead;
 import io.gramme.soak.history.Entry.ConsistentWrite;
 import io.gramme.soak.history.Entry.End;
 import io.gramme.soak.history.Entry.Fault;
+import io.gramme.soak.history.Entry.Increment;
 import io.gramme.soak.history.Entry.MirrorAudit;
 import io.gramme.soak.history.Entry.Page;
 import io.gramme.soak.history.Entry.Query;
 import io.gramme.soak.history.Entry.Read;
 import io.gramme.soak.history.Entry.Request;
+import io.gramme.soak.history.Entry.SessionStep;
 import io.gramme.soak.history.Entry.TokenRead;
 import io.gramme.soak.history.Entry.Write;
 import io.gramme.soak.history.FaultKind;
@@ -44,12 +46,19 @@ public final class Verdict {
   /** The number of events of feeds that a history needs. */
   static final int MIN_EVENTS = 20;
 
+  /** The number of acknowledged increments that a history needs, far more than its audits have. */
+  static final int MIN_INCREMENTS = 50;
+
+  /** The number of sessions that a history must renew and end. */
+  static final int MIN_SESSIONS = 5;
+
   private static final int SHOWN_PER_TYPE = 3;
 
   private final List<Entry> history;
   private final List<KeyHistory> keys = new ArrayList<>();
   private final List<ConsistentHistory> consistentKeys = new ArrayList<>();
   private final List<FeedHistory> feeds = new ArrayList<>();
+  private final List<SessionRules> sessions = new ArrayList<>();
   private final List<Violation> violations;
 
   /** Judges a history. */
@@ -72,10 +81,15 @@ public final class Verdict {
             (feed, entries) ->
                 feeds.add(
                     new FeedHistory(feed, entries, byName(feed, keys, KeyHistory::key), faults)));
+    all(SessionStep.class)
+        .collect(groupingBy(SessionStep::key, LinkedHashMap::new, toList()))
+        .forEach((key, steps) -> sessions.add(new SessionRules(key, steps)));
     violations =
         Stream.of(
                 keys.stream().flatMap(key -> key.violations().stream()),
                 consistentKeys.stream().flatMap(key -> key.violations().stream()),
+                sessions.stream().flatMap(session -> session.violations().stream()),
+                new IncrementRules(all(Increment.class).toList()).violations().stream(),
                 all(Query.class).flatMap(query -> QueryRules.of(query, keys).violations()),
                 feeds.stream().flatMap(FeedHistory::violations),
                 feeds.stream().flatMap(this::ofEvents))
@@ -98,7 +112,8 @@ public final class Verdict {
     all(End.class).map(End::problem).filter(it -> !it.isEmpty()).forEach(gaps::add);
     long unaudited =
         keys.stream().filter(key -> !key.isAudited()).count()
-            + consistentKeys.stream().filter(key -> !key.isAudited()).count();
+            + consistentKeys.stream().filter(key -> !key.isAudited()).count()
+            + sessions.stream().filter(session -> !session.isAudited()).count();
     if (unaudited > 0) gaps.add(unaudited + " keys have no audit");
     long undecided = consistentKeys.stream().filter(ConsistentHistory::isUndecided).count();
     if (undecided > 0) gaps.add(undecided + " consistent keys have too many orders to judge them");
@@ -110,6 +125,10 @@ public final class Verdict {
     }
     if (racingWrites().filter(Request::hasSucceeded).count() < MIN_WRITES)
       gaps.add("fewer than " + MIN_WRITES + " consistent writes were acknowledged during faults");
+    if (all(Increment.class).filter(Increment::hasSucceeded).count() < MIN_INCREMENTS)
+      gaps.add("fewer than " + MIN_INCREMENTS + " increments were acknowledged");
+    if (endedSessions() < MIN_SESSIONS)
+      gaps.add("fewer than " + MIN_SESSIONS + " sessions were renewed and ended");
     if (all(TokenRead.class).filter(Request::hasSucceeded).count() < MIN_TOKEN_READS)
       gaps.add("fewer than " + MIN_TOKEN_READS + " reads with a token succeeded");
     if (all(Query.class).allMatch(query -> query.matches().isEmpty()))
@@ -130,6 +149,10 @@ public final class Verdict {
     lines.add("token reads   " + outcomes(all(TokenRead.class)));
     lines.add("consistent    reads: " + outcomes(all(ConsistentRead.class)));
     lines.add("consistent    writes: " + outcomes(all(ConsistentWrite.class)));
+    lines.add("increments    " + outcomes(all(Increment.class)));
+    lines.add(
+        "sessions      %d renewed and ended; requests: %s"
+            .formatted(endedSessions(), outcomes(all(SessionStep.class))));
     lines.add("queries       " + counts(all(Query.class), it -> it.exchange().outcome()));
     lines.add("pages         " + counts(all(Page.class), it -> it.exchange().outcome()));
     lines.add(
@@ -156,6 +179,10 @@ public final class Verdict {
   private Stream<Violation> ofEvents(FeedHistory feed) {
     return new EventRules(feed, byName(feed.feed(), consistentKeys, ConsistentHistory::key))
         .violations();
+  }
+
+  private long endedSessions() {
+    return sessions.stream().filter(SessionRules::isRenewedAndEnded).count();
   }
 
   private long events() {
@@ -189,7 +216,7 @@ public final class Verdict {
         .collect(toMap(it -> key.apply(it).name(), Function.identity()));
   }
 
-  private static String outcomes(Stream<? extends Request> requests) {
+  private static String outcomes(Stream<? extends Entry.Exchanged> requests) {
     return counts(requests, request -> request.exchange().outcome());
   }
 

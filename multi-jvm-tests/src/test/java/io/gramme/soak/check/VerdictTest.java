@@ -102,6 +102,24 @@ class VerdictTest {
   }
 
   @Test
+  void failsWhenTooFewIncrementsSucceeded() {
+    history.removeIf(it -> it instanceof Entry.Increment increment && increment.number() > 9);
+    assertFailsOnlyFor("fewer than 50 increments were acknowledged");
+  }
+
+  @Test
+  void failsWhenTooFewSessionsEnded() {
+    history.removeIf(it -> it instanceof Entry.SessionStep step && step.key().name().equals("s0"));
+    assertFailsOnlyFor("fewer than 5 sessions were renewed and ended");
+  }
+
+  @Test
+  void failsWhenSessionsHaveNoAudit() {
+    history.removeIf(it -> it instanceof Entry.SessionStep step && step.isAbsent());
+    assertFailsOnlyFor("5 keys have no audit");
+  }
+
+  @Test
   void failsWhenNoReadHasAToken() {
     history.removeIf(Entry.TokenRead.class::isInstance);
     assertFailsOnlyFor("fewer than 20 reads with a token succeeded");
@@ -176,6 +194,9 @@ class VerdictTest {
     for (int i = 0; i < Verdict.MIN_TOKEN_READS; i++) followed.readAfter(values("a"));
     entries.addAll(followed.audit(values("a")).entries());
     entries.addAll(consistent().entries());
+    for (int i = 1; i <= Verdict.MIN_INCREMENTS; i++) entries.add(IncrementRulesTest.counted(i, i));
+    for (int i = 0; i < Verdict.MIN_SESSIONS; i++)
+      entries.addAll(SessionRulesTest.ended(Key.Kind.CONSISTENT, "s" + i).entries);
     entries.add(new Entry.End(0, ""));
     return entries;
   }

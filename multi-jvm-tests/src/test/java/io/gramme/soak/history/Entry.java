@@ -1,5 +1,6 @@
 package io.gramme.soak.history;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -16,6 +17,8 @@ import java.util.Map;
   @Type(value = Entry.ConsistentRead.class, name = "consistent-read"),
   @Type(value = Entry.ConsistentWrite.class, name = "consistent-write"),
   @Type(value = Entry.ConsistentAudit.class, name = "consistent-audit"),
+  @Type(value = Entry.Increment.class, name = "increment"),
+  @Type(value = Entry.SessionStep.class, name = "session-step"),
   @Type(value = Entry.Query.class, name = "query"),
   @Type(value = Entry.Page.class, name = "page"),
   @Type(value = Entry.Beginning.class, name = "beginning"),
@@ -36,8 +39,8 @@ public sealed interface Entry {
     Feed feed();
   }
 
-  /** A request of a client. */
-  sealed interface Request extends OfKey {
+  /** An entry that is one exchange with a node. */
+  sealed interface Exchanged extends Entry {
     Exchange exchange();
 
     default Span span() {
@@ -48,6 +51,9 @@ public sealed interface Entry {
       return exchange().outcome() == Outcome.SUCCEEDED;
     }
   }
+
+  /** A request for a key that is read and written. */
+  sealed interface Request extends OfKey, Exchanged {}
 
   /**
    * The first entry.
@@ -91,6 +97,23 @@ public sealed interface Entry {
    * write. These requests have entries of their own.
    */
   record ConsistentAudit(Key key, Span span, List<Integer> members) implements OfKey {}
+
+  /**
+   * An increment of a consistent key by 1, which the client sends once.
+   *
+   * @param number the returned sum; 0 unless it succeeded
+   */
+  record Increment(Key key, Exchange exchange, long number) implements Exchanged {}
+
+  /** A request for the session of a user. Except for a login, it succeeds if it finds a value. */
+  record SessionStep(Key key, Exchange exchange, SessionAction action) implements Exchanged {
+
+    /** Whether the node has found no session. */
+    @JsonIgnore
+    public boolean isAbsent() {
+      return exchange.outcome() == Outcome.NOT_FOUND;
+    }
+  }
 
   /**
    * A query for the entries of some keys, with all its pages.

@@ -6,7 +6,7 @@ public enum Outcome {
   SUCCEEDED,
   /** The condition of a consistent write does not hold: 412. */
   CONFLICT,
-  /** The delete of a consistent key finds no value: 404. */
+  /** The delete of a consistent key, or a request for a session, finds no value: 404. */
   NOT_FOUND,
   /** The consumer of a feed must resynchronize: 410. */
   GONE,
