@@ -2,8 +2,8 @@ package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
@@ -17,14 +17,15 @@ class OpenApiTest {
   private static final List<String> METHODS = List.of("GET", "POST", "PUT", "DELETE");
 
   @AutoClose private static RunningServer server;
-  private static JsonNode paths;
+  private static ObjectNode paths;
 
   @BeforeAll
   static void start() throws Exception {
     server = RunningServer.start();
     RawResponse response = server.send("GET /openapi.json HTTP/1.1");
     assertThat(response.header("Content-Type")).isEqualTo("application/json");
-    paths = new ObjectMapper().readTree(response.body()).path("paths");
+    paths = (ObjectNode) new ObjectMapper().readTree(response.body()).path("paths");
+    paths.properties().removeIf(path -> OpenApiOfKeysTest.isOfKeys(path.getKey()));
   }
 
   @Test

@@ -135,7 +135,7 @@ public final class SystemResource {
     return new RefusalResponse(new Refusal.NotReady(reason)).response();
   }
 
-  /** {@code /openapi.json}: the description of all routes that Riak does not have. */
+  /** {@code /openapi.json}: the description of the routes of keys and for operators. */
   public DeferredResponse openApi(Request request) {
     return DeferredResponse.now(new Response(200, Response.JSON, List.of(), OPEN_API));
   }
