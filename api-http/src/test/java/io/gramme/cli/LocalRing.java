@@ -24,11 +24,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A ring of whole nodes in this process. Requests go to its first member, which never stops. */
-final class LocalRing {
+public final class LocalRing {
 
   private static final List<String> IDS = List.of("ann", "bob", "cat", "dan", "eve");
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-  static final NodeClient CLIENT = HttpNodeClient.withTimeout(TIMEOUT);
+  public static final NodeClient CLIENT = HttpNodeClient.withTimeout(TIMEOUT);
 
   private final Path folder;
   private final int partitions;
@@ -53,7 +53,7 @@ final class LocalRing {
   }
 
   /** A ring whose consistent types have one replica. */
-  static LocalRing create(Path folder, int members, int partitions) throws Exception {
+  public static LocalRing create(Path folder, int members, int partitions) throws Exception {
     return create(folder, members, partitions, 1);
   }
 
@@ -81,7 +81,7 @@ final class LocalRing {
     until(() -> read(0, "/stats").path("connected_nodes").size() < running.size());
   }
 
-  void stop() throws Exception {
+  public void stop() throws Exception {
     while (!running.isEmpty()) running.remove(running.lastKey()).stop();
   }
 
@@ -121,7 +121,7 @@ final class LocalRing {
     return address(0);
   }
 
-  String address(int member) {
+  public String address(int member) {
     return "127.0.0.1:" + ports.get(member);
   }
 
@@ -153,11 +153,11 @@ final class LocalRing {
     return new NodeSession(CLIENT, running.get(member).address()).get(path).tree();
   }
 
-  ObjectResponse get(String path) throws NodeUnreachableException {
+  public ObjectResponse get(String path) throws NodeUnreachableException {
     return send(ObjectRequest.of("GET", path));
   }
 
-  ObjectResponse send(ObjectRequest request) throws NodeUnreachableException {
+  public ObjectResponse send(ObjectRequest request) throws NodeUnreachableException {
     return CLIENT.exchange(address(), request);
   }
 
@@ -168,7 +168,7 @@ final class LocalRing {
   }
 
   /** Creates a type. The properties are the fields of a JSON object, with single quotes. */
-  void createType(String type, String properties) throws NodeUnreachableException {
+  public void createType(String type, String properties) throws NodeUnreachableException {
     change(json("POST", "/types/" + type, "{'props':{" + properties + "}}"));
   }
 
@@ -183,13 +183,13 @@ final class LocalRing {
         .with(document.replace('\'', '"').getBytes(UTF_8));
   }
 
-  static ObjectRequest put(String path, String text) {
+  public static ObjectRequest put(String path, String text) {
     return ObjectRequest.of("PUT", path)
         .with("Content-Type", "text/plain")
         .with(text.getBytes(UTF_8));
   }
 
-  static void until(Callable<Boolean> condition) {
+  public static void until(Callable<Boolean> condition) {
     await()
         .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)

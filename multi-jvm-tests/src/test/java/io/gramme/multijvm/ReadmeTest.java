@@ -266,6 +266,28 @@ class ReadmeTest {
 
   @Test
   @Order(6)
+  void requestsOfSessionsAndCartsReturnDocumentedResults() {
+    Document page = Document.read(ROOT, "docs/use/sessions.md");
+    // RecipesTest in the module api-http runs the programs.
+    page.blocks().stream().filter(block -> !block.isCommands()).forEach(run::markAsTyped);
+    List<String> printed =
+        page.blocks().stream()
+            .filter(Block::isCommands)
+            .flatMap(block -> run.typed(block).stream())
+            .map(outcome -> outcome.text().strip())
+            .toList();
+    assertThat(printed)
+        .containsSubsequence(
+            "{\"user\":\"ann\"}",
+            "{\"user\":\"ann\",\"language\":\"de\"}",
+            "not found",
+            "1",
+            "7c1e")
+        .anyMatch(text -> text.contains("\"value\":{\"tea_register\":\"2\"}"));
+  }
+
+  @Test
+  @Order(6)
   void consistentTypeKeepsNameUniqueCountsStockAndFencesLease() throws IOException {
     Document page = Document.read(ROOT, "docs/use/consistent-types.md");
     run.typed(page.block("scripts/gramme types create"));
