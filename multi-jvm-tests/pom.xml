@@ -26,7 +26,8 @@
       AnyNodeServesEveryKeyTest, BadInputTest, CleanStopTest, ClusterMergeTest, DamagedJournalTest, FiveNodesTest,
       JoiningNodeTest, LostMemberTest, MergingTypesTest, MonitoringTest, NoRiakSuiteTest, NodeLossTest, OperatorsPageTest,
       OutdatedDiskTest, OverviewTest, PartitionTest, RandomPropertiesTest, RecordsOnFiveNodesTest, ReplacementTest,
-      RollingRestartTest, UnreachableReplicaTest, WatchTest, WholeClusterRestartTest, WipedDiskTest, ZoneLossTest
+      RollingRestartTest, SessionsOnFiveNodesTest, UnreachableReplicaTest, WatchTest, WholeClusterRestartTest, WipedDiskTest,
+      ZoneLossTest
     </test.in-suites>
   </properties>
 

@@ -2,6 +2,7 @@ package io.gramme.multijvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import io.gramme.multijvm.ClientGroup.RequestOptions;
 import io.gramme.multijvm.Corners.Corner;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ class CornersOfLimitsTest {
 
     other.begin("slow reader x slow writer");
     serveBesideSlowClient(corners);
-    for (Corner corner : corners.all()) {
+    for (Corner corner : Iterables.concat(corners.all(), new PatchCorners(JVMS.node(1)).all())) {
       other.begin(corner.name());
       List<CornerRequest> requests = corner.requests().get();
       NodeProcess node = anyOf(JVMS.all());

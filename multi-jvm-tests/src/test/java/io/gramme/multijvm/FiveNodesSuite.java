@@ -9,6 +9,7 @@ import org.junit.platform.suite.api.Suite;
   WatchTest.class,
   RecordsOnFiveNodesTest.class,
   ZoneLossTest.class,
-  FiveNodesTest.class
+  FiveNodesTest.class,
+  SessionsOnFiveNodesTest.class
 })
 class FiveNodesSuite {}

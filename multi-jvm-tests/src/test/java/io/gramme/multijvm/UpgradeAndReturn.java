@@ -73,6 +73,9 @@ abstract class UpgradeAndReturn {
     FollowedKey.assertWatched(first.client(), second.client());
   }
 
+  /** Runs while all nodes have this version. */
+  void checkWithAllUpgraded() {}
+
   /** Whether the release has declared indexes. */
   abstract boolean hasDeclarations();
 
@@ -129,6 +132,7 @@ abstract class UpgradeAndReturn {
       if (hasDeclarations())
         assertThat(DeclaredKeys.declare(first.client()).status()).isEqualTo(204);
       assertFindsDeclared(first.client(), 3);
+      checkWithAllUpgraded();
 
       upgrade.replace(second, released, registers, program);
       write("released-again", second);

@@ -5,7 +5,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The upgrade from the latest release, and the way back. Queries, declared indexes, watches and
- * change feeds work at both versions while they share a ring.
+ * change feeds work at both versions while they share a ring. Renewals and expiring maps are
+ * refused then.
  */
 @Tag("upgrade")
 @Tag("long-form")
@@ -18,6 +19,23 @@ class UpgradeTest extends UpgradeAndReturn {
 
   UpgradeTest() {
     super(JVMS, CERTIFICATES, ReleasedVersion.classes());
+  }
+
+  @Override
+  void checkWithFirstUpgraded(IndexedKeys indexed) {
+    super.checkWithFirstUpgraded(indexed);
+    RenewedKey.assertRefusedBeside(first.client(), second.client());
+  }
+
+  @Override
+  void checkWithAllUpgraded() {
+    RenewedKey.assertRenewedBy(first.client());
+  }
+
+  @Override
+  void checkWithSecondBack(IndexedKeys indexed) {
+    super.checkWithSecondBack(indexed);
+    RenewedKey.assertRenewalReadBy(second.client());
   }
 
   @Override
