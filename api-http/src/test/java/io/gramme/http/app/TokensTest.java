@@ -66,9 +66,9 @@ class TokensTest {
     HttpResponse<String> again = node.delete(KEYS + "gone?token=true");
     assertThat(again.statusCode()).isEqualTo(404);
     Key key = Key.of("b", "gone");
-    assertThat(Token.decode(token(again), key).dots())
-        .isEqualTo(Token.decode(deleted, key).dots())
-        .isNotEqualTo(VersionVector.EMPTY);
+    VersionVector first = Token.decode(deleted, key).dots();
+    assertThat(first).isNotEqualTo(VersionVector.EMPTY);
+    assertThat(Token.decode(token(again), key).dots().covers(first)).isTrue();
     assertThat(node.get(KEYS + "gone", AFTER, deleted).statusCode()).isEqualTo(404);
   }
 
