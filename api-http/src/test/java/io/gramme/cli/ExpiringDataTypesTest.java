@@ -3,6 +3,7 @@ package io.gramme.cli;
 import static io.gramme.cli.LocalRing.json;
 import static io.gramme.cli.LocalRing.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -194,8 +195,12 @@ class ExpiringDataTypesTest {
     assertThat(run.exit()).as("%s", run).isZero();
   }
 
-  private static int format(int member) throws Exception {
-    return ring.read(member, "/internal/self").requiredAt("/formats/disk").asInt();
+  private static int format(int member) {
+    return await()
+        .atMost(Duration.ofMinutes(2))
+        .ignoreExceptions()
+        .until(() -> ring.read(member, "/internal/self").at("/formats/disk"), JsonNode::isInt)
+        .asInt();
   }
 
   private static long left(String path) throws Exception {
