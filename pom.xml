@@ -22,6 +22,7 @@
     <module>node</module>
     <module>api</module>
     <module>api-pb</module>
+    <module>api-redis</module>
     <module>cli</module>
     <module>api-http</module>
     <module>bench</module>

@@ -18,6 +18,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.gramme</groupId>
+      <artifactId>gramme-api-redis</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <!-- Not used by the node: its jar is in the distribution for scripts/load-orders. -->
       <groupId>io.gramme</groupId>
       <artifactId>gramme-bench</artifactId>

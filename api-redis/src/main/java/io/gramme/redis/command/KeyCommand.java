@@ -1,0 +1,25 @@
+package io.gramme.redis.command;
+
+import io.gramme.core.model.Value;
+import io.gramme.redis.resp.Command;
+import io.gramme.redis.resp.Reply;
+import java.util.Optional;
+
+/** A pure function that runs a command on the state of one key. */
+@FunctionalInterface
+public interface KeyCommand {
+
+  /**
+   * The result of a command.
+   *
+   * @param value the value afterwards; after a {@link Reply.Failure}, the value before
+   */
+  record Step(Optional<Value> value, Reply reply) {}
+
+  /**
+   * Runs a command.
+   *
+   * @param value the value of the key; empty if it has none, or if that has expired
+   */
+  Step apply(Command command, Optional<Value> value, KeyContext context);
+}

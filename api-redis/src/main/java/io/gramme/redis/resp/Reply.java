@@ -1,0 +1,73 @@
+package io.gramme.redis.resp;
+
+import io.gramme.core.model.Blob;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of a command. Texts have one character for each byte (ISO 8859-1), because an error
+ * can repeat the bytes of a client.
+ */
+public sealed interface Reply {
+
+  Reply OK = new Status("OK");
+  Reply NIL = new Nil();
+
+  /** A line, such as {@code OK}. */
+  record Status(String text) implements Reply {}
+
+  /** An error. Its text begins with a code, such as {@code ERR} or {@code WRONGTYPE}. */
+  record Failure(String text) implements Reply {}
+
+  /** A signed number of 64 bits. */
+  record Int(long value) implements Reply {}
+
+  /** Any bytes. */
+  record Bulk(Blob bytes) implements Reply {}
+
+  /** No value. */
+  record Nil() implements Reply {}
+
+  /** A list. */
+  record Array(List<Reply> elements) implements Reply {}
+
+  /** A map, as its names and values in turn. RESP2 and scripts receive these as a list. */
+  record Pairs(List<Reply> elements) implements Reply {}
+
+  /** A set. RESP2 and scripts receive it as a list. */
+  record Members(List<Reply> elements) implements Reply {}
+
+  /** A text for people. RESP2 receives it as bytes. */
+  record Verbatim(Blob bytes) implements Reply {}
+
+  /** An error with the code {@code ERR}. */
+  static Failure error(String sentence) {
+    return new Failure("ERR " + sentence);
+  }
+
+  /** A number. */
+  static Reply of(long value) {
+    return new Int(value);
+  }
+
+  /** 1 or 0. */
+  static Reply of(boolean isTrue) {
+    return new Int(isTrue ? 1 : 0);
+  }
+
+  /** Bytes, or {@link #NIL}. */
+  static Reply of(Optional<Blob> bytes) {
+    return bytes.<Reply>map(Bulk::new).orElse(NIL);
+  }
+
+  /** The bytes of a text in UTF-8. */
+  static Reply text(String text) {
+    return new Bulk(Blob.utf8(text));
+  }
+
+  /** Each of some bytes as a reply. */
+  static List<Reply> bulks(Collection<Blob> all) {
+    return all.stream().<Reply>map(Bulk::new).toList();
+  }
+}
