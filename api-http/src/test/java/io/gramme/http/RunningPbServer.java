@@ -5,7 +5,7 @@ import io.gramme.http.app.PbConnection;
 import io.gramme.http.app.WholeNode;
 import io.gramme.pb.PbPort;
 import io.gramme.pb.PbServer;
-import io.gramme.pb.exchange.PortServices;
+import io.gramme.api.PortServices;
 
 /** A {@link RunningServer} that also serves Protocol Buffers. */
 final class RunningPbServer implements AutoCloseable {

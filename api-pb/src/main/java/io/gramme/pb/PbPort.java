@@ -1,9 +1,10 @@
 package io.gramme.pb;
 
+import io.gramme.api.connection.Acceptor;
 import io.gramme.api.limits.SharedLimit;
 import io.gramme.config.PbSettings;
 import io.gramme.config.SettingRefusedException;
-import io.gramme.pb.connection.Acceptor;
+import io.gramme.pb.connection.PbClient;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -23,7 +24,7 @@ public final class PbPort {
   private final PbSettings settings;
   private final IntPredicate isOwnPort;
   private boolean isTried;
-  private volatile Optional<Acceptor> acceptor = Optional.empty();
+  private volatile Optional<Acceptor<PbClient>> acceptor = Optional.empty();
 
   /**
    * @param isOwnPort whether the node has another use for a port; the default port yields to that
@@ -56,7 +57,7 @@ public final class PbPort {
    * @return empty if the process has no port
    * @throws SettingRefusedException if the operator has set the port, and it is not free
    */
-  synchronized Optional<Acceptor> open(SharedLimit places) {
+  synchronized Optional<Acceptor<PbClient>> open(SharedLimit places) {
     if (isTried || !settings.isOpen()) return acceptor;
     isTried = true;
     try {
@@ -73,9 +74,10 @@ public final class PbPort {
     return acceptor;
   }
 
-  private Acceptor listen(SharedLimit places) throws IOException {
+  private Acceptor<PbClient> listen(SharedLimit places) throws IOException {
     if (!settings.isPortRequired() && isOwnPort.test(settings.port()))
       throw new BindException("another setting of this node has the port");
-    return Acceptor.open(new InetSocketAddress(settings.host().text(), settings.port()), places);
+    return Acceptor.open(
+        new InetSocketAddress(settings.host().text(), settings.port()), places, PbClient.PROTOCOL);
   }
 }

@@ -18,7 +18,7 @@ import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
 import io.gramme.pb.PbPort;
-import io.gramme.pb.connection.ConnectionSettings;
+import io.gramme.api.connection.ConnectionSettings;
 import io.gramme.service.data.KeyValue;
 import java.io.IOException;
 import java.net.URI;

@@ -1,6 +1,5 @@
 /**
- * The sockets of the Protocol Buffers port. An {@link io.gramme.pb.connection.Acceptor} outlasts
- * the actor system, and {@link io.gramme.pb.connection.Connections} runs each connection as one
- * stream in it. A connection has at most one request at a time, and nothing blocks its thread.
+ * The connections of the Protocol Buffers port. A {@link io.gramme.pb.connection.PbConversation}
+ * has at most one request at a time, and nothing blocks its thread.
  */
 package io.gramme.pb.connection;

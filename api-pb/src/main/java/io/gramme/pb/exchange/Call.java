@@ -1,5 +1,6 @@
 package io.gramme.pb.exchange;
 
+import io.gramme.api.PortServices;
 import io.gramme.api.access.Caller;
 import io.gramme.api.access.Peer;
 import io.gramme.api.access.Requester;

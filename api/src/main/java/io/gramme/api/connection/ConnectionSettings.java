@@ -1,11 +1,11 @@
-package io.gramme.pb.connection;
+package io.gramme.api.connection;
 
 import io.gramme.core.model.Network;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of {@code gramme.http} that apply to the connections of this port too.
+ * The settings of {@code gramme.http} that apply to the connections of the binary ports too.
  *
  * @param headTimeout the time for the length and code of a begun frame, for a TLS handshake, and
  *     for a required login

@@ -1,14 +1,11 @@
-package io.gramme.pb.connection;
+package io.gramme.api.connection;
 
+import io.gramme.api.PortServices;
 import io.gramme.api.access.Peer;
 import io.gramme.api.socket.ServerTls;
 import io.gramme.api.socket.SocketOwner;
 import io.gramme.api.socket.SocketWait;
 import io.gramme.core.model.Network;
-import io.gramme.pb.exchange.Call;
-import io.gramme.pb.exchange.PortServices;
-import io.gramme.pb.frame.FrameHead;
-import io.gramme.pb.route.Exchange;
 import io.gramme.platform.stats.SlowRequests;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -17,29 +14,30 @@ import java.util.function.Consumer;
  * A client in one actor system. The two stages of its stream share it. Other threads only send
  * {@link Order}s.
  */
-final class Connection implements SocketOwner {
+public final class Connection<S extends ClientState> implements SocketOwner {
 
   /** The bytes beyond a message that one read takes. */
   static final int READ_AHEAD_BYTES = 8 << 10;
 
-  final Client client;
+  final Client<S> client;
   final Place place;
-  final ConnectionSettings settings;
+  private final ConnectionSettings settings;
 
   /** The time in which the client sends nothing inside a frame. */
-  final SocketWait forBytes = new SocketWait("receive");
+  private final SocketWait forBytes = new SocketWait("receive");
 
   /** The time in which the socket accepts no more of a response. */
   final SocketWait forRoom = new SocketWait("send");
 
-  private final Connections all;
+  private final Connections<S> all;
   private final PortServices services;
   private final boolean isProtected;
   private final CompletableFuture<Consumer<Order>> receiver = new CompletableFuture<>();
   private boolean isLeaving;
   private boolean isHandedOver;
 
-  Connection(Client client, Connections all, ConnectionSettings settings, PortServices services) {
+  Connection(
+      Client<S> client, Connections<S> all, ConnectionSettings settings, PortServices services) {
     this.client = client;
     this.place = new Place(client, services.shared(), () -> order(Order.RESET));
     this.all = all;
@@ -49,7 +47,7 @@ final class Connection implements SocketOwner {
   }
 
   /** Sends an order, at the latest when the stream has started. Thread-safe. */
-  void order(Order order) {
+  public void order(Order order) {
     receiver.thenAccept(it -> it.accept(order));
   }
 
@@ -58,12 +56,47 @@ final class Connection implements SocketOwner {
     receiver.complete(orders);
   }
 
-  /** Begins the request of a frame. Each one checks the certificate of the client again. */
-  Exchange begin(FrameHead head) {
+  Conversation converse(Deadline deadline, Conversation.Shell shell) {
+    return all.conversations().begin(this, deadline, shell);
+  }
+
+  /** What the protocol keeps for the client. */
+  public S state() {
+    return client.state;
+  }
+
+  public Transport transport() {
+    return client.transport;
+  }
+
+  public ConnectionSettings settings() {
+    return settings;
+  }
+
+  public PortServices services() {
+    return services;
+  }
+
+  /** Whether users are enforced, and the client has named none. */
+  public boolean lacksLogin() {
+    return !client.hasLogin() && services.shared().access().isEnforced();
+  }
+
+  /** The sender of the next request. Each call checks the certificate of the client again. */
+  public Peer peer() {
     Transport transport = client.transport;
-    Peer peer =
-        new Peer(client.address, isProtected || transport.isEncrypted(), transport.certificate());
-    return new Exchange(head, new Call(services, peer, client.state));
+    return new Peer(
+        client.address, isProtected || transport.isEncrypted(), transport.certificate());
+  }
+
+  /** Reports that the client has begun a request, and sends nothing. */
+  public void onStalled(long nowNanos) {
+    forBytes.begin(nowNanos);
+  }
+
+  /** Reports that bytes of the client have arrived. */
+  public void onBytes() {
+    if (forBytes.isWaiting()) forBytes.end(System.nanoTime());
   }
 
   /** The TLS of a node that has a certificate. */
@@ -76,7 +109,7 @@ final class Connection implements SocketOwner {
    *
    * @param startNanos the arrival of its first byte, as {@link System#nanoTime}
    */
-  void recordWaits(long startNanos) {
+  public void recordWaits(long startNanos) {
     if (!forBytes.hasWaited() && !forRoom.hasWaited()) return;
     SlowRequests slow = services.admin().slowRequests();
     long now = System.nanoTime();
@@ -85,7 +118,7 @@ final class Connection implements SocketOwner {
   }
 
   /** Keeps the socket open when the stream ends. */
-  void leave() {
+  public void leave() {
     isLeaving = true;
   }
 
@@ -96,7 +129,7 @@ final class Connection implements SocketOwner {
 
   @Override
   public int maxReadBytes() {
-    return (int) Math.min(Integer.MAX_VALUE, client.frames.missingBytes() + READ_AHEAD_BYTES);
+    return (int) Math.min(Integer.MAX_VALUE, client.state.missingBytes() + READ_AHEAD_BYTES);
   }
 
   @Override

@@ -1,4 +1,4 @@
-package io.gramme.pb.connection;
+package io.gramme.api.connection;
 
 import static java.time.Duration.ofNanos;
 import static org.assertj.core.api.Assertions.assertThat;

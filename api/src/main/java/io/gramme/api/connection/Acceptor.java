@@ -1,9 +1,8 @@
-package io.gramme.pb.connection;
+package io.gramme.api.connection;
 
 import io.gramme.api.limits.SharedLimit;
 import io.gramme.api.socket.Sockets;
-import io.gramme.pb.exchange.Reply;
-import io.gramme.pb.frame.Frame;
+import io.gramme.core.model.Blob;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>It outlasts a restart of the actor system. Meanwhile it keeps new and idle connections, and
  * their requests wait in the socket.
  */
-public final class Acceptor {
+public final class Acceptor<S extends ClientState> {
 
   private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);
 
@@ -37,19 +37,35 @@ public final class Acceptor {
   /** The connections above the limit that have given way, and are not closed yet. */
   private static final int MAX_CLOSING = 64;
 
-  private final ServerSocketChannel server;
+  private final InetSocketAddress address;
+  private final Protocol<S> protocol;
   private final SharedLimit places;
   private final LongAdder rejected = new LongAdder();
 
   /** Guarded by this. Empty while no actor system serves the port. */
-  private Optional<Connections> streams = Optional.empty();
+  private Optional<Connections<S>> streams = Optional.empty();
 
   /** Guarded by this. The clients that wait for an actor system. */
-  private final List<Client> waiting = new ArrayList<>();
+  private final List<Client<S>> waiting = new ArrayList<>();
 
-  private Acceptor(ServerSocketChannel server, SharedLimit places) {
-    this.server = server;
+  /** Guarded by this. Empty while the port is suspended or closed. */
+  private Optional<ServerSocketChannel> server = Optional.empty();
+
+  /** Guarded by this. */
+  private boolean isClosed;
+
+  /**
+   * What an acceptor needs to know about a protocol.
+   *
+   * @param name names the thread and the tasks of the shutdown
+   * @param overload the bytes for a client above the limit of connections
+   */
+  public record Protocol<S>(String name, Supplier<S> newState, Blob overload) {}
+
+  private Acceptor(InetSocketAddress address, SharedLimit places, Protocol<S> protocol) {
+    this.address = address;
     this.places = places;
+    this.protocol = protocol;
   }
 
   /**
@@ -57,24 +73,51 @@ public final class Acceptor {
    *
    * @throws IOException if the address is in use or not available
    */
-  public static Acceptor open(InetSocketAddress address, SharedLimit places) throws IOException {
-    ServerSocketChannel server = ServerSocketChannel.open();
-    try {
-      // The adapter reports an unknown host as an IOException too.
-      server.socket().bind(address, BACKLOG);
-    } catch (IOException e) {
-      server.close();
-      throw e;
-    }
-    Acceptor acceptor = new Acceptor(server, places);
-    Thread thread = new Thread(acceptor::run, "gramme-pb-acceptor");
-    thread.setDaemon(true);
-    thread.start();
+  public static <S extends ClientState> Acceptor<S> open(
+      InetSocketAddress address, SharedLimit places, Protocol<S> protocol) throws IOException {
+    Acceptor<S> acceptor = new Acceptor<>(address, places, protocol);
+    acceptor.listen();
     return acceptor;
   }
 
+  /**
+   * Listens again after {@link #suspend}. It has no effect on a port that listens or is closed.
+   *
+   * @throws IOException if the address is in use or not available
+   */
+  public synchronized void listen() throws IOException {
+    if (isClosed || server.isPresent()) return;
+    ServerSocketChannel channel = ServerSocketChannel.open();
+    try {
+      // The adapter reports an unknown host as an IOException too.
+      channel.socket().bind(address, BACKLOG);
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+    server = Optional.of(channel);
+    Thread thread = new Thread(() -> run(channel), "gramme-" + protocol.name() + "-acceptor");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /** Frees the address until {@link #listen}. Connections close after their requests in flight. */
+  public synchronized void suspend() {
+    server.ifPresent(Sockets::close);
+    server = Optional.empty();
+  }
+
+  /** Whether clients can connect. */
+  public synchronized boolean isListening() {
+    return server.isPresent();
+  }
+
+  String name() {
+    return protocol.name();
+  }
+
   /** Passes the waiting and all new connections to an actor system. */
-  public synchronized void serve(Connections next) {
+  public synchronized void serve(Connections<S> next) {
     streams = Optional.of(next);
     waiting.forEach(next::start);
     waiting.clear();
@@ -88,7 +131,8 @@ public final class Acceptor {
   /** Frees the address, and closes the connections without a stream. */
   public synchronized void close() {
     pause();
-    Sockets.close(server);
+    suspend();
+    isClosed = true;
     waiting.forEach(client -> Sockets.close(client.channel));
     waiting.clear();
   }
@@ -104,24 +148,24 @@ public final class Acceptor {
   }
 
   /** Takes a counted connection that has no stream. */
-  synchronized void keep(Client client) {
-    if (!server.isOpen()) Sockets.close(client.channel);
+  synchronized void keep(Client<S> client) {
+    if (isClosed) Sockets.close(client.channel);
     else if (streams.isPresent()) streams.get().start(client);
     else waiting.add(client);
   }
 
-  void onClosed(Client client) {
+  void onClosed(Client<S> client) {
     places.remove(client.requester(), 1);
   }
 
-  private void run() {
+  private void run(ServerSocketChannel listening) {
     boolean isFailing = false;
-    while (server.isOpen()) {
+    while (listening.isOpen()) {
       try {
-        add(server.accept());
+        add(listening.accept());
         isFailing = false;
       } catch (IOException | RuntimeException e) {
-        if (!server.isOpen()) return;
+        if (!listening.isOpen()) return;
         // The process may have too many open files.
         if (!isFailing) LOG.warn("Connections cannot be accepted", e);
         isFailing = true;
@@ -135,7 +179,7 @@ public final class Acceptor {
       channel.configureBlocking(false);
       // Idle connections have no timeout, so only this detects a machine that is gone.
       channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-      Client client = new Client(channel);
+      Client<S> client = new Client<>(channel, protocol.newState().get());
       if (places.tryAdd(client.requester(), 1) || displaceFor(client)) keep(client);
       else reject(channel);
     } catch (IOException e) {
@@ -145,7 +189,7 @@ public final class Acceptor {
   }
 
   /** Counts a client in place of a connection that gives way, if there is one. */
-  private synchronized boolean displaceFor(Client client) {
+  private synchronized boolean displaceFor(Client<S> client) {
     boolean hasRoom =
         places.taken() - places.capacity() < MAX_CLOSING
             && streams.isPresent()
@@ -156,7 +200,7 @@ public final class Acceptor {
 
   private void reject(SocketChannel channel) throws IOException {
     rejected.increment();
-    channel.write(ByteBuffer.wrap(new Frame(Frame.ERROR, Reply.OVERLOAD.message()).toBytes()));
+    channel.write(ByteBuffer.wrap(protocol.overload().bytes()));
     // Unread bytes would reset the connection.
     channel.read(ByteBuffer.allocate(FIRST_REQUEST_BYTES));
     channel.close();

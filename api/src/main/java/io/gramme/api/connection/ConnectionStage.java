@@ -1,4 +1,4 @@
-package io.gramme.pb.connection;
+package io.gramme.api.connection;
 
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.FlowShape;
@@ -17,12 +17,12 @@ import org.apache.pekko.util.ByteString;
  */
 final class ConnectionStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
-  final Inlet<ByteString> fromClient = Inlet.create("Pb.fromClient");
-  final Outlet<ByteString> toClient = Outlet.create("Pb.toClient");
+  final Inlet<ByteString> fromClient = Inlet.create("Connection.fromClient");
+  final Outlet<ByteString> toClient = Outlet.create("Connection.toClient");
   private final FlowShape<ByteString, ByteString> shape = FlowShape.of(fromClient, toClient);
-  private final Connection connection;
+  private final Connection<?> connection;
 
-  ConnectionStage(Connection connection) {
+  ConnectionStage(Connection<?> connection) {
     this.connection = connection;
   }
 

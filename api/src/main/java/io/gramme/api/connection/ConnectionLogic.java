@@ -1,4 +1,4 @@
-package io.gramme.pb.connection;
+package io.gramme.api.connection;
 
 import io.gramme.api.socket.ConnectionAbortedException;
 import java.time.Duration;
@@ -15,16 +15,16 @@ final class ConnectionLogic extends TimerGraphStageLogic implements Conversation
   private static final Duration LINGER = Duration.ofMillis(250);
 
   private final ConnectionStage ports;
-  private final Connection connection;
+  private final Connection<?> connection;
   private final Deadline deadline = new Deadline(delay -> scheduleOnce("deadline", delay));
   private final AsyncCallback<Runnable> events = createAsyncCallback(this::onEvent);
   private final Conversation conversation;
 
-  ConnectionLogic(ConnectionStage ports, Connection connection) {
+  ConnectionLogic(ConnectionStage ports, Connection<?> connection) {
     super(ports.shape());
     this.ports = ports;
     this.connection = connection;
-    this.conversation = new Conversation(connection, deadline, this);
+    this.conversation = connection.converse(deadline, this);
     setHandlers(ports.fromClient, ports.toClient, new Ports());
   }
 

@@ -1,4 +1,4 @@
-package io.gramme.pb.connection;
+package io.gramme.api.connection;
 
 import io.gramme.api.socket.ServerTls;
 import io.gramme.api.socket.TlsChannel;
@@ -11,7 +11,7 @@ import org.apache.pekko.util.ByteString;
  * The bytes between the frames of a connection and its socket: plain at first, and encrypted after
  * {@link #startTls}. It performs no input or output. Not thread-safe.
  */
-final class Transport {
+public final class Transport {
 
   /** A client must receive this much within the timeout. */
   private static final int PIECE_BYTES = 32 << 10;
@@ -26,7 +26,7 @@ final class Transport {
     tls = Optional.of(new TlsChannel(server.newEngine()));
   }
 
-  boolean isEncrypted() {
+  public boolean isEncrypted() {
     return tls.isPresent();
   }
 
@@ -65,31 +65,31 @@ final class Transport {
   }
 
   /** The bytes of frames in the next bytes of the socket. */
-  byte[] received(ByteString bytes) throws SSLException {
+  public byte[] received(ByteString bytes) throws SSLException {
     return (tls.isPresent() ? tls.get().decrypt(bytes) : bytes).toArrayUnsafe();
   }
 
   /** Whether the client has ended its encrypted channel. */
-  boolean isEnded() {
+  public boolean isEnded() {
     return tls.isPresent() && tls.get().isEnded();
   }
 
   /** Adds a frame, after all earlier ones are taken. */
-  void send(byte[] frame) {
+  public void send(byte[] frame) {
     unsent = ByteString.fromArrayUnsafe(frame);
   }
 
   /** Adds the end of an encrypted channel. */
-  void end() {
+  public void end() {
     tls.ifPresent(TlsChannel::end);
   }
 
-  boolean hasOutput() {
+  public boolean hasOutput() {
     return unsent.nonEmpty() || tls.isPresent() && tls.get().hasOutput();
   }
 
   /** Removes the next piece for the socket. Only that piece is encrypted, and so copied. */
-  ByteString takeOutput() throws SSLException {
+  public ByteString takeOutput() throws SSLException {
     ByteString piece = unsent.take(PIECE_BYTES);
     unsent = unsent.drop(PIECE_BYTES);
     if (tls.isEmpty()) return piece;

@@ -1,6 +1,5 @@
-package io.gramme.pb.exchange;
+package io.gramme.api;
 
-import io.gramme.api.SharedByPorts;
 import io.gramme.api.limits.Limits;
 import io.gramme.api.limits.MemoryBudget;
 import io.gramme.api.metrics.Metrics;
@@ -12,7 +11,7 @@ import io.gramme.service.status.Admin;
 import java.util.function.Supplier;
 
 /**
- * The services of a node that its Protocol Buffers port uses.
+ * The services of a node that its binary ports use.
  *
  * @param store single keys
  * @param listing lists of keys and buckets

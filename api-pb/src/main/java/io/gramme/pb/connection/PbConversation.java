@@ -1,6 +1,14 @@
 package io.gramme.pb.connection;
 
+import io.gramme.api.connection.Connection;
+import io.gramme.api.connection.ConnectionSettings;
+import io.gramme.api.connection.Conversation;
+import io.gramme.api.connection.Deadline;
+import io.gramme.api.connection.Handshake;
+import io.gramme.api.connection.Order;
+import io.gramme.api.connection.Transport;
 import io.gramme.api.metrics.RequestOutcome;
+import io.gramme.pb.exchange.Call;
 import io.gramme.pb.exchange.Reply;
 import io.gramme.pb.frame.Frame;
 import io.gramme.pb.frame.FrameHead;
@@ -25,7 +33,7 @@ import org.apache.pekko.util.ByteString;
  *     └────▶ DROPPING ──────────────────▲
  * </pre>
  */
-final class Conversation {
+public final class PbConversation implements Conversation {
 
   private static final Reply GIVEN_UP = Reply.error("timeout", RequestOutcome.UNAVAILABLE);
 
@@ -38,44 +46,18 @@ final class Conversation {
     WAITING,
     SENDING,
     HANDSHAKE,
-    /** Another thread computes a step of the handshake. */
-    COMPUTING,
     /** The last frame is sent. The node drops what the client still sends. */
     CLOSING
   }
 
-  /** The stream of a conversation. */
-  interface Shell {
-
-    /** Sends bytes. The next step follows when the socket has accepted them. */
-    void write(ByteString bytes);
-
-    /** Requests bytes. Returns false if it has done so before. */
-    boolean read();
-
-    /** Whether bytes are requested, and none have arrived. */
-    boolean isReading();
-
-    /** Whether the client has closed its side. */
-    boolean isAtEnd();
-
-    /** Closes the connection after the last byte. */
-    void close();
-
-    /** Ends the stream, and resets a connection that does not leave it. */
-    void abort();
-
-    /** Runs an action on the thread of the stream, then the next step. Thread-safe. */
-    void execute(Runnable action);
-  }
-
   private final Shell shell;
-  private final Connection connection;
+  private final Connection<PbClient> connection;
   private final ConnectionSettings settings;
-  private final Client client;
+  private final PbClient client;
   private final FrameReader frames;
   private final Transport transport;
   private final Deadline deadline;
+  private final Handshake handshake;
 
   private Phase phase = Phase.HEAD;
   private Optional<Exchange> exchange = Optional.empty();
@@ -87,21 +69,19 @@ final class Conversation {
   private boolean isFinishing;
   private boolean isLeaving;
 
-  /** The thread of a handshake reads it. */
-  private volatile boolean isStopped;
-
-  Conversation(Connection connection, Deadline deadline, Shell shell) {
+  public PbConversation(Connection<PbClient> connection, Deadline deadline, Shell shell) {
     this.shell = shell;
     this.deadline = deadline;
     this.connection = connection;
-    this.settings = connection.settings;
-    this.client = connection.client;
+    this.settings = connection.settings();
+    this.client = connection.state();
     this.frames = client.frames;
-    this.transport = client.transport;
+    this.transport = connection.transport();
+    this.handshake = new Handshake(connection, shell, this);
   }
 
-  /** Takes a step while the socket has room. Returns whether another one is possible. */
-  boolean step() throws SSLException {
+  @Override
+  public boolean step() throws SSLException {
     if (transport.hasOutput()) return sendPiece();
     return switch (phase) {
       case HEAD -> readHead();
@@ -113,12 +93,12 @@ final class Conversation {
         shell.close();
         yield true;
       }
-      case WAITING, COMPUTING -> false;
+      case WAITING -> false;
     };
   }
 
-  /** Whether the node performs a request, or has reserved the memory for its message. */
-  boolean isServed() {
+  @Override
+  public boolean isServed() {
     return phase == Phase.WAITING || phase == Phase.MESSAGE && exchange.orElseThrow().isLarge();
   }
 
@@ -133,7 +113,8 @@ final class Conversation {
     if (frames.hasBytes() && !frames.isInFrame()) startNanos = System.nanoTime();
     Optional<FrameHead> head = frames.head();
     if (head.isEmpty()) return awaitBytes(settings.headTimeout());
-    exchange = Optional.of(connection.begin(head.get()));
+    Call call = new Call(connection.services(), connection.peer(), client.state);
+    exchange = Optional.of(new Exchange(head.get(), call));
     return await(exchange.get().admit(settings.maxDrainedBytes()), this::onAdmission);
   }
 
@@ -161,7 +142,7 @@ final class Conversation {
     if (shell.isAtEnd() || transport.isEnded()) return close();
     if (frames.isInFrame()) {
       long now = System.nanoTime();
-      connection.forBytes.begin(now);
+      connection.onStalled(now);
       if (!deadline.isSet()) deadline.set(timeout, now);
     }
     // The socket may have bytes for this demand. The order arrives after them.
@@ -219,7 +200,7 @@ final class Conversation {
     endRequest();
     if (isFinishing || client.state.isEnded()) return close();
     if (!startsTls()) return enter(Phase.HEAD);
-    transport.startTls(connection.tls());
+    handshake.start();
     phase = Phase.HANDSHAKE;
     deadline.set(settings.headTimeout(), System.nanoTime());
     return true;
@@ -236,35 +217,24 @@ final class Conversation {
   }
 
   private boolean shakeHands() {
-    if (transport.finishHandshake(connection.tls())) return enter(Phase.HEAD);
-    Optional<Runnable> task = transport.task();
-    if (task.isEmpty()) return awaitBytes(settings.headTimeout());
-    phase = Phase.COMPUTING;
-    connection.tls().compute(() -> compute(task.get()));
-    return false;
-  }
-
-  private void compute(Runnable task) {
-    if (isStopped) return;
-    task.run();
-    resume(
-        Phase.COMPUTING,
-        () -> {
-          phase = Phase.HANDSHAKE;
-          onBytes(ByteString.emptyByteString());
-        });
+    return switch (handshake.step()) {
+      case COMPLETE -> enter(Phase.HEAD);
+      case NEEDS_BYTES -> awaitBytes(settings.headTimeout());
+      case COMPUTING -> false;
+    };
   }
 
   /** A failed handshake sends its reason. A later failure resets the connection. */
-  void onBytes(ByteString bytes) {
+  @Override
+  public void onBytes(ByteString bytes) {
     // Only a connection that closes has requested bytes before these phases.
     if (phase == Phase.CLOSING || phase == Phase.SENDING) return;
-    if (connection.forBytes.isWaiting()) connection.forBytes.end(System.nanoTime());
+    connection.onBytes();
     try {
       frames.add(transport.received(bytes));
     } catch (SSLException e) {
       if (phase == Phase.HANDSHAKE) {
-        connection.tls().handshakeFailed(client.address, e);
+        handshake.onFailure(e);
         close();
       } else {
         shell.abort();
@@ -280,7 +250,8 @@ final class Conversation {
     return true;
   }
 
-  void onDeadline() {
+  @Override
+  public void onDeadline() {
     switch (phase) {
       case HEAD -> sendLast(tooSlow(settings.headTimeout()));
       case MESSAGE, DROPPING -> sendLast(tooSlow(settings.bodyTimeout()));
@@ -292,7 +263,8 @@ final class Conversation {
     return Reply.refused("the frame did not arrive within " + timeout.toMillis() + " ms");
   }
 
-  void onOrder(Order order) {
+  @Override
+  public void onOrder(Order order) {
     switch (order) {
       case FINISH -> isFinishing = true;
       case RESET -> shell.abort();
@@ -311,9 +283,9 @@ final class Conversation {
     shell.abort();
   }
 
-  /** Releases the request in flight when the stream has ended. */
-  void onStopped() {
-    isStopped = true;
+  @Override
+  public void onStopped() {
+    handshake.stop();
     endRequest();
   }
 }

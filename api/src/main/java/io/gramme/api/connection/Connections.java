@@ -1,9 +1,9 @@
-package io.gramme.pb.connection;
+package io.gramme.api.connection;
 
+import io.gramme.api.PortServices;
 import io.gramme.api.socket.Departure;
 import io.gramme.api.socket.SocketStage;
 import io.gramme.api.socket.Sockets;
-import io.gramme.pb.exchange.PortServices;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -16,29 +16,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The connections that have a stream in one actor system. Thread-safe. */
-public final class Connections {
+public final class Connections<S extends ClientState> {
 
   private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
 
-  private final Acceptor acceptor;
+  private final Acceptor<S> acceptor;
   private final ConnectionSettings settings;
   private final PortServices services;
   private final Sockets sockets;
   private final Materializer materializer;
-  private final Set<Connection> open = ConcurrentHashMap.newKeySet();
+  private final Set<Connection<S>> open = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Departure departure;
+  private final Conversation.Factory<S> conversations;
   private volatile boolean isEnding;
 
   /**
    * @param acceptor counts the connections, and keeps those that leave the actor system
    */
-  public Connections(
-      Acceptor acceptor,
+  Connections(
+      Acceptor<S> acceptor,
       ConnectionSettings settings,
       PortServices services,
       Sockets sockets,
-      Materializer materializer) {
+      Materializer materializer,
+      Conversation.Factory<S> conversations) {
+    this.conversations = conversations;
     this.acceptor = acceptor;
     this.settings = settings;
     this.services = services;
@@ -47,9 +50,13 @@ public final class Connections {
     this.departure = new Departure(services.admin()::isLeaving);
   }
 
+  Conversation.Factory<S> conversations() {
+    return conversations;
+  }
+
   /** Starts the stream of a client, or closes its socket. */
-  void start(Client client) {
-    Connection connection = new Connection(client, this, settings, services);
+  void start(Client<S> client) {
+    Connection<S> connection = new Connection<>(client, this, settings, services);
     open.add(connection);
     try {
       Flow.fromGraph(new SocketStage(client.channel, sockets, connection.forRoom, connection))
@@ -67,7 +74,7 @@ public final class Connections {
    *
    * @param isOpen whether it waits for the next one
    */
-  void remove(Connection connection, boolean isOpen) {
+  void remove(Connection<S> connection, boolean isOpen) {
     if (isOpen) acceptor.keep(connection.client);
     else acceptor.onClosed(connection.client);
     open.remove(connection);
@@ -85,13 +92,18 @@ public final class Connections {
     return oldest.isPresent();
   }
 
-  /** Closes the connections whose time for a login, or at a leaving node, is over. */
+  /**
+   * Closes the connections whose time for a login, or at a leaving node, is over, and all while the
+   * port is suspended.
+   */
   public void endOverdue() {
     long now = System.nanoTime();
     departure.update(now);
-    for (Connection connection : open) {
+    boolean isListening = acceptor.isListening();
+    for (Connection<S> connection : open) {
       connection.place.checkLogin(settings.headTimeout(), now);
-      if (departure.ends(connection.place.openedNanos(), now)) connection.order(Order.FINISH);
+      if (!isListening || departure.ends(connection.place.openedNanos(), now))
+        connection.order(Order.FINISH);
     }
   }
 

@@ -1,4 +1,4 @@
-package io.gramme.pb.connection;
+package io.gramme.api.connection;
 
 import io.gramme.api.SharedByPorts;
 import io.gramme.api.access.AccessCheck;
@@ -17,7 +17,7 @@ final class Place {
   /** A response without a reservation, and the bytes that the socket has read ahead. */
   private static final int BLOCKED_BYTES = ByteBudget.LARGE_BYTES + Connection.READ_AHEAD_BYTES;
 
-  private final Client client;
+  private final Client<?> client;
   private final AccessCheck access;
   private final Runnable close;
   private final ConnectionBudget.Share memory;
@@ -33,7 +33,7 @@ final class Place {
   /**
    * @param close orders the connection to close, from any thread
    */
-  Place(Client client, SharedByPorts shared, Runnable close) {
+  Place(Client<?> client, SharedByPorts shared, Runnable close) {
     this.client = client;
     this.access = shared.access();
     this.close = close;
@@ -53,8 +53,8 @@ final class Place {
   }
 
   private long heldBytes() {
-    long bytes = client.frames.heldBytes() + client.transport.pendingBytes();
-    if (client.frames.hasBytes()) bytes += BLOCKED_BYTES;
+    long bytes = client.state.heldBytes() + client.transport.pendingBytes();
+    if (client.state.hasBytes()) bytes += BLOCKED_BYTES;
     return client.transport.isOpen() && lacksLogin() ? bytes + TlsChannel.ENGINE_BYTES : bytes;
   }
 

@@ -1,4 +1,4 @@
-package io.gramme.pb.connection;
+package io.gramme.api.connection;
 
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * starts a timer only if none would fire early enough. All times are as {@link System#nanoTime}.
  * Not thread-safe.
  */
-final class Deadline {
+public final class Deadline {
 
   private final Consumer<Duration> timer;
   private boolean isSet;
@@ -23,17 +23,17 @@ final class Deadline {
     this.timer = timer;
   }
 
-  void set(Duration timeout, long nowNanos) {
+  public void set(Duration timeout, long nowNanos) {
     isSet = true;
     dueNanos = nowNanos + timeout.toNanos();
     if (!hasTimer || dueNanos - timerNanos < 0) startTimer(nowNanos);
   }
 
-  void clear() {
+  public void clear() {
     isSet = false;
   }
 
-  boolean isSet() {
+  public boolean isSet() {
     return isSet;
   }
 

@@ -1,25 +1,23 @@
-package io.gramme.pb.connection;
+package io.gramme.api.connection;
 
 import io.gramme.api.access.Credentials;
 import io.gramme.api.access.Requester;
-import io.gramme.pb.exchange.ConnectionState;
-import io.gramme.pb.frame.FrameReader;
 import java.net.InetAddress;
 import java.nio.channels.SocketChannel;
 
 /** The parts of a connection that outlast an actor system. One stream at a time uses them. */
-final class Client {
+final class Client<S extends ClientState> {
 
   final SocketChannel channel;
   final InetAddress address;
-  final FrameReader frames = new FrameReader();
   final Transport transport = new Transport();
-  ConnectionState state = ConnectionState.NEW;
+  final S state;
 
   /**
    * @param channel a connected channel that does not block
    */
-  Client(SocketChannel channel) {
+  Client(SocketChannel channel, S state) {
+    this.state = state;
     this.channel = channel;
     this.address = channel.socket().getInetAddress();
   }
@@ -36,6 +34,6 @@ final class Client {
 
   /** Whether the client has requested TLS, and has not completed the handshake. */
   boolean isInHandshake() {
-    return state.isEncrypted() && !transport.isOpen();
+    return state.wantsTls() && !transport.isOpen();
   }
 }

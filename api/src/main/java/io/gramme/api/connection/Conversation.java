@@ -1,0 +1,57 @@
+package io.gramme.api.connection;
+
+import javax.net.ssl.SSLException;
+import org.apache.pekko.util.ByteString;
+
+/** The requests and responses of one connection. Only the thread of its stream calls it. */
+public interface Conversation {
+
+  /** Begins the conversation of a client in an actor system. */
+  @FunctionalInterface
+  interface Factory<S extends ClientState> {
+    Conversation begin(Connection<S> connection, Deadline deadline, Shell shell);
+  }
+
+  /** The stream of a conversation. */
+  interface Shell {
+
+    /** Sends bytes. The next step follows when the socket has accepted them. */
+    void write(ByteString bytes);
+
+    /** Requests bytes. Returns false if it has done so before. */
+    boolean read();
+
+    /** Whether bytes are requested, and none have arrived. */
+    boolean isReading();
+
+    /** Whether the client has closed its side. */
+    boolean isAtEnd();
+
+    /** Closes the connection after the last byte. */
+    void close();
+
+    /** Ends the stream, and resets a connection that does not leave it. */
+    void abort();
+
+    /** Runs an action on the thread of the stream, then the next step. Thread-safe. */
+    void execute(Runnable action);
+  }
+
+  /** Takes a step while the socket has room. Returns whether another one is possible. */
+  boolean step() throws SSLException;
+
+  /** Whether the node performs a request, or has reserved the memory for one. */
+  boolean isServed();
+
+  /** Takes the requested bytes of the socket. */
+  void onBytes(ByteString bytes);
+
+  /** Reports that the {@link Deadline} has passed. */
+  void onDeadline();
+
+  /** Takes an order of the server. */
+  void onOrder(Order order);
+
+  /** Releases the requests in flight when the stream has ended. */
+  void onStopped();
+}
