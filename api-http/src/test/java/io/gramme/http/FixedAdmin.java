@@ -52,6 +52,11 @@ final class FixedAdmin implements Admin {
   }
 
   @Override
+  public boolean isCutOff() {
+    return false;
+  }
+
+  @Override
   public boolean isLeaving() {
     return isLeaving;
   }

@@ -1,11 +1,11 @@
 package io.gramme.http;
 
+import io.gramme.api.PortServices;
 import io.gramme.config.PbSettings;
 import io.gramme.http.app.PbConnection;
 import io.gramme.http.app.WholeNode;
 import io.gramme.pb.PbPort;
 import io.gramme.pb.PbServer;
-import io.gramme.api.PortServices;
 
 /** A {@link RunningServer} that also serves Protocol Buffers. */
 final class RunningPbServer implements AutoCloseable {

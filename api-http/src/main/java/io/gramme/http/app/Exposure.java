@@ -2,6 +2,7 @@ package io.gramme.http.app;
 
 import io.gramme.config.NodeSettings;
 import io.gramme.config.PbSettings;
+import io.gramme.config.RedisSettings;
 import io.gramme.core.model.Host;
 import io.gramme.documents.overview.Installation;
 import io.gramme.http.HttpSettings;
@@ -22,11 +23,13 @@ record Exposure(List<String> addresses) {
     addresses = List.copyOf(addresses);
   }
 
-  static Exposure of(NodeSettings node, HttpSettings http, PbSettings pb) {
+  static Exposure of(NodeSettings node, HttpSettings http, PbSettings pb, RedisSettings redis) {
     List<String> addresses = new ArrayList<>();
     if (!isLoopback(http.host().text())) addresses.add(http.host().inUrl() + ":" + http.port());
     if (pb.isOpen() && !isLoopback(pb.host().text()))
       addresses.add(pb.host().inUrl() + ":" + pb.port());
+    if (redis.isOpen() && !isLoopback(redis.host().text()))
+      addresses.add(redis.host().inUrl() + ":" + redis.port());
     if (http.operators().isOpen() && !isLoopback(http.operators().host().text()))
       addresses.add(http.operators().host().inUrl() + ":" + http.operators().port());
     Host transport = node.transportHost();

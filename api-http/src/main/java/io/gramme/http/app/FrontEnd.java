@@ -1,12 +1,15 @@
 package io.gramme.http.app;
 
 import com.typesafe.config.Config;
+import io.gramme.api.PortServices;
 import io.gramme.api.SharedByPorts;
+import io.gramme.api.connection.ConnectionSettings;
 import io.gramme.api.socket.OpenFiles;
 import io.gramme.cluster.tls.Certificates;
 import io.gramme.config.ListeningAddress;
 import io.gramme.config.NodeSettings;
 import io.gramme.config.PbSettings;
+import io.gramme.config.RedisSettings;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpServer;
@@ -20,11 +23,15 @@ import io.gramme.node.Node;
 import io.gramme.node.NodeServices;
 import io.gramme.pb.PbPort;
 import io.gramme.pb.PbServer;
-import io.gramme.api.connection.ConnectionSettings;
-import io.gramme.api.PortServices;
+import io.gramme.redis.RedisPort;
+import io.gramme.redis.RedisServer;
+import io.gramme.redis.change.RedisKind;
+import io.gramme.request.consensus.ChangeKinds;
 import io.gramme.service.ProtobufPort;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +44,7 @@ import org.slf4j.LoggerFactory;
  * @param certificates the certificate of the node, if it has one
  * @param ports stay open from one start of the node to the next
  * @param pb stays open too
+ * @param redis stays open too
  */
 record FrontEnd(
     ReloadedSettings reload,
@@ -44,7 +52,11 @@ record FrontEnd(
     HttpPeerProbe peers,
     Optional<Certificates> certificates,
     HttpPorts ports,
-    PbPort pb) {
+    PbPort pb,
+    RedisPort redis) {
+
+  /** Every node runs the changes of all ports, also of those that it does not open. */
+  static final ChangeKinds CHANGE_KINDS = ChangeKinds.with(List.of(new RedisKind()));
 
   private static final Logger LOG = LoggerFactory.getLogger(FrontEnd.class);
 
@@ -52,10 +64,12 @@ record FrontEnd(
   static PbPort pbPort(Config config) {
     HttpSettings http = HttpSettings.from(config);
     int artery = NodeSettings.from(config).arteryBasePort();
+    int redis = RedisSettings.from(config).port();
     return new PbPort(
         PbSettings.from(config),
         port ->
             port == http.port()
+                || port == redis
                 || port == http.operators().port()
                 || port >= artery && port < artery + NodeSettings.PORTS_PER_NODE);
   }
@@ -65,7 +79,7 @@ record FrontEnd(
    *
    * @throws SettingRefusedException if an address is in use or not available
    */
-  static void requireFreePorts(HttpSettings settings, PbSettings pb) {
+  static void requireFreePorts(HttpSettings settings, PbSettings pb, RedisSettings redis) {
     new ListeningAddress(settings.host(), settings.port(), "gramme.http.host, gramme.http.port")
         .requireFree();
     OperatorPort operators = settings.operators();
@@ -74,6 +88,7 @@ record FrontEnd(
               operators.host(), operators.port(), "gramme.operators.host, gramme.operators.port")
           .requireFree();
     if (pb.isPortRequired()) pb.address().requireFree();
+    if (redis.isOpen()) redis.address().requireFree();
   }
 
   /** The warning for a default port that another process uses; empty if there is none. */
@@ -91,7 +106,7 @@ record FrontEnd(
    * Opens the ports of a node that has just started. If it cannot listen, the node stops.
    *
    * @throws CompletionException if it cannot listen for HTTP; the cause has the reason
-   * @throws SettingRefusedException if it cannot listen at a set port for Protocol Buffers
+   * @throws SettingRefusedException if it cannot listen at a set port for Protocol Buffers or Redis
    */
   void open(Node node) {
     reload.attach(node);
@@ -100,7 +115,7 @@ record FrontEnd(
     shared.metrics().add(clocks::samples);
     try {
       // A node that is ready over HTTP serves all its ports.
-      openPb(node, settings, shared);
+      openBinaryPorts(node, settings, shared);
       openHttp(node, settings, shared);
     } catch (CompletionException | SettingRefusedException e) {
       node.stop();
@@ -109,7 +124,7 @@ record FrontEnd(
     }
   }
 
-  private void openPb(Node node, HttpSettings http, SharedByPorts shared) {
+  private void openBinaryPorts(Node node, HttpSettings http, SharedByPorts shared) {
     NodeServices of = node.services();
     var services =
         new PortServices(
@@ -127,9 +142,15 @@ record FrontEnd(
     of.publish(new ProtobufPort(pb.port(), pb::connections));
     if (pb.port() > 0)
       LOG.info("Serving Protocol Buffers at {}:{}", pb.settings().host().inUrl(), pb.port());
+    new RedisServer(node.system(), redis, connectionSettings(http), services, node::isRestarting)
+        .bind()
+        .toCompletableFuture()
+        .join();
+    RedisSettings own = redis.settings();
+    if (own.isOpen()) LOG.info("Serving Redis clients at {}:{}", own.host().inUrl(), own.port());
   }
 
-  /** The settings of HTTP that apply to the Protocol Buffers port too. */
+  /** The settings of HTTP that apply to the binary ports too. */
   static ConnectionSettings connectionSettings(HttpSettings http) {
     return new ConnectionSettings(
         http.listener().headTimeout(),
@@ -171,13 +192,14 @@ record FrontEnd(
   }
 
   private SharedByPorts shared(Node node, HttpSettings settings) {
+    IntStream.Builder wanted = IntStream.builder().add(settings.listener().maxConnections());
+    wanted.add(pb.settings().isOpen() ? pb.settings().maxConnections() : 0);
+    if (redis.settings().isOpen()) wanted.add(redis.settings().maxConnections());
     return SharedByPorts.open(
         node.system(),
         SharedByPorts.Sources.of(node.services()),
         settings.bytesInFlightLimit(),
         certificates,
-        OpenFiles.dividedAmong(
-            settings.listener().maxConnections(),
-            pb.settings().isOpen() ? pb.settings().maxConnections() : 0));
+        OpenFiles.dividedAmong(wanted.build().toArray()));
   }
 }

@@ -13,6 +13,7 @@ import io.gramme.config.ListeningAddress;
 import io.gramme.config.MemoryPlan;
 import io.gramme.config.NodeSettings;
 import io.gramme.config.PbSettings;
+import io.gramme.config.RedisSettings;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.core.causality.SteadyClock;
 import io.gramme.core.model.BuildVersion;
@@ -26,6 +27,7 @@ import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
 import io.gramme.node.PlatformSettings;
 import io.gramme.pb.PbPort;
+import io.gramme.redis.RedisPort;
 import io.gramme.storage.engine.DirectoryRefusedException;
 import io.gramme.storage.files.StorageFailedException;
 import java.io.FileDescriptor;
@@ -133,7 +135,8 @@ public final class Main {
     ListeningAddress.requireTransport(config, 0);
     Optional<Certificates> certificates = Certificates.open(config);
     PbPort pb = FrontEnd.pbPort(config);
-    FrontEnd.requireFreePorts(http, pb.settings());
+    RedisPort redis = new RedisPort(RedisSettings.from(config));
+    FrontEnd.requireFreePorts(http, pb.settings(), redis.settings());
     LOG.info("Memory: {}", memory.summary());
     memory.warning().ifPresent(LOG::warn);
     HeapFraction.warnings(config).forEach(LOG::warn);
@@ -146,14 +149,16 @@ public final class Main {
       SteadyClock clock = Node.clock(config, clocks::latest);
       PeerVersions versions = new PeerVersions(http.operators());
       ReloadedSettings reload = new ReloadedSettings(config, Configuration::loadChecked);
-      FrontEnd frontEnd = new FrontEnd(reload, clocks, probe, certificates, new HttpPorts(), pb);
+      FrontEnd frontEnd =
+          new FrontEnd(reload, clocks, probe, certificates, new HttpPorts(), pb, redis);
       Node.StopReason reason = Node.StopReason.RESTART;
       while (reason == Node.StopReason.RESTART) {
         Node node =
             Node.start(
                 reload.current(),
                 new Node.PeerClients(
-                    new RingProbe(probe, clocks, versions), client, client, client, clock, tls));
+                    new RingProbe(probe, clocks, versions), client, client, client, clock, tls),
+                FrontEnd.CHANGE_KINDS);
         LogSettings.name(node.services().admin().self().id());
         frontEnd.open(node);
         reason = node.whenEnded().toCompletableFuture().join();
@@ -172,7 +177,9 @@ public final class Main {
     folder.writeFolders(settings.dataDirectory(), certificates.map(Certificates::paths));
     List<String> warnings = new ArrayList<>(Configuration.pathWarnings(config));
     if (certificates.isEmpty())
-      Exposure.of(settings, http, PbSettings.from(config)).warning().ifPresent(warnings::add);
+      Exposure.of(settings, http, PbSettings.from(config), RedisSettings.from(config))
+          .warning()
+          .ifPresent(warnings::add);
     warnings.forEach(LOG::warn);
     // The certificates have logged it.
     certificates.flatMap(Certificates::fault).ifPresent(warnings::add);

@@ -3,6 +3,7 @@ package io.gramme.http.app;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.gramme.config.Configuration;
+import io.gramme.config.RedisSettings;
 import io.gramme.http.HttpPorts;
 import io.gramme.http.HttpSettings;
 import io.gramme.http.exchange.Status;
@@ -13,6 +14,7 @@ import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
 import io.gramme.pb.PbPort;
+import io.gramme.redis.RedisPort;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -127,6 +129,8 @@ public final class TrainingRun {
             "127.0.0.1",
             "gramme.pb.port",
             ports.protobuf(number),
+            "gramme.redis.port",
+            0,
             "gramme.artery.base-port",
             ports.artery(number));
     Config config = ConfigFactory.parseMap(own).withFallback(Configuration.loadChecked());
@@ -144,17 +148,20 @@ public final class TrainingRun {
                 client,
                 client,
                 Node.clock(config, clocks::latest),
-                Optional.empty()));
+                Optional.empty()),
+            FrontEnd.CHANGE_KINDS);
     nodes.add(node);
     PbPort pb = FrontEnd.pbPort(config);
-    FrontEnd.requireFreePorts(http, pb.settings());
+    RedisSettings redis = RedisSettings.from(config);
+    FrontEnd.requireFreePorts(http, pb.settings(), redis);
     new FrontEnd(
             new ReloadedSettings(config, () -> config),
             clocks,
             probe,
             Optional.empty(),
             new HttpPorts(),
-            pb)
+            pb,
+            new RedisPort(redis))
         .open(node);
   }
 

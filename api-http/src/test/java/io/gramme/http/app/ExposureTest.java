@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.gramme.config.Configuration;
 import io.gramme.config.NodeSettings;
 import io.gramme.config.PbSettings;
+import io.gramme.config.RedisSettings;
 import io.gramme.http.HttpSettings;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,10 @@ class ExposureTest {
     Config config =
         ConfigFactory.parseString(settings).withFallback(Configuration.load()).resolve();
     return Exposure.of(
-        NodeSettings.from(config), HttpSettings.from(config), PbSettings.from(config));
+        NodeSettings.from(config),
+        HttpSettings.from(config),
+        PbSettings.from(config),
+        RedisSettings.from(config));
   }
 
   @Test
@@ -31,6 +35,13 @@ class ExposureTest {
     assertThat(of(operators).addresses()).containsExactly("10.0.0.11:8099");
     assertThat(of("gramme.pb.host = \"10.0.0.11\"").addresses()).containsExactly("10.0.0.11:8087");
     assertThat(of("gramme.pb { host = \"10.0.0.11\", port = 0 }").addresses()).isEmpty();
+  }
+
+  @Test
+  void namesTheRedisPortOnlyIfItIsOpen() {
+    assertThat(of("gramme.redis.host = \"10.0.0.11\"").addresses()).isEmpty();
+    assertThat(of("gramme.redis { host = \"10.0.0.11\", port = 6379 }").addresses())
+        .containsExactly("10.0.0.11:6379");
   }
 
   @Test

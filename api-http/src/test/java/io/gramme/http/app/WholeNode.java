@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.gramme.api.connection.ConnectionSettings;
 import io.gramme.config.Configuration;
+import io.gramme.config.RedisSettings;
 import io.gramme.core.causality.SteadyClock;
 import io.gramme.core.model.Host;
 import io.gramme.http.HttpPorts;
@@ -18,7 +20,7 @@ import io.gramme.http.probe.RingHttpClient;
 import io.gramme.http.probe.RingProbe;
 import io.gramme.node.Node;
 import io.gramme.pb.PbPort;
-import io.gramme.api.connection.ConnectionSettings;
+import io.gramme.redis.RedisPort;
 import io.gramme.service.data.KeyValue;
 import java.io.IOException;
 import java.net.URI;
@@ -94,7 +96,8 @@ public final class WholeNode {
     node =
         Node.start(
             config,
-            new Node.PeerClients(ringProbe(), client, client, client, clock, Optional.empty()));
+            new Node.PeerClients(ringProbe(), client, client, client, clock, Optional.empty()),
+            FrontEnd.CHANGE_KINDS);
     pb = FrontEnd.pbPort(config);
     new FrontEnd(
             new ReloadedSettings(config, () -> source.get().withFallback(config)),
@@ -102,7 +105,8 @@ public final class WholeNode {
             probe,
             Optional.empty(),
             new HttpPorts(),
-            pb)
+            pb,
+            new RedisPort(RedisSettings.from(config)))
         .open(node);
   }
 

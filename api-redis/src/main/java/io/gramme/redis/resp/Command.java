@@ -13,6 +13,9 @@ import java.util.Locale;
  */
 public record Command(List<Blob> words) {
 
+  /** The memory of the objects of one word. */
+  public static final int BYTES_PER_WORD = 48;
+
   /** Redis repeats at most this much of a word in an error. No name or option is longer. */
   private static final int MAX_TEXT_BYTES = 128;
 
@@ -63,5 +66,10 @@ public record Command(List<Blob> words) {
     long bytes = 0;
     for (Blob word : words) bytes += word.size();
     return bytes;
+  }
+
+  /** The size of all words with their objects. Limits count this. */
+  public long memoryBytes() {
+    return bytes() + (long) BYTES_PER_WORD * words.size();
   }
 }

@@ -41,6 +41,22 @@ public sealed interface Reply {
   /** A text for people. RESP2 receives it as bytes. */
   record Verbatim(Blob bytes) implements Reply {}
 
+  /** The size of the bytes and the objects, which is more than that of any encoding. */
+  default long memoryBytes() {
+    long bytes = Command.BYTES_PER_WORD;
+    if (this instanceof Bulk it) return bytes + it.bytes().size();
+    if (this instanceof Verbatim it) return bytes + it.bytes().size();
+    if (this instanceof Status it) return bytes + it.text().length();
+    if (this instanceof Failure it) return bytes + it.text().length();
+    for (Reply element : elements()) bytes += element.memoryBytes();
+    return bytes;
+  }
+
+  /** The elements of a list, a map or a set; none for other replies. */
+  default List<Reply> elements() {
+    return List.of();
+  }
+
   /** An error with the code {@code ERR}. */
   static Failure error(String sentence) {
     return new Failure("ERR " + sentence);

@@ -39,6 +39,8 @@ public enum Feature {
    * and their deletes of an expired value would lose against a renewal.
    */
   PATCH("patch", 1, "renewals, merge patches and increments"),
+  /** The results are ordinary values, so the format stays. Earlier versions cannot run them. */
+  REDIS("redis", 1, "the commands of Redis clients"),
   /** Nodes do not name it. It follows from the reap mark in their answers to probes. */
   REAP_MARKS("reap_marks", 1, "marks that reveal outdated disks"),
   /** The only feature that depends on the settings of a node: it needs a certificate. */

@@ -53,6 +53,9 @@ public interface Admin {
    */
   boolean isLeaving();
 
+  /** Whether this node has a ring, and reaches no quorum for more than half of its partitions. */
+  boolean isCutOff();
+
   /**
    * Whether this node is a member of a ring, and has its users and bucket properties. Other nodes
    * cannot say what exists in the ring; {@link #readiness} has the reason.

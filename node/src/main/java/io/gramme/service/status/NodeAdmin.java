@@ -115,6 +115,11 @@ public final class NodeAdmin implements Admin {
   }
 
   @Override
+  public boolean isCutOff() {
+    return reach().filter(it -> it.partitionsWithout() > it.ring().partitions() / 2).isPresent();
+  }
+
+  @Override
   public boolean isLeaving() {
     NodeId self = directory.nodeId();
     if (view.membershipStatus().kind() == MembershipStatus.Kind.NOT_A_MEMBER) return true;

@@ -298,6 +298,7 @@ class NodeMetricsTest {
             Metric.HTTP_BODIES_REFUSED,
             Metric.HTTP_INTERNAL_ERRORS,
             Metric.PROTOBUF_CONNECTIONS,
+            Metric.REDIS_CONNECTIONS,
             Metric.READY,
             Metric.CERTIFICATE_EXPIRES_SECONDS,
             Metric.CLOCK_SKEW_SECONDS,

@@ -1,0 +1,137 @@
+package io.gramme.redis.change;
+
+import io.gramme.core.codec.ByteReader;
+import io.gramme.core.codec.ByteWriter;
+import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Lifetime;
+import io.gramme.core.model.Value;
+import io.gramme.core.patch.ChangeTime;
+import io.gramme.redis.command.KeyCommand;
+import io.gramme.redis.command.KeyCommands;
+import io.gramme.redis.command.KeyContext;
+import io.gramme.redis.resp.Command;
+import io.gramme.redis.resp.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The tasks for one key that run in one read or one change.
+ *
+ * <p>It runs its first tasks, and at least one. It leaves the others for the next batch when the
+ * work or the replies become large. A large task thus delays those of other clients, and never
+ * fails them.
+ *
+ * @param key the name of the key
+ * @param lifetime that of the bucket
+ * @param maxValueBytes the size of a string, or of a whole hash or set
+ */
+public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> tasks) {
+
+  /** The size of the reply to a command or a block. */
+  public static final long MAX_REPLY_BYTES = 16 << 20;
+
+  /** The size of several tasks in one change, and of their replies. */
+  public static final long SHARED_BYTES = 256 << 10;
+
+  /** The error for a reply above its limit. */
+  public static final Reply.Failure REPLY_TOO_LARGE =
+      Reply.error("a reply has at most " + MAX_REPLY_BYTES + " bytes; read less at a time");
+
+  /** The sum of the sizes of the values that the commands of one task find. */
+  private static final long MAX_TASK_WORK_BYTES = 64 << 20;
+
+  /** The work after which a batch begins no further task, because it runs in an actor. */
+  private static final long SHARED_WORK_BYTES = 4 << 20;
+
+  private static final Reply TOO_MUCH_WORK =
+      Reply.error(
+          "the commands of a block read at most "
+              + MAX_TASK_WORK_BYTES
+              + " bytes of one key, each its whole value; send fewer");
+
+  private static final int FORMAT = 1;
+
+  /**
+   * The result of the tasks that have run.
+   *
+   * @param replies for each of them, those of its commands
+   */
+  public record Applied(Optional<Value> value, List<List<Reply>> replies) {}
+
+  private record Run(Optional<Value> value, List<Reply> replies, long workBytes, long replyBytes) {}
+
+  /** Whether a task may change the key. */
+  public boolean canWrite() {
+    return tasks.stream().anyMatch(Task::canWrite);
+  }
+
+  /** Applies the first tasks in order. */
+  public Applied applyTo(Optional<Value> found, ChangeTime time) {
+    Optional<Value> value = found.filter(it -> !it.expiry().hasPassed(time.nowMillis()));
+    long maxReplyBytes = tasks.size() > 1 && canWrite() ? SHARED_BYTES : MAX_REPLY_BYTES;
+    List<List<Reply>> replies = new ArrayList<>();
+    long workBytes = 0;
+    long replyBytes = 0;
+    for (Task task : tasks) {
+      Run run =
+          run(task, value, new KeyContext(key, time, task.permissions(), lifetime, maxValueBytes));
+      workBytes += run.workBytes();
+      replyBytes += run.replyBytes();
+      if (replyBytes > maxReplyBytes && !replies.isEmpty()) break;
+      value = run.value();
+      replies.add(run.replies());
+      if (workBytes >= SHARED_WORK_BYTES || replyBytes >= maxReplyBytes) break;
+    }
+    return new Applied(value, replies);
+  }
+
+  /** A task above a limit changes nothing. */
+  private static Run run(Task task, Optional<Value> before, KeyContext context) {
+    Optional<Value> value = before;
+    List<Reply> replies = new ArrayList<>(task.commands().size());
+    long workBytes = 0;
+    long replyBytes = 0;
+    for (Command command : task.commands()) {
+      workBytes += value.map(it -> it.data().size()).orElse(0);
+      if (workBytes > MAX_TASK_WORK_BYTES) return failed(before, TOO_MUCH_WORK);
+      KeyCommand.Step step = KeyCommands.ALL.apply(command, value, context);
+      replyBytes += step.reply().memoryBytes();
+      if (replyBytes > MAX_REPLY_BYTES) return failed(before, REPLY_TOO_LARGE);
+      value = step.value();
+      replies.add(step.reply());
+    }
+    return new Run(value, replies, workBytes, replyBytes);
+  }
+
+  private static Run failed(Optional<Value> before, Reply error) {
+    return new Run(before, List.of(error), SHARED_WORK_BYTES, 0);
+  }
+
+  /** The bytes of the change. */
+  public Blob encoded() {
+    return Blob.wrap(
+        ByteWriter.bytesOf(
+            out ->
+                out.writeByte(FORMAT)
+                    .writeBlob(key)
+                    .writeVarLong(lifetime.seconds())
+                    .writeVarLong(maxValueBytes)
+                    .writeList(tasks, task -> task.writeTo(out))));
+  }
+
+  static Batch decode(Blob bytes) {
+    ByteReader in = ByteReader.of(bytes.bytes());
+    int format = in.readByte();
+    if (format != FORMAT) throw new MalformedBytesException("unknown format of commands " + format);
+    Batch batch =
+        new Batch(
+            in.readBlob(),
+            new Lifetime(in.readVarLong()),
+            in.readVarInt(),
+            in.readList(Task::readFrom));
+    in.expectEnd();
+    return batch;
+  }
+}

@@ -1,0 +1,44 @@
+package io.gramme.redis.command;
+
+import io.gramme.redis.resp.Command;
+import io.gramme.redis.resp.Reply;
+
+/** Ends a command with an error for its client. Such a command has changed nothing. */
+public final class CommandException extends Exception {
+
+  private static final long serialVersionUID = 1;
+
+  /**
+   * @param text the error, with its code
+   */
+  public CommandException(String text) {
+    super(text, null, false, false);
+  }
+
+  /** An error with the code {@code ERR}. */
+  public static CommandException of(String sentence) {
+    return new CommandException("ERR " + sentence);
+  }
+
+  public static CommandException syntax() {
+    return of("syntax error");
+  }
+
+  /** The error for too few or too many words. */
+  public static CommandException arity(String name) {
+    return of("wrong number of arguments for '" + name + "' command");
+  }
+
+  /**
+   * Checks the number of words of a command.
+   *
+   * @param arity that number with the name; if negative, the least number
+   */
+  public static void requireArity(Command command, int arity) throws CommandException {
+    if (arity > 0 ? command.size() != arity : command.size() < -arity) throw arity(command.name());
+  }
+
+  public Reply.Failure reply() {
+    return new Reply.Failure(getMessage());
+  }
+}

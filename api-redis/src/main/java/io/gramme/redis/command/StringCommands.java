@@ -1,0 +1,90 @@
+package io.gramme.redis.command;
+
+import com.google.common.primitives.Bytes;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Value;
+import io.gramme.redis.command.KeyCommand.Step;
+import io.gramme.redis.resp.Command;
+import io.gramme.redis.resp.Reply;
+import java.util.Collections;
+import java.util.Optional;
+
+/** The commands for strings and counters. */
+final class StringCommands {
+
+  private StringCommands() {}
+
+  static Step get(Command command, KeyState key) throws CommandException {
+    return key.unchanged(Reply.of(key.string()));
+  }
+
+  static Step getMany(Command command, KeyState key) {
+    Optional<Blob> string =
+        key.value().filter(it -> ValueType.of(it) == ValueType.STRING).map(Value::data);
+    return key.unchanged(
+        new Reply.Array(Collections.nCopies(command.size() - 1, Reply.of(string))));
+  }
+
+  static Step length(Command command, KeyState key) throws CommandException {
+    return key.unchanged(Reply.of(key.string().orElse(Blob.EMPTY).size()));
+  }
+
+  static Step set(Command command, KeyState key) throws CommandException {
+    SetOptions options = SetOptions.ofSet(command);
+    Expiry expiry =
+        options
+            .expiry(key)
+            .orElseGet(options.has("keepttl") ? key::keptExpiry : key::defaultExpiry);
+    boolean isSkipped = options.has(key.value().isPresent() ? "nx" : "xx");
+    Reply plain = isSkipped ? Reply.NIL : Reply.OK;
+    Reply reply = options.has("get") ? Reply.of(key.string()) : plain;
+    return isSkipped ? key.unchanged(reply) : key.replaced(command.word(2), expiry, reply);
+  }
+
+  static Step setMany(Command command, KeyState key) throws CommandException {
+    return key.replaced(command.word(command.size() - 1), key.defaultExpiry(), Reply.OK);
+  }
+
+  static Step setExpiring(Command command, KeyState key, TimeForm form) throws CommandException {
+    return key.replaced(command.word(3), form.positive(command, 2, key), Reply.OK);
+  }
+
+  static Step setIfAbsent(Command command, KeyState key) throws CommandException {
+    return key.value().isPresent()
+        ? key.unchanged(Reply.of(false))
+        : key.replaced(command.word(2), key.defaultExpiry(), Reply.of(true));
+  }
+
+  static Step getAndSet(Command command, KeyState key) throws CommandException {
+    return key.replaced(command.word(2), key.defaultExpiry(), Reply.of(key.string()));
+  }
+
+  static Step getAndDelete(Command command, KeyState key) throws CommandException {
+    return key.deleted(Reply.of(key.string()));
+  }
+
+  static Step getAndExpire(Command command, KeyState key) throws CommandException {
+    SetOptions options = SetOptions.ofGetEx(command);
+    Reply reply = Reply.of(key.string());
+    if (key.value().isEmpty()) return key.unchanged(reply);
+    return key.expiring(options.expiry(key).orElseGet(key::keptExpiry), reply);
+  }
+
+  static Step append(Command command, KeyState key) throws CommandException {
+    byte[] both = Bytes.concat(key.string().orElse(Blob.EMPTY).bytes(), command.word(2).bytes());
+    return key.changed(ValueType.STRING, Blob.wrap(both), Reply.of(both.length));
+  }
+
+  static Step decrementBy(Command command, KeyState key) throws CommandException {
+    long amount = Decimal.parse(command.word(2));
+    if (amount == Long.MIN_VALUE) throw CommandException.of("decrement would overflow");
+    return add(key, -amount);
+  }
+
+  static Step add(KeyState key, long amount) throws CommandException {
+    Optional<Blob> text = key.string();
+    long sum = Decimal.sum(text.isPresent() ? Decimal.parse(text.get()) : 0, amount);
+    return key.changed(ValueType.STRING, Decimal.of(sum), Reply.of(sum));
+  }
+}

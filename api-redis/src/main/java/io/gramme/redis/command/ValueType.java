@@ -1,0 +1,33 @@
+package io.gramme.redis.command;
+
+import io.gramme.core.model.Value;
+import java.util.Locale;
+
+/** The types of Redis that a value can have. */
+enum ValueType {
+  STRING("application/octet-stream"),
+  HASH("application/vnd.gramme.redis-hash"),
+  SET("application/vnd.gramme.redis-set");
+
+  final String contentType;
+
+  ValueType(String contentType) {
+    this.contentType = contentType;
+  }
+
+  /** Every other content type is a string, and so is a malformed hash or set. */
+  static ValueType of(Value value) {
+    ValueType named = named(value.contentType());
+    return named == STRING || new Entries(named, value.data()).isWellFormed() ? named : STRING;
+  }
+
+  static ValueType named(String contentType) {
+    if (contentType.equals(HASH.contentType)) return HASH;
+    return contentType.equals(SET.contentType) ? SET : STRING;
+  }
+
+  /** The reply of {@code TYPE}. */
+  String text() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,174 @@
+package io.gramme.redis.keys;
+
+import io.gramme.api.access.Requester;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Feature;
+import io.gramme.core.model.Key;
+import io.gramme.core.model.Lifetime;
+import io.gramme.core.model.Value;
+import io.gramme.core.patch.ChangeTime;
+import io.gramme.redis.change.Batch;
+import io.gramme.redis.change.RedisKind;
+import io.gramme.redis.change.Task;
+import io.gramme.redis.keys.KeyQueue.Taken;
+import io.gramme.redis.keys.KeyQueue.Waiting;
+import io.gramme.redis.resp.Reply;
+import io.gramme.request.consensus.Decision;
+import io.gramme.request.consensus.KeyOperation;
+import io.gramme.request.coordination.ReadOptions;
+import io.gramme.request.coordination.ReadOutcome;
+import io.gramme.request.coordination.Refusal;
+import io.gramme.request.coordination.WriteOptions;
+import io.gramme.service.data.KeyValue;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+
+/**
+ * Runs the tasks of each key in their order, one {@link Batch} at a time. A batch begins after the
+ * arrival of all its tasks, so one read or change is linearizable for each of them. Thread-safe.
+ */
+public final class KeyQueues {
+
+  /** The time for one read or change. */
+  static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private static final ReadOptions READING = ReadOptions.defaults(TIMEOUT);
+  private static final WriteOptions WRITING = WriteOptions.defaults(TIMEOUT);
+
+  private static final List<Reply> FULL =
+      List.of(
+          Failures.tryAgain("overloaded: " + KeyQueue.MAX_WAITING + " commands wait for this key"));
+  private static final List<Reply> OVERDUE =
+      List.of(
+          Failures.tryAgain(
+              "the command has waited " + KeyQueue.MAX_WAIT.toSeconds() + " s for its key"));
+
+  private final KeyValue store;
+  private final Function<Bucket, Lifetime> lifetimes;
+  private final IntSupplier maxValueBytes;
+
+  /** A key has a queue while one of its batches runs. Only the map's functions use a queue. */
+  private final Map<Key, KeyQueue<CompletableFuture<List<Reply>>>> queues =
+      new ConcurrentHashMap<>();
+
+  /**
+   * @param lifetimes the current lifetime of each bucket
+   * @param maxValueBytes the current limit of a value
+   */
+  public KeyQueues(
+      KeyValue store, Function<Bucket, Lifetime> lifetimes, IntSupplier maxValueBytes) {
+    this.store = store;
+    this.lifetimes = lifetimes;
+    this.maxValueBytes = maxValueBytes;
+  }
+
+  /**
+   * Adds a task, before it returns.
+   *
+   * @return the reply of each command, or one error for the whole task
+   */
+  public CompletionStage<List<Reply>> run(Key key, Task task, Requester client) {
+    var next = new Waiting<>(task, client, System.nanoTime(), new CompletableFuture<List<Reply>>());
+    AtomicBoolean isFirst = new AtomicBoolean();
+    queues.compute(
+        key,
+        (same, queue) -> {
+          isFirst.set(queue == null);
+          if (queue == null) return new KeyQueue<>();
+          // The future has no listener yet, so no other code runs inside the map.
+          if (!queue.offer(next)) next.replyTo().complete(FULL);
+          return queue;
+        });
+    if (isFirst.get()) drain(key, List.of(next));
+    return next.replyTo();
+  }
+
+  /** Batches that end at once, as at a node without a ring, do not deepen the stack. */
+  private void drain(Key key, List<Waiting<CompletableFuture<List<Reply>>>> first) {
+    var batch = first;
+    while (!batch.isEmpty()) {
+      var running = batch;
+      CompletableFuture<Integer> answered =
+          CompletableFuture.completedFuture(running)
+              .thenCompose(it -> send(key, it.stream().map(Waiting::task).toList()))
+              .handle((replies, failure) -> answer(running, replies, failure));
+      if (!answered.isDone()) {
+        answered.thenAccept(count -> drain(key, next(key, running.subList(count, running.size()))));
+        return;
+      }
+      batch = next(key, running.subList(answered.join(), running.size()));
+    }
+  }
+
+  /** Returns the number of tasks that have ended. */
+  private static int answer(
+      List<Waiting<CompletableFuture<List<Reply>>>> batch,
+      List<List<Reply>> replies,
+      Throwable failure) {
+    if (failure != null) {
+      batch.forEach(each -> each.replyTo().completeExceptionally(failure));
+      return batch.size();
+    }
+    for (int i = 0; i < replies.size(); i++) batch.get(i).replyTo().complete(replies.get(i));
+    return replies.size();
+  }
+
+  private List<Waiting<CompletableFuture<List<Reply>>>> next(
+      Key key, List<Waiting<CompletableFuture<List<Reply>>>> left) {
+    AtomicReference<Taken<CompletableFuture<List<Reply>>>> taken = new AtomicReference<>();
+    queues.compute(
+        key,
+        (same, queue) -> {
+          queue.putBack(left);
+          taken.set(queue.take(System.nanoTime()));
+          return taken.get().batch().isEmpty() ? null : queue;
+        });
+    taken.get().overdue().forEach(each -> each.replyTo().complete(OVERDUE));
+    return taken.get().batch();
+  }
+
+  private CompletionStage<List<List<Reply>>> send(Key key, List<Task> tasks) {
+    Batch batch =
+        new Batch(key.name(), lifetimes.apply(key.bucket()), maxValueBytes.getAsInt(), tasks);
+    if (!batch.canWrite()) return store.get(key, READING).thenApply(read -> onRead(batch, read));
+    return store
+        .change(key, KeyOperation.Change.shared(Feature.REDIS, batch.encoded()), WRITING)
+        .thenApply(decision -> onDecision(batch, decision));
+  }
+
+  private List<List<Reply>> onRead(Batch batch, ReadOutcome read) {
+    return read instanceof ReadOutcome.Refused refused
+        ? failed(batch.tasks().size(), Failures.ofRead(refused.why()))
+        : batch.applyTo(valueOf(read), ChangeTime.at(store.nowMillis())).replies();
+  }
+
+  /** Only a task that runs alone can have a reply that is too large for a change. */
+  private static List<List<Reply>> onDecision(Batch batch, Decision decision) {
+    if (decision instanceof Decision.Changed changed) return RedisKind.replies(changed.reply());
+    Refusal why = ((Decision.Refused) decision).why();
+    return failed(
+        why instanceof Refusal.ObjectTooLarge ? 1 : batch.tasks().size(), Failures.ofWrite(why));
+  }
+
+  private static List<List<Reply>> failed(int tasks, Reply error) {
+    return Collections.nCopies(tasks, List.of(error));
+  }
+
+  /** The value of a consistent key. */
+  static Optional<Value> valueOf(ReadOutcome read) {
+    return read instanceof ReadOutcome.Found found
+            && found.siblings().versions().get(0).payload() instanceof Value value
+        ? Optional.of(value)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,223 @@
+package io.gramme.redis.keys;
+
+import io.gramme.api.limits.Limits;
+import io.gramme.api.query.ClientQuery;
+import io.gramme.api.query.QueryFields;
+import io.gramme.api.query.QueryPages;
+import io.gramme.cluster.access.Permission;
+import io.gramme.core.index.IndexName;
+import io.gramme.core.index.Query;
+import io.gramme.core.index.Term;
+import io.gramme.core.index.TermEntry;
+import io.gramme.core.index.TermExpression;
+import io.gramme.core.index.TermRange;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
+import io.gramme.core.quorum.Quorum;
+import io.gramme.redis.change.Batch;
+import io.gramme.redis.change.Task;
+import io.gramme.redis.command.CommandException;
+import io.gramme.redis.command.Glob;
+import io.gramme.redis.command.ScanOptions;
+import io.gramme.redis.resp.Command;
+import io.gramme.redis.resp.Reply;
+import io.gramme.service.query.Queries;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * The commands that concern all keys of a database. Each reads a query of {@code $key} page by
+ * page, and is complete or fails. An instance runs once.
+ */
+public final class Scan {
+
+  static final int MAX_NAMES = 100_000;
+
+  private static final Reply TOO_MANY =
+      Reply.error(
+          "a scan returns at most "
+              + MAX_NAMES
+              + " names and "
+              + Batch.MAX_REPLY_BYTES
+              + " bytes; use a pattern with a longer prefix");
+  private static final Reply.Failure TIMED_OUT =
+      Failures.tryAgain("the scan has not ended in time (gramme.http.max-timeout)");
+
+  /** Receives the names of a page. Its result is empty, or the error that ends the scan. */
+  private interface Visitor {
+    CompletionStage<Optional<Reply>> visit(List<Blob> names);
+  }
+
+  private final Database database;
+  private final QueryPages pages;
+  private final long endNanos;
+  private final List<Reply> found = new ArrayList<>();
+  private long foundBytes;
+  private boolean hasDeleted;
+
+  private Scan(Database database, Blob prefix) {
+    this.database = database;
+    Limits limits = database.services().limits().get();
+    this.endNanos = System.nanoTime() + limits.maxTimeout().toNanos();
+    this.pages =
+        new QueryPages(
+            database.services().queries(),
+            query(database.bucket(), prefix),
+            Quorum.DEFAULT,
+            limits.defaultTimeout());
+  }
+
+  /** The range can include the first name after the prefix, which no pattern with it matches. */
+  private static ClientQuery query(Bucket bucket, Blob prefix) {
+    byte[] start = Arrays.copyOf(prefix.bytes(), Math.min(prefix.size(), Key.MAX_NAME_BYTES));
+    int last = start.length - 1;
+    while (last >= 0 && start[last] == -1) last--;
+    TermRange range = TermRange.ALL_KEYS;
+    if (last >= 0) {
+      byte[] end = Arrays.copyOf(start, last + 1);
+      end[last]++;
+      range = new TermRange(IndexName.KEY, new Term(Blob.wrap(start)), new Term(Blob.wrap(end)));
+    }
+    return new ClientQuery(
+        new Query(bucket, range, TermExpression.parse(Blob.EMPTY)),
+        TermEntry.START,
+        QueryFields.UNLIMITED,
+        false);
+  }
+
+  /** {@code SCAN}. */
+  public static CompletionStage<Reply> scan(Command command, Database database)
+      throws CommandException {
+    ScanOptions.requireCursor(command, 1);
+    return names(ScanOptions.parse(command, 2, true), database, ScanOptions::page);
+  }
+
+  /** {@code KEYS}. */
+  public static CompletionStage<Reply> keys(Command command, Database database)
+      throws CommandException {
+    return names(
+        new ScanOptions(Glob.of(command.word(1)), Optional.empty()), database, Reply.Array::new);
+  }
+
+  /** {@code DBSIZE}. It holds no names, so their number has no limit. */
+  public static CompletionStage<Reply> size(Command command, Database database) {
+    Scan scan = new Scan(database, Blob.EMPTY);
+    return scan.visitAll(names -> now(Optional.empty()))
+        .thenApply(error -> error.orElse(Reply.of(scan.pages.count())));
+  }
+
+  /** {@code FLUSHDB}. It returns after the last delete, also with {@code ASYNC}. */
+  public static CompletionStage<Reply> flush(Command command, Database database)
+      throws CommandException {
+    if (command.size() > 2
+        || command.size() == 2 && !Set.of("sync", "async").contains(command.option(1)))
+      throw CommandException.syntax();
+    Scan scan = new Scan(database, Blob.EMPTY);
+    Reply partly = Failures.unknown("some keys may remain; the same command continues");
+    return scan.visitAll(scan::delete)
+        .thenApply(error -> error.map(it -> scan.hasDeleted ? partly : it).orElse(Reply.OK));
+  }
+
+  private static CompletionStage<Reply> names(
+      ScanOptions options, Database database, Function<List<Reply>, Reply> reply) {
+    Scan scan = new Scan(database, options.pattern().prefix());
+    return scan.visitAll(names -> scan.select(names, options))
+        .thenApply(error -> error.orElseGet(() -> reply.apply(scan.found)));
+  }
+
+  private CompletionStage<Optional<Reply>> visitAll(Visitor visitor) {
+    CompletableFuture<Optional<Reply>> end = new CompletableFuture<>();
+    visitNext(visitor, end);
+    return end;
+  }
+
+  /** Nested stages would hold every page until the last one. */
+  private void visitNext(Visitor visitor, CompletableFuture<Optional<Reply>> end) {
+    if (database.isAbandoned().getAsBoolean() || System.nanoTime() - endNanos > 0) {
+      end.complete(Optional.of(TIMED_OUT));
+      return;
+    }
+    pages
+        .next()
+        .thenCompose(
+            outcome ->
+                visit(outcome, visitor)
+                    .thenAccept(
+                        error -> {
+                          if (error.isPresent() || ((Queries.Page) outcome).isEnd())
+                            end.complete(error);
+                          else visitNext(visitor, end);
+                        }))
+        .whenComplete(
+            (done, failure) -> {
+              if (failure != null) end.completeExceptionally(failure);
+            });
+  }
+
+  private static CompletionStage<Optional<Reply>> visit(Queries.Outcome outcome, Visitor visitor) {
+    if (outcome instanceof Queries.Refused it) return now(Optional.of(Failures.ofRead(it.why())));
+    if (outcome instanceof Queries.Insufficient it)
+      return now(Optional.of(Failures.tryAgain(it.text())));
+    if (outcome instanceof Queries.TooCostly it) return now(Optional.of(Reply.error(it.text())));
+    return visitor.visit(((Queries.Page) outcome).entries().stream().map(TermEntry::key).toList());
+  }
+
+  private CompletionStage<Optional<Reply>> select(List<Blob> page, ScanOptions options) {
+    List<Blob> names = page.stream().filter(options.pattern()::matches).toList();
+    if (options.type().isEmpty()) return now(keep(names));
+    List<Reply> wanted = List.of(new Reply.Status(options.type().get()));
+    return runEach("TYPE", names)
+        .thenApply(
+            types ->
+                failure(names, types)
+                    .or(
+                        () ->
+                            keep(
+                                IntStream.range(0, names.size())
+                                    .filter(i -> types.get(i).all().equals(wanted))
+                                    .mapToObj(names::get)
+                                    .toList())));
+  }
+
+  private Optional<Reply> keep(List<Blob> names) {
+    for (Reply name : Reply.bulks(names)) {
+      found.add(name);
+      foundBytes += name.memoryBytes();
+    }
+    if (found.size() > MAX_NAMES || foundBytes > Batch.MAX_REPLY_BYTES)
+      return Optional.of(TOO_MANY);
+    return database.memory().test(foundBytes) ? Optional.empty() : Optional.of(Failures.NO_MEMORY);
+  }
+
+  private CompletionStage<Optional<Reply>> delete(List<Blob> names) {
+    hasDeleted |= !names.isEmpty();
+    return runEach("DEL", names).thenApply(results -> failure(names, results));
+  }
+
+  /** The check of the scan covers these commands. */
+  private CompletionStage<List<Database.Replies>> runEach(String command, List<Blob> names) {
+    Set<Permission> all = Set.copyOf(Task.PERMISSIONS);
+    return database.runEach(
+        names, name -> new Task(List.of(new Command(List.of(Blob.utf8(command), name))), all), 0);
+  }
+
+  private static Optional<Reply> failure(List<Blob> names, List<Database.Replies> results) {
+    return results.stream()
+        .map(it -> it.all().get(0))
+        .filter(Reply.Failure.class::isInstance)
+        .findFirst()
+        .or(() -> results.size() < names.size() ? Optional.of(TIMED_OUT) : Optional.empty());
+  }
+
+  private static CompletionStage<Optional<Reply>> now(Optional<Reply> error) {
+    return CompletableFuture.completedStage(error);
+  }
+}

@@ -1,0 +1,64 @@
+package io.gramme.redis.session;
+
+import io.gramme.cluster.access.Permission;
+import io.gramme.redis.command.CommandException;
+import io.gramme.redis.resp.Reply;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A command with what it needs in order to run.
+ *
+ * @param name the name in the audit log; never bytes of the client
+ * @param isOpen whether it runs without a login
+ * @param needs the permissions on the database
+ * @param places its part of the {@link #PLACES} of a connection
+ */
+public record Request(String name, boolean isOpen, Set<Permission> needs, int places, Work work) {
+
+  /** The number of commands of a connection that run at once. One that takes all runs alone. */
+  public static final int PLACES = 64;
+
+  /** Begins a command that has passed its check, on the thread of its connection. */
+  @FunctionalInterface
+  public interface Work {
+    CompletionStage<Reply> begin(Call call) throws CommandException;
+  }
+
+  /** A command whose reply exists at once. */
+  @FunctionalInterface
+  interface Local {
+    Reply run(Call call) throws CommandException;
+  }
+
+  /** A command of any user that concerns no key. */
+  static Request local(String name, Local local) {
+    return new Request(
+        name, false, Set.of(), 1, call -> CompletableFuture.completedFuture(local.run(call)));
+  }
+
+  /** A command that is rejected. A client without a required login receives that error instead. */
+  public static Request rejected(CommandException error) {
+    return local(
+        "rejected command",
+        call -> {
+          throw error;
+        });
+  }
+
+  /** The same, after all earlier commands and before all later ones. */
+  Request alone() {
+    return new Request(name, isOpen, needs, PLACES, work);
+  }
+
+  /** The same, also without a login. */
+  Request open() {
+    return new Request(name, true, needs, places, work);
+  }
+
+  /** The same with permissions. */
+  Request needing(Set<Permission> permissions) {
+    return new Request(name, isOpen, permissions, places, work);
+  }
+}

@@ -1,0 +1,191 @@
+package io.gramme.redis.session;
+
+import static io.gramme.cluster.access.Permission.DELETE;
+import static io.gramme.cluster.access.Permission.INDEX;
+import static io.gramme.cluster.access.Permission.PUT;
+
+import com.google.common.collect.Sets;
+import io.gramme.cluster.access.Permission;
+import io.gramme.redis.command.CommandException;
+import io.gramme.redis.command.KeyCommands;
+import io.gramme.redis.keys.Block;
+import io.gramme.redis.keys.Database;
+import io.gramme.redis.keys.Rename;
+import io.gramme.redis.keys.Scan;
+import io.gramme.redis.resp.Command;
+import io.gramme.redis.resp.Reply;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+
+/**
+ * The table of all commands of the port. It finds the request of a command, and changes nothing.
+ */
+public final class Requests {
+
+  private static final Reply QUEUED = new Reply.Status("QUEUED");
+
+  /** The commands that run inside a block, and do not enter it. */
+  private static final Set<String> AROUND_BLOCKS =
+      Set.of("multi", "exec", "discard", "quit", "reset");
+
+  /** The commands without a key that can enter a block. */
+  private static final Set<String> WITHOUT_EFFECT = Set.of("ping", "echo", "time");
+
+  private static final Map<String, Row> ROWS = new HashMap<>();
+
+  private record Row(int arity, BiFunction<Command, Session, Request> request) {}
+
+  private interface Local {
+    Reply run(Command command, Call call) throws CommandException;
+  }
+
+  private interface OnKeys {
+    CompletionStage<Reply> run(Command command, Database database) throws CommandException;
+  }
+
+  static {
+    local("ping", -1, LocalCommands::ping, it -> it);
+    local("echo", 2, (command, call) -> new Reply.Bulk(command.word(1)), it -> it);
+    local("time", 1, LocalCommands::time, it -> it);
+    local("info", -1, LocalCommands::info, it -> it);
+    local("command", -1, LocalCommands::command, it -> it);
+    local("config", -2, LocalCommands::config, it -> it);
+    local("client", -2, LocalCommands::client, it -> it);
+    local("select", 2, LocalCommands::select, Request::alone);
+    local("quit", -1, LocalCommands::quit, Request::open);
+    local("reset", 1, LocalCommands::reset, it -> it.open().alone());
+    local("multi", 1, Requests::multi, it -> it);
+    local("discard", 1, Requests::discard, it -> it);
+    add("exec", 1, (command, session) -> exec(session));
+    add("auth", -2, (command, session) -> login("auth", call -> Logins.auth(command, call)));
+    add("hello", -1, (command, session) -> login("hello", call -> Logins.hello(command, call)));
+    onKeys("rename", 3, Rename::run, PUT, DELETE);
+    onKeys("scan", -2, Scan::scan, INDEX);
+    onKeys("keys", 2, Scan::keys, INDEX);
+    onKeys("dbsize", 1, Scan::size, INDEX);
+    onKeys("flushdb", -1, Scan::flush, INDEX, DELETE);
+  }
+
+  private Requests() {}
+
+  private static void add(String name, int arity, BiFunction<Command, Session, Request> request) {
+    ROWS.put(name, new Row(arity, request));
+  }
+
+  private static void local(String name, int arity, Local local, UnaryOperator<Request> kind) {
+    add(
+        name,
+        arity,
+        (command, session) -> kind.apply(Request.local(name, call -> local.run(command, call))));
+  }
+
+  private static void onKeys(
+      String name, int arity, OnKeys work, Permission first, Permission... more) {
+    Set<Permission> needs = Sets.immutableEnumSet(first, more);
+    add(
+        name,
+        arity,
+        (command, session) ->
+            new Request(
+                name,
+                false,
+                needs,
+                Request.PLACES,
+                call -> call.onDatabase(needs, it -> work.run(command, it))));
+  }
+
+  private static Request login(String name, Request.Work work) {
+    return new Request(name, true, Set.of(), Request.PLACES, work);
+  }
+
+  /** The request of the next command of a session. */
+  public static Request of(Command command, Session session) {
+    String name = command.name();
+    try {
+      if (KeyCommands.has(name))
+        return session.block.isPresent() ? queued(command) : single(name, new Block().add(command));
+      Row row = ROWS.get(name);
+      if (row == null) throw Refusals.unknown(command);
+      CommandException.requireArity(command, row.arity());
+      Request request = row.request().apply(command, session);
+      if (session.block.isEmpty() || AROUND_BLOCKS.contains(name)) return request;
+      if (WITHOUT_EFFECT.contains(name)) return queued(command, request);
+      throw CommandException.of("Command not allowed inside a transaction");
+    } catch (CommandException e) {
+      return Request.rejected(e);
+    }
+  }
+
+  private static Request single(String name, Block block) {
+    return new Request(
+        name,
+        false,
+        block.needs(),
+        places(block),
+        call -> call.onDatabase(block.needs(), block::runAlone));
+  }
+
+  /**
+   * Each reply that can hold a value takes a place. Keys beyond the first few enter their queues
+   * later, so such a block runs alone, and no later command overtakes it.
+   */
+  private static int places(Block block) {
+    return block.keys() > Database.KEYS_AT_A_TIME
+        ? Request.PLACES
+        : Math.max(1, Math.min(block.parts(), Database.KEYS_AT_A_TIME));
+  }
+
+  private static Request queued(Command command) {
+    return Request.local(
+            command.name(),
+            call -> {
+              call.session().block.orElseThrow().add(command);
+              return QUEUED;
+            })
+        .needing(KeyCommands.needs(command));
+  }
+
+  private static Request queued(Command command, Request local) {
+    return Request.local(
+        local.name(),
+        call -> {
+          Reply reply = local.work().begin(call).toCompletableFuture().join();
+          call.session().block.orElseThrow().add(command, reply);
+          return QUEUED;
+        });
+  }
+
+  private static Reply multi(Command command, Call call) {
+    if (call.session().block.isPresent()) return Reply.error("MULTI calls can not be nested");
+    call.session().block = Optional.of(new Block());
+    return Reply.OK;
+  }
+
+  private static Reply discard(Command command, Call call) {
+    if (call.session().block.isEmpty()) return Reply.error("DISCARD without MULTI");
+    call.session().endBlock();
+    return Reply.OK;
+  }
+
+  private static Request exec(Session session) {
+    if (session.block.isEmpty()) return Request.rejected(CommandException.of("EXEC without MULTI"));
+    Block block = session.block.get();
+    return new Request("exec", false, block.needs(), places(block), call -> exec(block, call));
+  }
+
+  private static CompletionStage<Reply> exec(Block block, Call call) throws CommandException {
+    if (call.session().isBlockFailed)
+      throw new CommandException("EXECABORT Transaction discarded because of previous errors.");
+    if (block.needsTransaction())
+      throw new CommandException(
+          "EXECABORT Transaction discarded because nothing is atomic across keys: a block for several"
+              + " keys can only read and set strings, delete keys, and change lifetimes");
+    call.session().endBlock();
+    return call.onDatabase(block.needs(), block::run);
+  }
+}
