@@ -11,6 +11,9 @@ import java.util.function.Supplier;
  */
 final class Account implements CommandReader.Memory {
 
+  /** The budget lets the only reservation of a client have any size. */
+  private static final long MAX_BYTES = 65 << 20;
+
   private final ByteBudget budget;
   private final Supplier<Requester> client;
   private ByteBudget.Reservation reservation;
@@ -24,7 +27,7 @@ final class Account implements CommandReader.Memory {
 
   @Override
   public synchronized boolean reserve(long more) {
-    boolean hasRoom = reservation.resize(bytes + more);
+    boolean hasRoom = bytes + more <= MAX_BYTES && reservation.resize(bytes + more);
     if (hasRoom) bytes += more;
     return hasRoom;
   }

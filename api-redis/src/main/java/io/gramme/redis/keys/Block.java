@@ -153,7 +153,9 @@ public final class Block {
           entry
               .reply()
               .apply(Lists.transform(entry.parts(), it -> byKey.get(it.key()).get(it.index()))));
-    return new Reply.Array(all);
+    Reply reply = new Reply.Array(all);
+    boolean fits = shares.size() == 1 || reply.memoryBytes() <= Batch.MAX_REPLY_BYTES;
+    return fits ? reply : failed(Batch.REPLY_TOO_LARGE);
   }
 
   private static Reply.Failure incomplete(List<List<Reply>> results) {
