@@ -1,0 +1,90 @@
+package io.gramme.redis.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Expiry;
+import io.gramme.core.model.Lifetime;
+import io.gramme.core.model.Value;
+import io.gramme.core.patch.ChangeTime;
+import io.gramme.redis.resp.Command;
+import io.gramme.redis.resp.Reply;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BatchTest {
+
+  private static final ChangeTime TIME = ChangeTime.at(1_000);
+
+  private static Task task(String... commands) {
+    return new Task(
+        Arrays.stream(commands).map(it -> Command.of(it.split(" "))).toList(),
+        Set.copyOf(Task.PERMISSIONS));
+  }
+
+  private static Batch batch(Task... tasks) {
+    return new Batch(Blob.utf8("k"), new Lifetime(5), 1 << 20, List.of(tasks));
+  }
+
+  private static Optional<Value> valueOf(int bytes) {
+    return Optional.of(Value.text("x".repeat(bytes)));
+  }
+
+  @Test
+  void keepsTheBytesOfChangeAndReply() {
+    Blob change = batch(task("INCR k", "GET k")).encoded();
+    assertThat(HexFormat.of().formatHex(change.bytes()))
+        .isEqualTo("01016b058080400107020204494e4352016b0203474554016b");
+    assertThat(new RedisKind().apply(change, Optional.empty(), TIME).reply().text())
+        .isEqualTo("\1\2:\1$\0011");
+  }
+
+  @Test
+  void returnsTheSameRepliesInChangeAsAtTheOrigin() {
+    Batch batch =
+        batch(
+            task("GET k", "TTL k", "HSET k a b"),
+            task("HGETALL k", "INCR k", "HKEYS k", "TYPE k", "DEL k", "SMEMBERS k"));
+    assertThat(
+            RedisKind.replies(
+                new RedisKind().apply(batch.encoded(), Optional.empty(), TIME).reply()))
+        .hasSize(2)
+        .isEqualTo(batch.applyTo(Optional.empty(), TIME).replies());
+  }
+
+  @Test
+  void leavesTaskWithLargeReplyForTheNextBatchWithoutItsEffect() {
+    Batch.Applied applied =
+        batch(task("APPEND k y"), task("GETDEL k"), task("SET k z"))
+            .applyTo(valueOf(300_000), TIME);
+    assertThat(applied.replies()).containsExactly(List.of(Reply.of(300_001)));
+    assertThat(applied.value().orElseThrow().data().size()).isEqualTo(300_001);
+    assertThat(batch(task("GETDEL k"), task("SET k z")).applyTo(valueOf(300_000), TIME).value())
+        .isEmpty();
+  }
+
+  @Test
+  void endsAfterItsWork() {
+    Task[] lengths = Collections.nCopies(9, task("STRLEN k")).toArray(Task[]::new);
+    assertThat(batch(lengths).applyTo(valueOf(1 << 20), TIME).replies()).hasSize(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"GET k, 17, a reply has at most", "STRLEN k, 65, read at most"})
+  void changesNothingForBlockAboveLimit(String read, int count, String error) {
+    List<String> commands = new ArrayList<>(List.of("EXPIRE k 9"));
+    commands.addAll(Collections.nCopies(count, read));
+    Batch.Applied applied =
+        batch(task(commands.toArray(String[]::new))).applyTo(valueOf(1 << 20), TIME);
+    assertThat(applied.replies().get(0)).singleElement().asString().contains(error);
+    assertThat(applied.value().orElseThrow().expiry()).isEqualTo(Expiry.NEVER);
+  }
+}
