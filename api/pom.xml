@@ -9,7 +9,7 @@
     <version>0.4.0</version>
   </parent>
   <artifactId>gramme-api</artifactId>
-  <name>Gramme rules of both ports</name>
+  <name>Gramme rules of all ports</name>
 
   <dependencies>
     <dependency>

@@ -34,7 +34,7 @@ class DocumentedSettingsTest {
     }
 
     Config actual =
-        Stream.of("node", "http", "pb")
+        Stream.of("node", "http", "pb", "redis")
             .map(name -> ConfigFactory.parseResources("gramme-" + name + ".conf"))
             .reduce(ConfigFactory.empty(), Config::withFallback)
             .resolve(ConfigResolveOptions.noSystem())
