@@ -12,6 +12,7 @@ import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.http.app.PbConnection;
+import io.gramme.http.app.RedisConnection;
 import io.gramme.http.app.WholeNode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,6 +73,8 @@ public final class LocalRing {
     String settings =
         "gramme { node.id = %s, http.port = %d, ring.partitions = %d, ring.replicas = %d, backup.dir = \"%s\", dev.faults = on }"
             .formatted(IDS.get(member), ports.get(member), partitions, replicas, backups());
+    // The fifth member shows that a node runs the changes of a port that it does not open.
+    if (member == 4) settings += "\ngramme.redis.port = 0";
     running.put(member, WholeNode.withoutRing(folder.resolve(IDS.get(member)), settings));
   }
 
@@ -128,6 +131,11 @@ public final class LocalRing {
   /** Opens a connection to the port for Protocol Buffers. */
   PbConnection connect() {
     return running.get(0).connect();
+  }
+
+  /** Opens a connection to the Redis port of a member. */
+  RedisConnection connectRedis(int member) {
+    return running.get(member).connectRedis();
   }
 
   /** The folder with the backups of all members. */

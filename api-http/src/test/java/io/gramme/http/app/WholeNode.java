@@ -49,6 +49,7 @@ public final class WholeNode {
   private final String address;
   private final Node node;
   private final PbPort pb;
+  private final int redisPort;
 
   /**
    * Starts a node and waits until it is ready.
@@ -56,7 +57,7 @@ public final class WholeNode {
    * @param directory the data directory
    * @param settings settings in addition to the addresses and the data directory
    */
-  static WholeNode start(Path directory, String settings) throws Exception {
+  public static WholeNode start(Path directory, String settings) throws Exception {
     WholeNode started = withoutRing(directory, settings);
     await().atMost(TIMEOUT).until(started::isFounded);
     await().atMost(TIMEOUT).until(() -> started.get("/health/ready").statusCode() == 200);
@@ -87,6 +88,8 @@ public final class WholeNode {
                         port,
                         "gramme.pb.port",
                         port + 1,
+                        "gramme.redis.port",
+                        port + 2,
                         "gramme.artery.base-port",
                         ReservedPorts.next())))
             .withFallback(Configuration.load());
@@ -99,6 +102,7 @@ public final class WholeNode {
             new Node.PeerClients(ringProbe(), client, client, client, clock, Optional.empty()),
             FrontEnd.CHANGE_KINDS);
     pb = FrontEnd.pbPort(config);
+    redisPort = RedisSettings.from(config).port();
     new FrontEnd(
             new ReloadedSettings(config, () -> source.get().withFallback(config)),
             clocks,
@@ -130,8 +134,13 @@ public final class WholeNode {
     return new PbConnection(pb.port());
   }
 
+  /** Opens a connection to the Redis port. */
+  public RedisConnection connectRedis() {
+    return new RedisConnection(redisPort);
+  }
+
   /** The store that the ports use. */
-  KeyValue keyValue() {
+  public KeyValue keyValue() {
     return node.services().keyValue();
   }
 
@@ -159,7 +168,7 @@ public final class WholeNode {
   }
 
   /** Sends a POST request with a JSON document. */
-  HttpResponse<String> post(String path, String order) throws Exception {
+  public HttpResponse<String> post(String path, String order) throws Exception {
     return send(
         request(path)
             .header("Content-Type", "application/json")

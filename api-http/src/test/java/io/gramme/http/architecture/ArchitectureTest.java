@@ -14,9 +14,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The rules of the modules {@code api}, {@code api-pb} and {@code api-http}. */
+/** The rules of the modules {@code api}, {@code api-pb}, {@code api-redis} and {@code api-http}. */
 @AnalyzeClasses(
-    packages = {"io.gramme.api", "io.gramme.pb", "io.gramme.http"},
+    packages = {"io.gramme.api", "io.gramme.pb", "io.gramme.redis", "io.gramme.http"},
     importOptions = DoNotIncludeTests.class)
 @ArchTag("cluster")
 @Tag("cluster")
@@ -35,7 +35,7 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage("io.gramme.http..", "org.apache.pekko.http..", "java.net.http..");
 
-  /** The process starts both ports. What they share is in {@code api}. */
+  /** The process starts all ports. What they share is in {@code api}. */
   @ArchTest
   static final ArchRule onlyItsPortAndTheProcessKnowProtocolBuffers =
       noClasses()
@@ -45,14 +45,41 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage("io.gramme.pb..", "com.google.protobuf..");
 
-  /** The rules of both ports are plain Java. */
+  @ArchTest
+  static final ArchRule onlyItsPortAndTheProcessKnowRedis =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.gramme.redis..", "io.gramme.http.app..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.gramme.redis..");
+
+  /** They run inside a consensus round, and can run there several times. */
+  @ArchTest
+  static final ArchRule redisCommandsArePure =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              "io.gramme.redis.resp..", "io.gramme.redis.command..", "io.gramme.redis.change..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "io.gramme.api..",
+              "io.gramme.service..",
+              "org.apache.pekko..",
+              "java.time..",
+              "java.net..",
+              "java.nio.file..");
+
+  /** The rules of all ports are plain Java. */
   @ArchTest
   static final ArchRule sharedRulesDoNotKnowPekko =
       noClasses()
           .that()
           .resideInAPackage("io.gramme.api..")
           .and()
-          .resideOutsideOfPackages("io.gramme.api", "io.gramme.api.socket")
+          .resideOutsideOfPackages(
+              "io.gramme.api", "io.gramme.api.socket", "io.gramme.api.connection")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.apache.pekko..");

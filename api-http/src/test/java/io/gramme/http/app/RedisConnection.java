@@ -1,0 +1,139 @@
+package io.gramme.http.app;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/**
+ * A client of the Redis port of this host that shares no code with it. A reply is a text: a line
+ * with its type, the bytes of a bulk string, {@code nil}, or a list such as {@code *[a, :1]}.
+ */
+public final class RedisConnection implements AutoCloseable {
+
+  private static final int TIMEOUT_MILLIS = 60_000;
+
+  private final Socket socket;
+  private final InputStream in;
+
+  private interface Operation<T> {
+    T run() throws IOException;
+  }
+
+  public RedisConnection(int port) {
+    this(port, "127.0.0.1");
+  }
+
+  /**
+   * @param from the loopback address of the client
+   */
+  public RedisConnection(int port, String from) {
+    this(checked(() -> new Socket("127.0.0.1", port, InetAddress.getByName(from), 0)));
+  }
+
+  /** A connection with TLS. */
+  public RedisConnection(int port, SSLContext context) {
+    this(checked(() -> context.getSocketFactory().createSocket("127.0.0.1", port)));
+  }
+
+  private RedisConnection(Socket socket) {
+    this.socket = socket;
+    this.in =
+        checked(
+            () -> {
+              socket.setSoTimeout(TIMEOUT_MILLIS);
+              socket.setTcpNoDelay(true);
+              return new BufferedInputStream(socket.getInputStream());
+            });
+  }
+
+  /** Sends commands, whose words spaces separate, in one write. */
+  public RedisConnection send(String... commands) {
+    StringBuilder all = new StringBuilder();
+    for (String command : commands) {
+      String[] words = command.split(" ", -1);
+      all.append('*').append(words.length).append("\r\n");
+      for (String word : words)
+        all.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
+    }
+    return sendBytes(all.toString());
+  }
+
+  /** Sends one byte for each character. */
+  public RedisConnection sendBytes(String text) {
+    return checked(
+        () -> {
+          socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
+          return this;
+        });
+  }
+
+  public String call(String command) {
+    return send(command).receive();
+  }
+
+  /** Sends a pipeline, and returns its replies. */
+  public List<String> calls(String... commands) {
+    return send(commands).receive(commands.length);
+  }
+
+  public List<String> receive(int count) {
+    return Stream.generate(this::receive).limit(count).toList();
+  }
+
+  public String receive() {
+    String line = checked(this::line);
+    char type = line.charAt(0);
+    if (line.equals("_") || line.equals("$-1")) return "nil";
+    if ("+-:".indexOf(type) >= 0) return line;
+    int size = Integer.parseInt(line.substring(1));
+    if ("*~%".indexOf(type) >= 0) return type + receive(type == '%' ? 2 * size : size).toString();
+    return new String(checked(() -> in.readNBytes(size + 2)), 0, size, StandardCharsets.ISO_8859_1);
+  }
+
+  private String line() throws IOException {
+    StringBuilder line = new StringBuilder();
+    for (int next = in.read(); next != '\n'; next = in.read()) {
+      if (next < 0) throw new EOFException();
+      line.append((char) next);
+    }
+    return line.substring(0, line.length() - 1);
+  }
+
+  /** Waits for the next byte, and returns whether the node has closed the connection instead. */
+  public boolean isClosed() {
+    return checked(
+        () -> {
+          try {
+            return in.read() < 0;
+          } catch (SocketException reset) {
+            return true;
+          }
+        });
+  }
+
+  @Override
+  public void close() {
+    checked(
+        () -> {
+          socket.close();
+          return this;
+        });
+  }
+
+  private static <T> T checked(Operation<T> operation) {
+    try {
+      return operation.run();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
