@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import io.gramme.config.Configuration;
 import io.gramme.config.NodeSettings;
 import io.gramme.config.PbSettings;
+import io.gramme.config.RedisSettings;
 import io.gramme.config.SettingRefusedException;
 import io.gramme.core.model.Host;
 import io.gramme.http.HttpSettings;
@@ -51,7 +52,11 @@ class PbSettingsTest {
     try (var taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       Config config = config("gramme { http.port = 0, pb.port = " + taken.getLocalPort() + " }");
       assertThatThrownBy(
-              () -> FrontEnd.requireFreePorts(HttpSettings.from(config), PbSettings.from(config)))
+              () ->
+                  FrontEnd.requireFreePorts(
+                      HttpSettings.from(config),
+                      PbSettings.from(config),
+                      RedisSettings.from(config)))
           .isInstanceOf(SettingRefusedException.class)
           .hasMessageContaining("gramme.pb.port");
     }
