@@ -1,0 +1,54 @@
+package io.gramme.redis.script;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.OptionalDouble;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Numbers as text, as C's {@code strtod} reads them and its format {@code %g} writes them. */
+final class Numerals {
+
+  /** The precision of {@code tostring} and {@code ..}. */
+  static final int LUA_DIGITS = 14;
+
+  /** The precision of the arguments of commands. */
+  static final int COMMAND_DIGITS = 17;
+
+  /** Possessive, so that a match takes linear time. */
+  private static final Pattern NUMERAL =
+      Pattern.compile(
+          "\\s*+(?:([+-]?+(?:\\d++\\.?+\\d*+|\\.\\d++)(?:[eE][+-]?+\\d++)?+)"
+              + "|([+-]?+0[xX]\\p{XDigit}++))\\s*+");
+
+  private static final int LEAST_PLAIN_EXPONENT = -4;
+
+  private Numerals() {}
+
+  /** Reads a decimal number or a hexadecimal integer; empty for all other texts. */
+  static OptionalDouble parse(String text) {
+    Matcher found = NUMERAL.matcher(text);
+    if (!found.matches()) return OptionalDouble.empty();
+    return OptionalDouble.of(
+        Double.parseDouble(found.start(1) >= 0 ? found.group(1) : found.group(2) + "p0"));
+  }
+
+  static String format(double number, int digits) {
+    if (Double.isNaN(number)) return "nan";
+    String sign = Math.copySign(1, number) < 0 ? "-" : "";
+    if (Double.isInfinite(number)) return sign + "inf";
+    BigDecimal rounded =
+        new BigDecimal(Math.abs(number))
+            .round(new MathContext(digits, RoundingMode.HALF_EVEN))
+            .stripTrailingZeros();
+    int exponent = rounded.precision() - rounded.scale() - 1;
+    if (exponent >= LEAST_PLAIN_EXPONENT && exponent < digits)
+      return sign + rounded.toPlainString();
+    return sign
+        + rounded.scaleByPowerOfTen(-exponent).toPlainString()
+        + (exponent < 0 ? "e-" : "e+")
+        + (Math.abs(exponent) < 10 ? "0" : "")
+        + Math.abs(exponent);
+  }
+}
