@@ -63,6 +63,11 @@ record Ports(int first) {
     return first + (NODES + 1) * PER_NODE + node;
   }
 
+  /** The Redis port of a node. */
+  int redis(int node) {
+    return http(node) + NODES;
+  }
+
   /** Listens at the last port, which no node uses. Returns false if the block is reserved. */
   private boolean reserve() {
     try {

@@ -47,6 +47,7 @@ class SoakTest {
     return Map.of(
         "GRAMME_DEV_HTTP_PORT", Integer.toString(ports.http(0)),
         "GRAMME_DEV_PB_PORT", Integer.toString(ports.pb(0)),
+        "GRAMME_DEV_REDIS_PORT", Integer.toString(ports.redis(0)),
         "GRAMME_DEV_ARTERY_PORT", Integer.toString(ports.artery(0)),
         // Five nodes share few cores, and run for a few minutes.
         "GRAMME_JVM_OPTIONS", "-XX:TieredStopAtLevel=1",

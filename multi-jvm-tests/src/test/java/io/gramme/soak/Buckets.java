@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * The buckets of a run: for each ordinary kind of key, one with three replicas and one with one;
- * and one consistent bucket.
+ * one consistent bucket; and the type of the Redis port.
  */
 record Buckets(Nodes nodes) {
 
@@ -50,10 +50,11 @@ record Buckets(Nodes nodes) {
 
   /** Creates the types and properties, and waits until all members have them. */
   void create(List<Integer> members) throws InterruptedException {
-    // First, because its replicas need some seconds to enrol.
-    createType(members, Key.Kind.CONSISTENT, "\"gramme_consistent\":true");
+    // First, because their replicas need some seconds to enrol.
+    for (String type : List.of(type(Key.Kind.CONSISTENT), "redis"))
+      createType(members, type, "\"gramme_consistent\":true");
     for (Key.Kind kind : Key.Kind.ORDINARY) {
-      if (isDataType(kind)) createType(members, kind, "\"datatype\":\"" + type(kind) + "\"");
+      if (isDataType(kind)) createType(members, type(kind), "\"datatype\":\"" + type(kind) + "\"");
       set(members, path(kind, 1), "n_val", "1");
     }
     for (int replicas : List.of(1, REPLICAS))
@@ -74,10 +75,10 @@ record Buckets(Nodes nodes) {
           property + " did not spread", () -> otherValue(member, props, property, value));
   }
 
-  private void createType(List<Integer> members, Key.Kind kind, String property)
+  private void createType(List<Integer> members, String type, String property)
       throws InterruptedException {
     int first = members.get(0);
-    String path = "/types/" + type(kind);
+    String path = "/types/" + type;
     Deadline.await(
         "a type was not created",
         () ->

@@ -3,6 +3,7 @@ package io.gramme.soak;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,6 +54,16 @@ record DevCluster(Path script, Path state, Path log) {
     if (Files.notExists(data)) return;
     try (Stream<Path> files = Files.walk(data)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The Redis port of a node, after {@code start --redis} has stored the first one. */
+  InetSocketAddress redisAddress(int node) {
+    try {
+      int first = Integer.parseInt(Files.readString(state.resolve("redis")).strip());
+      return new InetSocketAddress("127.0.0.1", first + node - 1);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

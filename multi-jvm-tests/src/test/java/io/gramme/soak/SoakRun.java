@@ -50,7 +50,7 @@ record SoakRun(
     history.append(new Entry.Start(options.seed(), Instant.now().toString()));
     String problem = "";
     try (FeedConsumers consumers = new FeedConsumers(nodes, history)) {
-      cluster.run("start", Nodes.COUNT);
+      cluster.run("start", "--redis", Nodes.COUNT);
       new Buckets(nodes).create(FaultPlan.allNodes());
       new Healing(nodes, FaultPlan.allNodes()).await();
       // After this complete page, no cursor has a lost log.
@@ -70,10 +70,12 @@ record SoakRun(
     List<Key> earlier = new ArrayList<>();
     ConsistentKeys consistentKeys = new ConsistentKeys();
     PatchWorkload patches = new PatchWorkload(nodes, history);
+    RedisWorkload redis = new RedisWorkload(cluster::redisAddress, history);
     for (int number = 1; ; number++) {
       Round round = plan.nextRound();
       Workload workload =
-          new Workload(KEY_PREFIX + number + "-", earlier, consistentKeys, patches, random.split());
+          new Workload(
+              KEY_PREFIX + number + "-", earlier, consistentKeys, patches, redis, random.split());
       consumers.follow(round.running(), random.split());
       Map<Key, Content> audited = new HashMap<>();
       List<Key> keys = runRound(number, round, workload, audited);
@@ -88,6 +90,7 @@ record SoakRun(
       consumers.audit(round.members(), audited, raced.stream().map(ConsistentKey::key).toList());
       new ConsistentAuditor(nodes, round.members(), history).audit(raced);
       patches.audit(round.members(), isLast);
+      redis.audit(round.members(), isLast);
       if (isLast) return;
       earlier.addAll(keys);
     }

@@ -64,6 +64,7 @@ final class Workload {
   private final List<Key> earlier;
   private final ConsistentKeys consistentKeys;
   private final PatchWorkload patches;
+  private final RedisWorkload redis;
   private final SplittableRandom random;
   private final List<Target> targets = new ArrayList<>();
   private final List<Key> keys = new ArrayList<>();
@@ -88,11 +89,13 @@ final class Workload {
       List<Key> earlier,
       ConsistentKeys consistentKeys,
       PatchWorkload patches,
+      RedisWorkload redis,
       SplittableRandom random) {
     this.keyPrefix = keyPrefix;
     this.earlier = List.copyOf(earlier);
     this.consistentKeys = consistentKeys;
     this.patches = patches;
+    this.redis = redis;
     this.random = random;
   }
 
@@ -110,6 +113,7 @@ final class Workload {
               new ConsistentClient(nodes, node, history),
               new Semaphore(RACERS_PER_NODE)));
     for (int node : numbers) sessions.add(inThread(() -> patches.run(node, () -> isStopped)));
+    for (int node : numbers) sessions.add(inThread(() -> redis.run(node, () -> isStopped)));
     arrivals = inThread(() -> beginSessions(rate));
   }
 

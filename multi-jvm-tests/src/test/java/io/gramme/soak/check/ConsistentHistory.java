@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class ConsistentHistory {
 
   /** The nodes share one wall clock, but the history has a monotonic one. */
-  private static final long LEASE_TOLERANCE_MICROS = 250_000;
+  static final long LEASE_TOLERANCE_MICROS = 250_000;
 
   /** Longer than each run, so that a lease may end at any time. */
   private static final long ANY_TIME_MICROS = Long.MAX_VALUE / 4;

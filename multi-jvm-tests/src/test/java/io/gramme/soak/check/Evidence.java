@@ -2,7 +2,8 @@ package io.gramme.soak.check;
 
 import io.gramme.soak.history.Entry.ConsistentRead;
 import io.gramme.soak.history.Entry.ConsistentWrite;
-import io.gramme.soak.history.Entry.Request;
+import io.gramme.soak.history.Entry.Exchanged;
+import io.gramme.soak.history.Entry.RedisRequest;
 import io.gramme.soak.history.Entry.Write;
 import io.gramme.soak.history.Exchange;
 import io.gramme.soak.history.Span;
@@ -13,7 +14,7 @@ final class Evidence {
 
   private Evidence() {}
 
-  static String of(Request request) {
+  static String of(Exchanged request) {
     return subject(request) + " " + of(request.exchange());
   }
 
@@ -26,11 +27,12 @@ final class Evidence {
         Locale.ROOT, "%.3f-%.3f s", span.beginMicros() / 1e6, span.endMicros() / 1e6);
   }
 
-  private static String subject(Request request) {
+  private static String subject(Exchanged request) {
     if (request instanceof Write write) return write.change().toString();
     if (request instanceof ConsistentRead read) return "the read of " + read.version();
     if (request instanceof ConsistentWrite write)
       return write.proposal() + (write.revision() == 0 ? "" : ", as revision " + write.revision());
+    if (request instanceof RedisRequest redis) return redis.command() + " = " + redis.result();
     return "the read";
   }
 }

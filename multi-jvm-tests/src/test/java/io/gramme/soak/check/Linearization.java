@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 
@@ -116,14 +115,13 @@ final class Linearization {
       add(done, State.EMPTY, used);
     for (int i = done.nextClearBit(0); i < required.size(); i = done.nextClearBit(i + 1)) {
       Step step = required.get(i);
-      Optional<State> after = step.revision() > nextRevision ? Optional.empty() : step.effect();
-      if (after.isPresent() && step.canFollow(state, horizon))
-        add(with(done, i), after.get(), used);
+      boolean isDue = step.effect().isPresent() && step.revision() <= nextRevision;
+      if (isDue && step.canFollow(state, horizon)) add(with(done, i), step.after(state), used);
     }
     for (int i = used.nextClearBit(0); i < optional.size(); i = used.nextClearBit(i + 1)) {
       Step step = optional.get(i);
       if ((firstOfKind.get(i) || used.get(i - 1)) && step.canFollow(state, horizon))
-        add(done, step.effect().orElseThrow(), with(used, i));
+        add(done, step.after(state), with(used, i));
     }
   }
 

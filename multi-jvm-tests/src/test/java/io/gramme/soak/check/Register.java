@@ -70,7 +70,7 @@ record Register(
   }
 
   private static Step finding(Request request, LongPredicate revision) {
-    return new Step(request, request.span(), revision, Optional.empty());
+    return new Step(request, request.span(), revision, 0, Optional.empty());
   }
 
   private Step unacknowledged(ConsistentWrite write) {
@@ -79,9 +79,10 @@ record Register(
 
   private Step changing(ConsistentWrite write, Span span) {
     LongPredicate condition = write.proposal().condition()::holdsAt;
-    return write.proposal().hasValue()
-        ? new Step(write, span, condition, Optional.of(stateAfter(write)))
-        : new Step(write, span, condition.and(it -> it != 0), Optional.of(State.EMPTY));
+    boolean isPut = write.proposal().hasValue();
+    State after = isPut ? stateAfter(write) : State.EMPTY;
+    LongPredicate guard = isPut ? condition : condition.and(it -> it != 0);
+    return new Step(write, span, guard, after.revision(), Optional.of(before -> after));
   }
 
   /** A lease begins between the request and the first response that shows its value. */

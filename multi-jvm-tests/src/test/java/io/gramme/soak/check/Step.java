@@ -1,18 +1,27 @@
 package io.gramme.soak.check;
 
-import io.gramme.soak.history.Entry.Request;
+import io.gramme.soak.history.Entry.Exchanged;
 import io.gramme.soak.history.Span;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.UnaryOperator;
 
 /**
  * A request as a step of a register.
  *
  * @param span the time in which it takes effect; without an end if its outcome is unknown
  * @param guard the test of the revision that the register must have before the step
- * @param effect the state after the step; empty if it changes nothing
+ * @param revision the revision that the step creates; not positive if it creates none that a client
+ *     has seen
+ * @param effect the function from the state before the step to that after it; empty if it changes
+ *     nothing
  */
-record Step(Request request, Span span, LongPredicate guard, Optional<State> effect) {
+record Step(
+    Exchanged request,
+    Span span,
+    LongPredicate guard,
+    long revision,
+    Optional<UnaryOperator<State>> effect) {
 
   static final long NEVER = Long.MAX_VALUE;
 
@@ -36,9 +45,9 @@ record Step(Request request, Span span, LongPredicate guard, Optional<State> eff
     }
   }
 
-  /** The revision that the step creates; not positive if it creates none that a client has seen. */
-  long revision() {
-    return effect.map(State::revision).orElse(0L);
+  /** The state after this step. */
+  State after(State before) {
+    return effect.map(it -> it.apply(before)).orElse(before);
   }
 
   /** Whether the step can follow a state, if all unfinished steps last at least until a time. */

@@ -17,6 +17,7 @@ import io.gramme.soak.history.Entry.MirrorAudit;
 import io.gramme.soak.history.Entry.Page;
 import io.gramme.soak.history.Entry.Query;
 import io.gramme.soak.history.Entry.Read;
+import io.gramme.soak.history.Entry.RedisRequest;
 import io.gramme.soak.history.Entry.Request;
 import io.gramme.soak.history.Entry.SessionStep;
 import io.gramme.soak.history.Entry.TokenRead;
@@ -24,6 +25,7 @@ import io.gramme.soak.history.Entry.Write;
 import io.gramme.soak.history.FaultKind;
 import io.gramme.soak.history.Feed;
 import io.gramme.soak.history.Key;
+import io.gramme.soak.history.RedisCommand.Verb;
 import io.gramme.soak.history.Span;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,6 +54,9 @@ public final class Verdict {
   /** The number of sessions that a history must renew and end. */
   static final int MIN_SESSIONS = 5;
 
+  /** The number of commands of each kind at the Redis port that must have changed a key. */
+  static final int MIN_REDIS_CHANGES = 2;
+
   private static final int SHOWN_PER_TYPE = 3;
 
   private final List<Entry> history;
@@ -59,6 +64,7 @@ public final class Verdict {
   private final List<ConsistentHistory> consistentKeys = new ArrayList<>();
   private final List<FeedHistory> feeds = new ArrayList<>();
   private final List<SessionRules> sessions = new ArrayList<>();
+  private final List<RedisHistory> redisKeys = new ArrayList<>();
   private final List<Violation> violations;
 
   /** Judges a history. */
@@ -84,11 +90,15 @@ public final class Verdict {
     all(SessionStep.class)
         .collect(groupingBy(SessionStep::key, LinkedHashMap::new, toList()))
         .forEach((key, steps) -> sessions.add(new SessionRules(key, steps)));
+    all(RedisRequest.class)
+        .collect(groupingBy(RedisRequest::key, LinkedHashMap::new, toList()))
+        .forEach((key, requests) -> redisKeys.add(new RedisHistory(key, requests)));
     violations =
         Stream.of(
                 keys.stream().flatMap(key -> key.violations().stream()),
                 consistentKeys.stream().flatMap(key -> key.violations().stream()),
                 sessions.stream().flatMap(session -> session.violations().stream()),
+                redisKeys.stream().flatMap(key -> key.violations().stream()),
                 new IncrementRules(all(Increment.class).toList()).violations().stream(),
                 all(Query.class).flatMap(query -> QueryRules.of(query, keys).violations()),
                 feeds.stream().flatMap(FeedHistory::violations),
@@ -113,9 +123,12 @@ public final class Verdict {
     long unaudited =
         keys.stream().filter(key -> !key.isAudited()).count()
             + consistentKeys.stream().filter(key -> !key.isAudited()).count()
+            + redisKeys.stream().filter(key -> !key.isAudited()).count()
             + sessions.stream().filter(session -> !session.isAudited()).count();
     if (unaudited > 0) gaps.add(unaudited + " keys have no audit");
-    long undecided = consistentKeys.stream().filter(ConsistentHistory::isUndecided).count();
+    long undecided =
+        consistentKeys.stream().filter(ConsistentHistory::isUndecided).count()
+            + redisKeys.stream().filter(RedisHistory::isUndecided).count();
     if (undecided > 0) gaps.add(undecided + " consistent keys have too many orders to judge them");
     if (2 * plainRequests().filter(Request::hasSucceeded).count() < plainRequests().count())
       gaps.add("fewer than half of the requests succeeded");
@@ -127,6 +140,9 @@ public final class Verdict {
       gaps.add("fewer than " + MIN_WRITES + " consistent writes were acknowledged during faults");
     if (all(Increment.class).filter(Increment::hasSucceeded).count() < MIN_INCREMENTS)
       gaps.add("fewer than " + MIN_INCREMENTS + " increments were acknowledged");
+    for (Verb verb : Verb.values())
+      if (verb != Verb.GET && redisChanges().filter(verb::equals).count() < MIN_REDIS_CHANGES)
+        gaps.add("fewer than " + MIN_REDIS_CHANGES + " Redis commands changed a key: " + verb);
     if (endedSessions() < MIN_SESSIONS)
       gaps.add("fewer than " + MIN_SESSIONS + " sessions were renewed and ended");
     if (all(TokenRead.class).filter(Request::hasSucceeded).count() < MIN_TOKEN_READS)
@@ -153,6 +169,8 @@ public final class Verdict {
     lines.add(
         "sessions      %d renewed and ended; requests: %s"
             .formatted(endedSessions(), outcomes(all(SessionStep.class))));
+    lines.add("redis         commands: " + outcomes(all(RedisRequest.class)));
+    lines.add("redis         changes: " + counts(redisChanges(), Function.identity()));
     lines.add("queries       " + counts(all(Query.class), it -> it.exchange().outcome()));
     lines.add("pages         " + counts(all(Page.class), it -> it.exchange().outcome()));
     lines.add(
@@ -183,6 +201,13 @@ public final class Verdict {
 
   private long endedSessions() {
     return sessions.stream().filter(SessionRules::isRenewedAndEnded).count();
+  }
+
+  private Stream<Verb> redisChanges() {
+    return all(RedisRequest.class)
+        .filter(it -> it.result() != 0)
+        .map(it -> it.command().verb())
+        .filter(verb -> verb != Verb.GET);
   }
 
   private long events() {

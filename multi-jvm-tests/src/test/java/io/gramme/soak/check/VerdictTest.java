@@ -12,6 +12,7 @@ import io.gramme.soak.history.HistoryFile;
 import io.gramme.soak.history.Key;
 import io.gramme.soak.history.Outcome;
 import io.gramme.soak.history.Proposal;
+import io.gramme.soak.history.RedisCommand.Verb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +109,18 @@ class VerdictTest {
   }
 
   @Test
+  void failsWhenNoRedisCommandOfAKindChangedAKey() {
+    history.removeIf(it -> it instanceof Entry.RedisRequest r && r.command().verb() == Verb.INCR);
+    assertFailsOnlyFor("fewer than 2 Redis commands changed a key: INCR");
+  }
+
+  @Test
+  void failsWhenRedisKeyHasNoAudit() {
+    history.removeIf(it -> it instanceof Entry.RedisRequest r && r.command().verb() == Verb.GET);
+    assertFailsOnlyFor("1 keys have no audit");
+  }
+
+  @Test
   void failsWhenTooFewSessionsEnded() {
     history.removeIf(it -> it instanceof Entry.SessionStep step && step.key().name().equals("s0"));
     assertFailsOnlyFor("fewer than 5 sessions were renewed and ended");
@@ -197,6 +210,7 @@ class VerdictTest {
     for (int i = 1; i <= Verdict.MIN_INCREMENTS; i++) entries.add(IncrementRulesTest.counted(i, i));
     for (int i = 0; i < Verdict.MIN_SESSIONS; i++)
       entries.addAll(SessionRulesTest.ended(Key.Kind.CONSISTENT, "s" + i).entries);
+    entries.addAll(RedisHistoryTest.complete());
     entries.add(new Entry.End(0, ""));
     return entries;
   }

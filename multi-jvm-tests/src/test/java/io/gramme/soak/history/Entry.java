@@ -19,6 +19,7 @@ import java.util.Map;
   @Type(value = Entry.ConsistentAudit.class, name = "consistent-audit"),
   @Type(value = Entry.Increment.class, name = "increment"),
   @Type(value = Entry.SessionStep.class, name = "session-step"),
+  @Type(value = Entry.RedisRequest.class, name = "redis"),
   @Type(value = Entry.Query.class, name = "query"),
   @Type(value = Entry.Page.class, name = "page"),
   @Type(value = Entry.Beginning.class, name = "beginning"),
@@ -114,6 +115,14 @@ public sealed interface Entry {
       return exchange.outcome() == Outcome.NOT_FOUND;
     }
   }
+
+  /**
+   * A command at the Redis port, which the client sends once.
+   *
+   * @param result as {@link RedisCommand.Verb} defines it; 0 unless it succeeded
+   */
+  record RedisRequest(Key key, Exchange exchange, RedisCommand command, long result)
+      implements Exchanged {}
 
   /**
    * A query for the entries of some keys, with all its pages.
