@@ -11,6 +11,7 @@ import io.gramme.platform.stats.Metric;
 import io.gramme.redis.connection.RedisClient;
 import io.gramme.redis.connection.RedisConversation;
 import io.gramme.redis.keys.KeyQueues;
+import io.gramme.redis.keys.ScriptTexts;
 import io.gramme.service.metrics.MetricSample;
 import java.io.IOException;
 import java.util.List;
@@ -65,13 +66,14 @@ public final class RedisServer {
     KeyQueues queues =
         new KeyQueues(
             services.store(), this::lifetimeOf, () -> services.limits().get().maxValueBytes());
+    ScriptTexts scripts = new ScriptTexts();
     QuorumGate gate = new QuorumGate(acceptor.isListening(), System.nanoTime());
     server.repeat(
         () -> follow(gate.update(services.admin().isCutOff(), System.nanoTime()), acceptor));
     return server.serve(
         acceptor,
         (connection, deadline, shell) ->
-            new RedisConversation(connection, deadline, shell, queues));
+            new RedisConversation(connection, deadline, shell, queues, scripts));
   }
 
   private Lifetime lifetimeOf(Bucket bucket) {

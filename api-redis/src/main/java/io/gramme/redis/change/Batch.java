@@ -12,6 +12,7 @@ import io.gramme.redis.command.KeyCommands;
 import io.gramme.redis.command.KeyContext;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
+import io.gramme.redis.script.Eval;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +97,12 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
     for (Command command : task.commands()) {
       workBytes += value.map(it -> it.data().size()).orElse(0);
       if (workBytes > MAX_TASK_WORK_BYTES) return failed(before, TOO_MUCH_WORK);
-      KeyCommand.Step step = KeyCommands.ALL.apply(command, value, context);
+      KeyCommand.Step step;
+      if (Eval.is(command)) {
+        Eval.Run script = new Eval(command).apply(value, context);
+        workBytes += script.workBytes();
+        step = script.step();
+      } else step = KeyCommands.ALL.apply(command, value, context);
       replyBytes += step.reply().memoryBytes();
       if (replyBytes > MAX_REPLY_BYTES) return failed(before, REPLY_TOO_LARGE);
       value = step.value();

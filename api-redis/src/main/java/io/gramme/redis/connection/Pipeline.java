@@ -12,6 +12,7 @@ import io.gramme.redis.command.CommandException;
 import io.gramme.redis.keys.Block;
 import io.gramme.redis.keys.Failures;
 import io.gramme.redis.keys.KeyQueues;
+import io.gramme.redis.keys.ScriptTexts;
 import io.gramme.redis.resp.CommandReader;
 import io.gramme.redis.resp.Reply;
 import io.gramme.redis.resp.Version;
@@ -71,6 +72,7 @@ final class Pipeline {
   private final Connection<RedisClient> connection;
   private final Conversation.Shell shell;
   private final KeyQueues queues;
+  private final ScriptTexts scripts;
   private final CommandReader commands;
   private final Session session;
   private final Account requests;
@@ -83,10 +85,15 @@ final class Pipeline {
   private boolean isBroken;
   private volatile boolean isStopped;
 
-  Pipeline(Connection<RedisClient> connection, Conversation.Shell shell, KeyQueues queues) {
+  Pipeline(
+      Connection<RedisClient> connection,
+      Conversation.Shell shell,
+      KeyQueues queues,
+      ScriptTexts scripts) {
     this.connection = connection;
     this.shell = shell;
     this.queues = queues;
+    this.scripts = scripts;
     this.commands = connection.state().commands;
     this.session = connection.state().session;
     InetAddress address = connection.peer().address();
@@ -126,7 +133,9 @@ final class Pipeline {
         commands.next(lacksLogin ? MAX_BYTES_BEFORE_LOGIN : Block.MAX_BYTES, requests);
     if (found.isEmpty()) return false;
     if (found.get() instanceof CommandReader.Complete it) {
-      next = Optional.of(new Next(Requests.of(it.command(), session), it.command().memoryBytes()));
+      next =
+          Optional.of(
+              new Next(Requests.of(it.command(), session, scripts), it.command().memoryBytes()));
     } else if (found.get() instanceof CommandReader.Dropped it) {
       CommandException error =
           it.isTooLarge() ? Block.tooLarge() : new CommandException(Failures.NO_MEMORY.text());
@@ -205,6 +214,7 @@ final class Pipeline {
     memory.release();
     boolean writes =
         request.name().startsWith("eval")
+            || request.name().equals("exec")
             || !Set.of(Permission.GET, Permission.INDEX).containsAll(request.needs());
     return version.encode(writes ? REPLY_LOST : Failures.NO_MEMORY);
   }

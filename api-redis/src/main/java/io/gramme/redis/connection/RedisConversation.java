@@ -9,6 +9,7 @@ import io.gramme.api.connection.Order;
 import io.gramme.api.connection.Transport;
 import io.gramme.api.limits.ByteBudget;
 import io.gramme.redis.keys.KeyQueues;
+import io.gramme.redis.keys.ScriptTexts;
 import io.gramme.redis.resp.Reply;
 import java.time.Duration;
 import java.util.Optional;
@@ -66,7 +67,11 @@ public final class RedisConversation implements Conversation {
    * @param queues those of the node
    */
   public RedisConversation(
-      Connection<RedisClient> connection, Deadline deadline, Shell shell, KeyQueues queues) {
+      Connection<RedisClient> connection,
+      Deadline deadline,
+      Shell shell,
+      KeyQueues queues,
+      ScriptTexts scripts) {
     this.connection = connection;
     this.deadline = deadline;
     this.shell = shell;
@@ -74,7 +79,7 @@ public final class RedisConversation implements Conversation {
     this.client = connection.state();
     this.transport = connection.transport();
     this.handshake = new Handshake(connection, shell, this);
-    this.pipeline = new Pipeline(connection, shell, queues);
+    this.pipeline = new Pipeline(connection, shell, queues, scripts);
   }
 
   @Override

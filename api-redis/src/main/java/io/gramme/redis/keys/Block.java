@@ -9,6 +9,7 @@ import io.gramme.redis.command.CommandException;
 import io.gramme.redis.command.KeyCommands;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
+import io.gramme.redis.script.Eval;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -31,6 +32,9 @@ public final class Block {
 
   static final int MAX_KEYS = 1_000;
 
+  /** The texts of digests are not among the bytes of a block, so their number has a limit. */
+  static final int MAX_SCRIPTS = 16;
+
   /** The place of a command's reply among those of a key. */
   private record Part(Blob key, int index) {}
 
@@ -46,6 +50,7 @@ public final class Block {
   private final Set<Permission> needs = EnumSet.noneOf(Permission.class);
   private boolean isSeparable = true;
   private long bytes;
+  private int scripts;
 
   /** Adds a command of {@link KeyCommands}. After an exception, the block must not run. */
   public Block add(Command command) throws CommandException {
@@ -63,6 +68,23 @@ public final class Block {
   public void add(Command command, Reply reply) throws CommandException {
     count(command);
     entries.add(new Entry(List.of(), none -> reply));
+  }
+
+  /** Adds a script. Its calls are checked when they run. */
+  public void add(Eval eval) throws CommandException {
+    if (++scripts > MAX_SCRIPTS)
+      throw CommandException.of("a block has at most " + MAX_SCRIPTS + " scripts");
+    Part part = addPart(eval.key(), eval.command());
+    count(eval.command());
+    needs.add(Permission.GET);
+    isSeparable = false;
+    entries.add(new Entry(List.of(part), Block::combined));
+  }
+
+  /** Replaces the script that was added last by the same with its text. */
+  public void replaceLast(Eval eval) {
+    List<Command> share = shares.get(eval.key());
+    share.set(share.size() - 1, eval.command());
   }
 
   private Part addPart(Blob key, Command command) throws CommandException {

@@ -52,6 +52,11 @@ final class Budget {
     nesting -= levels;
   }
 
+  /** The size of a value that would take as long to read as the run so far. */
+  long workBytes() {
+    return Math.min(steps, MAX_STEPS) * BYTES_PER_STEP + Math.min(createdBytes, MAX_CREATED_BYTES);
+  }
+
   /** An error at the line of the last step. */
   ScriptException failure(String problem) {
     return ScriptException.at(line, problem);

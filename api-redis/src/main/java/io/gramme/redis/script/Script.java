@@ -9,10 +9,20 @@ import java.util.List;
 import java.util.Optional;
 
 /** The text of a script in Lua. It is compiled for each run, so that runs share no state. */
-record Script(Blob text) {
+public record Script(Blob text) {
+
+  /** To compile a byte takes far longer than to read it. */
+  private static final int WORK_PER_TEXT_BYTE = 64;
+
+  /**
+   * The end of a run.
+   *
+   * @param isComplete whether the script has returned its reply, and has not failed
+   */
+  record Outcome(Reply reply, boolean isComplete, long workBytes) {}
 
   /** The SHA-1 of the text, in lower case. It is a name, and protects nothing. */
-  String digest() {
+  public String digest() {
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(text.bytes()));
     } catch (NoSuchAlgorithmException e) {
@@ -21,7 +31,7 @@ record Script(Blob text) {
   }
 
   /** The error with the first line and word that cannot run; empty if the script compiles. */
-  Optional<Reply.Failure> problem() {
+  public Optional<Reply.Failure> problem() {
     try {
       compile();
       return Optional.empty();
@@ -31,21 +41,23 @@ record Script(Blob text) {
   }
 
   /** Runs the script within its {@link Budget}. The caller undoes the calls after a failure. */
-  Reply run(Blob key, List<Blob> arguments, Calls calls) {
+  Outcome run(Blob key, List<Blob> arguments, Calls calls) {
+    long textWork = (long) Math.min(text.size(), Budget.MAX_TEXT_BYTES) * WORK_PER_TEXT_BYTE;
     Statement body;
     try {
       body = compile();
     } catch (ScriptException e) {
-      return e.whileCompiling();
+      return new Outcome(e.whileCompiling(), false, textWork);
     }
     Budget budget = new Budget();
     Frame frame = new Frame(budget, calls);
     try {
       frame.declare(Frame.PREDEFINED.size(), List.of(table(List.of(key)), table(arguments)));
       body.run(frame);
-      return new Conversion(budget).toReply(Value.at(frame.results(), 0));
+      Reply reply = new Conversion(budget).toReply(Value.at(frame.results(), 0));
+      return new Outcome(reply, true, textWork + budget.workBytes());
     } catch (ScriptException e) {
-      return e.whileRunning(digest());
+      return new Outcome(e.whileRunning(digest()), false, textWork + budget.workBytes());
     }
   }
 

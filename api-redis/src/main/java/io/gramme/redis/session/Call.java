@@ -105,22 +105,26 @@ public record Call(
 
   /** Runs work on the selected database, and counts it by the permissions that it needs. */
   CompletionStage<Reply> onDatabase(Set<Permission> needs, DataWork work) throws CommandException {
-    requireType();
-    Database database =
-        new Database(
-            services,
-            queues,
-            Database.bucketOf(session.database),
-            session.requester(peer.address()),
-            permissions(),
-            memory,
-            isAbandoned);
+    Database database = database();
     RequestMetrics.Measurement measurement =
         services.metrics().requests().begin(operation(needs), Database.TYPE);
     return work.begin(database)
         .whenComplete(
             (reply, failure) ->
                 measurement.end(failure == null ? outcome(reply) : RequestOutcome.FAILED));
+  }
+
+  /** The selected database. */
+  Database database() throws CommandException {
+    requireType();
+    return new Database(
+        services,
+        queues,
+        Database.bucketOf(session.database),
+        session.requester(peer.address()),
+        permissions(),
+        memory,
+        isAbandoned);
   }
 
   private void requireType() throws CommandException {

@@ -29,6 +29,9 @@ final class Refusals {
             + " zpopmin zpopmax bzpopmin bzpopmax zunionstore zinterstore geoadd geosearch setbit getbit"
             + " bitcount bitop bitpos bitfield pfadd pfcount pfmerge incrbyfloat hincrbyfloat function"
             + " fcall fcall_ro");
+    add(
+        "a script ends at its limits, and its text expires",
+        "script|flush script|kill script|debug");
     add("Gramme has no WATCH: use a script, or SET with NX", "watch unwatch");
     add(
         "it needs a transaction across keys, which Gramme does not have",

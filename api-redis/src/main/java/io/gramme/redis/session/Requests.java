@@ -12,8 +12,10 @@ import io.gramme.redis.keys.Block;
 import io.gramme.redis.keys.Database;
 import io.gramme.redis.keys.Rename;
 import io.gramme.redis.keys.Scan;
+import io.gramme.redis.keys.ScriptTexts;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
+import io.gramme.redis.script.Eval;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +29,7 @@ import java.util.function.UnaryOperator;
  */
 public final class Requests {
 
-  private static final Reply QUEUED = new Reply.Status("QUEUED");
+  static final Reply QUEUED = new Reply.Status("QUEUED");
 
   /** The commands that run inside a block, and do not enter it. */
   private static final Set<String> AROUND_BLOCKS =
@@ -104,21 +106,27 @@ public final class Requests {
   }
 
   /** The request of the next command of a session. */
-  public static Request of(Command command, Session session) {
+  public static Request of(Command command, Session session, ScriptTexts scripts) {
     String name = command.name();
     try {
       if (KeyCommands.has(name))
         return session.block.isPresent() ? queued(command) : single(name, new Block().add(command));
+      if (Eval.is(command)) return new ScriptRequests(scripts).eval(command, session);
+      if (name.equals("script")) return new ScriptRequests(scripts).script(command, session);
       Row row = ROWS.get(name);
       if (row == null) throw Refusals.unknown(command);
       CommandException.requireArity(command, row.arity());
       Request request = row.request().apply(command, session);
       if (session.block.isEmpty() || AROUND_BLOCKS.contains(name)) return request;
       if (WITHOUT_EFFECT.contains(name)) return queued(command, request);
-      throw CommandException.of("Command not allowed inside a transaction");
+      throw notInBlock();
     } catch (CommandException e) {
       return Request.rejected(e);
     }
+  }
+
+  static CommandException notInBlock() {
+    return CommandException.of("Command not allowed inside a transaction");
   }
 
   private static Request single(String name, Block block) {

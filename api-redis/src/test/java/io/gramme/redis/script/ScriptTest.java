@@ -179,6 +179,7 @@ class ScriptTest {
 
   static Reply run(String script) {
     return new Script(Conversion.bytes(script))
-        .run(Blob.utf8("k"), List.of(Blob.utf8("5"), Blob.utf8("x")), new Echo());
+        .run(Blob.utf8("k"), List.of(Blob.utf8("5"), Blob.utf8("x")), new Echo())
+        .reply();
   }
 }
