@@ -1,5 +1,6 @@
 package io.gramme.redis.script;
 
+import static io.gramme.redis.script.Value.Constant.NIL;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.gramme.core.model.Blob;
@@ -59,7 +60,7 @@ record Conversion(Budget budget) {
     if (table.get(new Text(STATUS_FIELD)) instanceof Text text) return new Reply.Status(line(text));
     budget.enter(1);
     List<Reply> elements = new ArrayList<>();
-    for (int i = 1; table.get(i) != Value.NIL; i++) elements.add(toReply(table.get(i)));
+    for (int i = 1; table.get(i) != NIL; i++) elements.add(toReply(table.get(i)));
     budget.leave(1);
     return new Reply.Array(elements);
   }

@@ -1,5 +1,7 @@
 package io.gramme.redis.script;
 
+import static io.gramme.redis.script.Value.Constant.NIL;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -51,7 +53,10 @@ interface Expression {
 
     @Override
     public Value value(Frame frame) {
-      return frame.table(table.value(frame)).get(frame.touched(key.value(frame)));
+      Value owner = table.value(frame);
+      Value name = frame.touched(key.value(frame));
+      // Scripts test the field err of any reply, and Lua finds none in a string.
+      return owner instanceof Value.Text ? NIL : frame.table(owner).get(name);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.gramme.redis.script;
 
+import static io.gramme.redis.script.Value.Constant.NIL;
+
 import io.gramme.redis.script.Token.Kind;
 import io.gramme.redis.script.Value.Real;
 import io.gramme.redis.script.Value.Text;
@@ -58,7 +60,7 @@ record ExpressionCompiler(Source source) {
     if (source.take("not")) return unary(word, (frame, value) -> Value.of(!value.isTrue()));
     if (source.take("-")) return unary(word, (frame, value) -> new Real(-frame.number(value)));
     if (source.take("#")) return unary(word, ExpressionCompiler::length);
-    if (source.take("nil")) return constant(word, Value.NIL);
+    if (source.take("nil")) return constant(word, NIL);
     if (source.take("true") || source.take("false"))
       return constant(word, Value.of(word.is("true")));
     if (source.take("{")) return table(word);

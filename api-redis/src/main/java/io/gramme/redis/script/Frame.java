@@ -1,5 +1,7 @@
 package io.gramme.redis.script;
 
+import static io.gramme.redis.script.Value.Constant.NIL;
+
 import io.gramme.redis.script.Value.Real;
 import io.gramme.redis.script.Value.Text;
 import java.util.ArrayList;
@@ -121,7 +123,7 @@ final class Frame {
   }
 
   void store(Table table, Value key, Value value) {
-    if (key == Value.NIL || (key instanceof Real real && Double.isNaN(real.number())))
+    if (key == NIL || (key instanceof Real real && Double.isNaN(real.number())))
       throw budget.failure("table index is nil or NaN");
     table.set(touched(key), value);
   }

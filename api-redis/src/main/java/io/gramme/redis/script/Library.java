@@ -1,5 +1,6 @@
 package io.gramme.redis.script;
 
+import static io.gramme.redis.script.Value.Constant.NIL;
 import static java.util.Map.entry;
 
 import io.gramme.redis.resp.Command;
@@ -84,10 +85,10 @@ final class Library {
 
   private static Value toNumber(Frame frame, List<Value> arguments) {
     Value base = Value.at(arguments, 1);
-    if (base != Value.NIL && number(frame, arguments, 1) != 10)
+    if (base != NIL && number(frame, arguments, 1) != 10)
       throw frame.budget().failure("Gramme supports 'tonumber' only with the base 10");
     OptionalDouble number = frame.toNumber(first(frame, arguments));
-    return number.isPresent() ? new Real(number.getAsDouble()) : Value.NIL;
+    return number.isPresent() ? new Real(number.getAsDouble()) : NIL;
   }
 
   /** Lua adds the address of a table or function, which would differ between nodes. */
@@ -99,9 +100,8 @@ final class Library {
 
   private static List<Value> unpack(Frame frame, List<Value> arguments) {
     Table table = frame.table(first(frame, arguments));
-    int from = Value.at(arguments, 1) == Value.NIL ? 1 : (int) number(frame, arguments, 1);
-    int to =
-        Value.at(arguments, 2) == Value.NIL ? table.length() : (int) number(frame, arguments, 2);
+    int from = Value.at(arguments, 1) == NIL ? 1 : (int) number(frame, arguments, 1);
+    int to = Value.at(arguments, 2) == NIL ? table.length() : (int) number(frame, arguments, 2);
     long count = Math.max(0, (long) to - from + 1);
     frame.budget().create(count * Budget.ELEMENT_BYTES);
     List<Value> values = new ArrayList<>();

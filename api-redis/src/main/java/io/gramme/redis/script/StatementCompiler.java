@@ -1,5 +1,7 @@
 package io.gramme.redis.script;
 
+import static io.gramme.redis.script.Value.Constant.NIL;
+
 import io.gramme.redis.script.Statement.Exit;
 import io.gramme.redis.script.Token.Kind;
 import io.gramme.redis.script.Value.Real;
@@ -194,7 +196,7 @@ final class StatementCompiler {
         frame -> {
           Table table = frame.table(list.value(frame));
           return turn ->
-              table.get(turn) == Value.NIL ? List.of() : List.of(new Real(turn), table.get(turn));
+              table.get(turn) == NIL ? List.of() : List.of(new Real(turn), table.get(turn));
         });
   }
 

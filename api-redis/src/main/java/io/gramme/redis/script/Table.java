@@ -26,7 +26,7 @@ final class Table implements Value {
     int position = position(key);
     return position >= 0 && position < list.size()
         ? list.get(position)
-        : fields.getOrDefault(normal(key), NIL);
+        : fields.getOrDefault(normal(key), Constant.NIL);
   }
 
   Value get(int index) {
@@ -36,7 +36,7 @@ final class Table implements Value {
   void set(Value key, Value value) {
     int position = position(key);
     if (position >= 0 && position < list.size()) list.set(position, value);
-    else if (value == NIL) fields.remove(normal(key));
+    else if (value == Constant.NIL) fields.remove(normal(key));
     else fields.put(normal(key), value);
     while (fields.containsKey(new Real(list.size() + 1)))
       list.add(fields.remove(new Real(list.size() + 1)));
@@ -44,12 +44,12 @@ final class Table implements Value {
 
   /** The result of {@code #}: an index that has a value while the next one has none, or 0. */
   int length() {
-    if (list.isEmpty() || list.get(list.size() - 1) != NIL) return list.size();
+    if (list.isEmpty() || list.get(list.size() - 1) != Constant.NIL) return list.size();
     int present = 0;
     int absent = list.size();
     while (absent - present > 1) {
       int middle = (present + absent) / 2;
-      if (list.get(middle - 1) == NIL) absent = middle;
+      if (list.get(middle - 1) == Constant.NIL) absent = middle;
       else present = middle;
     }
     return present;

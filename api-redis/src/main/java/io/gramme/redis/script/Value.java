@@ -5,8 +5,6 @@ import java.util.List;
 /** A value of Lua. Tables and functions are equal only to themselves. */
 sealed interface Value permits Value.Constant, Value.Real, Value.Text, Value.Function, Table {
 
-  Value NIL = Constant.NIL;
-
   /** The values without content. */
   enum Constant implements Value {
     NIL,
@@ -31,7 +29,7 @@ sealed interface Value permits Value.Constant, Value.Real, Value.Text, Value.Fun
 
   /** An element of a list of arguments or results, from 0; nil beyond its end. */
   static Value at(List<Value> values, int index) {
-    return index < values.size() ? values.get(index) : NIL;
+    return index < values.size() ? values.get(index) : Constant.NIL;
   }
 
   default boolean isTrue() {
@@ -44,6 +42,6 @@ sealed interface Value permits Value.Constant, Value.Real, Value.Text, Value.Fun
     if (this instanceof Text) return "string";
     if (this instanceof Table) return "table";
     if (this instanceof Function) return "function";
-    return this == NIL ? "nil" : "boolean";
+    return this == Constant.NIL ? "nil" : "boolean";
   }
 }

@@ -59,6 +59,7 @@ class ScriptTest {
           return math.max(unpack({1, 9, 3})) .. math.floor(-1.5) .. math.ceil(1.2) | 9-22
           return tostring(tonumber('1x')) .. math.min(2, '1')                      | nil1
           return '\\65\\'' .. [==[]]]==] --[[ a ]] .. "b" -- c                     | A']]b
+          return redis.pcall('echo', 'a').err or 'none'                            | none
           return redis.call('echo', 0.1)                                           | 0.10000000000000001
           """)
   void computesAsLuaDoes(String script, String result) {
@@ -177,7 +178,7 @@ class ScriptTest {
         .isInstanceOfSatisfying(Reply.Failure.class, it -> assertThat(it.text()).contains(problem));
   }
 
-  static Reply run(String script) {
+  private static Reply run(String script) {
     return new Script(Conversion.bytes(script))
         .run(Blob.utf8("k"), List.of(Blob.utf8("5"), Blob.utf8("x")), new Echo())
         .reply();
