@@ -24,6 +24,22 @@ public final class RedisConnection implements AutoCloseable {
   private final Socket socket;
   private final InputStream in;
 
+  /**
+   * A reply with all that its bytes contain.
+   *
+   * @param head its first line; for a bulk string, also a line feed and the bytes
+   */
+  public record Frame(String head, List<Frame> elements) {
+
+    String text() {
+      char type = head.charAt(0);
+      if (head.equals("_") || head.equals("$-1")) return "nil";
+      if ("*~%".indexOf(type) >= 0)
+        return type + elements.stream().map(Frame::text).toList().toString();
+      return head.substring(head.indexOf('\n') + 1);
+    }
+  }
+
   private interface Operation<T> {
     T run() throws IOException;
   }
@@ -57,10 +73,14 @@ public final class RedisConnection implements AutoCloseable {
 
   /** Sends commands, whose words spaces separate, in one write. */
   public RedisConnection send(String... commands) {
+    return sendWords(Stream.of(commands).map(it -> List.of(it.split(" ", -1))).toList());
+  }
+
+  /** Sends commands with any words in one write. */
+  public RedisConnection sendWords(List<List<String>> commands) {
     StringBuilder all = new StringBuilder();
-    for (String command : commands) {
-      String[] words = command.split(" ", -1);
-      all.append('*').append(words.length).append("\r\n");
+    for (List<String> words : commands) {
+      all.append('*').append(words.size()).append("\r\n");
       for (String word : words)
         all.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
     }
@@ -90,13 +110,20 @@ public final class RedisConnection implements AutoCloseable {
   }
 
   public String receive() {
+    return receiveFrame().text();
+  }
+
+  public Frame receiveFrame() {
     String line = checked(this::line);
     char type = line.charAt(0);
-    if (line.equals("_") || line.equals("$-1")) return "nil";
-    if ("+-:".indexOf(type) >= 0) return line;
+    if ("+-:_".indexOf(type) >= 0 || line.equals("$-1")) return new Frame(line, List.of());
     int size = Integer.parseInt(line.substring(1));
-    if ("*~%".indexOf(type) >= 0) return type + receive(type == '%' ? 2 * size : size).toString();
-    return new String(checked(() -> in.readNBytes(size + 2)), 0, size, StandardCharsets.ISO_8859_1);
+    if ("*~%".indexOf(type) >= 0)
+      return new Frame(
+          line, Stream.generate(this::receiveFrame).limit(type == '%' ? 2L * size : size).toList());
+    byte[] bytes = checked(() -> in.readNBytes(size + 2));
+    return new Frame(
+        line + "\n" + new String(bytes, 0, size, StandardCharsets.ISO_8859_1), List.of());
   }
 
   private String line() throws IOException {

@@ -157,7 +157,7 @@ public final class WholeNode {
     return send(request(path), headers);
   }
 
-  HttpResponse<String> put(String path, String text, String... headers) throws Exception {
+  public HttpResponse<String> put(String path, String text, String... headers) throws Exception {
     return send(
         request(path).header("Content-Type", "text/plain").PUT(BodyPublishers.ofString(text)),
         headers);

@@ -60,7 +60,10 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideInAnyPackage(
-              "io.gramme.redis.resp..", "io.gramme.redis.command..", "io.gramme.redis.change..")
+              "io.gramme.redis.resp..",
+              "io.gramme.redis.command..",
+              "io.gramme.redis.script..",
+              "io.gramme.redis.change..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(

@@ -1,15 +1,25 @@
-package io.gramme.redis.script;
+package io.gramme.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gramme.redis.resp.Reply;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.Lifetime;
+import io.gramme.core.patch.ChangeTime;
+import io.gramme.redis.change.Task;
+import io.gramme.redis.command.KeyContext;
+import io.gramme.redis.resp.Command;
+import io.gramme.redis.script.Eval;
+import io.gramme.redis.script.Script;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** No text makes the compiler or a run throw, and each has one result. */
-class ScriptProperties {
+class RedisScriptProperties {
 
   private static final List<String> WORDS =
       List.of(
@@ -21,22 +31,36 @@ class ScriptProperties {
   @Property(tries = 200)
   void compilesEachValidScript(@ForAll long seed) {
     String script = valid(new Random(seed));
-    assertThat(new Script(Conversion.bytes(script)).problem()).as(script).isEmpty();
+    assertThat(new Script(bytes(script)).problem()).as(script).isEmpty();
   }
 
   @Property(tries = 1_000)
-  void answersEachDamagedScriptTwiceWithTheSameReply(@ForAll long seed) {
+  void answersEachDamagedScriptTwiceWithTheSameResult(@ForAll long seed) {
     Random random = new Random(seed);
     StringBuilder script = new StringBuilder(valid(random));
     for (int i = random.nextInt(3); i >= 0; i--) damage(script, random);
-    Reply reply = ScriptTest.run(script.toString());
-    assertThat(ScriptTest.run(script.toString())).isEqualTo(reply);
-    if (reply instanceof Reply.Failure failure)
-      assertThat(failure.text()).doesNotContain("\r", "\n");
+    Eval.Run first = run(script.toString());
+    assertThat(run(script.toString())).isEqualTo(first);
+  }
+
+  private static Eval.Run run(String script) {
+    Command form = Command.of("eval", "", "1", "k", "5", "x");
+    KeyContext context =
+        new KeyContext(
+            form.word(3),
+            ChangeTime.at(1),
+            Set.copyOf(Task.PERMISSIONS),
+            Lifetime.ENDLESS,
+            1 << 20);
+    return new Eval(form).with(new Script(bytes(script))).apply(Optional.empty(), context);
+  }
+
+  private static Blob bytes(String script) {
+    return Blob.wrap(script.getBytes(StandardCharsets.ISO_8859_1));
   }
 
   private static String valid(Random random) {
-    return new RandomScripts(random, () -> "'get', KEYS[1], n").next();
+    return new RandomScripts(random, () -> "'append', KEYS[1], n").next();
   }
 
   private static void damage(StringBuilder script, Random random) {

@@ -1,4 +1,4 @@
-package io.gramme.redis.script;
+package io.gramme.http;
 
 import static java.util.stream.Collectors.joining;
 
@@ -13,12 +13,12 @@ import java.util.stream.Stream;
  *
  * @param calls the source of the arguments of {@code redis.call}, as Lua
  */
-public record RandomScripts(Random random, Supplier<String> calls) {
+record RandomScripts(Random random, Supplier<String> calls) {
 
   private static final int DEPTH = 3;
 
   /** A script that expects two arguments, of which the first is a number. */
-  public String next() {
+  String next() {
     return "local m, n, s, t, v = 2, tonumber(ARGV[1]), ARGV[2], {1, 'b', 3.5}\n"
         + "local function f(a, b) m = m + 1 return a, b, m end -- a comment\n"
         + statements(DEPTH - 1)
