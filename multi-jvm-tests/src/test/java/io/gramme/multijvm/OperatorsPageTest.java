@@ -203,6 +203,35 @@ class OperatorsPageTest {
   }
 
   @Test
+  void showsHashesAndSetsOfRedisAndSavesNothingOverThem() {
+    String keys = "default/buckets/page-redis/keys";
+    String hashType = "application/vnd.gramme.redis-hash";
+    String hash = "\1\4city\4Oslo\4note\3a\nb";
+    store(keys + "/ann", hashType, hash);
+    store(keys + "/tags", "application/vnd.gramme.redis-set", "\1\3jam\3tea");
+    store(keys + "/torn", hashType, "\1\4city\11Oslo");
+    store(keys + "/word", "text/plain", "tea");
+    openData(keys);
+    browser.awaitText("hash city: Oslo, note: a\\x0Ab", "set jam, tea");
+    openData(keys + "/torn");
+    browser.awaitText("The value is not text");
+    openData(keys + "/ann");
+    browser.awaitText("A Redis hash with 2 fields", "city: Oslo");
+    assertThat(browser.count("[name=Edit]")).isZero();
+
+    openData(keys + "/word");
+    browser.click("Edit");
+    browser.awaitText("Your text");
+    store(keys + "/word", hashType, hash);
+    browser.click("Save");
+    browser.awaitText("Your text is not saved", "(a Redis hash)");
+    browser.click("Replace it with my text");
+    browser.awaitText("does not write or replace hashes");
+    assertThat(JVMS.node(2).client().get(ObjectPath.plain("page-redis", "word")).body())
+        .isEqualTo(hash);
+  }
+
+  @Test
   void losesNeitherChangeWhenAnotherClientWritesDuringEdit() {
     String key = "default/buckets/page-edits/keys/ann";
     Supplier<NodeResponse> stored =

@@ -1,5 +1,6 @@
 /** The body of a value as text of a limited length, whatever its content type. */
 import { formatted, isJson } from './json.js';
+import { redisEntries } from './redis.js';
 
 const MAX_BYTES = 2 * 1000 * 1000; // that the page reads of a value
 const MAX_TEXT = 64 * 1000; // characters that it shows
@@ -16,6 +17,7 @@ const CONTROLS = /[\0-\x08\x0e-\x1f]/;
  * @property {string} text - what the page shows
  * @property {boolean} isCut - whether that is only the beginning
  * @property {boolean} [isBinary]
+ * @property {string} [redis] - the kind and size of a hash or set, whose entries are the text
  * @property {string} [json] - the whole value, if it is JSON
  */
 
@@ -23,6 +25,12 @@ const CONTROLS = /[\0-\x08\x0e-\x1f]/;
 export async function contentOf(response) {
   const { bytes, isWhole } = await beginning(response);
   const size = bytes.length;
+  const entries = isWhole && redisEntries(response.headers.get('Content-Type'), bytes);
+  if (entries) {
+    const text = entries.lines.join('\n');
+    const isCut = entries.isCut || text.length > MAX_TEXT;
+    return { size, isWhole, text: text.slice(0, MAX_TEXT), isCut, redis: entries.title };
+  }
   const stored = textIn(bytes, isWhole);
   if (stored === null) {
     const text = hexadecimal(bytes.subarray(0, MAX_HEX));

@@ -6,11 +6,13 @@ import { JSON_TYPE } from './content.js';
 import { html } from './html.js';
 import { formatted, isJson } from './json.js';
 import { typed } from './names.js';
+import { redisKind } from './redis.js';
 import { Failure } from './requests.js';
 import { Component } from './vendor/preact.mjs';
 
 const MAX_FORMATTED = 64 * 1000; // characters; the white space must not exceed the limit of a value
 const CHANGED = 'Another client has changed this key. Load the page again to see its value.';
+const OF_REDIS = 'The page does not write or replace hashes and sets. Use a Redis client.';
 
 /** @typedef {import('./address.js').Address} Address */
 /** @typedef {import('./batch.js').StoredSibling} StoredSibling */
@@ -32,8 +34,9 @@ async function shown({ address, tag }) {
 }
 
 /** @param {StoredSibling} sibling */
-function readable({ deleted, value_encoding: encoding, text }) {
+function readable({ deleted, content_type: type, value_encoding: encoding, text }) {
   if (deleted) return '(deleted)';
+  if (redisKind(type)) return `(a Redis ${redisKind(type)})`;
   if (encoding === 'base64') return '(bytes that are no text)';
   const lines = encoding === 'json' ? formatted(text, MAX_FORMATTED) : text;
   return lines.length > MAX_FORMATTED ? text : lines;
@@ -76,6 +79,7 @@ export class Editor extends Component {
   begin = async () => {
     this.seen = this.props.context ?? '';
     this.original = this.seen ? await shown(this.props) : undefined;
+    if (redisKind(this.original?.sibling.content_type)) throw new Failure(OF_REDIS);
     if (this.original?.sibling.value_encoding === 'base64')
       throw new Failure('The stored bytes are no text, so the page cannot edit them.');
     this.contentType = this.original?.sibling.content_type ?? this.contentType;
@@ -93,6 +97,9 @@ export class Editor extends Component {
     const { type, bucket, key = typed(this.key) } = this.props.address;
     const address = { type, bucket, key };
     if (!key) throw new Failure('Enter a key.');
+    // After a conflict, the original is the value of the other client.
+    if (redisKind(this.contentType.trim()) || redisKind(this.original?.sibling.content_type))
+      throw new Failure(OF_REDIS);
     if (JSON_TYPE.test(this.contentType) && !isJson(this.text))
       throw new Failure('The text is not valid JSON. Correct it, or change the content type.');
     if (await write(address, this.seen, this.change())) return open(address);

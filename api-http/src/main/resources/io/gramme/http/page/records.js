@@ -6,6 +6,7 @@ import { Declare } from './indexes.js';
 import { fields, isJson } from './json.js';
 import { label } from './names.js';
 import { plain } from './properties.js';
+import { redisEntries, redisKind } from './redis.js';
 import { attempt, denial, Failure } from './requests.js';
 import { Component } from './vendor/preact.mjs';
 import { count, shortened } from './words.js';
@@ -45,10 +46,18 @@ function contentOf({ begun, error, type, json, siblings }) {
   if (type) return { text: `${type} ${json}` };
   if (siblings.length !== 1)
     return { remark: siblings.length ? `${siblings.length} siblings` : 'deleted or expired' };
-  const [{ value_encoding: encoding, text }] = siblings;
+  const [{ content_type: contentType, value_encoding: encoding, text }] = siblings;
+  const entries = redisKind(contentType) && redisEntries(contentType, bytesOf(siblings[0]));
+  if (entries) return { text: `${redisKind(contentType)} ${entries.lines.join(', ')}` };
   if (encoding === 'base64') return { remark: 'binary value' };
   if (/^\s*\{\s*"/.test(text) && isJson(text)) return { cells: fields(text) };
   return text ? { text } : { remark: 'empty value' };
+}
+
+/** @param {import('./batch.js').StoredSibling} sibling */
+function bytesOf({ value_encoding: encoding, text }) {
+  if (encoding !== 'base64') return new TextEncoder().encode(text);
+  return Uint8Array.from(atob(text), (byte) => byte.charCodeAt(0));
 }
 
 /** @typedef {{ address: Address, may: May, rows: (Result & Content)[] }} Props */

@@ -128,7 +128,7 @@ function Figure({ target, version, common }) {
         <small>${remark(version)}</small>
         <${Metadata} address=${target.address} headers=${headers} />
         <div class="actions">
-          ${!version.isBinary && html`<${Editor} ...${target} tag=${tag} />`}
+          ${!version.isBinary && !version.redis && html`<${Editor} ...${target} tag=${tag} />`}
           ${tag && html`<${Keep} ...${target} tag=${tag} />`}
         </div>
       </div>
@@ -136,10 +136,11 @@ function Figure({ target, version, common }) {
 }
 
 /** @param {Version} version */
-function remark({ size, isWhole, isCut, isBinary }) {
+function remark({ size, isWhole, isCut, isBinary, redis }) {
   if (!size)
     return isWhole ? 'The value is empty.' : 'The browser cannot decode or receive the value.';
   return [
+    redis ? `A ${redis}. Change it with a Redis client. ` : '',
     isBinary ? 'The value is not text, so these are its bytes. The page cannot edit them. ' : '',
     isCut ? 'This is only the beginning. Download the value to see all of it.' : '',
   ].join('');
