@@ -35,6 +35,9 @@ storage:
 # An existing claim for the backups, which all pods can mount at once. Empty: each node backs up to its own volume.
 backupClaim: ""
 
+# Opens the Redis port 6379 on the pods, the Service and the network policy. A change restarts one pod after the other.
+redis: false
+
 # Further lines of application.conf. A change restarts one pod after the other.
 settings: ""
 jvmOptions: ""
@@ -68,6 +71,6 @@ tolerations: []
 podAnnotations: {}
 priorityClassName: ""
 
-# Admits only the members to the ports between nodes, and everyone to 8098 and 8087. Turn it off to apply your own.
+# Admits only the members to the ports between nodes, and everyone to those for clients. Turn it off to apply your own.
 networkPolicy: true
 clusterDomain: cluster.local

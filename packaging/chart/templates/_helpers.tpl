@@ -65,6 +65,9 @@ gramme {
   http.host = "0.0.0.0"
   artery.host = ${POD_IP}
   ring.partitions = {{ int .Values.partitions }}
+  {{- if .Values.redis }}
+  redis.port = 6379
+  {{- end }}
   {{- if .Values.tlsSecret }}
   tls.dir = "/etc/gramme/tls"
   tls.key-file = ${GRAMME_NODE_ID}".key"

@@ -21,6 +21,9 @@ spec:
   ports:
     - {name: http, port: 8098}
     - {name: protobuf, port: 8087}
+    {{- if .Values.redis }}
+    - {name: redis, port: 6379}
+    {{- end }}
 {{- if .Values.networkPolicy }}
 ---
 apiVersion: networking.k8s.io/v1
@@ -33,7 +36,7 @@ spec:
     matchLabels: {{- include "gramme.selector" . | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
-    - ports: [{port: 8098}, {port: 8087}]
+    - ports: [{port: 8098}, {port: 8087}{{ if .Values.redis }}, {port: 6379}{{ end }}]
     - ports: [{port: 25520, endPort: 25535}]
       from:
         - podSelector:

@@ -64,6 +64,9 @@ spec:
           ports:
             - {name: http, containerPort: 8098}
             - {name: protobuf, containerPort: 8087}
+            {{- if .Values.redis }}
+            - {name: redis, containerPort: 6379}
+            {{- end }}
           resources:
             requests: {cpu: {{ quote .Values.cpu }}, memory: {{ .Values.memory }}}
             limits: {memory: {{ .Values.memory }}}
