@@ -20,6 +20,7 @@ final class Completion {
           new Option("--http", "HOST:PORT", "Address of its HTTP interface."),
           new Option("--wait", "SECONDS", "Time to wait for start or stop."),
           Option.flag("--alone", "Create a ring of this node alone."),
+          Option.flag("--redis", "Open the Redis port, and create its type."),
           Option.flag("--no-wait", "Do not wait until it is ready."),
           Option.flag("--force", "Kill it if it does not stop in time."));
 
