@@ -1,5 +1,6 @@
 package io.gramme.bench;
 
+import io.gramme.bench.failover.MeasureFailover;
 import io.gramme.bench.fuzz.Fuzz;
 import io.gramme.bench.load.Bench;
 import io.gramme.bench.load.Beside;
@@ -33,6 +34,7 @@ public final class Measure {
           Map.entry("load-orders", LoadOrders::new),
           Map.entry("measure-coordination", MeasureCoordination::new),
           Map.entry("measure-engines", MeasureEngines::new),
+          Map.entry("measure-failover", MeasureFailover::new),
           Map.entry("measure-healing", MeasureHealing::new),
           Map.entry("port-bench", PortBench::new),
           Map.entry("ring-lab", RingLab::new),

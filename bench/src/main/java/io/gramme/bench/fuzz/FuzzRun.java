@@ -36,6 +36,7 @@ public record FuzzRun(
     nodes = List.copyOf(nodes);
     if (nodes.isEmpty() || requests < 1 || threads < 1)
       throw new IllegalArgumentException("at least one node, request and thread");
+    if (protocol.isRedis()) throw new IllegalArgumentException("the protocol must be http or pb");
     if (protocol == Protocol.PB && !path.isEmpty())
       throw new IllegalArgumentException("frames have no path");
     if (RequestCorpus.requestsTo(path).isEmpty())
@@ -104,6 +105,7 @@ public record FuzzRun(
     return switch (protocol) {
       case HTTP -> new HttpSender(random, path, counts);
       case PB -> new FrameSender(random, counts);
+      case REDIS, REDIS_SERVER -> throw new IllegalStateException("no sender for " + protocol);
     };
   }
 

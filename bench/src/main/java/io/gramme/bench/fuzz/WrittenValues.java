@@ -91,6 +91,8 @@ final class WrittenValues {
         switch (protocol) {
           case HTTP -> putOverHttp(port, number);
           case PB -> putAsFrame(port, number);
+          case REDIS, REDIS_SERVER ->
+              throw new IllegalArgumentException("no write for " + protocol);
         };
     slowestNanos.accumulate(System.nanoTime() - start);
     if (isStored) acknowledged.add(number);

@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** The requests and responses of one {@link Connection}, in one protocol. Not thread-safe. */
-sealed interface Conversation permits HttpConversation, RecordConversation, FrameConversation {
+sealed interface Conversation
+    permits HttpConversation, RecordConversation, FrameConversation, RedisConversation {
 
   /** The state of a response after a piece. */
   enum Progress {

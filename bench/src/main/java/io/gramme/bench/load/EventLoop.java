@@ -75,6 +75,7 @@ final class EventLoop implements AutoCloseable {
                     ? new RecordConversation(scenario, node.access())
                     : new HttpConversation(scenario, bodies, node.access());
             case PB -> new FrameConversation(scenario, bodies);
+            case REDIS, REDIS_SERVER -> new RedisConversation(scenario, bodies);
           };
       var connection =
           new Connection(node, addresses.get(i % nodes.size()), selector, conversation);

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 
@@ -92,10 +93,14 @@ record LoadedNode(Node node, long pid, Optional<SecureAccess> access) {
    * @throws IOException if the node has no such port
    */
   InetSocketAddress address(Protocol protocol) throws IOException {
-    if (protocol == Protocol.HTTP) return node.address();
+    if (protocol == Protocol.HTTP || protocol == Protocol.REDIS_SERVER) return node.address();
     if (access.isPresent())
-      throw new IllegalArgumentException("the protocol pb needs a cluster without certificates");
+      throw new IllegalArgumentException(
+          "the protocol "
+              + protocol.name().toLowerCase(Locale.ROOT)
+              + " needs a cluster without certificates");
     try {
+      if (protocol == Protocol.REDIS) return console().redisPort().address();
       return console().protocolBuffersPort().address();
     } catch (OperationFailedException e) {
       throw new IOException(e.getMessage(), e);

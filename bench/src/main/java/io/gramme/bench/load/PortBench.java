@@ -25,7 +25,8 @@ public final class PortBench extends ScenarioCommand {
     Runner onBothPorts =
         scenario -> {
           preparation.prepare(scenario);
-          for (Protocol protocol : Protocol.values()) turn(scenario.through(protocol));
+          for (Protocol protocol : List.of(Protocol.HTTP, Protocol.PB))
+            turn(scenario.through(protocol));
         };
     warmUp(scenarios, onBothPorts);
     TurnTable table = new TurnTable(out());

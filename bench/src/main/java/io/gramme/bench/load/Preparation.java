@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.bench.http.NodeConsole;
 import io.gramme.bench.http.OperationFailedException;
+import io.gramme.bench.options.Protocol;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -52,7 +53,8 @@ final class Preparation {
   void prepare(Scenario scenario) throws IOException {
     if (missing(scenario) == 0) return;
     int from = scenario.keys() - missing(scenario);
-    if (scenario.type().isPresent()) createType(scenario);
+    if (scenario.type().isPresent() && scenario.protocol() != Protocol.REDIS_SERVER)
+      createType(scenario);
     if (from == 0 && (!scenario.properties().isEmpty() || scenario.records().isDeclared()))
       setProperties(scenario);
     RequestSequence.Preload preload = new RequestSequence.Preload(from, scenario.keys());

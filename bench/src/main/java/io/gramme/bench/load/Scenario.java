@@ -91,6 +91,8 @@ record Scenario(
       throw new IllegalArgumentException("the entries of a batch need declared");
     if (isConsistent && (elements > 0 || !properties.isEmpty()))
       throw new IllegalArgumentException("consistent needs no elements and no properties");
+    if (protocol.isRedis() && !isConsistent)
+      throw new IllegalArgumentException("the protocols of Redis need consistent");
     if (write != WriteForm.PUT
         && (protocol != Protocol.HTTP || elements > 0 || indexes.entries() > 0 || records.isJson()))
       throw new IllegalArgumentException(
@@ -120,7 +122,7 @@ record Scenario(
     return new Scenario(
         name,
         title,
-        Protocol.HTTP,
+        protocol.isRedis() ? protocol : Protocol.HTTP,
         warmup,
         length,
         0,
@@ -203,6 +205,7 @@ record Scenario(
 
   /** The bucket type; empty for the type {@code default}. */
   Optional<String> type() {
+    if (protocol.isRedis()) return Optional.of("redis");
     if (isConsistent) return Optional.of("bench-consistent");
     return hasSets() ? Optional.of("bench-sets") : Optional.empty();
   }

@@ -135,7 +135,8 @@ final class Scenarios {
   private static Protocol protocol(String name) {
     for (Protocol protocol : Protocol.values())
       if (protocol.name().equalsIgnoreCase(name)) return protocol;
-    throw new IllegalArgumentException("invalid protocol: " + name + "; use http or pb");
+    throw new IllegalArgumentException(
+        "invalid protocol: " + name + "; use http, pb, redis or redis_server");
   }
 
   private static SortedMap<String, String> strings(Config properties) {

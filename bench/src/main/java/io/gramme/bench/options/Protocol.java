@@ -1,8 +1,17 @@
 package io.gramme.bench.options;
 
-/** The protocol of a load, which selects one of the two client ports of a node. */
+/** The protocol of a load, which selects one of the client ports of a node. */
 public enum Protocol {
   HTTP,
   /** Riak's Protocol Buffers. */
-  PB
+  PB,
+  /** The Redis port of a node. */
+  REDIS,
+  /** The same requests to a server of Redis itself, which has no other port. */
+  REDIS_SERVER;
+
+  /** Whether the requests are commands of Redis. */
+  public boolean isRedis() {
+    return this == REDIS || this == REDIS_SERVER;
+  }
 }
