@@ -18,8 +18,8 @@
          nodes and folders, and asserts no response time. One whose clients or nodes keep two cores busy is quicker alone. -->
     <test.paired>
       BackupTest, ClosedRingTest, ConsistentKeysTest, ContractTest, DistributionTest, ForegroundNodeTest, LauncherTest,
-      LongSimulationTest, MovedNodesTest, PreparedStartTest, RandomRequestsTest, ReadmeTest, SettingsTest, ShortTimersSuite,
-      ThreeNodesSuite
+      LongSimulationTest, MovedNodesTest, PreparedStartTest, RandomRequestsTest, ReadmeTest, RedisLauncherTest, SettingsTest,
+      ShortTimersSuite, ThreeNodesSuite
     </test.paired>
     <!-- These classes share a ring with others, and run as a part of their suite. -->
     <test.in-suites>
@@ -75,6 +75,18 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <configuration>
+          <java>
+            <includes>
+              <!-- Also the application for Spring. -->
+              <include>src/test/**/*.java</include>
+            </includes>
+          </java>
+        </configuration>
+      </plugin>
       <plugin>
         <!-- Writes the class path with which scripts/soak runs. -->
         <artifactId>maven-dependency-plugin</artifactId>

@@ -41,12 +41,14 @@ final class Jvms
   private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
   private final List<NodeProcess> members = new CopyOnWriteArrayList<>();
   private final List<Network> networks = new ArrayList<>();
+  private final List<Ports> blocks = new ArrayList<>();
   private List<String> zones = List.of();
   private List<String> options = List.of();
   private Set<Integer> levelDbNodes = Set.of();
   private Supplier<NodeClasses> version = NodeClasses::ofThisBuild;
   private int processors = 1;
   private boolean isShared;
+  private boolean hasRedisPort;
   private int clusterCount;
   private boolean hasRing;
 
@@ -116,6 +118,12 @@ final class Jvms
     return this;
   }
 
+  /** This cluster with an open Redis port on each node. */
+  Jvms withRedisPort() {
+    hasRedisPort = true;
+    return this;
+  }
+
   /** This cluster with a zone for each node. */
   Jvms inZones(String... all) {
     zones = List.of(all);
@@ -149,6 +157,11 @@ final class Jvms
   /** A node; the first is 1. */
   NodeProcess node(int number) {
     return nodes.get(number - 1);
+  }
+
+  /** The Redis port of a node; the first is 1. */
+  int redisPort(int number) {
+    return blocks.get(blocks.size() - 1).redis(number - 1);
   }
 
   /** All members of the ring, running or not. */
@@ -286,6 +299,7 @@ final class Jvms
     new DataDirectory(folder).wipe();
     hasRing = false;
     Ports ports = Ports.free();
+    blocks.add(ports);
     networks.add(Network.between(maxNodes, ports));
     for (int i = 1; i <= maxNodes; i++) nodes.add(node(i, folder.resolve("n" + i), ports));
     NodeClasses classes = version.get();
@@ -338,6 +352,7 @@ final class Jvms
     lines.add("gramme.dev.faults = on");
     // The other nodes join through an operator.
     if (number <= initialNodes) lines.add("gramme.seeds = [" + String.join(", ", seeds) + "]");
+    if (hasRedisPort) lines.add("gramme.redis.port = " + ports.redis(number - 1));
     if (!zones.isEmpty()) lines.add("gramme.node.zone = " + zones.get(number - 1));
     if (levelDbNodes.contains(number)) lines.add("gramme.storage.engine = leveldb-jni");
     // The deprecated name, because nodes of the released version know only this one.

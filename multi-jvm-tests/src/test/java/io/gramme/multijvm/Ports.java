@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 
 /**
  * A block of free ports on the loopback interface, for six nodes: sixteen for the actors of each
- * node, because each start uses the next one, one for HTTP and one for Protocol Buffers. A block
- * belongs to its process until that ends, also while its nodes are stopped.
+ * node, because each start uses the next one, and one each for HTTP, Protocol Buffers and Redis. A
+ * block belongs to its process until that ends, also while its nodes are stopped.
  *
  * @param first the first port of the block
  */
