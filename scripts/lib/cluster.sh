@@ -35,15 +35,17 @@ require_plain_cluster() {
 pb_address() { cat "$1/pb-address" 2>/dev/null || true; }
 
 # Sets targets to the running nodes, as HOST:PORT@PID, pb_targets to the same with the ports of Protocol Buffers, and runs
-# to their run directories.
+# to their run directories. Exports their Redis ports for the load generator.
 find_running_nodes() {
   local run pid
   targets=() pb_targets=() runs=()
+  export GRAMME_DEV_REDIS_NODES=''
   for run in "$STATE"/n*/; do
     pid=$(node_pid "${run%/}") || continue
     targets+=("$(node_address "${run%/}")@$pid")
     pb_targets+=("$(pb_address "${run%/}")@$pid")
     runs+=("${run%/}")
+    [ ! -f "$run/redis-port" ] || GRAMME_DEV_REDIS_NODES+=" $(node_address "${run%/}")=$(cat "$run/redis-port")"
   done
 }
 

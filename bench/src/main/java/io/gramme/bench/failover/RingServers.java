@@ -3,6 +3,7 @@ package io.gramme.bench.failover;
 import io.gramme.bench.http.Node;
 import io.gramme.bench.http.NodeConsole;
 import io.gramme.bench.http.OperationFailedException;
+import io.gramme.bench.options.RedisPorts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,15 +12,10 @@ import java.util.List;
 record RingServers(List<NodeConsole> consoles, List<Node> ports) implements Servers {
 
   /** The nodes with these HTTP addresses. */
-  static RingServers of(List<Node> nodes) throws IOException, InterruptedException {
-    List<NodeConsole> consoles = nodes.stream().map(NodeConsole::new).toList();
+  static RingServers of(List<Node> nodes) throws IOException {
     List<Node> ports = new ArrayList<>();
-    try {
-      for (NodeConsole console : consoles) ports.add(console.redisPort());
-    } catch (OperationFailedException e) {
-      throw new IOException(e.getMessage(), e);
-    }
-    return new RingServers(consoles, ports);
+    for (Node node : nodes) ports.add(RedisPorts.of(node));
+    return new RingServers(nodes.stream().map(NodeConsole::new).toList(), ports);
   }
 
   @Override

@@ -77,14 +77,6 @@ public final class NodeConsole {
     return new Node(URI.create(url).getHost(), port);
   }
 
-  /** The address of the node's Redis port, on the host of this console. */
-  public Node redisPort() throws OperationFailedException, InterruptedException {
-    int port = document("/internal/self").path("redis_port").asInt();
-    if (port == 0)
-      throw new OperationFailedException(url + " has no Redis port (gramme.redis.port)");
-    return new Node(URI.create(url).getHost(), port);
-  }
-
   /** A counter in {@code /stats}; 0 if it does not exist. */
   public long figure(String name) throws OperationFailedException, InterruptedException {
     return document("/stats").path(name).asLong();

@@ -4,6 +4,7 @@ import io.gramme.bench.http.Node;
 import io.gramme.bench.http.NodeConsole;
 import io.gramme.bench.http.OperationFailedException;
 import io.gramme.bench.options.Protocol;
+import io.gramme.bench.options.RedisPorts;
 import io.gramme.bench.process.ProcessFigures;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -99,8 +100,8 @@ record LoadedNode(Node node, long pid, Optional<SecureAccess> access) {
           "the protocol "
               + protocol.name().toLowerCase(Locale.ROOT)
               + " needs a cluster without certificates");
+    if (protocol == Protocol.REDIS) return RedisPorts.of(node).address();
     try {
-      if (protocol == Protocol.REDIS) return console().redisPort().address();
       return console().protocolBuffersPort().address();
     } catch (OperationFailedException e) {
       throw new IOException(e.getMessage(), e);
