@@ -171,7 +171,10 @@ class RedisRingTest {
       copy = copy.createAgain();
       run(copy, "restore", "--into", copy.address(), "--from", ring.backups().toString());
       try (RedisConnection restored = copy.connectRedis(0)) {
-        assertThat(restored.calls("SELECT 7", "HGETALL cart")).containsExactly("+OK", "*[tea, 2]");
+        // The replicas of a restored ring enrol before they vote.
+        restored.call("SELECT 7");
+        LocalRing.until(() -> !restored.call("HGETALL cart").startsWith("-TRYAGAIN"));
+        assertThat(restored.call("HGETALL cart")).isEqualTo("*[tea, 2]");
       }
     } finally {
       copy.stop();
