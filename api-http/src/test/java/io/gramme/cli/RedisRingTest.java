@@ -165,7 +165,7 @@ class RedisRingTest {
     ring.backUp(Instant.now());
     LocalRing copy = LocalRing.create(folder.resolve("copy"), 1, 8, 1);
     try (RedisConnection redis = copy.connectRedis(0)) {
-      run(copy, "import", file);
+      run(copy, "import", file, "--state", folder.resolve("state").toString());
       assertThat(redis.calls("SELECT 7", "HGETALL cart", "GET visits"))
           .containsExactly("+OK", "*[tea, 2]", "42");
       copy = copy.createAgain();
