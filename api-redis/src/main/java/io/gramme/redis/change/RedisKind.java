@@ -61,7 +61,7 @@ public record RedisKind() implements ChangeKind {
       case '*' -> new Reply.Array(in.readList(RedisKind::read));
       case '%' -> new Reply.Pairs(in.readList(RedisKind::read));
       case '~' -> new Reply.Members(in.readList(RedisKind::read));
-      case '_' -> Reply.NIL;
+      case '_' -> Reply.Nil.NIL;
       default -> throw new MalformedBytesException("unknown type of reply " + type);
     };
   }

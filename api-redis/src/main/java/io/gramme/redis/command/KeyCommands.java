@@ -78,7 +78,7 @@ public final class KeyCommands {
         "hmset",
         -4,
         WRITES,
-        (it, key) -> new Step(EntryCommands.setFields(it, key).value(), Reply.OK));
+        (it, key) -> new Step(EntryCommands.setFields(it, key).value(), Reply.Status.OK));
     add("hsetnx", 4, WRITES, EntryCommands::setFieldIfAbsent);
     add("hget", 3, READS, EntryCommands::getField);
     add("hmget", -3, READS, EntryCommands::getFields);

@@ -37,17 +37,17 @@ final class StringCommands {
             .expiry(key)
             .orElseGet(options.has("keepttl") ? key::keptExpiry : key::defaultExpiry);
     boolean isSkipped = options.has(key.value().isPresent() ? "nx" : "xx");
-    Reply plain = isSkipped ? Reply.NIL : Reply.OK;
+    Reply plain = isSkipped ? Reply.Nil.NIL : Reply.Status.OK;
     Reply reply = options.has("get") ? Reply.of(key.string()) : plain;
     return isSkipped ? key.unchanged(reply) : key.replaced(command.word(2), expiry, reply);
   }
 
   static Step setMany(Command command, KeyState key) throws CommandException {
-    return key.replaced(command.word(command.size() - 1), key.defaultExpiry(), Reply.OK);
+    return key.replaced(command.word(command.size() - 1), key.defaultExpiry(), Reply.Status.OK);
   }
 
   static Step setExpiring(Command command, KeyState key, TimeForm form) throws CommandException {
-    return key.replaced(command.word(3), form.positive(command, 2, key), Reply.OK);
+    return key.replaced(command.word(3), form.positive(command, 2, key), Reply.Status.OK);
   }
 
   static Step setIfAbsent(Command command, KeyState key) throws CommandException {

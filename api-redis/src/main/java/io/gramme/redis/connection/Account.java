@@ -11,8 +11,8 @@ import java.util.function.Supplier;
  */
 final class Account implements CommandReader.Memory {
 
-  /** The budget lets the only reservation of a client have any size. */
-  private static final long MAX_BYTES = 65 << 20;
+  /** The room for the largest reply, which a connection has also in a small heap. */
+  private static final long MIN_BYTES = 17 << 20;
 
   private final ByteBudget budget;
   private final Supplier<Requester> client;
@@ -27,7 +27,9 @@ final class Account implements CommandReader.Memory {
 
   @Override
   public synchronized boolean reserve(long more) {
-    boolean hasRoom = bytes + more <= MAX_BYTES && reservation.resize(bytes + more);
+    // The budget lets the only reservation of a client have any size.
+    long maxBytes = Math.max(MIN_BYTES, 2 * budget.limitBytes());
+    boolean hasRoom = bytes + more <= maxBytes && reservation.resize(bytes + more);
     if (hasRoom) bytes += more;
     return hasRoom;
   }

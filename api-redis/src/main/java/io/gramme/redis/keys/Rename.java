@@ -74,7 +74,7 @@ public final class Rename {
     if (read instanceof ReadOutcome.Refused refused) return failed(Failures.ofRead(refused.why()));
     Optional<Value> value = KeyQueues.valueOf(read);
     if (value.isEmpty()) return onSourceGone();
-    if (source.equals(target)) return now(Reply.OK);
+    if (source.equals(target)) return now(Reply.Status.OK);
     if (!memory.test(value.get().memoryBytes())) return failed(Failures.NO_MEMORY);
     Condition unchanged = revisionOf(((ReadOutcome.Found) read).siblings());
     return writeTarget(value.get())
@@ -104,7 +104,7 @@ public final class Rename {
   }
 
   private CompletionStage<Reply> onDeleted(WriteOutcome outcome) {
-    if (outcome instanceof WriteOutcome.Written) return now(Reply.OK);
+    if (outcome instanceof WriteOutcome.Written) return now(Reply.Status.OK);
     return isSettled(outcome) ? attempt() : now(BOTH_MAY_EXIST);
   }
 

@@ -123,7 +123,7 @@ public final class Scan {
     Scan scan = new Scan(database, Blob.EMPTY);
     Reply partly = Failures.unknown("some keys may remain; the same command continues");
     return scan.visitAll(scan::delete)
-        .thenApply(error -> error.map(it -> scan.hasDeleted ? partly : it).orElse(Reply.OK));
+        .thenApply(error -> error.map(it -> scan.hasDeleted ? partly : it).orElse(Reply.Status.OK));
   }
 
   private static CompletionStage<Reply> names(

@@ -11,11 +11,11 @@ import java.util.Optional;
  */
 public sealed interface Reply {
 
-  Reply OK = new Status("OK");
-  Reply NIL = new Nil();
-
   /** A line, such as {@code OK}. */
-  record Status(String text) implements Reply {}
+  record Status(String text) implements Reply {
+    // As a constant of the interface, it could deadlock two threads that initialize these classes.
+    public static final Reply OK = new Status("OK");
+  }
 
   /** An error. Its text begins with a code, such as {@code ERR} or {@code WRONGTYPE}. */
   record Failure(String text) implements Reply {}
@@ -27,7 +27,9 @@ public sealed interface Reply {
   record Bulk(Blob bytes) implements Reply {}
 
   /** No value. */
-  record Nil() implements Reply {}
+  record Nil() implements Reply {
+    public static final Reply NIL = new Nil();
+  }
 
   /** A list. */
   record Array(List<Reply> elements) implements Reply {}
@@ -72,9 +74,9 @@ public sealed interface Reply {
     return new Int(isTrue ? 1 : 0);
   }
 
-  /** Bytes, or {@link #NIL}. */
+  /** Bytes, or {@link Nil}. */
   static Reply of(Optional<Blob> bytes) {
-    return bytes.<Reply>map(Bulk::new).orElse(NIL);
+    return bytes.<Reply>map(Bulk::new).orElse(Nil.NIL);
   }
 
   /** The bytes of a text in UTF-8. */

@@ -52,7 +52,7 @@ record Conversion(Budget budget) {
     if (value instanceof Real real) return Reply.of(truncated(real.number()));
     if (value instanceof Text text) return new Reply.Bulk(bytes(counted(text)));
     if (value instanceof Table table) return ofTable(table);
-    return value == Value.of(true) ? Reply.of(1) : Reply.NIL;
+    return value == Value.of(true) ? Reply.of(1) : Reply.Nil.NIL;
   }
 
   private Reply ofTable(Table table) {

@@ -48,12 +48,12 @@ final class LocalCommands {
     if (number < 0 || number >= Database.COUNT)
       throw CommandException.of("DB index is out of range");
     call.session().database = (int) number;
-    return Reply.OK;
+    return Reply.Status.OK;
   }
 
   static Reply quit(Command command, Call call) {
     call.session().hasQuit = true;
-    return Reply.OK;
+    return Reply.Status.OK;
   }
 
   static Reply reset(Command command, Call call) {
@@ -109,7 +109,7 @@ final class LocalCommands {
     if (part.equals("id")) return Reply.of(call.session().id);
     if (part.equals("getname")) return Reply.of(call.session().name);
     if (part.equals("setname")) call.session().name = name(command.word(2));
-    return Reply.OK;
+    return Reply.Status.OK;
   }
 
   /** The name of a connection; empty for no bytes. */

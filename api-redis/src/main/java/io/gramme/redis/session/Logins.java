@@ -32,7 +32,7 @@ final class Logins {
     if (command.size() > 3) throw CommandException.syntax();
     Blob user = command.size() == 3 ? command.word(1) : DEFAULT_USER;
     return logIn(credentials(user, command.word(command.size() - 1)), call)
-        .thenApply(error -> error.orElse(Reply.OK));
+        .thenApply(error -> error.orElse(Reply.Status.OK));
   }
 
   static CompletionStage<Reply> hello(Command command, Call call) throws CommandException {

@@ -171,13 +171,13 @@ public final class Requests {
   private static Reply multi(Command command, Call call) {
     if (call.session().block.isPresent()) return Reply.error("MULTI calls can not be nested");
     call.session().block = Optional.of(new Block());
-    return Reply.OK;
+    return Reply.Status.OK;
   }
 
   private static Reply discard(Command command, Call call) {
     if (call.session().block.isEmpty()) return Reply.error("DISCARD without MULTI");
     call.session().endBlock();
-    return Reply.OK;
+    return Reply.Status.OK;
   }
 
   private static Request exec(Session session) {

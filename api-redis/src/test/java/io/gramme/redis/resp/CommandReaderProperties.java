@@ -135,7 +135,7 @@ class CommandReaderProperties {
     Reply all =
         new Reply.Array(
             List.of(
-                Reply.NIL,
+                Reply.Nil.NIL,
                 Reply.error("a\r\n+b"),
                 new Reply.Pairs(two),
                 new Reply.Members(List.of()),

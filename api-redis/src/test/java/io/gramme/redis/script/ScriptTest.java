@@ -74,7 +74,7 @@ class ScriptTest {
                 List.of(
                     Reply.of(-2),
                     Reply.of(1),
-                    Reply.NIL,
+                    Reply.Nil.NIL,
                     new Reply.Status("a b"),
                     new Reply.Failure("X y"))));
   }
@@ -116,13 +116,13 @@ class ScriptTest {
 
   @Test
   void acceptsTextUpToItsLimit() {
-    assertThat(run(" ".repeat(Budget.MAX_TEXT_BYTES))).isEqualTo(Reply.NIL);
+    assertThat(run(" ".repeat(Budget.MAX_TEXT_BYTES))).isEqualTo(Reply.Nil.NIL);
     assertFails(" ".repeat(Budget.MAX_TEXT_BYTES + 1), "more than 16384 bytes");
   }
 
   @Test
   void endsLoopsAtTheLimitOfSteps() {
-    assertThat(run("for i = 1, 9990 do end")).isEqualTo(Reply.NIL);
+    assertThat(run("for i = 1, 9990 do end")).isEqualTo(Reply.Nil.NIL);
     assertFails("for i = 1, 10000 do end", STEPS);
     assertFails("local t = {1} for i in ipairs(t) do t[i + 1] = i end", STEPS);
   }

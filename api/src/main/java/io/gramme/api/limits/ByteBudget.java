@@ -39,6 +39,11 @@ public final class ByteBudget {
     return new Reservation(client);
   }
 
+  /** The limit, without its margin. */
+  public long limitBytes() {
+    return limitBytes;
+  }
+
   /** The number of reserved bytes. */
   public long taken() {
     return shared.taken();
