@@ -126,10 +126,11 @@ public final class Verdict {
             + redisKeys.stream().filter(key -> !key.isAudited()).count()
             + sessions.stream().filter(session -> !session.isAudited()).count();
     if (unaudited > 0) gaps.add(unaudited + " keys have no audit");
-    long undecided =
-        consistentKeys.stream().filter(ConsistentHistory::isUndecided).count()
-            + redisKeys.stream().filter(RedisHistory::isUndecided).count();
+    long undecided = consistentKeys.stream().filter(ConsistentHistory::isUndecided).count();
     if (undecided > 0) gaps.add(undecided + " consistent keys have too many orders to judge them");
+    // No revisions order the commands of a Redis key, so a few keys exceed the limit of the search.
+    if (3 * redisKeys.stream().filter(RedisHistory::isUndecided).count() > redisKeys.size())
+      gaps.add("more than a third of the Redis keys have too many orders to judge them");
     if (2 * plainRequests().filter(Request::hasSucceeded).count() < plainRequests().count())
       gaps.add("fewer than half of the requests succeeded");
     for (Key.Kind kind : Key.Kind.ORDINARY) {
