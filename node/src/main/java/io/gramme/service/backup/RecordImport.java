@@ -76,7 +76,7 @@ public record RecordImport(
     if (ring.isEmpty() || catalog.isEmpty())
       return CompletableFuture.completedStage(
           AdminResult.refused(
-              "this node cannot import records: " + view.membershipStatus().message()));
+              "this node cannot import records: " + view.whyNotReady()));
     List<PendingRecord> records = new ArrayList<>();
     for (RecordBatch.Item item : batch.items()) {
       Optional<BucketProperties> bucket = catalog.get().of(item.key().bucket());
