@@ -3,6 +3,7 @@ package io.gramme.repair.antientropy;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.machine.Step;
+import io.gramme.core.merkle.EntryDigest;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Key;
 import io.gramme.repair.antientropy.Question.OfKey;
@@ -366,8 +367,10 @@ public sealed interface SessionRound {
     return why == Reason.OVERLOADED || why == Reason.DEADLINE_PASSED;
   }
 
+  /** Compares as the hash trees do: records with equal dots can differ in an emptied state. */
   private static boolean lacks(KeyRead read, OfMerge merge) {
-    return !read.siblings().hasSameVersionsAs(merge.siblings())
+    EntryDigest stored = EntryDigest.of(merge.key(), read.siblings());
+    return !stored.equals(stored.with(merge.siblings()))
         || !merge.siblings().isEmpty() && !read.policy().equals(merge.policy());
   }
 

@@ -4,9 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
+import io.gramme.core.causality.Siblings;
+import io.gramme.core.datatypes.Operation;
+import io.gramme.core.datatypes.OperationFormat;
 import io.gramme.core.machine.Step;
+import io.gramme.core.model.Blob;
+import io.gramme.core.model.DataType;
 import io.gramme.core.model.Key;
+import io.gramme.core.model.Lifetime;
 import io.gramme.core.model.NodeId;
+import io.gramme.core.model.Payload;
 import io.gramme.core.model.Value;
 import io.gramme.repair.antientropy.Question.OfMerge;
 import io.gramme.repair.antientropy.Question.OfRecord;
@@ -25,7 +32,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class SessionRoundTest {
 
@@ -123,6 +133,28 @@ class SessionRoundTest {
     run();
     assertThat(here.record(key).siblings()).isEqualTo(there.record(key).siblings());
     assertThat(here.record(key).siblings().size()).isEqualTo(1);
+  }
+
+  /** One replica has emptied its state before it received a concurrent one that lives longer. */
+  @ParameterizedTest
+  @EnumSource(Side.class)
+  void sendsEmptiedStateToReplicaThatStoresItBesideALiveOne(Side emptiedAt) {
+    Key cart = Key.of("carts", "ann");
+    here.write(cart, adding("milk", 1), THREE);
+    there.write(cart, adding("tea", 99), THREE);
+    Siblings emptied = here.record(cart).siblings().asOf(2_000);
+    here.merge(cart, there.record(cart).siblings(), THREE);
+    there.merge(cart, here.record(cart).siblings(), THREE);
+    (emptiedAt == Side.HERE ? here : there).merge(cart, emptied, THREE);
+    assertThat(here.contents()).isNotEqualTo(there.contents());
+    run();
+    assertThat(here.contents()).isEqualTo(there.contents());
+    assertThat(outcome().keysSent() + outcome().keysReceived()).isOne();
+  }
+
+  private static Payload adding(String element, int seconds) {
+    var add = new Operation.UpdateSet(new TreeSet<>(Set.of(Blob.utf8(element))), new TreeSet<>());
+    return OperationFormat.encode(DataType.SET, add).lasting(new Lifetime(seconds));
   }
 
   @Test
