@@ -117,6 +117,15 @@ class ClusterSimulationTest {
     assertThat(world.runUntilHealed().violation()).isEmpty();
   }
 
+  /** A tombstone is reaped after the commit of the join, and before the node receives that ring. */
+  @Test
+  @Tag("cluster")
+  void setsDeletedValueAsideWhenFormerMemberJoinsDuringReaping() {
+    Verdict verdict = HISTORIES.run(2507, PlantedFault.NONE);
+    assertThat(verdict.violation()).isEmpty();
+    assertThat(verdict.counts()).containsKey(Event.OUTDATED_DISKS);
+  }
+
   @Test
   @Tag("cluster")
   void repeatsHistoryOfSeed() {

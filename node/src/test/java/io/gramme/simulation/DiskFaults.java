@@ -125,6 +125,16 @@ public final class DiskFaults {
     mayBeOutdated = true;
   }
 
+  /**
+   * Whether the node has left, and has missed a reap mark since. It sets its data aside as soon as
+   * it receives a ring that contains it again.
+   */
+  public boolean isOutdatedOutsideRing() {
+    return !machine.isParticipant()
+        && world.members.participants().stream()
+            .anyMatch(each -> machine.directory.mark.isOlderThan(each.directory.mark.agreed()));
+  }
+
   /** The product has found that the data is older than a reaped delete. */
   void setAside() {
     world.count(Event.OUTDATED_DISKS, machine.id);

@@ -184,7 +184,8 @@ final class Oracle {
   /**
    * Checks a tombstone before it is reaped. Each of its primaries must have synced it during the
    * reap round. No member may have a version that the tombstone supersedes, nor get one back after
-   * a power failure, and no machine may have one as a hint.
+   * a power failure, and no machine may have one as a hint. A former member whose new join is
+   * committed counts only when it has received that ring, unless its reap mark is current.
    *
    * @param ring the ring of the reaper
    * @param sinceMillis when the reaper asked for the confirmations
@@ -199,6 +200,7 @@ final class Oracle {
     }
     if (history.reap(tombstones.siblings())) world.count(ValueEvent.CHECKED_REAPS, 1);
     for (Machine machine : cluster.participants()) {
+      if (machine.disks.isOutdatedOutsideRing()) continue;
       history.checkDeleted(machine.id + " at the reap", machine.record(item.key()).siblings());
       for (StoredCopy copy : machine.replacedCopies())
         if (copy.key().equals(item.key()))
