@@ -11,8 +11,8 @@ import java.util.function.Supplier;
  */
 final class Account implements CommandReader.Memory {
 
-  /** The room for the largest reply, which a connection has also in a small heap. */
-  private static final long MIN_BYTES = 17 << 20;
+  /** The largest reply and the value that exceeds it. A connection has this in any heap. */
+  private static final long MIN_BYTES = 20 << 20;
 
   private final ByteBudget budget;
   private final Supplier<Requester> client;
