@@ -9,12 +9,12 @@ import io.gramme.cli.session.ObjectResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -34,6 +34,7 @@ final class DyingNodes implements AutoCloseable {
 
   private final List<HttpServer> proxies = new ArrayList<>();
   private final AtomicInteger requests = new AtomicInteger();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
   private final int fatalRequest;
   private final Moment moment;
 
@@ -48,6 +49,8 @@ final class DyingNodes implements AutoCloseable {
       HttpServer proxy = HttpServer.create(address, 0);
       String target = ring.address(member);
       proxy.createContext("/", exchange -> serve(proxy, target, exchange));
+      // A stop waits for the server's own thread, so no request may run there.
+      proxy.setExecutor(threads);
       proxy.start();
       proxies.add(proxy);
     }
@@ -73,18 +76,7 @@ final class DyingNodes implements AutoCloseable {
         return;
       }
       if (moment == Moment.AFTER_EFFECT) forward(target, exchange);
-      // The stop closes the port and all connections, and then waits for this thread.
-      CompletableFuture.runAsync(() -> proxy.stop(0));
-      LocalRing.until(() -> isClosed(proxy));
-    }
-  }
-
-  private static boolean isClosed(HttpServer proxy) {
-    try {
-      new Socket("127.0.0.1", proxy.getAddress().getPort()).close();
-      return false;
-    } catch (IOException e) {
-      return true;
+      proxy.stop(0);
     }
   }
 
@@ -117,5 +109,6 @@ final class DyingNodes implements AutoCloseable {
   @Override
   public void close() {
     proxies.forEach(proxy -> proxy.stop(0));
+    threads.shutdown();
   }
 }

@@ -75,8 +75,7 @@ public record RecordImport(
     Optional<BucketCatalog> catalog = view.catalog();
     if (ring.isEmpty() || catalog.isEmpty())
       return CompletableFuture.completedStage(
-          AdminResult.refused(
-              "this node cannot import records: " + view.whyNotReady()));
+          AdminResult.refused("this node cannot import records: " + view.whyNotReady()));
     List<PendingRecord> records = new ArrayList<>();
     for (RecordBatch.Item item : batch.items()) {
       Optional<BucketProperties> bucket = catalog.get().of(item.key().bucket());
