@@ -58,7 +58,8 @@ public final class LocalRing {
     return create(folder, members, partitions, 1);
   }
 
-  static LocalRing create(Path folder, int members, int partitions, int replicas) throws Exception {
+  public static LocalRing create(Path folder, int members, int partitions, int replicas)
+      throws Exception {
     List<Integer> ports = IntStream.range(0, members).mapToObj(i -> WholeNode.freePort()).toList();
     return new LocalRing(folder, partitions, replicas, ports);
   }

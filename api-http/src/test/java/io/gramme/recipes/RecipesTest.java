@@ -46,7 +46,7 @@ class RecipesTest {
 
   @BeforeAll
   static void start() throws Exception {
-    ring = LocalRing.create(directory.resolve("ring"), 3, 8);
+    ring = LocalRing.create(directory.resolve("ring"), 3, 8, 3);
     ring.createType("shop", "'gramme_consistent':true");
     ring.createType("cart-maps", "'datatype':'map','gramme_expires_in':2592000");
     for (int key = 0; key < 64; key++) {
