@@ -218,9 +218,11 @@ class ReadmeTest {
     run.markAsTyped(indexed);
     Block many = CLIENT.block("Bucket<String> prices");
     run.markAsTyped(many);
-    String set =
-        last(run.typed(Document.read(ROOT, "docs/use/data-types.md").block("curl -X POST")));
+    Document dataTypes = Document.read(ROOT, "docs/use/data-types.md");
+    String set = last(run.typed(dataTypes.block("curl -X POST")));
     assertThat(set).contains("{\"type\":\"set\",\"value\":[\"bread\"],\"context\":");
+    Block expiring = dataTypes.block("curl -X POST -H 'Content-Type: application/json' -H");
+    assertThat(last(run.typed(expiring))).as("a successful update has no body").isBlank();
     String cart =
         Files.readString(
                 ROOT.resolve("client/src/test/java/io/gramme/client/samples/ShoppingCart.java"))
