@@ -1,5 +1,6 @@
 package io.gramme.http.app;
 
+import static io.gramme.http.app.SocketOperation.checked;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -53,10 +54,6 @@ public final class PbConnection implements AutoCloseable {
       assertThat(code).as(() -> code == 0 ? error() : "code").isEqualTo(expected);
       return this;
     }
-  }
-
-  private interface Operation<T> {
-    T run() throws IOException;
   }
 
   /** Connects to a port of the loopback interface. */
@@ -191,13 +188,5 @@ public final class PbConnection implements AutoCloseable {
           socket.close();
           return this;
         });
-  }
-
-  private static <T> T checked(Operation<T> operation) {
-    try {
-      return operation.run();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

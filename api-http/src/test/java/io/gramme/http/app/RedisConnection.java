@@ -1,10 +1,11 @@
 package io.gramme.http.app;
 
+import static io.gramme.http.app.SocketOperation.checked;
+
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -38,10 +39,6 @@ public final class RedisConnection implements AutoCloseable {
         return type + elements.stream().map(Frame::text).toList().toString();
       return head.substring(head.indexOf('\n') + 1);
     }
-  }
-
-  private interface Operation<T> {
-    T run() throws IOException;
   }
 
   public RedisConnection(int port) {
@@ -154,13 +151,5 @@ public final class RedisConnection implements AutoCloseable {
           socket.close();
           return this;
         });
-  }
-
-  private static <T> T checked(Operation<T> operation) {
-    try {
-      return operation.run();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

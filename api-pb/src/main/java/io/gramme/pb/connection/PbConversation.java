@@ -29,7 +29,7 @@ import org.apache.pekko.util.ByteString;
  * occupies one frame.
  *
  * <pre>
- *   HEAD ──▶ MESSAGE ──▶ WAITING ◀──▶ SENDING ──▶ HEAD, HANDSHAKE or CLOSING
+ *   HEAD ──▶ MESSAGE ──▶ WAITING ◀──▶ SENDING ──▶ HEAD, HANDSHAKE or the end
  *     └────▶ DROPPING ──────────────────▲
  * </pre>
  */
@@ -45,9 +45,7 @@ public final class PbConversation implements Conversation {
     /** The node checks or performs a request. */
     WAITING,
     SENDING,
-    HANDSHAKE,
-    /** The last frame is sent. The node drops what the client still sends. */
-    CLOSING
+    HANDSHAKE
   }
 
   private final Shell shell;
@@ -89,10 +87,6 @@ public final class PbConversation implements Conversation {
       case DROPPING -> frames.skip() ? send(reply) : awaitBytes(settings.bodyTimeout());
       case SENDING -> onSent();
       case HANDSHAKE -> shakeHands();
-      case CLOSING -> {
-        shell.close();
-        yield true;
-      }
       case WAITING -> false;
     };
   }
@@ -224,29 +218,21 @@ public final class PbConversation implements Conversation {
     };
   }
 
-  /** A failed handshake sends its reason. A later failure resets the connection. */
   @Override
   public void onBytes(ByteString bytes) {
-    // Only a connection that closes has requested bytes before these phases.
-    if (phase == Phase.CLOSING || phase == Phase.SENDING) return;
+    // Only a connection that closes has requested bytes before this phase.
+    if (phase == Phase.SENDING) return;
     connection.onBytes();
     try {
       frames.add(transport.received(bytes));
     } catch (SSLException e) {
-      if (phase == Phase.HANDSHAKE) {
-        handshake.onFailure(e);
-        close();
-      } else {
-        shell.abort();
-      }
+      handshake.onFailure(e);
     }
   }
 
   private boolean close() {
     endRequest();
-    transport.end();
-    phase = Phase.CLOSING;
-    deadline.set(settings.bodyTimeout(), System.nanoTime());
+    shell.close();
     return true;
   }
 
@@ -267,11 +253,10 @@ public final class PbConversation implements Conversation {
   public void onOrder(Order order) {
     switch (order) {
       case FINISH -> isFinishing = true;
-      case RESET -> shell.abort();
       case LEAVE -> leaveIfIdle();
       case GIVE_UP -> {
         if (phase == Phase.WAITING) sendLast(GIVEN_UP);
-        else if (phase != Phase.CLOSING) shell.abort();
+        else shell.abort();
       }
     }
   }

@@ -20,7 +20,6 @@ import io.gramme.redis.session.Call;
 import io.gramme.redis.session.Request;
 import io.gramme.redis.session.Requests;
 import io.gramme.redis.session.Session;
-import io.gramme.storage.convert.Part;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

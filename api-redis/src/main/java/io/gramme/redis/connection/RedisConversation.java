@@ -21,12 +21,6 @@ import org.apache.pekko.util.ByteString;
  * The socket of one Redis client: TLS, timeouts, and the end of the connection. It takes a step
  * only after the socket has accepted all earlier bytes, so a client that does not read begins no
  * further command.
- *
- * <pre>
- *   SERVING ──▶ CLOSING
- *     ▲ ▼          ▲
- *   HANDSHAKE ─────┘
- * </pre>
  */
 public final class RedisConversation implements Conversation {
 
@@ -35,9 +29,7 @@ public final class RedisConversation implements Conversation {
 
   private enum Phase {
     SERVING,
-    HANDSHAKE,
-    /** The last reply is sent. The node drops what the client still sends. */
-    CLOSING
+    HANDSHAKE
   }
 
   private final Connection<RedisClient> connection;
@@ -89,10 +81,6 @@ public final class RedisConversation implements Conversation {
     return switch (phase) {
       case SERVING -> serve();
       case HANDSHAKE -> shakeHands();
-      case CLOSING -> {
-        shell.close();
-        yield true;
-      }
     };
   }
 
@@ -176,7 +164,6 @@ public final class RedisConversation implements Conversation {
 
   @Override
   public void onBytes(ByteString bytes) {
-    if (phase == Phase.CLOSING) return;
     connection.onBytes();
     if (pipeline.isIdle() && !client.commands.isInCommand()) startNanos = System.nanoTime();
     if (!client.hasBegun && bytes.nonEmpty()) onFirstByte(bytes.head());
@@ -184,13 +171,7 @@ public final class RedisConversation implements Conversation {
       byte[] plain = transport.received(bytes);
       if (plain.length > 0) client.commands.add(plain);
     } catch (SSLException e) {
-      // A failed handshake sends its reason. A later failure resets the connection.
-      if (phase == Phase.HANDSHAKE) {
-        handshake.onFailure(e);
-        close();
-      } else {
-        shell.abort();
-      }
+      handshake.onFailure(e);
     }
   }
 
@@ -208,9 +189,7 @@ public final class RedisConversation implements Conversation {
   }
 
   private boolean close() {
-    transport.end();
-    phase = Phase.CLOSING;
-    deadline.set(settings.bodyTimeout(), System.nanoTime());
+    shell.close();
     return true;
   }
 
@@ -229,11 +208,10 @@ public final class RedisConversation implements Conversation {
   public void onOrder(Order order) {
     switch (order) {
       case FINISH -> isFinishing = true;
-      case RESET -> shell.abort();
       case LEAVE -> leaveIfIdle();
       case GIVE_UP -> {
         if (phase == Phase.SERVING && !isSending) pipeline.giveUp();
-        else if (phase != Phase.CLOSING) shell.abort();
+        else shell.abort();
       }
     }
   }

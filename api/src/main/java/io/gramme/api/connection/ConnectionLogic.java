@@ -8,7 +8,10 @@ import org.apache.pekko.stream.stage.AsyncCallback;
 import org.apache.pekko.stream.stage.TimerGraphStageLogic;
 import org.apache.pekko.util.ByteString;
 
-/** The logic of {@link ConnectionStage}: the ports and the timer of one {@link Conversation}. */
+/**
+ * The logic of {@link ConnectionStage}: the ports and the timer of one {@link Conversation}, and
+ * the end of its connection.
+ */
 final class ConnectionLogic extends TimerGraphStageLogic implements Conversation.Shell {
 
   /** Unread bytes reset a closed socket, and the client could lose its last response. */
@@ -20,6 +23,9 @@ final class ConnectionLogic extends TimerGraphStageLogic implements Conversation
   private final AsyncCallback<Runnable> events = createAsyncCallback(this::onEvent);
   private final Conversation conversation;
 
+  /** Whether the conversation has ended. The node drops what the client still sends. */
+  private boolean isClosing;
+
   ConnectionLogic(ConnectionStage ports, Connection<?> connection) {
     super(ports.shape());
     this.ports = ports;
@@ -30,7 +36,12 @@ final class ConnectionLogic extends TimerGraphStageLogic implements Conversation
 
   @Override
   public void preStart() {
-    connection.open(order -> execute(() -> conversation.onOrder(order)));
+    connection.open(order -> execute(() -> onOrder(order)));
+  }
+
+  private void onOrder(Order order) {
+    if (order == Order.RESET) abort();
+    else if (!isClosing) conversation.onOrder(order);
   }
 
   @Override
@@ -43,6 +54,7 @@ final class ConnectionLogic extends TimerGraphStageLogic implements Conversation
   public void onTimer(Object key) {
     if (!deadline.onTimer(System.nanoTime())) return;
     if (isClosed(ports.toClient)) completeStage();
+    else if (isClosing) abort();
     else onEvent(conversation::onDeadline);
   }
 
@@ -53,13 +65,22 @@ final class ConnectionLogic extends TimerGraphStageLogic implements Conversation
 
   private void advance() {
     try {
-      while (isAvailable(ports.toClient) && conversation.step()) continue;
+      while (isAvailable(ports.toClient) && (isClosing ? sendEnd() : conversation.step())) continue;
     } catch (SSLException e) {
       abort();
     }
-    connection.place.update(conversation.isServed());
-    // The conversation drops what the client still sends.
+    connection.place.update(!isClosing && conversation.isServed());
     if (isClosed(ports.toClient) && !isAtEnd()) read();
+  }
+
+  private boolean sendEnd() throws SSLException {
+    if (connection.transport().hasOutput()) {
+      write(connection.transport().takeOutput());
+    } else {
+      complete(ports.toClient);
+      deadline.set(LINGER, System.nanoTime());
+    }
+    return false;
   }
 
   @Override
@@ -86,8 +107,9 @@ final class ConnectionLogic extends TimerGraphStageLogic implements Conversation
 
   @Override
   public void close() {
-    complete(ports.toClient);
-    deadline.set(LINGER, System.nanoTime());
+    isClosing = true;
+    connection.transport().end();
+    deadline.set(connection.settings().bodyTimeout(), System.nanoTime());
   }
 
   @Override
@@ -104,7 +126,8 @@ final class ConnectionLogic extends TimerGraphStageLogic implements Conversation
 
     @Override
     public void onPush() {
-      conversation.onBytes(grab(ports.fromClient));
+      ByteString bytes = grab(ports.fromClient);
+      if (!isClosing) conversation.onBytes(bytes);
       advance();
     }
 

@@ -27,7 +27,10 @@ public interface Conversation {
     /** Whether the client has closed its side. */
     boolean isAtEnd();
 
-    /** Closes the connection after the last byte. */
+    /**
+     * Ends the transport, and closes the connection after its last byte. The conversation takes no
+     * further step, and receives no more bytes, deadlines or orders.
+     */
     void close();
 
     /** Ends the stream, and resets a connection that does not leave it. */
@@ -49,7 +52,7 @@ public interface Conversation {
   /** Reports that the {@link Deadline} has passed. */
   void onDeadline();
 
-  /** Takes an order of the server. */
+  /** Takes an order of the server other than {@link Order#RESET}, which needs no conversation. */
   void onOrder(Order order);
 
   /** Releases the requests in flight when the stream has ended. */

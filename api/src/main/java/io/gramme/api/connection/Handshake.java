@@ -19,6 +19,7 @@ public final class Handshake {
   private final Conversation.Shell shell;
   private final Conversation conversation;
   private boolean isComputing;
+  private boolean isRunning;
 
   /** The thread of a computation reads it. */
   private volatile boolean isStopped;
@@ -34,13 +35,15 @@ public final class Handshake {
 
   /** Expects the handshake in the next bytes. The node has a certificate. */
   public void start() {
+    isRunning = true;
     connection.transport().startTls(connection.tls());
   }
 
   /** Begins the next computation, if there is one. */
   public Progress step() {
     if (isComputing) return Progress.COMPUTING;
-    if (connection.transport().finishHandshake(connection.tls())) return Progress.COMPLETE;
+    isRunning = !connection.transport().finishHandshake(connection.tls());
+    if (!isRunning) return Progress.COMPLETE;
     Optional<Runnable> task = connection.transport().task();
     if (task.isEmpty()) return Progress.NEEDS_BYTES;
     isComputing = true;
@@ -58,9 +61,14 @@ public final class Handshake {
         });
   }
 
-  /** Logs why the handshake has failed. */
+  /** A failed handshake logs and sends its reason. A later failure resets the connection. */
   public void onFailure(SSLException cause) {
-    connection.tls().handshakeFailed(connection.client.address, cause);
+    if (isRunning) {
+      connection.tls().handshakeFailed(connection.client.address, cause);
+      shell.close();
+    } else {
+      shell.abort();
+    }
   }
 
   /** Skips a computation that has not begun, when the stream has ended. */

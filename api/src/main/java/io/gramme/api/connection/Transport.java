@@ -80,7 +80,7 @@ public final class Transport {
   }
 
   /** Adds the end of an encrypted channel. */
-  public void end() {
+  void end() {
     tls.ifPresent(TlsChannel::end);
   }
 
