@@ -16,10 +16,6 @@ import static io.gramme.http.app.PbConnection.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.gramme.cli.TestCertificates;
@@ -56,7 +52,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Each of the 256 message codes needs what this table states, and a new code needs a row here. */
 @Tag("cluster")
@@ -269,20 +264,12 @@ class PbPermissionsTest {
   }
 
   private static List<String> audited(Consumer<PbConnection> requests) {
-    server.http.shared.audit().write();
-    Logger logger = (Logger) LoggerFactory.getLogger("gramme.audit");
-    Level before = logger.getLevel();
-    ListAppender<ILoggingEvent> log = new ListAppender<>();
-    log.start();
-    logger.setLevel(Level.INFO);
-    logger.addAppender(log);
-    try (PbConnection pb = loggedIn()) {
-      requests.accept(pb);
-      server.http.shared.audit().write();
-    } finally {
-      logger.detachAppender(log);
-      logger.setLevel(before);
-    }
-    return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+    return AuditLines.during(
+        server.http.shared.audit(),
+        () -> {
+          try (PbConnection pb = loggedIn()) {
+            requests.accept(pb);
+          }
+        });
   }
 }

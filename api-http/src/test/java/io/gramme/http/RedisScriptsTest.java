@@ -3,6 +3,7 @@ package io.gramme.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gramme.api.access.AuditLog;
 import io.gramme.cli.TestCertificates;
 import io.gramme.cluster.access.AccessLevel;
 import io.gramme.cluster.access.ClientLevel;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scripts at two Redis ports of one store. Each port has its own memory of scripts. */
 @Tag("ports")
@@ -140,6 +144,35 @@ class RedisScriptsTest {
       assertThat(shop.call("SCRIPT LOAD return")).hasSize(40);
     }
     assertThat(ann.call("GET guarded")).isEqualTo("1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ENFORCE, call, refused, -NOPERM",
+    "ENFORCE, pcall, refused, :7",
+    "WATCH, call, would_refuse, :7"
+  })
+  void auditsCallWithoutItsGrant(AccessLevel level, String function, String outcome, String reply) {
+    String script = "redis.call('INCR', KEYS[1]) redis." + function + "('DEL', KEYS[1]) return 7";
+    try (RedisConnection shop = userWith(Permission.GET, Permission.PUT)) {
+      server.http.access.levels(NodeLevel.OFF, ClientLevel.REQUIRE, level);
+      AuditLog audit = server.http.shared.audit();
+      Runnable alone = () -> assertThat(eval(shop, script, "ssn")).startsWith(reply);
+      Runnable inBlock =
+          () -> {
+            shop.call("MULTI");
+            eval(shop, script, "ssn");
+            assertThat(shop.call("EXEC")).startsWith("*[" + reply);
+          };
+      for (Runnable each : List.of(alone, inBlock))
+        assertThat(AuditLines.during(audit, each))
+            .singleElement(InstanceOfAssertFactories.STRING)
+            .contains("\"user\":\"shop", "\"redis script call\"", "\"needs\":\"delete\"")
+            .contains("\"on\":\"redis/db0\"", "\"" + outcome + "\"")
+            .doesNotContain("ssn");
+      String granted = "if false then redis.call('DEL', KEYS[1]) end redis.call('INCR', KEYS[1])";
+      assertThat(AuditLines.during(audit, () -> eval(shop, granted, "ssn"))).isEmpty();
+    }
   }
 
   /** Connects a new user. Its secret is its name in reverse. */

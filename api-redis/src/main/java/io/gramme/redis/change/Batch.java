@@ -1,5 +1,6 @@
 package io.gramme.redis.change;
 
+import io.gramme.cluster.access.Permission;
 import io.gramme.core.codec.ByteReader;
 import io.gramme.core.codec.ByteWriter;
 import io.gramme.core.codec.MalformedBytesException;
@@ -14,8 +15,10 @@ import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
 import io.gramme.redis.script.Eval;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The tasks for one key that run in one read or one change.
@@ -54,14 +57,10 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
 
   private static final int FORMAT = 1;
 
-  /**
-   * The result of the tasks that have run.
-   *
-   * @param replies for each of them, those of its commands
-   */
-  public record Applied(Optional<Value> value, List<List<Reply>> replies) {}
+  /** The value after the tasks that have run, and the result of each. */
+  public record Applied(Optional<Value> value, List<Task.Result> results) {}
 
-  private record Run(Optional<Value> value, List<Reply> replies, long workBytes, long replyBytes) {}
+  private record Run(Optional<Value> value, Task.Result result, long workBytes, long replyBytes) {}
 
   /** Whether a task may change the key. */
   public boolean canWrite() {
@@ -72,7 +71,7 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
   public Applied applyTo(Optional<Value> found, ChangeTime time) {
     Optional<Value> value = found.filter(it -> !it.expiry().hasPassed(time.nowMillis()));
     long maxReplyBytes = tasks.size() > 1 && canWrite() ? SHARED_BYTES : MAX_REPLY_BYTES;
-    List<List<Reply>> replies = new ArrayList<>();
+    List<Task.Result> results = new ArrayList<>();
     long workBytes = 0;
     long replyBytes = 0;
     for (Task task : tasks) {
@@ -80,39 +79,41 @@ public record Batch(Blob key, Lifetime lifetime, int maxValueBytes, List<Task> t
           run(task, value, new KeyContext(key, time, task.permissions(), lifetime, maxValueBytes));
       workBytes += run.workBytes();
       replyBytes += run.replyBytes();
-      if (replyBytes > maxReplyBytes && !replies.isEmpty()) break;
+      if (replyBytes > maxReplyBytes && !results.isEmpty()) break;
       value = run.value();
-      replies.add(run.replies());
+      results.add(run.result());
       if (workBytes >= SHARED_WORK_BYTES || replyBytes >= maxReplyBytes) break;
     }
-    return new Applied(value, replies);
+    return new Applied(value, results);
   }
 
   /** A task above a limit changes nothing. */
   private static Run run(Task task, Optional<Value> before, KeyContext context) {
     Optional<Value> value = before;
     List<Reply> replies = new ArrayList<>(task.commands().size());
+    Set<Permission> callNeeds = EnumSet.noneOf(Permission.class);
     long workBytes = 0;
     long replyBytes = 0;
     for (Command command : task.commands()) {
       workBytes += value.map(it -> it.data().size()).orElse(0);
-      if (workBytes > MAX_TASK_WORK_BYTES) return failed(before, TOO_MUCH_WORK);
+      if (workBytes > MAX_TASK_WORK_BYTES) return failed(before, TOO_MUCH_WORK, callNeeds);
       KeyCommand.Step step;
       if (Eval.is(command)) {
         Eval.Run script = new Eval(command).apply(value, context);
         workBytes += script.workBytes();
+        callNeeds.addAll(script.callNeeds());
         step = script.step();
       } else step = KeyCommands.ALL.apply(command, value, context);
       replyBytes += step.reply().memoryBytes();
-      if (replyBytes > MAX_REPLY_BYTES) return failed(before, REPLY_TOO_LARGE);
+      if (replyBytes > MAX_REPLY_BYTES) return failed(before, REPLY_TOO_LARGE, callNeeds);
       value = step.value();
       replies.add(step.reply());
     }
-    return new Run(value, replies, workBytes, replyBytes);
+    return new Run(value, new Task.Result(replies, callNeeds), workBytes, replyBytes);
   }
 
-  private static Run failed(Optional<Value> before, Reply error) {
-    return new Run(before, List.of(error), SHARED_WORK_BYTES, 0);
+  private static Run failed(Optional<Value> before, Reply error, Set<Permission> callNeeds) {
+    return new Run(before, new Task.Result(List.of(error), callNeeds), SHARED_WORK_BYTES, 0);
   }
 
   /** The bytes of the change. */

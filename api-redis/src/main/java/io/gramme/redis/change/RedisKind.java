@@ -23,14 +23,21 @@ public record RedisKind() implements ChangeKind {
   @Override
   public Result apply(Blob bytes, Optional<Value> value, ChangeTime time) {
     Batch.Applied applied = Batch.decode(bytes).applyTo(value, time);
-    byte[] replies =
-        ByteWriter.bytesOf(out -> out.writeList(applied.replies(), each -> writeAll(each, out)));
-    return new Result(applied.value(), Blob.wrap(replies));
+    byte[] results =
+        ByteWriter.bytesOf(out -> out.writeList(applied.results(), each -> write(each, out)));
+    return new Result(applied.value(), Blob.wrap(results));
   }
 
-  /** The {@linkplain Batch.Applied#replies replies} in the result of a change. */
-  public static List<List<Reply>> replies(Blob bytes) {
-    return ByteReader.of(bytes.bytes()).readList(in -> in.readList(RedisKind::read));
+  /** The {@linkplain Batch.Applied#results results} in the reply of a change. */
+  public static List<Task.Result> results(Blob bytes) {
+    return ByteReader.of(bytes.bytes())
+        .readList(
+            in -> new Task.Result(in.readList(RedisKind::read), Task.permissionsIn(in.readByte())));
+  }
+
+  private static void write(Task.Result result, ByteWriter out) {
+    writeAll(result.replies(), out);
+    out.writeByte(Task.bitsOf(result.callNeeds()));
   }
 
   private static void writeAll(List<Reply> replies, ByteWriter out) {

@@ -160,13 +160,13 @@ public final class KeyCommands {
     try {
       Row row = ROWS.get(command.name());
       if (row == null) throw CommandException.of("unknown command '" + command.text(0) + "'");
+      if (!context.permissions().containsAll(needs(command)))
+        throw new CommandException(
+            "NOPERM this user has no permissions to run the '" + command.name() + "' command");
       for (Command part : split(command))
         if (!part.word(1).equals(context.key()))
           throw CommandException.of(
               "a script can use only its one key: nothing is atomic across keys");
-      if (!context.permissions().containsAll(needs(command)))
-        throw new CommandException(
-            "NOPERM this user has no permissions to run the '" + command.name() + "' command");
       return row.function().apply(command, new KeyState(value, context));
     } catch (CommandException e) {
       return new Step(value, e.reply());

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
  * One database, as one command of a client uses it.
  *
  * @param permissions those of the client on the bucket
+ * @param onCalls receives the permissions that the calls of its scripts have needed
  * @param memory sets the size of what the command holds for its reply, and returns whether there is
  *     room
  * @param isAbandoned whether the connection has closed
@@ -35,6 +37,7 @@ public record Database(
     Bucket bucket,
     Requester client,
     Set<Permission> permissions,
+    Consumer<Set<Permission>> onCalls,
     LongPredicate memory,
     BooleanSupplier isAbandoned) {
 
@@ -79,14 +82,24 @@ public record Database(
     return new Key(bucket, name);
   }
 
-  /** Runs commands for one key as a whole. See {@link KeyQueues#run}. */
+  /**
+   * Runs commands for one key as a whole. They are in its queue when it returns.
+   *
+   * @return the reply of each command, or one error for all
+   */
   public CompletionStage<List<Reply>> run(Blob name, List<Command> commands) {
-    return queues.run(key(name), new Task(commands, permissions), client);
+    return queues
+        .run(key(name), new Task(commands, permissions), client)
+        .thenApply(
+            result -> {
+              onCalls.accept(result.callNeeds());
+              return result.replies();
+            });
   }
 
   /**
-   * Runs a task for each key. The first {@link #KEYS_AT_A_TIME} are in their queues when it
-   * returns.
+   * Runs a task without scripts for each key. The first {@link #KEYS_AT_A_TIME} are in their queues
+   * when it returns.
    *
    * @param maxBytes the size of all replies; 0 if they are small, and need no reservation
    * @return the results of the first keys. They end early after an unavailable key, at the timeout,
@@ -101,7 +114,7 @@ public record Database(
             (place, left) ->
                 queues
                     .run(key(names.get(place)), tasks.apply(names.get(place)), client)
-                    .thenApply(all -> new Replies(all, maxBytes > 0)))
+                    .thenApply(result -> new Replies(result.replies(), maxBytes > 0)))
         .run()
         .thenApply(List::copyOf);
   }

@@ -45,11 +45,11 @@ public final class KeyQueues {
   private static final ReadOptions READING = ReadOptions.defaults(TIMEOUT);
   private static final WriteOptions WRITING = WriteOptions.defaults(TIMEOUT);
 
-  private static final List<Reply> FULL =
-      List.of(
+  private static final Task.Result FULL =
+      Task.Result.failed(
           Failures.tryAgain("overloaded: " + KeyQueue.MAX_WAITING + " commands wait for this key"));
-  private static final List<Reply> OVERDUE =
-      List.of(
+  private static final Task.Result OVERDUE =
+      Task.Result.failed(
           Failures.tryAgain(
               "the command has waited " + KeyQueue.MAX_WAIT.toSeconds() + " s for its key"));
 
@@ -58,7 +58,7 @@ public final class KeyQueues {
   private final IntSupplier maxValueBytes;
 
   /** A key has a queue while one of its batches runs. Only the map's functions use a queue. */
-  private final Map<Key, KeyQueue<CompletableFuture<List<Reply>>>> queues =
+  private final Map<Key, KeyQueue<CompletableFuture<Task.Result>>> queues =
       new ConcurrentHashMap<>();
 
   /**
@@ -72,13 +72,9 @@ public final class KeyQueues {
     this.maxValueBytes = maxValueBytes;
   }
 
-  /**
-   * Adds a task, before it returns.
-   *
-   * @return the reply of each command, or one error for the whole task
-   */
-  public CompletionStage<List<Reply>> run(Key key, Task task, Requester client) {
-    var next = new Waiting<>(task, client, System.nanoTime(), new CompletableFuture<List<Reply>>());
+  /** Adds a task, before it returns. */
+  public CompletionStage<Task.Result> run(Key key, Task task, Requester client) {
+    var next = new Waiting<>(task, client, System.nanoTime(), new CompletableFuture<Task.Result>());
     AtomicBoolean isFirst = new AtomicBoolean();
     queues.compute(
         key,
@@ -94,14 +90,14 @@ public final class KeyQueues {
   }
 
   /** Batches that end at once, as at a node without a ring, do not deepen the stack. */
-  private void drain(Key key, List<Waiting<CompletableFuture<List<Reply>>>> first) {
+  private void drain(Key key, List<Waiting<CompletableFuture<Task.Result>>> first) {
     var batch = first;
     while (!batch.isEmpty()) {
       var running = batch;
       CompletableFuture<Integer> answered =
           CompletableFuture.completedFuture(running)
               .thenCompose(it -> send(key, it.stream().map(Waiting::task).toList()))
-              .handle((replies, failure) -> answer(running, replies, failure));
+              .handle((results, failure) -> answer(running, results, failure));
       if (!answered.isDone()) {
         answered.thenAccept(count -> drain(key, next(key, running.subList(count, running.size()))));
         return;
@@ -112,20 +108,20 @@ public final class KeyQueues {
 
   /** Returns the number of tasks that have ended. */
   private static int answer(
-      List<Waiting<CompletableFuture<List<Reply>>>> batch,
-      List<List<Reply>> replies,
+      List<Waiting<CompletableFuture<Task.Result>>> batch,
+      List<Task.Result> results,
       Throwable failure) {
     if (failure != null) {
       batch.forEach(each -> each.replyTo().completeExceptionally(failure));
       return batch.size();
     }
-    for (int i = 0; i < replies.size(); i++) batch.get(i).replyTo().complete(replies.get(i));
-    return replies.size();
+    for (int i = 0; i < results.size(); i++) batch.get(i).replyTo().complete(results.get(i));
+    return results.size();
   }
 
-  private List<Waiting<CompletableFuture<List<Reply>>>> next(
-      Key key, List<Waiting<CompletableFuture<List<Reply>>>> left) {
-    AtomicReference<Taken<CompletableFuture<List<Reply>>>> taken = new AtomicReference<>();
+  private List<Waiting<CompletableFuture<Task.Result>>> next(
+      Key key, List<Waiting<CompletableFuture<Task.Result>>> left) {
+    AtomicReference<Taken<CompletableFuture<Task.Result>>> taken = new AtomicReference<>();
     queues.compute(
         key,
         (same, queue) -> {
@@ -137,7 +133,7 @@ public final class KeyQueues {
     return taken.get().batch();
   }
 
-  private CompletionStage<List<List<Reply>>> send(Key key, List<Task> tasks) {
+  private CompletionStage<List<Task.Result>> send(Key key, List<Task> tasks) {
     Batch batch =
         new Batch(key.name(), lifetimes.apply(key.bucket()), maxValueBytes.getAsInt(), tasks);
     if (!batch.canWrite()) return store.get(key, READING).thenApply(read -> onRead(batch, read));
@@ -146,22 +142,22 @@ public final class KeyQueues {
         .thenApply(decision -> onDecision(batch, decision));
   }
 
-  private List<List<Reply>> onRead(Batch batch, ReadOutcome read) {
+  private List<Task.Result> onRead(Batch batch, ReadOutcome read) {
     return read instanceof ReadOutcome.Refused refused
         ? failed(batch.tasks().size(), Failures.ofRead(refused.why()))
-        : batch.applyTo(valueOf(read), ChangeTime.at(store.nowMillis())).replies();
+        : batch.applyTo(valueOf(read), ChangeTime.at(store.nowMillis())).results();
   }
 
   /** Only a task that runs alone can have a reply that is too large for a change. */
-  private static List<List<Reply>> onDecision(Batch batch, Decision decision) {
-    if (decision instanceof Decision.Changed changed) return RedisKind.replies(changed.reply());
+  private static List<Task.Result> onDecision(Batch batch, Decision decision) {
+    if (decision instanceof Decision.Changed changed) return RedisKind.results(changed.reply());
     Refusal why = ((Decision.Refused) decision).why();
     return failed(
         why instanceof Refusal.ObjectTooLarge ? 1 : batch.tasks().size(), Failures.ofWrite(why));
   }
 
-  private static List<List<Reply>> failed(int tasks, Reply error) {
-    return Collections.nCopies(tasks, List.of(error));
+  private static List<Task.Result> failed(int tasks, Reply error) {
+    return Collections.nCopies(tasks, Task.Result.failed(error));
   }
 
   /** The value of a consistent key. */

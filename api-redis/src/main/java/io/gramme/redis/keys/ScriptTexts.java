@@ -87,6 +87,6 @@ public final class ScriptTexts {
             new Key(BUCKET, command.word(1)),
             new Task(List.of(command), PERMISSIONS),
             database.client())
-        .thenApply(replies -> replies.get(0));
+        .thenApply(result -> result.replies().get(0));
   }
 }

@@ -1,5 +1,6 @@
 package io.gramme.redis.script;
 
+import io.gramme.cluster.access.Permission;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Value;
 import io.gramme.redis.command.CommandException;
@@ -10,8 +11,10 @@ import io.gramme.redis.command.KeyContext;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** An {@code EVAL} or {@code EVALSHA}: the name, a text or a digest, 1, the key, and arguments. */
 public record Eval(Command command) {
@@ -26,8 +29,9 @@ public record Eval(Command command) {
    * The result of a script.
    *
    * @param workBytes the size of a value that would take as long to read
+   * @param callNeeds the permissions that its calls have needed, granted or not
    */
-  public record Run(Step step, long workBytes) {}
+  public record Run(Step step, long workBytes, Set<Permission> callNeeds) {}
 
   /** Whether a command runs a script. */
   public static boolean is(Command command) {
@@ -72,18 +76,20 @@ public record Eval(Command command) {
 
   /** Runs the script. One that fails changes nothing; one that returns an error has not failed. */
   public Run apply(Optional<Value> before, KeyContext context) {
-    if (script().isEmpty()) return new Run(new Step(before, NO_SCRIPT), 0);
+    if (script().isEmpty()) return new Run(new Step(before, NO_SCRIPT), 0, Set.of());
     KeyCalls calls = new KeyCalls(before, context);
     Script.Outcome outcome = script().get().run(key(), command.from(KEY_INDEX + 1), calls);
     return new Run(
         new Step(outcome.isComplete() ? calls.value : before, outcome.reply()),
-        outcome.workBytes());
+        outcome.workBytes(),
+        calls.needs);
   }
 
   /** The calls of a script, on a value that only it sees. The table checks key and permissions. */
   private static final class KeyCalls implements Calls {
 
     private final KeyContext context;
+    private final Set<Permission> needs = EnumSet.noneOf(Permission.class);
     private Optional<Value> value;
 
     KeyCalls(Optional<Value> value, KeyContext context) {
@@ -100,6 +106,7 @@ public record Eval(Command command) {
       } catch (CommandException wrongArity) {
         return Reply.error("Wrong number of args calling Redis command from script");
       }
+      needs.addAll(KeyCommands.needs(called));
       Step step = KeyCommands.ALL.apply(called, value, context);
       value = step.value();
       return step.reply();

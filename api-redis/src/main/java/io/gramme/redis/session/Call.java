@@ -3,7 +3,6 @@ package io.gramme.redis.session;
 import io.gramme.api.PortServices;
 import io.gramme.api.access.AccessCheck;
 import io.gramme.api.access.Attempt;
-import io.gramme.api.access.Caller;
 import io.gramme.api.access.Credentials;
 import io.gramme.api.access.Decision;
 import io.gramme.api.access.Peer;
@@ -15,13 +14,11 @@ import io.gramme.cluster.access.GrantScope;
 import io.gramme.cluster.access.Permission;
 import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.documents.overview.Installation;
-import io.gramme.redis.change.Task;
 import io.gramme.redis.command.CommandException;
 import io.gramme.redis.keys.Database;
 import io.gramme.redis.keys.Failures;
 import io.gramme.redis.keys.KeyQueues;
 import io.gramme.redis.resp.Reply;
-import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -43,8 +40,6 @@ public record Call(
     Session session,
     LongPredicate memory,
     BooleanSupplier isAbandoned) {
-
-  private static final Set<Permission> ALL = Set.copyOf(Task.PERMISSIONS);
 
   /** Checks the sender. The stage is complete, except for a password that was not used lately. */
   public CompletionStage<Decision> check(Request request) {
@@ -117,12 +112,14 @@ public record Call(
   /** The selected database. */
   Database database() throws CommandException {
     requireType();
+    Grants grants = new Grants(services.shared().access(), peer, session.caller, scope());
     return new Database(
         services,
         queues,
         Database.bucketOf(session.database),
         session.requester(peer.address()),
-        permissions(),
+        grants.permitted(),
+        grants::auditCalls,
         memory,
         isAbandoned);
   }
@@ -137,15 +134,6 @@ public record Call(
     if (!type.get().isConsistent())
       throw CommandException.of(
           "the bucket type redis was created without gramme_consistent=true, which this port needs");
-  }
-
-  /** What the calls of a script may do. A request of a former level has passed without a user. */
-  private Set<Permission> permissions() {
-    AccessCheck access = services.shared().access();
-    if (!access.isEnforced() || !(session.caller instanceof Caller.Known)) return ALL;
-    Set<Permission> granted = EnumSet.noneOf(Permission.class);
-    for (Permission each : ALL) if (access.allows(session.caller, each, scope())) granted.add(each);
-    return granted;
   }
 
   private GrantScope scope() {

@@ -44,20 +44,20 @@ class BatchTest {
     assertThat(HexFormat.of().formatHex(change.bytes()))
         .isEqualTo("01016b058080400107020204494e4352016b0203474554016b");
     assertThat(new RedisKind().apply(change, Optional.empty(), TIME).reply().text())
-        .isEqualTo("\1\2:\1$\0011");
+        .isEqualTo("\1\2:\1$\0011\0");
   }
 
   @Test
   void returnsTheSameRepliesInChangeAsAtTheOrigin() {
     Batch batch =
         batch(
-            task("GET k", "TTL k", "HSET k a b"),
+            task("GET k", "TTL k", "EVAL redis.call('del','k') 1 k", "HSET k a b"),
             task("HGETALL k", "INCR k", "HKEYS k", "TYPE k", "DEL k", "SMEMBERS k"));
     assertThat(
-            RedisKind.replies(
+            RedisKind.results(
                 new RedisKind().apply(batch.encoded(), Optional.empty(), TIME).reply()))
         .hasSize(2)
-        .isEqualTo(batch.applyTo(Optional.empty(), TIME).replies());
+        .isEqualTo(batch.applyTo(Optional.empty(), TIME).results());
   }
 
   @Test
@@ -65,7 +65,9 @@ class BatchTest {
     Batch.Applied applied =
         batch(task("APPEND k y"), task("GETDEL k"), task("SET k z"))
             .applyTo(valueOf(300_000), TIME);
-    assertThat(applied.replies()).containsExactly(List.of(Reply.of(300_001)));
+    assertThat(applied.results())
+        .extracting(Task.Result::replies)
+        .containsExactly(List.of(Reply.of(300_001)));
     assertThat(applied.value().orElseThrow().data().size()).isEqualTo(300_001);
     assertThat(batch(task("GETDEL k"), task("SET k z")).applyTo(valueOf(300_000), TIME).value())
         .isEmpty();
@@ -74,7 +76,7 @@ class BatchTest {
   @Test
   void endsAfterItsWork() {
     Task[] lengths = Collections.nCopies(9, task("STRLEN k")).toArray(Task[]::new);
-    assertThat(batch(lengths).applyTo(valueOf(1 << 20), TIME).replies()).hasSize(4);
+    assertThat(batch(lengths).applyTo(valueOf(1 << 20), TIME).results()).hasSize(4);
   }
 
   @ParameterizedTest
@@ -84,7 +86,7 @@ class BatchTest {
     commands.addAll(Collections.nCopies(count, read));
     Batch.Applied applied =
         batch(task(commands.toArray(String[]::new))).applyTo(valueOf(1 << 20), TIME);
-    assertThat(applied.replies().get(0)).singleElement().asString().contains(error);
+    assertThat(applied.results().get(0).replies()).singleElement().asString().contains(error);
     assertThat(applied.value().orElseThrow().expiry()).isEqualTo(Expiry.NEVER);
   }
 }

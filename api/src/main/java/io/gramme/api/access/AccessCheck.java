@@ -142,6 +142,16 @@ public final class AccessCheck {
         && access.catalog().allows(known.user(), permission, on);
   }
 
+  /**
+   * Adds a part of a request that lacked a permission to the audit log. It is for needs that are
+   * known only after the request has run.
+   *
+   * @param isBinding whether that part was refused; false at the level {@code watch}
+   */
+  public void auditForbidden(Attempt part, Caller caller, boolean isBinding) {
+    audit.refused(part, caller, Reason.FORBIDDEN, isBinding);
+  }
+
   private static boolean mayObserve(AccessCatalog catalog, Caller caller) {
     return caller instanceof Caller.Known known
         && catalog.allows(known.user(), Permission.OBSERVE, GrantScope.ANY);
