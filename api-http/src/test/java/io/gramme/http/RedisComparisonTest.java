@@ -97,6 +97,23 @@ class RedisComparisonTest {
     assertThat(ours.calls(commands)).isEqualTo(theirs.calls(commands));
   }
 
+  /** A served command has an effect, or misses its arguments. */
+  @Test
+  void servesEachCommandOfRedisOrRefusesItWithReason() {
+    List<String> names =
+        theirs.send("COMMAND LIST").receiveFrame().elements().stream()
+            .map(it -> it.head().substring(it.head().indexOf('\n') + 1).replace('|', ' '))
+            .toList();
+    assertThat(names).contains("getrange", "client kill");
+    for (String name : names)
+      try (RedisConnection fresh = node.connectRedis()) {
+        String reply = fresh.call(name);
+        if (reply.contains("unknown subcommand") || reply.contains("with args beginning"))
+          differences.add(reply);
+      }
+    assertThat(differences).isEmpty();
+  }
+
   /** Each row has commands, and the start of the last reply here and in Redis. */
   @ParameterizedTest
   @CsvSource(
@@ -112,6 +129,7 @@ class RedisComparisonTest {
           MULTI; SELECT 1                              | -ERR Command not allowed        | +QUEUED
           MULTI; MSET a 1 b                            | -ERR wrong number of arguments  | +QUEUED
           CONFIG GET maxmemory                         | *[]                             | *[maxmemory
+          COMMAND GETKEYS GET k                        | -ERR unknown command 'COMMAND G | *[k]
           COMMAND COUNT                                | :0                              | :2
           CLIENT SETINFO lib-name x                    | +OK                             | -ERR unknown
           HELLO                                        | *[server, redis, version, 7.0.0 | *[server, redis, version, 7.0.1

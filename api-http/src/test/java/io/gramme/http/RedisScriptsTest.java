@@ -89,6 +89,12 @@ class RedisScriptsTest {
   }
 
   @Test
+  void refusesCallWithTheReasonOfItsCommand() {
+    assertThat(eval(ann, "redis.call('ZADD', KEYS[1], 1, 1)", "k")).contains("no sorted sets");
+    assertThat(eval(ann, "redis.call('KEYS', '*')", "k")).contains("only the commands for one key");
+  }
+
+  @Test
   void runsLoadedScriptAtAnotherPortBeforeLaterCommandsOfItsKey() {
     String digest = ann.call("SCRIPT LOAD return(redis.call('incrby',KEYS[1],10))");
     assertThat(bob.calls("EVALSHA " + digest + " 1 order", "INCR order"))

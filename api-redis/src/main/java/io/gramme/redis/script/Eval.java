@@ -8,6 +8,7 @@ import io.gramme.redis.command.Decimal;
 import io.gramme.redis.command.KeyCommand.Step;
 import io.gramme.redis.command.KeyCommands;
 import io.gramme.redis.command.KeyContext;
+import io.gramme.redis.command.Refusals;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
 import java.util.ArrayList;
@@ -100,7 +101,11 @@ public record Eval(Command command) {
     @Override
     public Reply call(Command called) {
       if (!KeyCommands.has(called.name()))
-        return Reply.error("Unknown Redis command called from script: '" + called.text(0) + "'");
+        return Reply.error(
+            "Unknown Redis command called from script: '"
+                + called.text(0)
+                + "', "
+                + Refusals.inScript(called));
       try {
         KeyCommands.split(called);
       } catch (CommandException wrongArity) {

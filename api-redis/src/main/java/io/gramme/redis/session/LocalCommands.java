@@ -4,6 +4,7 @@ import io.gramme.core.model.Blob;
 import io.gramme.core.model.BuildVersion;
 import io.gramme.redis.command.CommandException;
 import io.gramme.redis.command.Decimal;
+import io.gramme.redis.command.Refusals;
 import io.gramme.redis.keys.Database;
 import io.gramme.redis.resp.Command;
 import io.gramme.redis.resp.Reply;
@@ -84,10 +85,13 @@ final class LocalCommands {
                 .collect(Collectors.joining("\r\n"))));
   }
 
-  static Reply command(Command command, Call call) {
-    String part = command.size() > 1 ? command.option(1) : "";
-    if (part.equals("count")) return Reply.of(0);
-    return part.equals("docs") ? new Reply.Pairs(List.of()) : new Reply.Array(List.of());
+  static Reply command(Command command, Call call) throws CommandException {
+    return switch (command.size() > 1 ? command.option(1) : "list") {
+      case "count" -> Reply.of(0);
+      case "docs" -> new Reply.Pairs(List.of());
+      case "list", "info" -> new Reply.Array(List.of());
+      default -> throw Refusals.unknownSubcommand(command);
+    };
   }
 
   static Reply config(Command command, Call call) throws CommandException {

@@ -8,6 +8,7 @@ import com.google.common.collect.Sets;
 import io.gramme.cluster.access.Permission;
 import io.gramme.redis.command.CommandException;
 import io.gramme.redis.command.KeyCommands;
+import io.gramme.redis.command.Refusals;
 import io.gramme.redis.keys.Block;
 import io.gramme.redis.keys.Database;
 import io.gramme.redis.keys.Rename;

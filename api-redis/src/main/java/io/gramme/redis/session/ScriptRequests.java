@@ -2,6 +2,7 @@ package io.gramme.redis.session;
 
 import io.gramme.cluster.access.Permission;
 import io.gramme.redis.command.CommandException;
+import io.gramme.redis.command.Refusals;
 import io.gramme.redis.keys.Block;
 import io.gramme.redis.keys.Database;
 import io.gramme.redis.keys.ScriptTexts;
