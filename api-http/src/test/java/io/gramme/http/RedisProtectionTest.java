@@ -38,12 +38,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The handshakes, users and limits of the Redis port. The secret of shop is pohs. */
 @Tag("ports")
 class RedisProtectionTest {
 
   private static final String MIB = "x".repeat(1 << 20);
+  private static final int WIDE_REPLIES = 1_000;
   private static final GrantScope DB0 = GrantScope.of(new Bucket("redis", Blob.utf8("db0")));
 
   private static WholeNode node;
@@ -247,6 +249,49 @@ class RedisProtectionTest {
       assertThat(other.call("STRLEN unread")).isEqualTo(":548576");
       assertThat(other.call("GET unread").length()).isEqualTo(548_576);
     }
+  }
+
+  /**
+   * Fills the buffers of both sockets with replies, and then sends numbered commands, without a
+   * read. The buffers for commands take less than 64 MiB.
+   */
+  private static void sendBeforeReading(RedisConnection client, int count, String padding) {
+    assertThat(client.call("SET wide " + MIB.substring(0, 64 << 10))).isEqualTo("+OK");
+    client.send(Collections.nCopies(WIDE_REPLIES, "GET wide").toArray(String[]::new));
+    for (int from = 0; from < count; from += 1_000)
+      client.send(
+          IntStream.range(from, from + 1_000)
+              .mapToObj(i -> "ECHO " + i + padding)
+              .toArray(String[]::new));
+    for (int i = 0; i < WIDE_REPLIES; i++)
+      assertThat(client.receive().length()).isEqualTo(64 << 10);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void repliesToLongPipelineOfClientThatReadsAfterItsLastCommand(boolean isEncrypted) {
+    String padding = "x".repeat(100);
+    try (RedisConnection client =
+        isEncrypted ? new RedisConnection(server.port(), tls) : server.connect()) {
+      sendBeforeReading(client, 60_000, padding);
+      for (int i = 0; i < 60_000; i++) assertThat(client.receive()).isEqualTo(i + padding);
+      assertThat(client.call("PING")).isEqualTo("+PONG");
+    }
+  }
+
+  @Test
+  void endsPipelineAboveItsLimitWithErrorAfterTheRepliesOfItsFirstCommands() {
+    String padding = "x".repeat(1_000);
+    sendBeforeReading(redis, 80_000, padding);
+    int answered = 0;
+    String reply = redis.receive();
+    while (reply.equals(answered + padding)) {
+      answered++;
+      reply = redis.receive();
+    }
+    assertThat(reply).startsWith("-ERR pipeline too long: at most 8388608 bytes");
+    assertThat(answered).isGreaterThan(7_500);
+    assertThat(redis.isClosed()).isTrue();
   }
 
   @Test

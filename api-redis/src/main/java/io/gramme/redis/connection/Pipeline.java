@@ -76,6 +76,7 @@ final class Pipeline {
   private final Session session;
   private final Account requests;
   private final Account replies;
+  private final Backlog backlog;
   private final Deque<Running> running = new ArrayDeque<>();
   private final List<Account.Part> taken = new ArrayList<>();
   private Optional<Next> next = Optional.empty();
@@ -99,8 +100,14 @@ final class Pipeline {
     MemoryBudget memory = connection.services().memory();
     this.requests = new Account(memory.requests(), () -> session.requester(address));
     this.replies = new Account(memory.responses(), () -> session.requester(address));
+    this.backlog = new Backlog(requests);
     // An open block has outlasted the budget of an earlier actor system.
     if (!requests.reserve(session.blockBytes())) session.failBlock();
+  }
+
+  /** It shares the reservation of the commands, so that it does not compete with them. */
+  Backlog backlog() {
+    return backlog;
   }
 
   /** Whether no command waits, runs or has a reply to send. */
@@ -115,8 +122,9 @@ final class Pipeline {
 
   /** Whether the next command can be read. */
   boolean hasRoom() {
+    long bytesInFlight = requests.bytes() - backlog.reservedBytes();
     boolean isSmall =
-        running.isEmpty() || requests.bytes() < MAX_BYTES_IN_FLIGHT || commands.isInCommand();
+        running.isEmpty() || bytesInFlight < MAX_BYTES_IN_FLIGHT || commands.isInCommand();
     return next.isEmpty() && places < Request.PLACES && isSmall;
   }
 
@@ -265,6 +273,7 @@ final class Pipeline {
   void stop() {
     isStopped = true;
     dropNext();
+    backlog.clear();
     commands.release(requests);
     requests.release(session.blockBytes());
     running.forEach(each -> each.memory().release());

@@ -1,5 +1,6 @@
 package io.gramme.redis.connection;
 
+import com.google.common.collect.Comparators;
 import io.gramme.api.connection.Connection;
 import io.gramme.api.connection.ConnectionSettings;
 import io.gramme.api.connection.Conversation;
@@ -20,7 +21,7 @@ import org.apache.pekko.util.ByteString;
 /**
  * The socket of one Redis client: TLS, timeouts, and the end of the connection. It takes a step
  * only after the socket has accepted all earlier bytes, so a client that does not read begins no
- * further command.
+ * further command. What it sends meanwhile waits in a {@link Backlog}.
  */
 public final class RedisConversation implements Conversation {
 
@@ -32,6 +33,20 @@ public final class RedisConversation implements Conversation {
     HANDSHAKE
   }
 
+  /** A client that reads while it sends can pause for this time with a full backlog. */
+  private static final Duration MAX_FULL_TIME = Duration.ofSeconds(5);
+
+  /** What happens to the bytes of a client that receives nothing. */
+  private enum Intake {
+    KEEPING,
+    /** The backlog has no room. */
+    FULL,
+    /** It has stayed full. The next bytes are dropped, so that the client can begin to read. */
+    OVERDUE,
+    /** Bytes were dropped. The connection ends after the commands before them. */
+    DROPPING
+  }
+
   private final Connection<RedisClient> connection;
   private final Deadline deadline;
   private final Shell shell;
@@ -40,8 +55,10 @@ public final class RedisConversation implements Conversation {
   private final Transport transport;
   private final Handshake handshake;
   private final Pipeline pipeline;
+  private final Backlog backlog;
 
   private Phase phase = Phase.SERVING;
+  private Intake intake = Intake.KEEPING;
   private boolean isSending;
   private boolean isFinishing;
   private boolean isLeaving;
@@ -72,16 +89,28 @@ public final class RedisConversation implements Conversation {
     this.transport = connection.transport();
     this.handshake = new Handshake(connection, shell, this);
     this.pipeline = new Pipeline(connection, shell, queues, scripts);
+    this.backlog = pipeline.backlog();
   }
 
   @Override
   public boolean step() throws SSLException {
+    if (intake != Intake.DROPPING) intake = Intake.KEEPING;
     isSending = transport.hasOutput();
     if (isSending) return sendPiece();
     return switch (phase) {
       case SERVING -> serve();
       case HANDSHAKE -> shakeHands();
     };
+  }
+
+  @Override
+  public void whileBlocked() {
+    if (phase != Phase.SERVING || isFinishing || isLeaving || connection.lacksLogin()) return;
+    if (intake == Intake.KEEPING && !backlog.makeRoom()) {
+      intake = Intake.FULL;
+      deadline.set(Comparators.min(MAX_FULL_TIME, settings.bodyTimeout()), System.nanoTime());
+    }
+    if (intake != Intake.FULL) shell.read();
   }
 
   @Override
@@ -106,6 +135,11 @@ public final class RedisConversation implements Conversation {
             && !(isLastCommand && !client.commands.isInCommand());
     if (isReading && client.hasBytes() && pipeline.read()) {
       stalledNanos = OptionalLong.empty();
+      return true;
+    }
+    if (isReading && (!backlog.isEmpty() || intake == Intake.DROPPING)) {
+      if (backlog.isEmpty()) pipeline.end(Backlog.OVERFLOW);
+      else receive(backlog.take());
       return true;
     }
     Optional<byte[]> replies = pipeline.takeReplies();
@@ -165,6 +199,17 @@ public final class RedisConversation implements Conversation {
   @Override
   public void onBytes(ByteString bytes) {
     connection.onBytes();
+    if (intake == Intake.OVERDUE) intake = Intake.DROPPING;
+    if (intake == Intake.DROPPING) return;
+    if (phase == Phase.SERVING && (isSending || hasUnreadBytes())) backlog.add(bytes);
+    else receive(bytes);
+  }
+
+  private boolean hasUnreadBytes() {
+    return client.hasBytes() || !backlog.isEmpty();
+  }
+
+  private void receive(ByteString bytes) {
     if (pipeline.isIdle() && !client.commands.isInCommand()) startNanos = System.nanoTime();
     if (!client.hasBegun && bytes.nonEmpty()) onFirstByte(bytes.head());
     try {
@@ -195,13 +240,18 @@ public final class RedisConversation implements Conversation {
 
   @Override
   public void onDeadline() {
-    if (phase != Phase.SERVING || isSending) shell.abort();
-    else
+    if (intake == Intake.FULL) {
+      intake = Intake.OVERDUE;
+      deadline.set(settings.bodyTimeout(), System.nanoTime());
+    } else if (phase != Phase.SERVING || isSending) {
+      shell.abort();
+    } else {
       pipeline.end(
           Reply.error(
               "Protocol error: the command did not arrive within "
                   + settings.bodyTimeout().toMillis()
                   + " ms"));
+    }
   }
 
   @Override
@@ -219,6 +269,7 @@ public final class RedisConversation implements Conversation {
   private void leaveIfIdle() {
     isLeaving = true;
     boolean isQuiet = !isSending && !transport.hasOutput() && shell.isReading();
+    if (hasUnreadBytes() || intake == Intake.DROPPING) return;
     if (phase != Phase.SERVING || !isQuiet || !pipeline.isIdle() || client.commands.isInCommand())
       return;
     connection.leave();

@@ -33,6 +33,7 @@ public final class Connection<S extends ClientState> implements SocketOwner {
   private final PortServices services;
   private final boolean isProtected;
   private final CompletableFuture<Consumer<Order>> receiver = new CompletableFuture<>();
+  private Runnable wake = () -> {};
   private boolean isLeaving;
   private boolean isHandedOver;
 
@@ -51,8 +52,13 @@ public final class Connection<S extends ClientState> implements SocketOwner {
     receiver.thenAccept(it -> it.accept(order));
   }
 
-  /** Reports that the stream has started. */
-  void open(Consumer<Order> orders) {
+  /**
+   * Reports that the stream has started.
+   *
+   * @param wake lets the conversation continue
+   */
+  void open(Consumer<Order> orders, Runnable wake) {
+    this.wake = wake;
     receiver.complete(orders);
   }
 
@@ -130,6 +136,11 @@ public final class Connection<S extends ClientState> implements SocketOwner {
   @Override
   public int maxReadBytes() {
     return (int) Math.min(Integer.MAX_VALUE, client.state.missingBytes() + READ_AHEAD_BYTES);
+  }
+
+  @Override
+  public void onBlocked() {
+    wake.run();
   }
 
   @Override

@@ -36,7 +36,7 @@ final class ConnectionLogic extends TimerGraphStageLogic implements Conversation
 
   @Override
   public void preStart() {
-    connection.open(order -> execute(() -> onOrder(order)));
+    connection.open(order -> execute(() -> onOrder(order)), () -> execute(() -> {}));
   }
 
   private void onOrder(Order order) {
@@ -69,6 +69,7 @@ final class ConnectionLogic extends TimerGraphStageLogic implements Conversation
     } catch (SSLException e) {
       abort();
     }
+    if (connection.forRoom.isWaiting() && !isClosing && !isAtEnd()) conversation.whileBlocked();
     connection.place.update(!isClosing && conversation.isServed());
     if (isClosed(ports.toClient) && !isAtEnd()) read();
   }

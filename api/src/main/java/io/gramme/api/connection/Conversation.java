@@ -43,6 +43,9 @@ public interface Conversation {
   /** Takes a step while the socket has room. Returns whether another one is possible. */
   boolean step() throws SSLException;
 
+  /** Follows each event while the socket has no room, in place of steps. It may request bytes. */
+  default void whileBlocked() {}
+
   /** Whether the node performs a request, or has reserved the memory for one. */
   boolean isServed();
 

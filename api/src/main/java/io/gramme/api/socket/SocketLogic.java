@@ -146,6 +146,7 @@ final class SocketLogic extends GraphStageLogic {
   private void awaitRoom() {
     forRoom.begin(System.nanoTime());
     await(SelectionKey.OP_WRITE);
+    owner.onBlocked();
   }
 
   private void writeWhatFits() throws IOException {

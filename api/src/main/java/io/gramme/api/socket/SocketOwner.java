@@ -11,6 +11,9 @@ public interface SocketOwner {
     return Integer.MAX_VALUE;
   }
 
+  /** Reports, on the thread of the stream, that the socket has no room for further bytes. */
+  default void onBlocked() {}
+
   /** Whether the socket outlasts its stream, if no bytes are on their way. */
   default boolean isLeaving() {
     return false;
