@@ -11,6 +11,7 @@ import io.gramme.documents.overview.ClusterOverview;
 import io.gramme.documents.overview.MemberReport;
 import io.gramme.documents.overview.MissingVotes;
 import io.gramme.documents.overview.RaisedBucket;
+import io.gramme.replica.hints.HintsView;
 import io.gramme.service.NodeView;
 import io.gramme.service.overview.findings.CommandLine;
 import io.gramme.service.status.Admin;
@@ -104,9 +105,17 @@ public final class OverviewService implements Overview {
       return CompletableFuture.completedStage(List.of(self + " is starting. Repeat this check."));
     if (view.ring().filter(ring -> ring.participants().contains(self)).isPresent())
       return againstStop.get();
-    // The hints of a node that has left can be acknowledged writes.
-    return CompletableFuture.completedStage(
-        view.hints().hints() > 0 ? List.of(self + " still delivers hints.") : List.of());
+    return CompletableFuture.completedStage(reasonsOutsideRing(self, view.hints()));
+  }
+
+  /** The hints of a node that has left can be acknowledged writes. */
+  static List<String> reasonsOutsideRing(NodeId self, HintsView hints) {
+    if (hints.hints() > 0) return List.of(self + " still delivers hints.");
+    if (hints.isCounted()) return List.of();
+    return List.of(
+        hints.isCounting()
+            ? self + " still counts its hints. Repeat this check."
+            : self + " cannot count its hints. Its log has the cause.");
   }
 
   private CompletionStage<List<String>> checkStop() {

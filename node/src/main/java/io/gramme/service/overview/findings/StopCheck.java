@@ -26,10 +26,10 @@ public record StopCheck(
     FailingRequests unavoidable) {
 
   /** The reasons against a stop; empty if there are none. */
-  List<String> reasons() {
+  private List<String> reasons(List<String> passing) {
     List<String> reasons = new ArrayList<>();
     for (String clause : without.clauses()) reasons.add("Without " + node + ", " + clause + ".");
-    reasons.addAll(passingReasons());
+    reasons.addAll(passing);
     return reasons;
   }
 
@@ -73,6 +73,8 @@ public record StopCheck(
     Count hints = new Count(member.hintsWaiting(), "hint");
     if (hints.number() > 0)
       reasons.add(hints + hints.verb(" waits", " wait") + " for " + member.id() + ".");
+    if (member.report().hints().isCounting())
+      reasons.add(member.id() + " still counts its hints. Repeat this check.");
     Count repairs = new Count(member.report().hints().pendingRanges(), "partition");
     if (repairs.number() > 0)
       reasons.add(member.id() + " has " + repairs + " to repair with other members.");
@@ -105,8 +107,9 @@ public record StopCheck(
 
   /** The result of the check. */
   public StopVerdict verdict() {
-    List<String> reasons = reasons();
-    boolean canStopWithFailures = publicReasons().isEmpty();
+    List<String> passing = passingReasons();
+    List<String> reasons = reasons(passing);
+    boolean canStopWithFailures = without.equals(unavoidable) && passing.isEmpty();
     return new StopVerdict(
         reasons.isEmpty(), Optional.of(canStopWithFailures), reasons, warnings());
   }

@@ -31,7 +31,7 @@ class StopCheckTest {
 
   @Test
   void memberMustRunForQuorum() {
-    assertThat(check(cluster(ONE_DOWN, ANN, BOB), TWO_DOWN).reasons())
+    assertThat(check(cluster(ONE_DOWN, ANN, BOB), TWO_DOWN).verdict().reasons())
         .containsExactly(
             "Without ann, reads fail for all keys in all buckets.",
             "Without ann, writes fail for all keys in all buckets.");
@@ -58,14 +58,21 @@ class StopCheckTest {
     StopCheck moving =
         new StopCheck(
             cluster(WHOLE, ANN, BOB), "ann", false, FailingRequests.NONE, FailingRequests.NONE);
-    assertThat(moving.reasons()).containsExactly("Transfers are in progress.");
+    assertThat(moving.verdict().reasons()).containsExactly("Transfers are in progress.");
+  }
+
+  @Test
+  void waitsForMemberThatHasNotCountedItsHints() {
+    MemberState counting = member("bob", Map.of("hints", Map.of("counting", true)));
+    assertThat(check(cluster(WHOLE, ANN, counting), ONE_DOWN).verdict().reasons())
+        .containsExactly("bob still counts its hints. Repeat this check.");
   }
 
   @Test
   void waitsForRepairs() {
     Map<String, Object> report =
         Map.of("hints", Map.of("pending_ranges", 1), "unverified", Map.of("partitions", 2));
-    assertThat(check(cluster(WHOLE, ANN, member("bob", report)), ONE_DOWN).reasons())
+    assertThat(check(cluster(WHOLE, ANN, member("bob", report)), ONE_DOWN).verdict().reasons())
         .containsExactly(
             "bob has 1 partition to repair with other members.",
             "bob has 2 unverified partitions.");
@@ -76,14 +83,16 @@ class StopCheckTest {
     Map<String, Object> report =
         Map.of("figures", Map.of("index_build", Map.of("partitions", 8, "partitions_left", 1)));
     assertThat(
-            check(cluster(WHOLE, member("ann", report), member("bob", report)), ONE_DOWN).reasons())
+            check(cluster(WHOLE, member("ann", report), member("bob", report)), ONE_DOWN)
+                .verdict()
+                .reasons())
         .containsExactly("bob still builds its indexes, so queries cannot use it.");
   }
 
   @Test
   void waitsForHints() {
     MemberState back = member("bob", Condition.UP, 12, Map.of());
-    assertThat(check(cluster(WHOLE, ANN, back), ONE_DOWN).reasons())
+    assertThat(check(cluster(WHOLE, ANN, back), ONE_DOWN).verdict().reasons())
         .containsExactly("12 hints wait for bob.");
   }
 
@@ -100,7 +109,7 @@ class StopCheckTest {
             0,
             MemberReport.NONE,
             Installation.DEFAULT);
-    assertThat(check(cluster(WHOLE, ANN, late), ONE_DOWN).reasons())
+    assertThat(check(cluster(WHOLE, ANN, late), ONE_DOWN).verdict().reasons())
         .containsExactly("bob has not reported its state in time. Repeat this check.");
   }
 }
