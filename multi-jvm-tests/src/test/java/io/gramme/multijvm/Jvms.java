@@ -118,7 +118,7 @@ final class Jvms
     return this;
   }
 
-  /** This cluster with an open Redis port on each node. */
+  /** This cluster with an open Redis port on each node that has this version. */
   Jvms withRedisPort() {
     hasRedisPort = true;
     return this;
@@ -352,7 +352,6 @@ final class Jvms
     lines.add("gramme.dev.faults = on");
     // The other nodes join through an operator.
     if (number <= initialNodes) lines.add("gramme.seeds = [" + String.join(", ", seeds) + "]");
-    if (hasRedisPort) lines.add("gramme.redis.port = " + ports.redis(number - 1));
     if (!zones.isEmpty()) lines.add("gramme.node.zone = " + zones.get(number - 1));
     if (levelDbNodes.contains(number)) lines.add("gramme.storage.engine = leveldb-jni");
     // The deprecated name, because nodes of the released version know only this one.
@@ -364,6 +363,7 @@ final class Jvms
             + "\"");
     Path configuration = Files.write(folder.resolve("node.conf"), lines);
     List<String> all = new ArrayList<>(options);
+    if (hasRedisPort) all.add("-Dgramme.redis.port=" + ports.redis(number - 1));
     all.add("-XX:ActiveProcessorCount=" + processors);
     return new NodeProcess("n" + number, folder, configuration, ports, number - 1, all);
   }

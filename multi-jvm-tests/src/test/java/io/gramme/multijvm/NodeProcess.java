@@ -158,6 +158,8 @@ final class NodeProcess {
     if (classes.hasPbPort()) all.add("-Dgramme.pb.port=" + pbPort);
     // The test network needs two settings of Pekko, and their trial takes a quarter of a start.
     if (classes.equals(NodeClasses.ofThisBuild())) all.add("-Dgramme.dev.trial-start=off");
+    // The releases reject the settings of the Redis port.
+    else all.removeIf(option -> option.startsWith("-Dgramme.redis."));
     Path log = folder.resolve("log.txt");
     running = Optional.of(Jvm.startBy(by, classes, name, configuration, log, all));
     paused = false;
