@@ -150,6 +150,11 @@ public final class Block {
         .thenApply(results -> replyOf(results.stream().map(Database.Replies::all).toList()));
   }
 
+  /** The replies of a block without keys, which needs no database. */
+  public Reply replyWithoutKeys() {
+    return replyOf(List.of());
+  }
+
   /** Runs a block of one command, and returns its reply. */
   public CompletionStage<Reply> runAlone(Database database) {
     return run(database)

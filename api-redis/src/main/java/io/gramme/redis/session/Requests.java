@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -195,6 +196,8 @@ public final class Requests {
           "EXECABORT Transaction discarded because nothing is atomic across keys: a block for several"
               + " keys can only read and set strings, delete keys, and change lifetimes");
     call.session().endBlock();
+    // Such a block needs no permission, so it also passes the check of a node without a ring.
+    if (block.keys() == 0) return CompletableFuture.completedFuture(block.replyWithoutKeys());
     return call.onDatabase(block.needs(), block::run);
   }
 }
