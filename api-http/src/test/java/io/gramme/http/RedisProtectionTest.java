@@ -22,8 +22,10 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -116,6 +118,18 @@ class RedisProtectionTest {
   }
 
   @Test
+  void servesKeysOnlyFromConsistentType() {
+    server.http.buckets.changeType("redis", Map.of("gramme_consistent", false));
+    try {
+      assertThat(redis.call("SET plain 1")).contains("created without gramme_consistent=true");
+      assertThat(redis.calls("MULTI", "PING", "EXEC")).endsWith("*[+PONG]");
+    } finally {
+      server.http.buckets.changeType("redis", Map.of("gramme_consistent", true));
+    }
+    assertThat(redis.call("GET plain")).isEqualTo("nil");
+  }
+
+  @Test
   void runsNoCommandInTheBodyOfHttpRequest() {
     redis.sendBytes("POST / HTTP/1.1\r\n\r\n*2\r\n$4\r\nINCR\r\n$3\r\nweb\r\n");
     assertThat(redis.receive()).startsWith("-ERR Protocol error");
@@ -198,6 +212,9 @@ class RedisProtectionTest {
     assertThat(redis.calls("GET ", "GET " + "k".repeat(4_097)))
         .containsOnly("-ERR a key has 1 to 4096 bytes");
     assertThat(redis.call("SELECT 256")).isEqualTo("-ERR DB index is out of range");
+    assertThat(redis.call("AUTH shop " + "s".repeat(4_093))).contains("at most 4096 bytes");
+    assertThat(redis.call("CLIENT SETNAME " + "n".repeat(1_025))).contains("at most 1024 bytes");
+    assertThat(redis.call("KEYS " + "?".repeat(256))).startsWith("-ERR").contains("255");
     assertThat(redis.call("SET big x" + MIB)).contains("max-value-bytes");
     assertThat(redis.call("SET big " + MIB.repeat(8))).contains("has at most 8388608 bytes");
     assertThat(redis.call("EXISTS" + keys)).isEqualTo(":0");
@@ -225,6 +242,37 @@ class RedisProtectionTest {
     assertThat(redis.call("KEYS *")).contains("100000 names", "longer prefix");
     assertThat(redis.call("DBSIZE")).isEqualTo(":101000");
     server.queries = server.http.queries;
+  }
+
+  @Test
+  void limitsTheBytesAndTheTimeOfScan() {
+    try (RunningRedisServer hasty =
+            RunningRedisServer.with(
+                node, "gramme.http { max-timeout = 1s, default-timeout = 1s }");
+        RedisConnection client = hasty.connect()) {
+      AtomicInteger next = new AtomicInteger(1_000_000);
+      hasty.queries = endlessKeys(next, 1, "");
+      assertThat(client.call("KEYS *x")).startsWith("-TRYAGAIN the scan has not ended in time");
+      server.queries = endlessKeys(next, 1_000, "x".repeat(4_000));
+      next.set(1_000_000);
+      assertThat(redis.call("KEYS *")).contains("16777216 bytes", "longer prefix");
+      assertThat(next.get() - 1_000_000).isLessThan(10_000);
+    } finally {
+      server.queries = server.http.queries;
+    }
+  }
+
+  private static Queries endlessKeys(AtomicInteger next, int perPage, String suffix) {
+    return page ->
+        CompletableFuture.supplyAsync(
+            () ->
+                new Queries.Page(
+                    Stream.generate(() -> Blob.utf8("k" + next.getAndIncrement() + suffix))
+                        .limit(perPage)
+                        .map(TermEntry::ofKey)
+                        .toList(),
+                    false),
+            CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS));
   }
 
   @Test

@@ -111,6 +111,13 @@ class RedisScriptsTest {
   }
 
   @Test
+  void storesLoadedScriptForOneDay() throws Exception {
+    String path = "/types/redis/buckets/scripts/keys/" + ann.call("SCRIPT LOAD return(5)");
+    assertThat(node.get(path).headers().firstValueAsLong("X-Gramme-Expires-In").orElseThrow())
+        .isBetween(86_000L, 86_400L);
+  }
+
+  @Test
   void runsNoStoredTextThatHasAnotherDigest() throws Exception {
     String path = "/types/redis/buckets/scripts/keys/" + ann.call("SCRIPT LOAD return(3)");
     assertThat(node.get(path).body()).isEqualTo("return(3)");
@@ -156,7 +163,7 @@ class RedisScriptsTest {
   @CsvSource({
     "ENFORCE, call, refused, -NOPERM",
     "ENFORCE, pcall, refused, :7",
-    "WATCH, call, would_refuse, :7"
+    "WATCH, call, would refuse, :7"
   })
   void auditsCallWithoutItsGrant(AccessLevel level, String function, String outcome, String reply) {
     String script = "redis.call('INCR', KEYS[1]) redis." + function + "('DEL', KEYS[1]) return 7";
