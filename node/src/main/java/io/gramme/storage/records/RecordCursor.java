@@ -32,7 +32,10 @@ public final class RecordCursor {
           .thenComparing(key -> key.bucket().name())
           .thenComparing(Key::name);
 
-  private static final int PAGE_BYTES = 64 << 10;
+  /** Pages double in size, so that a caller that needs few items reads few others. */
+  private static final int FIRST_PAGE_BYTES = 1 << 10;
+
+  private static final int MAX_PAGE_BYTES = 64 << 10;
 
   private final Engine engine;
   private final byte[] end;
@@ -40,6 +43,7 @@ public final class RecordCursor {
   private final Deque<Item> page = new ArrayDeque<>();
   private byte[] from;
   private long pageBytes;
+  private int pageLimitBytes = FIRST_PAGE_BYTES;
   private boolean isAtEnd;
 
   private RecordCursor(
@@ -50,17 +54,24 @@ public final class RecordCursor {
     this.decoder = decoder;
   }
 
-  public static RecordCursor ofRecords(Engine records, int partition) {
+  /**
+   * The cursor over the records.
+   *
+   * @param first the lower bound, inclusive; empty for all keys
+   */
+  public static RecordCursor ofRecords(Engine records, int partition, Optional<Key> first) {
     return new RecordCursor(
         records,
-        StoredKey.firstOf(partition),
+        first
+            .map(key -> new StoredKey(partition, key).toBytes())
+            .orElse(StoredKey.firstOf(partition)),
         StoredKey.endOf(partition),
         (key, value) ->
             new Item(PartitionEntries.decodedKey(key), PartitionEntries.decodedRecord(key, value)));
   }
 
-  /** One cursor for each target that has hints. */
-  public static List<RecordCursor> ofHints(Engine hints, int partition) {
+  /** One cursor for each target that has hints, like {@link #ofRecords}. */
+  public static List<RecordCursor> ofHints(Engine hints, int partition, Optional<Key> first) {
     List<RecordCursor> cursors = new ArrayList<>();
     Optional<NodeId> next = firstTarget(hints, HintKey.firstOf(EntryKind.HINT));
     while (next.isPresent()) {
@@ -68,7 +79,9 @@ public final class RecordCursor {
       cursors.add(
           new RecordCursor(
               hints,
-              HintKey.firstOf(target, partition),
+              first
+                  .map(key -> new HintKey(target, partition, key).toBytes())
+                  .orElse(HintKey.firstOf(target, partition)),
               HintKey.firstOf(target, partition + 1),
               RecordCursor::hint));
       next = firstTarget(hints, HintKey.endOf(EntryKind.HINT, target));
@@ -100,7 +113,8 @@ public final class RecordCursor {
     if (page.isEmpty() && !isAtEnd) {
       pageBytes = 0;
       engine.scan(from, end, this::add);
-      isAtEnd = pageBytes < PAGE_BYTES;
+      isAtEnd = pageBytes < pageLimitBytes;
+      pageLimitBytes = Math.min(2 * pageLimitBytes, MAX_PAGE_BYTES);
     }
     return Optional.ofNullable(page.poll());
   }
@@ -109,6 +123,6 @@ public final class RecordCursor {
     page.add(decoder.apply(key, value));
     from = Arrays.copyOf(key, key.length + 1);
     pageBytes += key.length + value.length;
-    return pageBytes < PAGE_BYTES;
+    return pageBytes < pageLimitBytes;
   }
 }

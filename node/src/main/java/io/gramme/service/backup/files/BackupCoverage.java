@@ -184,8 +184,13 @@ public record BackupCoverage(
 
   /** The number of partitions that are missing for a bucket. */
   public int missingPartitions(Bucket bucket) {
-    int ofType = missingByScope.getOrDefault(Scope.ofType(bucket.type()), 0);
-    return missingByScope.getOrDefault(Scope.of(bucket), ofType);
+    return missingPartitions(Scope.of(bucket));
+  }
+
+  /** The same for a bucket, or for those buckets of a type that have no properties. */
+  public int missingPartitions(Scope scope) {
+    int ofType = missingByScope.getOrDefault(Scope.ofType(scope.type()), 0);
+    return missingByScope.getOrDefault(scope, ofType);
   }
 
   /** The coverage in sentences for operators. */

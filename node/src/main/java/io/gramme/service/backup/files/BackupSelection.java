@@ -43,6 +43,11 @@ public record BackupSelection(List<Path> manifests, Set<Path> named) {
     return new BackupSelection(List.copyOf(manifests), named);
   }
 
+  /** The size of all files. Throws like {@link BackupManifest#read}. */
+  public long bytes() {
+    return manifests.stream().mapToLong(each -> BackupManifest.read(each).bytes()).sum();
+  }
+
   private static List<Path> manifestsIn(Path path) {
     if (Files.notExists(path)) throw new IllegalArgumentException("there is no " + path);
     if (!Files.isDirectory(path)) return List.of(path);

@@ -218,7 +218,8 @@ public final class BackupSet implements AutoCloseable {
   public long records(Path manifest) {
     long records = 0;
     for (int partition = 0; partition < partitions(); partition++) {
-      RecordCursor cursor = RecordCursor.ofRecords(opened.get(manifest).records(), partition);
+      RecordCursor cursor =
+          RecordCursor.ofRecords(opened.get(manifest).records(), partition, Optional.empty());
       while (cursor.next().isPresent()) records++;
     }
     return records;
@@ -232,25 +233,32 @@ public final class BackupSet implements AutoCloseable {
    * @throws StorageFailedException if a backup cannot be read
    */
   public void forEach(int partition, Visitor visitor) {
+    forEach(partition, Optional.empty(), visitor);
+  }
+
+  /** The same from a key on, which need not exist. */
+  void forEach(int partition, Optional<Key> first, Visitor visitor) {
     Queue<Head> heads =
         new PriorityQueue<>(Comparator.comparing(head -> head.item().key(), RecordCursor.ORDER));
     for (UnpackedBackup each : opened.values())
-      for (RecordCursor cursor : each.cursors(partition)) advance(cursor, heads);
+      for (RecordCursor cursor : each.cursors(partition, first)) advance(cursor, heads);
     while (!heads.isEmpty()) {
       Key key = heads.element().item().key();
-      if (!visitor.visit(key, takeMerged(key, heads))) return;
+      List<Head> replicas = new ArrayList<>();
+      while (!heads.isEmpty() && heads.element().item().key().equals(key))
+        replicas.add(heads.remove());
+      if (!visitor.visit(key, merged(replicas))) return;
+      for (Head each : replicas) advance(each.cursor(), heads);
     }
   }
 
-  private static Siblings takeMerged(Key key, Queue<Head> heads) {
+  private static Siblings merged(List<Head> replicas) {
     Siblings siblings = Siblings.NONE;
     ReplicationPolicy policy = ReplicationPolicy.NONE;
-    while (!heads.isEmpty() && heads.element().item().key().equals(key)) {
-      Head head = heads.remove();
-      LocalRecord record = head.item().record();
+    for (Head each : replicas) {
+      LocalRecord record = each.item().record();
       siblings = siblings.merge(record.siblings());
       policy = policy.merge(record.policy());
-      advance(head.cursor(), heads);
     }
     return policy.reconciliation().resolve(siblings);
   }

@@ -3,6 +3,7 @@ package io.gramme.service.backup.files;
 import io.gramme.cluster.access.AccessEntries;
 import io.gramme.cluster.ringstate.RingState;
 import io.gramme.core.codec.MalformedBytesException;
+import io.gramme.core.model.Key;
 import io.gramme.core.model.NodeId;
 import io.gramme.service.backup.files.BackupManifest.Entry;
 import io.gramme.storage.engine.DirectoryRefusedException;
@@ -115,10 +116,10 @@ record UnpackedBackup(
     return backup.origin().node();
   }
 
-  /** The cursors over the records and the hints of a partition. */
-  List<RecordCursor> cursors(int partition) {
-    List<RecordCursor> cursors = new ArrayList<>(RecordCursor.ofHints(hints, partition));
-    cursors.add(RecordCursor.ofRecords(records, partition));
+  /** The cursors over the records and the hints of a partition, from a key on. */
+  List<RecordCursor> cursors(int partition, Optional<Key> first) {
+    List<RecordCursor> cursors = new ArrayList<>(RecordCursor.ofHints(hints, partition, first));
+    cursors.add(RecordCursor.ofRecords(records, partition, first));
     return cursors;
   }
 

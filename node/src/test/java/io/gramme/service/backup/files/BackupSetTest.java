@@ -17,6 +17,7 @@ import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.causality.Siblings;
 import io.gramme.core.causality.Version;
 import io.gramme.core.causality.VersionVector;
+import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
 import io.gramme.core.model.Durability;
 import io.gramme.core.model.Expiry;
@@ -40,14 +41,19 @@ import io.gramme.storage.files.FileBytes;
 import io.gramme.storage.files.FileThrottle;
 import io.gramme.storage.journal.JournalCopy;
 import io.gramme.storage.records.HintStore;
+import io.gramme.storage.records.RecordCursor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -146,6 +152,56 @@ class BackupSetTest {
     }
   }
 
+  /** Some values exceed a page, and each bucket begins or ends with the most extreme name. */
+  @Test
+  void sortsKeysOfAllPartitionsFromAnyPosition() throws IOException {
+    List<Bucket> buckets = List.of(Bucket.of("a"), Bucket.of("a\0"), Bucket.of("b"), CACHE);
+    byte[] last = new byte[Key.MAX_NAME_BYTES];
+    Arrays.fill(last, (byte) 0xFF);
+    Random seeded = new Random(1);
+    SortedMap<Key, LocalRecord> all = new TreeMap<>(RecordCursor.ORDER);
+    for (Bucket bucket : buckets)
+      for (int i = 0; i < 60; i++) {
+        Blob name = i == 0 ? Blob.wrap(new byte[1]) : i == 1 ? Blob.wrap(last) : Blob.utf8("k" + i);
+        int bytes = seeded.nextInt(20) == 0 ? 600_000 : seeded.nextInt(100_000);
+        all.put(
+            new Key(bucket, name),
+            record(1, Value.text("x".repeat(bytes)), Reconciliation.KEEP_SIBLINGS));
+      }
+    backUp(
+        "ann",
+        EngineChoice.AUTO,
+        node ->
+            all.forEach(
+                (key, record) -> {
+                  if (seeded.nextInt(4) == 0) node.hint("cat", key, record);
+                  else node.put(seeded.nextInt(8), key, record);
+                }));
+    try (BackupSet set = open()) {
+      SortedKeys keys = new SortedKeys(set);
+      assertThat(keys.buckets()).isEqualTo(buckets);
+      for (int i = 0; i < 30; i++) {
+        Bucket bucket = buckets.get(seeded.nextInt(buckets.size()));
+        Optional<Blob> after =
+            Optional.of(Blob.utf8("k" + seeded.nextInt(70))).filter(it -> seeded.nextBoolean());
+        List<Key> visited = new ArrayList<>();
+        keys.forEach(
+            bucket,
+            after,
+            (key, siblings) -> {
+              visited.add(key);
+              assertThat(siblings.dataBytes()).isEqualTo(all.get(key).siblings().dataBytes());
+            });
+        assertThat(visited)
+            .isEqualTo(
+                all.keySet().stream()
+                    .filter(key -> key.bucket().equals(bucket))
+                    .filter(key -> key.name().compareTo(after.orElse(Blob.EMPTY)) > 0)
+                    .toList());
+      }
+    }
+  }
+
   @Test
   void readsRingAndPropertiesFromEventsAndSnapshots() throws IOException {
     backUp("ann", EngineChoice.AUTO, node -> {});
@@ -219,8 +275,12 @@ class BackupSetTest {
   private record Node(DataDirectory records, DataDirectory hints) {
 
     void put(Key key, LocalRecord record) {
+      put(PARTITION, key, record);
+    }
+
+    void put(int partition, Key key, LocalRecord record) {
       Answer answer = new Answer();
-      records.store(PARTITION).put(key, LocalRecord.NONE, record, Durability.OS, answer);
+      records.store(partition).put(key, LocalRecord.NONE, record, Durability.OS, answer);
       assertThat(answer.await()).isEqualTo(Answer.STORED);
     }
 
