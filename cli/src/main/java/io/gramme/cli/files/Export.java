@@ -29,7 +29,7 @@ final class Export {
   /** The numbers of keys that an export has written and left out, in all its runs. */
   record Result(long keys, long leftOut) {}
 
-  private final ExportedRing ring;
+  private final ExportSource source;
   private final ExportFormat format;
   private final ExportTarget target;
   private final Console console;
@@ -39,8 +39,8 @@ final class Export {
   private long keys;
   private long leftOut;
 
-  Export(ExportedRing ring, ExportFormat format, ExportTarget target, Console console) {
-    this.ring = ring;
+  Export(ExportSource source, ExportFormat format, ExportTarget target, Console console) {
+    this.source = source;
     this.format = format;
     this.target = target;
     this.console = console;
@@ -52,9 +52,9 @@ final class Export {
 
   /** Writes all lines. */
   Result run() {
-    try (KeyCount total = KeyCount.begin(ring)) {
+    try (KeyCount total = source.countKeys()) {
       if (start.isEmpty()) add(format.head());
-      ring.types().forEach((type, properties) -> addType(type, properties, total));
+      source.types().forEach((type, properties) -> addType(type, properties, total));
       add(format.tail(keys));
       target.finish(part.toByteArray());
       return new Result(keys, leftOut);
@@ -67,20 +67,20 @@ final class Export {
   private void addType(String type, Map<String, Object> properties, KeyCount total) {
     if (start.isEmpty() || type.compareTo(start.get().bucket().type()) > 0)
       add(format.of(Scope.ofType(type), properties));
-    for (Bucket bucket : ring.buckets()) {
+    for (Bucket bucket : source.buckets()) {
       if (!bucket.type().equals(type)) continue;
-      int order = start.map(key -> ExportedRing.ORDER.compare(bucket, key.bucket())).orElse(1);
+      int order = start.map(key -> ExportSource.ORDER.compare(bucket, key.bucket())).orElse(1);
       if (order == 0) addKeys(bucket, start.map(Key::name), total);
       if (order > 0) addBucket(bucket, total);
     }
   }
 
   private void addBucket(Bucket bucket, KeyCount total) {
-    Map<String, Object> properties = ring.ownProperties(bucket);
+    Map<String, Object> properties = source.ownProperties(bucket);
     if (!properties.isEmpty()) add(format.of(Scope.of(bucket), properties));
     long before = keys + leftOut;
     addKeys(bucket, Optional.empty(), total);
-    if (keys + leftOut > before || !ring.hasNamedBuckets()) return;
+    if (keys + leftOut > before || !source.hasNamedBuckets()) return;
     console.endProgress();
     console.errorLine(
         "Warning: the bucket %s of the type %s has no keys."
@@ -88,7 +88,7 @@ final class Export {
   }
 
   private void addKeys(Bucket bucket, Optional<Blob> after, KeyCount total) {
-    ring.records().forEach(bucket, after, (key, content) -> addKey(key, content, total));
+    source.forEach(bucket, after, (key, content) -> addKey(key, content, total));
   }
 
   private void addKey(Key key, Content content, KeyCount total) {

@@ -1,8 +1,10 @@
 package io.gramme.cli.files;
 
+import static io.gramme.cli.files.FileCommands.FROM_BACKUP;
 import static io.gramme.cli.files.FileCommands.OUTPUT;
 import static io.gramme.cli.files.FileCommands.TYPE;
 import static io.gramme.cli.files.FileCommands.VERIFY;
+import static io.gramme.cli.files.FileCommands.WORK;
 
 import io.gramme.cli.importing.Import;
 import io.gramme.cli.importing.ImportOptions;
@@ -33,6 +35,8 @@ final class ExportCommand {
   private final boolean isVerifying;
   private final boolean isJson;
   private final Optional<Path> path;
+  private final List<Path> backups;
+  private final Optional<Path> work;
   private final Selection selection;
   private final FormatChoice choice;
 
@@ -46,14 +50,18 @@ final class ExportCommand {
     boolean isDefaultType = !buckets.isEmpty() && !parsed.has(TYPE.name());
     this.selection =
         new Selection(isDefaultType ? List.of(Bucket.DEFAULT_TYPE) : parsed.values(TYPE), buckets);
-    this.choice = new FormatChoice(new GivenOptions(parsed), selection);
+    this.backups = parsed.paths(FROM_BACKUP);
+    this.work = parsed.path(WORK);
+    GivenOptions given = new GivenOptions(parsed);
+    this.choice = new FormatChoice(given, selection);
+    if (backups.isEmpty()) given.reject("an export without " + FROM_BACKUP.name(), WORK);
+    else given.reject(FROM_BACKUP.name() + "; compare the file with import --verify", VERIFY);
   }
 
   NodeResponse run() {
     if (!isVerifying) path.ifPresent(it -> new ExportPath(it, choice.kind()).check());
-    try {
-      ExportedRing ring = new ExportedRing(session, selection);
-      return isVerifying ? verify(ring) : export(ring);
+    try (ExportSource source = open()) {
+      return isVerifying ? verify(source) : export(source);
     } catch (StoppedException e) {
       console.errorLine(e.getMessage());
       if (isJson && path.isPresent())
@@ -62,14 +70,23 @@ final class ExportCommand {
     }
   }
 
-  private NodeResponse export(ExportedRing ring) {
-    ExportFormat format = choice.create(ring, console);
-    try (ExportTarget target = target(ring, format)) {
+  private ExportSource open() {
+    if (backups.isEmpty()) return new ExportedRing(session, selection);
+    return InterruptNotice.during(
+        () -> ExportedBackups.open(backups, work, selection, console),
+        "The export was interrupted. Repeat the command.",
+        console,
+        isJson && path.isPresent());
+  }
+
+  private NodeResponse export(ExportSource source) {
+    ExportFormat format = choice.create(source, console);
+    try (ExportTarget target = target(source, format)) {
       Export.Result result;
       try {
         result =
             InterruptNotice.during(
-                new Export(ring, format, target, console)::run,
+                new Export(source, format, target, console)::run,
                 target.advice(),
                 console,
                 isJson && path.isPresent());
@@ -85,11 +102,11 @@ final class ExportCommand {
     }
   }
 
-  private ExportTarget target(ExportedRing ring, ExportFormat format) {
+  private ExportTarget target(ExportSource source, ExportFormat format) {
     if (path.isEmpty()) return new ExportStream(console);
     return ExportFile.open(
         path.get(),
-        new ExportFile.Subject(ring.versions(), selection + choice.describe(format)),
+        new ExportFile.Subject(source.versions(), selection + choice.describe(format)),
         console);
   }
 
@@ -111,7 +128,7 @@ final class ExportCommand {
   }
 
   /** The buckets of the ring follow the items of the file, so that a missing bucket shows too. */
-  private NodeResponse verify(ExportedRing ring) {
+  private NodeResponse verify(ExportSource ring) {
     if (path.isEmpty() || !Files.exists(path.get()))
       throw new IllegalArgumentException(
           "--verify writes nothing: it compares the ring with an existing export, which -o"

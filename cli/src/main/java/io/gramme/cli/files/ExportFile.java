@@ -38,10 +38,10 @@ final class ExportFile implements ExportTarget {
   /**
    * What an export contains. A run continues only an export of the same subject.
    *
-   * @param ringVersions the ids of the ring's versions, the current one first
+   * @param versions see {@link ExportSource#versions}
    * @param selection the types, the buckets and the format as a text
    */
-  record Subject(List<String> ringVersions, String selection) {}
+  record Subject(List<String> versions, String selection) {}
 
   /** The document in {@code FILE.position}. Bucket and key are percent-encoded. */
   private record Checkpoint(
@@ -105,7 +105,7 @@ final class ExportFile implements ExportTarget {
     Optional<Checkpoint> last =
         lastCheckpoint()
             .filter(it -> it.bytes() <= size && it.selection().equals(subject.selection()))
-            .filter(it -> subject.ringVersions().contains(it.ring()));
+            .filter(it -> subject.versions().contains(it.ring()));
     if (last.isPresent()) {
       start = last.map(Checkpoint::position);
       began = last.get().began();
@@ -140,7 +140,7 @@ final class ExportFile implements ExportTarget {
       append(lines);
       Checkpoint next =
           new Checkpoint(
-              subject.ringVersions().get(0),
+              subject.versions().get(0),
               subject.selection(),
               began,
               channel.position(),

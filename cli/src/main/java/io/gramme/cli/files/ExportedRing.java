@@ -1,7 +1,7 @@
 package io.gramme.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gramme.cli.input.JsonObjects;
+import io.gramme.cli.records.Content;
 import io.gramme.cli.records.RingProperties;
 import io.gramme.cli.records.RingRecords;
 import io.gramme.cli.session.NodeResponse;
@@ -11,35 +11,31 @@ import io.gramme.cli.session.ObjectRequest;
 import io.gramme.cli.session.ObjectResponse;
 import io.gramme.cli.session.StoppedException;
 import io.gramme.cluster.buckets.BucketCatalog.Scope;
-import io.gramme.cluster.buckets.BucketProperties;
 import io.gramme.core.codec.PercentCode;
 import io.gramme.core.model.Blob;
 import io.gramme.core.model.Bucket;
+import io.gramme.core.model.Key;
 import io.gramme.documents.Documents;
 import io.gramme.documents.RingStatus;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
  * The selected types and buckets of a ring, in the order of an export. It needs only the routes of
  * clients. Each method throws {@link StoppedException} if a request fails.
  */
-final class ExportedRing {
-
-  static final Comparator<Bucket> ORDER =
-      Comparator.comparing(Bucket::type).thenComparing(Bucket::name);
+final class ExportedRing implements ExportSource {
 
   private record Types(List<String> types) {}
-
-  private record Properties(SortedMap<String, Object> props) {}
 
   private final NodeSession session;
   private final RingRecords records;
@@ -94,47 +90,51 @@ final class ExportedRing {
     return records;
   }
 
-  /** All properties of each type. */
-  SortedMap<String, Map<String, Object>> types() {
+  @Override
+  public SortedMap<String, Map<String, Object>> types() {
     return types;
   }
 
-  List<Bucket> buckets() {
+  @Override
+  public List<Bucket> buckets() {
     return List.copyOf(buckets);
   }
 
-  /** Whether the operator has named the buckets, so that one can be a typo. */
-  boolean hasNamedBuckets() {
+  @Override
+  public boolean hasNamedBuckets() {
     return hasNamedBuckets;
   }
 
-  /** The properties in which a bucket differs from its type. */
-  Map<String, Object> ownProperties(Bucket bucket) {
-    Map<String, Object> properties = read(Scope.of(bucket));
-    properties.entrySet().removeAll(types.get(bucket.type()).entrySet());
-    return properties;
+  @Override
+  public Map<String, Object> properties(Bucket bucket) {
+    return read(Scope.of(bucket));
   }
 
+  @Override
+  public void forEach(Bucket bucket, Optional<Blob> after, BiConsumer<Key, Content> action) {
+    records.forEach(bucket, after, action);
+  }
+
+  @Override
+  public KeyCount countKeys() {
+    return KeyCount.begin(this);
+  }
+
+  @Override
+  public void close() {}
+
   /** The ids of the ring's versions, the current one first. They identify the ring. */
-  List<String> versions() {
+  @Override
+  public List<String> versions() {
     RingStatus ring = Documents.read(get("/admin/ring", "read its ring"), RingStatus.class);
     return Stream.concat(Stream.of(ring.id()), ring.history().stream().map(RingStatus.Version::id))
         .toList();
   }
 
-  /** Earlier versions store two properties without effect, and an import could give them one. */
   private Map<String, Object> read(Scope scope) {
-    JsonNode tree =
-        get(
-            RingProperties.path(scope).propertiesPath(),
-            "read the " + RingProperties.nameOf(scope));
-    Map<String, Object> properties =
-        JsonObjects.MAPPER.convertValue(tree, Properties.class).props();
-    properties.remove("name");
-    if (!properties.containsKey(BucketProperties.EFFECTIVE_DATA_TYPE))
-      properties.remove(BucketProperties.DATA_TYPE);
-    if (!BucketProperties.isConsistent(properties)) properties.remove(BucketProperties.CONSISTENT);
-    return properties;
+    String path = RingProperties.path(scope).propertiesPath();
+    return ExportSource.exported(
+        get(path, "read the " + RingProperties.nameOf(scope)).path("props"));
   }
 
   private JsonNode get(String path, String what) {

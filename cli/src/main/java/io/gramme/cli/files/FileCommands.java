@@ -107,6 +107,17 @@ public final class FileCommands {
           "FILE",
           "Write to this file, and pack it if it ends in .gz (default: the standard output).");
 
+  static final Option FROM_BACKUP =
+      Option.list(
+          "--from-backup",
+          "PATH",
+          "Needs no node: read .backup files, or the newest in the backup folder of a node or ring.");
+  static final Option WORK =
+      new Option(
+          "--work",
+          "DIR",
+          "With --from-backup: folder for temporary files (default: that of the system).");
+
   private FileCommands() {}
 
   public static List<Action> all() {
@@ -142,8 +153,9 @@ public final class FileCommands {
             (session, parsed) -> new ExportCommand(session, parsed).run())
         .withExample("export --type siblings carts")
         .withExample("export people --format csv -o people.csv")
-        .with(
-            OUTPUT, TYPE, VERIFY, FormatChoice.FORMAT, FormatChoice.SEPARATOR, FormatChoice.COLUMNS)
+        .withExample("export people --from-backup /var/backups/gramme -o people.jsonl")
+        .with(OUTPUT, TYPE, VERIFY, FROM_BACKUP, WORK)
+        .with(FormatChoice.FORMAT, FormatChoice.SEPARATOR, FormatChoice.COLUMNS)
         .with(
             FormatChoice.KEY_COLUMN,
             FormatChoice.NULL,

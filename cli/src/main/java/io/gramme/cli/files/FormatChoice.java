@@ -90,12 +90,12 @@ final class FormatChoice {
   }
 
   /** The format. For a table of all fields, it reads the whole bucket. */
-  ExportFormat create(ExportedRing ring, Console console) {
+  ExportFormat create(ExportSource source, Console console) {
     return switch (kind) {
       case LINES -> ExportFormat.LINES;
       case OBJECTS -> ExportFormat.OBJECTS;
       case CSV ->
-          new CsvFormat(csv, csv.columns().isEmpty() ? allFields(ring, console) : csv.columns());
+          new CsvFormat(csv, csv.columns().isEmpty() ? allFields(source, console) : csv.columns());
     };
   }
 
@@ -107,20 +107,19 @@ final class FormatChoice {
     return kind == Kind.LINES ? "" : " " + kind + " " + csv + " " + format.head();
   }
 
-  private static List<String> allFields(ExportedRing ring, Console console) {
-    Bucket bucket = ring.buckets().get(0);
+  private static List<String> allFields(ExportSource source, Console console) {
+    Bucket bucket = source.buckets().get(0);
     FieldNames fields = new FieldNames();
     AtomicLong keys = new AtomicLong();
     try {
-      ring.records()
-          .forEach(
-              bucket,
-              Optional.empty(),
-              (key, content) -> {
-                fields.add(content);
-                if (keys.incrementAndGet() % KEYS_PER_REPORT == 0)
-                  console.progress("Finding the columns: " + keys + " keys");
-              });
+      source.forEach(
+          bucket,
+          Optional.empty(),
+          (key, content) -> {
+            fields.add(content);
+            if (keys.incrementAndGet() % KEYS_PER_REPORT == 0)
+              console.progress("Finding the columns: " + keys + " keys");
+          });
     } finally {
       console.endProgress();
     }

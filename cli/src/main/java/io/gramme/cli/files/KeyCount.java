@@ -24,6 +24,11 @@ final class KeyCount implements AutoCloseable {
     return count;
   }
 
+  /** A count that never has a result. */
+  static KeyCount none() {
+    return new KeyCount();
+  }
+
   /** The number of keys; empty until all are counted. */
   OptionalLong result() {
     return result;

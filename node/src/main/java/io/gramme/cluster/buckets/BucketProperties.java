@@ -1,5 +1,6 @@
 package io.gramme.cluster.buckets;
 
+import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.datatypes.HyperLogLog;
 import io.gramme.core.index.FieldIndexes;
 import io.gramme.core.model.DataType;
@@ -207,6 +208,12 @@ public final class BucketProperties {
   public boolean keepsSiblings() {
     return Boolean.TRUE.equals(values.get("allow_mult"))
         && !Boolean.TRUE.equals(values.get("last_write_wins"));
+  }
+
+  /** The rule by which a read resolves concurrent versions. */
+  public Reconciliation reconciliation() {
+    if (isConsistent()) return Reconciliation.HIGHEST_BALLOT;
+    return keepsSiblings() ? Reconciliation.KEEP_SIBLINGS : Reconciliation.LAST_WRITE_WINS;
   }
 
   /** Whether a renewal is a derived version: the bucket has values, and the latest write wins. */
