@@ -49,6 +49,11 @@ record ReportedCell(LocalRing ring, GrammeClient client, Path folder, String nam
     return run;
   }
 
+  /** For a command whose exit code is a promise also beside its warnings. */
+  CommandRun runWithAnyWarning(String command) {
+    return CommandRun.at(ring.address(MEMBER), "", words(command));
+  }
+
   Bucket<String> bucket() {
     return client.bucket(name, Codec.text());
   }

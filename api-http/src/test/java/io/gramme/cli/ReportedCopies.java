@@ -59,12 +59,47 @@ final class ReportedCopies {
                 (cell, differences) -> assertThat(differences).isOne())),
         new Row<>(
                 "restore --into",
-                cell ->
-                    cell.run(
-                        "restore --from ~/@/backups --keep-properties --into "
-                            + cell.ring().address(ReportedCell.MEMBER)),
-                (cell, out) -> assertThat(cell.keys()).contains("k8", "k9"))
-            .creating(ReportedCopies::backUpOtherRing));
+                cell -> {
+                  CommandRun run = restored(cell, "");
+                  if (run.exit() != 0) throw new ReportedCell.NoSuccessException(run);
+                  return run;
+                },
+                ReportedCopies::hasKeysOfBackup)
+            .creating(ReportedCopies::backUpOtherRing),
+        new Row<>(
+                "restore --into --force after a delete",
+                cell -> restored(cell, " --force"),
+                (cell, run) -> {
+                  if (run.exit() == 0) hasKeysOfBackup(cell, run);
+                })
+            .creating(ReportedCopies::backUpOtherRing)
+            .writing(ReportedCopies::deleteKeyOfBackup),
+        new Row<>(
+                "export --from-backup after a delete",
+                cell -> {
+                  cell.run("export @ --from-backup ~/@/backups -o ~/@.jsonl");
+                  return cell.run("import ~/@.jsonl --add-missing --state ~/@/state");
+                },
+                ReportedCopies::hasKeysOfBackup)
+            .creating(ReportedCopies::backUpOtherRing)
+            .writing(ReportedCopies::deleteKeyOfBackup));
+  }
+
+  /** The ring has keys of other cells, so each restore warns that deleted ones can return. */
+  private static CommandRun restored(ReportedCell cell, String options) {
+    return cell.runWithAnyWarning(
+        "restore --from ~/@/backups --keep-properties --into "
+            + cell.ring().address(ReportedCell.MEMBER)
+            + options);
+  }
+
+  private static void deleteKeyOfBackup(ReportedCell cell) throws Exception {
+    cell.send("PUT", "/buckets/@/keys/k8?pw=2", "{}");
+    cell.send("DELETE", "/buckets/@/keys/k8?pw=2&r=2", "");
+  }
+
+  private static void hasKeysOfBackup(ReportedCell cell, Object report) throws Exception {
+    assertThat(cell.keys()).contains("k8", "k9");
   }
 
   /** The lines of an export about the bucket of a cell. */

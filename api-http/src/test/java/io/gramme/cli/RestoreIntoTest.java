@@ -2,12 +2,14 @@ package io.gramme.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gramme.cli.session.ConnectionOptions;
+import io.gramme.cli.session.NodeClient;
 import io.gramme.cli.session.NodeUnreachableException;
 import io.gramme.cli.session.ObjectRequest;
+import io.gramme.cli.session.ObjectResponse;
 import io.gramme.http.app.WholeNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,6 +82,7 @@ class RestoreIntoTest {
     assertThat(run.out())
         .contains("Keys in the backups: 27", "Keys sent: 27", "Missing partitions: 0 of 8")
         .containsPattern("Users and their grants are not restored.*: shop");
+    assertThat(run.err()).doesNotContain("Warning");
     assertThat(ring.read("/admin/overview").required("imports")).isEmpty();
     assertEverythingIsRestored();
     assertThat(filesAndTimes()).isEqualTo(before);
@@ -89,18 +93,68 @@ class RestoreIntoTest {
     assertThat(again.at("/backups/1/records").asInt()).isEqualTo(3);
   }
 
-  /** {@code PermissionsOfRoutesTest} shows that these routes need only {@code operate}. */
   @Test
-  void usesOnlyRoutesOfOperatorsWhichChangeNothingWithKeys() throws Exception {
+  void restoresWithOperateAloneAndWarnsThatItCannotCheck() throws Exception {
     ring = LocalRing.create(target, 1, 8);
-    RestoreRun run =
-        RestoreRun.with(
-            (moment, path) -> !path.matches("/(admin/restore/|internal/records).*"),
-            () -> fail("a request needs more than the permission operate"),
-            backups,
-            ring.address());
+    RestoreRun run = RestoreRun.of(new OnlyOperate(), backups, ring.address());
     assertThat(run.exit()).as("%s", run).isZero();
+    assertThat(run.err()).containsOnlyOnce("cannot check").contains("the permission get");
     assertEverythingIsRestored();
+  }
+
+  /**
+   * Rejects all routes but those for which {@code PermissionsOfRoutesTest} shows that they need
+   * only {@code operate}.
+   */
+  private record OnlyOperate() implements NodeClient {
+
+    @Override
+    public NodeClient with(ConnectionOptions options) {
+      return this;
+    }
+
+    @Override
+    public ObjectResponse exchange(String node, ObjectRequest request)
+        throws NodeUnreachableException {
+      return request.path().matches("/(admin/restore/|internal/records).*")
+          ? LocalRing.CLIENT.exchange(node, request)
+          : new ObjectResponse(403, Map.of(), new byte[0]);
+    }
+  }
+
+  /** This ring has the members of the backups, and so their ring's id. */
+  @Test
+  void stopsBeforeItWritesAndNeverSucceedsWhileTombstonesHideValues() throws Exception {
+    ring = LocalRing.create(target, 2, 8);
+    for (String key : List.of(PHOTO, CART)) {
+      ring.change(LocalRing.put(key, "later"));
+      ring.change(ObjectRequest.of("DELETE", key));
+    }
+
+    RestoreRun stopped = restore();
+    assertThat(stopped.exit()).isOne();
+    assertThat(stopped.err())
+        .as("a concurrent tombstone hides no sibling")
+        .contains("Nothing was restored", "of 1 key (photos/largest)", "--from-backup");
+    assertThat(ring.get("/types/tags").status()).isEqualTo(404);
+    assertThat(ring.get(order(0)).status()).isEqualTo(404);
+
+    RestoreRun forced = restore("--force", "--json");
+    assertThat(forced.exit()).as("%s", forced).isOne();
+    assertThat(forced.err()).contains("can return", "incomplete", "photos/largest");
+    assertThat(new ObjectMapper().readTree(forced.out()).path("hidden_keys").asInt()).isOne();
+    assertThat(ring.get(order(0)).text()).isEqualTo("paid");
+
+    ring.change(LocalRing.put(PHOTO, "written again"));
+    RestoreRun last = restore();
+    assertThat(last.exit()).as("%s", last).isZero();
+    assertThat(last.err()).contains("can return");
+  }
+
+  @Test
+  void routesOfOperatorsChangeNothingWithKeys() throws Exception {
+    ring = LocalRing.create(target, 1, 8);
+    assertThat(restore().exit()).isZero();
 
     String orders = Base64.getUrlEncoder().encodeToString("orders".getBytes(UTF_8));
     assertThat(expire("type=default&bucket=" + orders)).isEqualTo(409);

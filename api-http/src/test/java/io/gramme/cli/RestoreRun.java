@@ -52,7 +52,7 @@ record RestoreRun(int exit, String out, String err) {
         new Gramme(LocalRing.CLIENT, "unused:1"), List.of("backup", "verify", backups.toString()));
   }
 
-  private static RestoreRun of(NodeClient client, Path backups, String address, String... options) {
+  static RestoreRun of(NodeClient client, Path backups, String address, String... options) {
     List<String> words = new ArrayList<>(List.of("restore", "--into", address));
     words.addAll(List.of(options));
     words.addAll(List.of("--from", backups.toString()));

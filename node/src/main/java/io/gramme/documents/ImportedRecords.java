@@ -9,6 +9,12 @@ import java.util.Optional;
  * @param done a sentence for operators
  * @param pendingRepair the members that lack replicas until a range repair
  * @param start names the data directory and the start of the node; earlier versions do not send it
+ * @param directories the ids of the data directories of all members; only for a batch without
+ *     records, and not from earlier versions
  */
 public record ImportedRecords(
-    String done, int records, List<String> pendingRepair, Optional<String> start) {}
+    String done,
+    int records,
+    List<String> pendingRepair,
+    Optional<String> start,
+    Optional<List<String>> directories) {}

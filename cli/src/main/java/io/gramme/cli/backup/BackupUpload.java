@@ -17,11 +17,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Restores backups into a running ring. It reads all keys once to count them and to compare the
- * properties of their buckets. Then it sets the properties and sends the keys.
+ * Restores backups into a running ring. It reads all keys once to count them, to compare the
+ * properties of their buckets, and for the {@link DeleteChecks}. Then it sets the properties and
+ * sends the keys.
  *
  * <p>It stores no progress, so each run sends everything. The nodes merge all siblings with their
  * dots and version vectors, and a key that arrives twice changes nothing.
@@ -36,6 +38,7 @@ final class BackupUpload {
 
   private final BackupSet backups;
   private final PropertyRestore properties;
+  private final DeleteChecks deletes;
   private final RecordSender sender;
   private final ProgressMeter meter;
   private final long nowMillis = System.currentTimeMillis();
@@ -44,12 +47,18 @@ final class BackupUpload {
   private final List<String> tooLarge = new ArrayList<>();
   private final List<RecordBatch.Item> batch = new ArrayList<>();
   private long batchBytes;
+  private Optional<HiddenValues> hidden = Optional.empty();
   private KeyCounts inBackups = new KeyCounts(nowMillis);
 
   BackupUpload(
-      BackupSet backups, PropertyRestore properties, RecordSender sender, ProgressMeter meter) {
+      BackupSet backups,
+      PropertyRestore properties,
+      DeleteChecks deletes,
+      RecordSender sender,
+      ProgressMeter meter) {
     this.backups = backups;
     this.properties = properties;
+    this.deletes = deletes;
     this.sender = sender;
     this.meter = meter;
   }
@@ -57,11 +66,12 @@ final class BackupUpload {
   /**
    * Runs the restore. The report names a failure that follows the properties.
    *
-   * @throws StoppedException if the properties cannot be restored; no key was sent then
+   * @throws StoppedException if the properties cannot be restored, or a check fails; no key was
+   *     sent then
    */
   UploadReport run() {
     PropertyRestore.Result changes = properties.run(this::scan);
-    Optional<StoppedException> stop = sendAll();
+    Optional<StoppedException> stop = sendAll().or(this::findHiddenAgain);
     meter.end();
     return new UploadReport(
         backups.coverage(),
@@ -69,22 +79,50 @@ final class BackupUpload {
         backups.users(),
         changes,
         inBackups,
-        new UploadReport.Sent(sent, unsent, tooLarge, sender.pendingRepair(), stop));
+        new UploadReport.Sent(
+            sent, unsent, tooLarge, sender.pendingRepair(), hidden.orElseThrow(), stop));
   }
 
+  /** The first scan precedes all changes of properties. */
   private void scan(Consumer<Bucket> action) {
+    if (hidden.isPresent()) scan(action, (key, siblings) -> {});
+    else hidden = Optional.of(deletes.beforeWrites(backups.catalog(), keys -> scan(action, keys)));
+  }
+
+  private void scan(Consumer<Bucket> onBucket, BiConsumer<Key, Siblings> onKey) {
     inBackups = new KeyCounts(nowMillis);
     Set<Bucket> known = new HashSet<>();
+    forEachKey(
+        "reading",
+        (key, siblings) -> {
+          inBackups.add(key, siblings);
+          if (known.add(key.bucket())) onBucket.accept(key.bucket());
+          if (known.size() == MAX_KNOWN_BUCKETS) known.clear();
+          onKey.accept(key, siblings);
+        });
+  }
+
+  private void forEachKey(String operation, BiConsumer<Key, Siblings> action) {
     for (int partition = 0; partition < backups.partitions(); partition++) {
       backups.forEach(
           partition,
           (key, siblings) -> {
-            inBackups.add(key, siblings);
-            if (known.add(key.bucket())) action.accept(key.bucket());
-            if (known.size() == MAX_KNOWN_BUCKETS) known.clear();
+            action.accept(key, siblings);
             return true;
           });
-      meter.show("reading", partition + 1, backups.partitions(), PARTITIONS);
+      meter.show(operation, partition + 1, backups.partitions(), PARTITIONS);
+    }
+  }
+
+  /** The ring may have reaped tombstones since the first scan. */
+  private Optional<StoppedException> findHiddenAgain() {
+    if (hidden.orElseThrow().keys() == 0) return Optional.empty();
+    try {
+      hidden =
+          Optional.of(deletes.afterWrites(backups.catalog(), keys -> forEachKey("checking", keys)));
+      return Optional.empty();
+    } catch (StoppedException stop) {
+      return Optional.of(stop);
     }
   }
 

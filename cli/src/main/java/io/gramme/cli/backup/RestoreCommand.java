@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gramme.cli.records.InterruptNotice;
 import io.gramme.cli.records.RecordSender;
 import io.gramme.cli.records.RingProperties;
+import io.gramme.cli.records.RingRecords;
 import io.gramme.cli.records.RingRetries;
 import io.gramme.cli.session.Action;
 import io.gramme.cli.session.Action.Option;
@@ -71,7 +72,9 @@ public final class RestoreCommand {
           "--whole-cluster",
           "With --data: no node of the ring runs; all are restored from backups.");
   private static final Option FORCE =
-      Option.flag("--force", "With --data: restore although deleted keys can return.");
+      Option.flag(
+          "--force",
+          "Restore although deleted keys can return; with --into also into the ring of the backups, or where tombstones hide values.");
 
   private static final String WHOLE_CLUSTER_RISK =
       "consistent types lose their guarantee across this restore. Writes since the backup are lost,"
@@ -133,7 +136,8 @@ public final class RestoreCommand {
       throw new IllegalArgumentException(
           "restore needs one of --data DIR, --into HOST:PORT and --check");
     warnWithout(INTO, WORK, KEEP_PROPERTIES);
-    warnWithout(DATA, WHOLE_CLUSTER, FORCE);
+    warnWithout(DATA, WHOLE_CLUSTER);
+    if (has(CHECK)) warnWithout(DATA, FORCE);
     return NodeResponse.printed(runMode());
   }
 
@@ -267,26 +271,27 @@ public final class RestoreCommand {
   }
 
   private Upload send(BackupSelection selection) {
-    RecordSender sender =
-        new RecordSender(session.node(), session.client(), new RingRetries(session.console()));
+    RingRetries retries = new RingRetries(console);
+    RecordSender sender = new RecordSender(session.node(), session.client(), retries);
     sender.begin();
     RingProperties ring = new RingProperties(session, sender.isEarlierVersion());
+    DeleteChecks deletes =
+        new DeleteChecks(ring, new RingRecords(session, retries), has(FORCE), this::warn);
+    deletes.requireOtherRing(selection, sender);
     try (BackupSet backups = open(selection)) {
       List<String> consistent = backups.catalog().consistentTypes();
       if (!consistent.isEmpty()) warn(INTO_RISK.formatted(Names.first(consistent)));
       if (backups.catalog().hasFeeds()) warn(FEEDS_INTO);
       PropertyRestore properties =
           new PropertyRestore(backups.catalog(), ring, has(KEEP_PROPERTIES));
-      UploadReport report = new BackupUpload(backups, properties, sender, meter).run();
+      UploadReport report = new BackupUpload(backups, properties, deletes, sender, meter).run();
       return new Upload(report, isJson ? Optional.of(document(report, backups)) : Optional.empty());
     }
   }
 
   private BackupSet open(BackupSelection selection) {
-    long bytes =
-        selection.manifests().stream().mapToLong(each -> BackupManifest.read(each).bytes()).sum();
     Path work = parsed.path(WORK).orElse(Path.of(System.getProperty("java.io.tmpdir")));
-    return BackupSet.open(selection, work, progressOf("checksums", bytes));
+    return BackupSet.open(selection, work, progressOf("checksums", selection.bytes()));
   }
 
   private ObjectNode document(UploadReport report, BackupSet backups) {

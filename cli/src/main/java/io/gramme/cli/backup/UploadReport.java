@@ -41,6 +41,7 @@ record UploadReport(
    * @param incomplete the partitions of the backups that have other keys
    * @param tooLarge the paths of the first {@link #MAX_NAMED} keys that are too large for the node
    * @param pendingRepair the members that lack replicas until a range repair
+   * @param hidden the values that tombstones of the ring hide
    * @param stop the failure that ended the restore
    */
   record Sent(
@@ -48,6 +49,7 @@ record UploadReport(
       SortedSet<Integer> incomplete,
       List<String> tooLarge,
       List<String> pendingRepair,
+      HiddenValues hidden,
       Optional<StoppedException> stop) {}
 
   NodeResponse.Exit exit() {
@@ -102,7 +104,11 @@ record UploadReport(
               + PrintableText.of(key)
               + " is too large for the node. Raise gramme.http.max-value-bytes on all nodes, and"
               + " repeat the command.");
-    sent.stop().ifPresent(stop -> problems.addAll(List.of(stop.getMessage(), unsent())));
+    if (sent.hidden().keys() > 0)
+      problems.add(
+          "The restore is incomplete: " + sent.hidden().clause() + ". " + DeleteChecks.REMEDY);
+    sent.stop().ifPresent(stop -> problems.add(stop.getMessage()));
+    if (sent.stop().isPresent() && !sent.incomplete().isEmpty()) problems.add(unsent());
     return problems;
   }
 
@@ -118,6 +124,7 @@ record UploadReport(
     ObjectNode tree = NodeSession.document().put("complete", problems().isEmpty());
     tree.put("keys", inBackups.keys()).put("deleted_keys", inBackups.deleted());
     tree.put("keys_sent", sent.keys().keys()).put("deleted_keys_sent", sent.keys().deleted());
+    tree.put("hidden_keys", sent.hidden().keys());
     tree.put("partitions", coverage.partitions());
     coverage.membersWithoutBackup().stream()
         .map(NodeId::value)

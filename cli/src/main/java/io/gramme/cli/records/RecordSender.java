@@ -39,6 +39,8 @@ public final class RecordSender {
   /** Empty until the first response, and for nodes of earlier versions. */
   private volatile String start = "";
 
+  private volatile List<String> directories = List.of();
+
   /**
    * @param node the address of the node, {@code host:port}
    * @param client the client for all nodes
@@ -142,6 +144,14 @@ public final class RecordSender {
     return start.substring(0, Math.max(0, start.lastIndexOf('.')));
   }
 
+  /**
+   * Returns whether a member of the ring has this data directory. A node up to 0.3.0 names only its
+   * own. Call {@link #begin} first.
+   */
+  public boolean hasMemberWith(String directory) {
+    return directories.contains(directory) || directory().equals(directory);
+  }
+
   /** Returns the members that lack replicas until a range repair. */
   public List<String> pendingRepair() {
     return List.copyOf(pendingRepair);
@@ -169,6 +179,7 @@ public final class RecordSender {
           NodeResponse.Exit.REFUSED,
           "The node at " + node + " has started again, so its ring may lack what it received");
     start = current;
+    response.directories().ifPresent(all -> directories = all);
     pendingRepair.addAll(response.pendingRepair());
   }
 }

@@ -137,10 +137,8 @@ public final class RingRecords {
    */
   public RecordPage read(Bucket bucket, List<Key> keys) {
     List<Key> first = fitting(keys);
-    String names =
-        Base64.getUrlEncoder().withoutPadding().encodeToString(RecordPage.request(first));
     Scope scope = Scope.of(bucket);
-    byte[] body = get("read", scope, path(bucket) + "/records?names=" + names).body();
+    byte[] body = get("read", scope, recordsPath(bucket, first)).body();
     try {
       RecordPage page = RecordPage.fromBytes(body);
       if (page.records().size() > first.size() || page.records().isEmpty() && !first.isEmpty())
@@ -149,6 +147,25 @@ public final class RingRecords {
     } catch (MalformedBytesException e) {
       throw new StoppedException(Exit.REFUSED, cannot("read", scope) + ": " + e.getMessage());
     }
+  }
+
+  /**
+   * The reason why the node never lets this user {@link #read} a bucket: a missing permission, or a
+   * version without that route. Empty if it does.
+   */
+  public Optional<String> obstacleToRead(Bucket bucket) {
+    ObjectResponse response = send(recordsPath(bucket, List.of()));
+    return switch (response.status()) {
+      case HttpStatus.SC_UNAUTHORIZED, HttpStatus.SC_FORBIDDEN ->
+          Optional.of("the user lacks the permission get");
+      case HttpStatus.SC_NOT_FOUND -> Optional.of("the node has an earlier version");
+      default -> Optional.empty();
+    };
+  }
+
+  private static String recordsPath(Bucket bucket, List<Key> keys) {
+    String names = Base64.getUrlEncoder().withoutPadding().encodeToString(RecordPage.request(keys));
+    return path(bucket) + "/records?names=" + names;
   }
 
   private static List<Key> fitting(List<Key> keys) {
@@ -186,14 +203,17 @@ public final class RingRecords {
   }
 
   private ObjectResponse get(String verb, Scope scope, String path) {
-    ObjectResponse response =
-        retries.of(
-            () -> exchange(ObjectRequest.of("GET", path)),
-            each -> each.status() == HttpStatus.SC_SERVICE_UNAVAILABLE,
-            NodeResponse::of);
+    ObjectResponse response = send(path);
     if (!response.isDone())
       throw StoppedException.of(cannot(verb, scope), NodeResponse.of(response));
     return response;
+  }
+
+  private ObjectResponse send(String path) {
+    return retries.of(
+        () -> exchange(ObjectRequest.of("GET", path)),
+        each -> each.status() == HttpStatus.SC_SERVICE_UNAVAILABLE,
+        NodeResponse::of);
   }
 
   private ObjectResponse exchange(ObjectRequest request) {

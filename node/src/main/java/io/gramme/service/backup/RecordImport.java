@@ -2,8 +2,10 @@ package io.gramme.service.backup;
 
 import io.gramme.cluster.buckets.BucketCatalog;
 import io.gramme.cluster.buckets.BucketProperties;
+import io.gramme.cluster.liveness.NodeAddress;
 import io.gramme.cluster.liveness.NodeRefs;
 import io.gramme.cluster.liveness.Peers;
+import io.gramme.cluster.ringstate.AddressBook;
 import io.gramme.core.causality.Reconciliation;
 import io.gramme.core.causality.ReplicationPolicy;
 import io.gramme.core.model.Bucket;
@@ -166,7 +168,16 @@ public record RecordImport(
             "Imported " + records + " records.",
             records,
             pendingRepair,
-            view.self().map(self -> self.directoryId() + "." + self.startCount())));
+            view.self().map(self -> self.directoryId() + "." + self.startCount()),
+            records == 0 ? view.ring().map(this::directories) : Optional.empty()));
+  }
+
+  private List<String> directories(Ring ring) {
+    AddressBook addresses = view.state().addresses();
+    return ring.participants().stream()
+        .flatMap(member -> addresses.of(member).stream())
+        .map(NodeAddress::directoryId)
+        .toList();
   }
 
   /** The response of a replica to a merge. */
