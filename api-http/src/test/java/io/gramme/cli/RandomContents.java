@@ -132,9 +132,14 @@ final class RandomContents {
     return context.isEmpty() ? put : put.with("X-Riak-Vclock", context);
   }
 
+  /** Waits until the values with a short lifetime have expired. */
+  void awaitExpiries() {
+    LocalRing.until(() -> System.currentTimeMillis() > lastExpiryMillis);
+  }
+
   /** Returns the properties, and the context, values and metadata of each key, by their paths. */
   SortedMap<String, String> read(LocalRing ring) throws NodeUnreachableException {
-    LocalRing.until(() -> System.currentTimeMillis() > lastExpiryMillis);
+    awaitExpiries();
     SortedMap<String, String> all = new TreeMap<>();
     for (String path : configured)
       all.put(path, ring.read(path + "/props").path("props").toString());
