@@ -19,7 +19,7 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- For ring-lab, which also measures Gramme's own rings, and for measure-engines. -->
+      <!-- For ring-lab, which also measures Gramme's own rings, for measure-engines and for measure-export. -->
       <groupId>io.gramme</groupId>
       <artifactId>gramme-node</artifactId>
       <version>${project.version}</version>

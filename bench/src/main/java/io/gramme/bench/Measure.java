@@ -1,5 +1,6 @@
 package io.gramme.bench;
 
+import io.gramme.bench.export.MeasureExport;
 import io.gramme.bench.failover.MeasureFailover;
 import io.gramme.bench.fuzz.Fuzz;
 import io.gramme.bench.load.Bench;
@@ -34,6 +35,7 @@ public final class Measure {
           Map.entry("load-orders", LoadOrders::new),
           Map.entry("measure-coordination", MeasureCoordination::new),
           Map.entry("measure-engines", MeasureEngines::new),
+          Map.entry("measure-export", MeasureExport::new),
           Map.entry("measure-failover", MeasureFailover::new),
           Map.entry("measure-healing", MeasureHealing::new),
           Map.entry("port-bench", PortBench::new),
