@@ -60,7 +60,7 @@ public final class TypesResource {
       type.put("buckets", byType.getOrDefault(name, List.of()));
       types.add(type);
     }
-    return DeferredResponse.now(Response.json(200, Map.of("types", types)));
+    return properties.read(Response.json(200, Map.of("types", types)));
   }
 
   private static Object shown(Blob bucket, Map<String, Object> own) {

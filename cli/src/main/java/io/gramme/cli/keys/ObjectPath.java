@@ -74,7 +74,7 @@ public record ObjectPath(String type, String bucket, String key) {
   }
 
   /** Returns the path of the bucket's declared indexes. */
-  String declarationsPath() {
+  public String declarationsPath() {
     return bucketsPath() + "/" + bucket + "/indexes";
   }
 

@@ -83,7 +83,10 @@ public final class BucketProperties {
   static final List<String> OWN =
       List.of(CHANGES, CONSISTENT, DURABILITY, EXPIRES_IN, INDEXES, STRICT_QUORUM);
 
-  static final List<String> QUORUMS = List.of("r", "w", "rw", "dw", "pr", "pw", "node_confirms");
+  /** The properties whose values are quorums. */
+  public static final List<String> QUORUMS =
+      List.of("r", "w", "rw", "dw", "pr", "pw", "node_confirms");
+
   static final List<String> FLAGS =
       List.of(
           "allow_mult", "last_write_wins", "basic_quorum", "notfound_ok", STRICT_QUORUM, CHANGES);
