@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -203,6 +204,14 @@ public record PropertyChanges(Buckets buckets, Limits limits) {
     // An ordinary type has no such property, so that earlier versions accept its document.
     if (!before.asMap().containsKey(BucketProperties.CONSISTENT))
       values.remove(BucketProperties.CONSISTENT);
+    // The limits do not count removed properties, so only those that exist leave a value.
+    Set<String> shown = before.asMap().keySet();
+    values
+        .entrySet()
+        .removeIf(
+            each ->
+                !shown.contains(each.getKey())
+                    && IneffectiveProperty.isRemoval(each.getKey(), each.getValue(), before));
     BucketProperties after = before.with(values);
     Optional<String> excess = excess(before, after);
     if (excess.isPresent())

@@ -1,6 +1,7 @@
 package io.gramme.cluster.buckets;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
 import io.gramme.cluster.catalog.Catalog;
 import io.gramme.core.causality.HybridTime;
@@ -157,7 +158,9 @@ public final class BucketCatalog implements Catalog<BucketCatalog, PlacedEntry> 
 
   /** The properties that are set for a type or bucket itself, as clients read them. */
   public Map<String, Object> ownProperties(Scope scope) {
-    return ChangeFeeds.inEffect(indexesAt(scope).shownAbove(indexesBelow(scope)));
+    return Maps.filterValues(
+        ChangeFeeds.inEffect(indexesAt(scope).shownAbove(indexesBelow(scope))),
+        value -> !IneffectiveProperty.EMPTY.equals(value));
   }
 
   private StoredIndexes indexesAt(Scope scope) {

@@ -23,6 +23,9 @@ import java.util.TreeMap;
  */
 public record IneffectiveProperty(String name, boolean isOverruled) {
 
+  /** The value that removes such a property. */
+  static final String EMPTY = "";
+
   private static final String NO_HOOKS = "Gramme runs no hooks";
   private static final String NO_SEARCH = "Gramme has no search";
   private static final String NO_PRUNING = "Gramme does not prune contexts by this limit";
@@ -66,7 +69,6 @@ public record IneffectiveProperty(String name, boolean isOverruled) {
       Map.ofEntries(
           Map.entry("active", List.of(true)),
           Map.entry("aae_tree_exclude", List.of(false)),
-          Map.entry("backend", List.of("")),
           Map.entry(BucketProperties.RIAK_CONSISTENT, List.of(false)),
           Map.entry(BucketProperties.CONSISTENT, List.of(false)),
           Map.entry("dvv_enabled", List.of(true)),
@@ -74,7 +76,7 @@ public record IneffectiveProperty(String name, boolean isOverruled) {
           Map.entry("has_precommit", List.of(false, true)),
           Map.entry("repl", List.of(false)),
           Map.entry("search", List.of(false)),
-          Map.entry("search_index", List.of("", "_dont_index_")),
+          Map.entry("search_index", List.of("_dont_index_")),
           Map.entry(BucketProperties.PRECISION, List.of(BucketProperties.DEFAULT_PRECISION)));
 
   /** Names with which Riak describes a bucket or a type. */
@@ -124,6 +126,25 @@ public record IneffectiveProperty(String name, boolean isOverruled) {
     return all;
   }
 
+  /**
+   * Whether a value makes a property absent: it is empty, and the property can have no effect.
+   * Entries store such a value, so that it merges like any other.
+   */
+  public static boolean isRemoval(String name, Object value, BucketProperties effective) {
+    return EMPTY.equals(value) && isInert(name, effective);
+  }
+
+  /** Whether no value of a property has an effect in a type or bucket with these properties. */
+  static boolean isInert(String name, BucketProperties effective) {
+    if (effective.isConsistent() && ConsistentRules.ignores(name)) return true;
+    return switch (name) {
+      case BucketProperties.RIAK_CONSISTENT -> !effective.isConsistent();
+      case BucketProperties.DATA_TYPE, BucketProperties.PRECISION ->
+          !effective.isConsistent() && effective.dataType().isEmpty();
+      default -> !PropertyNames.isReal(name);
+    };
+  }
+
   /** The real property that the client probably meant; empty if no name is similar. */
   public Optional<String> nearest() {
     return isOverruled || REASONS.containsKey(name)
@@ -162,6 +183,7 @@ public record IneffectiveProperty(String name, boolean isOverruled) {
 
   private static boolean asksForEffect(String name, Object value) {
     return !DESCRIPTIONS.contains(name)
+        && !value.equals(EMPTY)
         && !value.equals(DEFAULTS.get(name))
         && !OFF.getOrDefault(name, List.of()).contains(value);
   }

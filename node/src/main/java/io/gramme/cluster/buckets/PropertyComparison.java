@@ -4,6 +4,7 @@ import io.gramme.cluster.buckets.PropertyRules.Problem;
 import io.gramme.core.model.DataType;
 import io.gramme.core.model.Excerpt;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +18,8 @@ import java.util.function.BooleanSupplier;
  * Compares the properties of a type or bucket in a backup with those in the ring that receives it.
  *
  * <p>A restore replaces only defaults, and only where the ring stores no keys. Any other difference
- * is a conflict: an operator has chosen the ring's value, or clients depend on it.
+ * is a conflict: an operator has chosen the ring's value, or clients depend on it. A property
+ * without effect is never a conflict, and keeps a value that the ring has set.
  */
 public record PropertyComparison(Side backup, Side ring) {
 
@@ -129,6 +131,7 @@ public record PropertyComparison(Side backup, Side ring) {
       reasons.put(each.property(), ", which accepts " + each.permitted());
     List<String> defaults = new ArrayList<>();
     for (String name : differences().keySet()) {
+      if (isInert(name)) continue;
       if (ring.isSet(name)) reasons.put(name, "");
       else if (backup.isSet(name)) defaults.add(name);
       else reasons.remove(name);
@@ -183,7 +186,18 @@ public record PropertyComparison(Side backup, Side ring) {
       differences.remove(BucketProperties.INDEXES);
     for (String name : BucketProperties.QUORUMS)
       if (isEquivalentQuorum(name)) differences.remove(name);
+    differences.keySet().removeIf(name -> isInert(name) && !isFree(name));
     return differences;
+  }
+
+  private boolean isInert(String name) {
+    return IneffectiveProperty.isInert(name, ring.effective());
+  }
+
+  /** Whether the ring has not set a property, and accepts the value of the backup. */
+  private boolean isFree(String name) {
+    Map<String, Object> value = Collections.singletonMap(name, backup.valueOf(name));
+    return !ring.isSet(name) && PropertyRules.problemsIn(value, ring.effective()).isEmpty();
   }
 
   /** Whether the ring has the word that {@link #change} sends for a number above N. */

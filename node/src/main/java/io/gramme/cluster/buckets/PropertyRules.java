@@ -27,10 +27,12 @@ public final class PropertyRules {
   private static final String BOOLEANS = "true or false";
   private static final List<String> SYNC_ON_WRITE = List.of("backend", "one", "all", "default");
 
+  private final BucketProperties current;
   private final SortedMap<String, Object> before;
   private final SortedMap<String, Object> after;
 
   private PropertyRules(BucketProperties current, Map<String, Object> change) {
+    this.current = current;
     before = current.asMap();
     after = current.asMap();
     after.putAll(change);
@@ -81,6 +83,8 @@ public final class PropertyRules {
     Optional<PropertyValues.Flaw> flaw = PropertyValues.flawIn(name, value);
     if (flaw.isPresent())
       return Optional.of(new Problem(name, flaw.get().code(), flaw.get().permitted()));
+    if (before.containsKey(name) && IneffectiveProperty.isRemoval(name, value, current))
+      return Optional.empty();
     if (BucketProperties.QUORUMS.contains(name)) return quorumProblem(name, value);
     if (value.equals(before.get(name))) return Optional.empty();
     if (ConsistentRules.appliesTo(name, before))

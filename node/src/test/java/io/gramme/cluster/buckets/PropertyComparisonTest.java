@@ -39,6 +39,14 @@ class PropertyComparisonTest {
   }
 
   @Test
+  void reportsNoConflictForPropertyWithoutEffect() {
+    Side backup = bucket(Map.of("ttl", 1800, "team", "shop", "gramme_typo", 1));
+    var comparison = new PropertyComparison(backup, bucket(Map.of("ttl", 5, "old_vclock", 1)));
+    assertThat(descriptions(comparison, true)).isEmpty();
+    assertThat(comparison.change(Set.of())).isEqualTo(Map.of("team", "shop"));
+  }
+
+  @Test
   void doesNotRepeatConflictOfType() {
     Side inherited = Side.inheriting(DEFAULTS.with(Map.of("n_val", 2)));
     assertThat(descriptions(new PropertyComparison(inherited, UNSET), true)).isEmpty();
